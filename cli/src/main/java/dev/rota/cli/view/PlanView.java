@@ -217,7 +217,15 @@ public final class PlanView {
                 .ifPresent(m -> text.paragraph(
                         2,
                         "Plan with --assume to leave out what does not concern this cluster: --assume " + m.group(1)
-                                + (m.group(2).equals("yes") ? "no" : "other")));
+                                + "=" + otherThan(m.group(2))));
+    }
+
+    private static String otherThan(String value) {
+        return switch (value) {
+            case "yes" -> "no";
+            case "no" -> "yes";
+            default -> "other";
+        };
     }
 
     private static String when(String when) {
