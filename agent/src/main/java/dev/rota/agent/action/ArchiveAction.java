@@ -77,7 +77,7 @@ final class ArchiveAction implements Action<Work.Archive> {
                         Code.BAD_PATH,
                         "two paths of the archive end in " + path.getFileName() + "; archive them apart");
             }
-            if (to.startsWith(path.toRealPath())) {
+            if (to.toFile().getCanonicalFile().toPath().startsWith(path.toRealPath())) {
                 throw new ActionFailure(Code.BAD_PATH, "the archive " + to + " would be inside " + path);
             }
         }

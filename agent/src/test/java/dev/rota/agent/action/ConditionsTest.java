@@ -182,6 +182,16 @@ class ConditionsTest {
                 .endsWith("is not there to be archived");
     }
 
+    /** Putting it back would delete it, and all other backups. */
+    @Test
+    void aBackupIsNotKeptInsideWhatItSavesByWayOfALink() throws IOException, InterruptedException {
+        Path backups = Files.createDirectories(dir.resolve("data")).resolve("backups");
+        Files.deleteIfExists(backups);
+        Files.createSymbolicLink(backups, Files.createDirectories(dir.resolve("files/backups")));
+        assertThat(bench.ask(new Condition.BackupFits(List.of("${root}/files"))).found())
+                .contains("would be inside");
+    }
+
     @Test
     void everyKindIsAnsweredAndExpanded() throws InterruptedException {
         List<Condition> one = List.of(
