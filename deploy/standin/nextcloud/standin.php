@@ -68,7 +68,9 @@ function database(): PDO
 {
     static $database = null;
     $c = config();
-    return $database ??= new PDO("mysql:host={$c['dbhost']};port={$c['dbport']};dbname={$c['dbname']}", $c['dbuser'], $c['dbpassword']);
+    return $database ??= $c['dbtype'] === 'sqlite3'
+        ? new PDO('sqlite:' . ROOT . '/data/owncloud.db')
+        : new PDO("mysql:host={$c['dbhost']};port={$c['dbport']};dbname={$c['dbname']}", $c['dbuser'], $c['dbpassword']);
 }
 
 /** Version, and the first and last major it is for, of an app in that directory. */
@@ -94,7 +96,8 @@ function enabled(): array
         ->fetchAll(PDO::FETCH_COLUMN);
 }
 
-function enable(string $app, bool $on): void
+/** To whom: yes, no, or a list of groups as JSON. */
+function give(string $app, string $who): void
 {
-    database()->prepare("REPLACE INTO oc_appconfig VALUES (?, 'enabled', ?)")->execute([$app, $on ? 'yes' : 'no']);
+    database()->prepare("REPLACE INTO oc_appconfig VALUES (?, 'enabled', ?)")->execute([$app, $who]);
 }

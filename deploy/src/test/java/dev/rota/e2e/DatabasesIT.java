@@ -103,6 +103,20 @@ class DatabasesIT {
         assertThat(sqlite(file, ".dump")).isEqualTo(before).contains("Käse");
     }
 
+    /** SQLite dumps what it can read, and ends with 0. */
+    @Test
+    void aDumpOfSqliteThatIsNotWholeIsNoBackup() throws IOException, InterruptedException {
+        Path file = directory.resolve("owncloud.db");
+        sqlite(file, CONTENT.formatted("integer primary key"));
+        run(List.of("truncate", "-s", "200", file.toString()));
+        Map<String, String> values =
+                Map.of("database", "sqlite", "database_name", file.toString(), "dump", directory.toString());
+        assertThat(commands.carryOut("nextcloud", Phase.BACKUP, false, "dump the database", values)
+                        .exit())
+                .isOne();
+        assertThat(directory.resolve("database.sql")).doesNotExist();
+    }
+
     @Test
     void seafileOnSqlite() throws IOException, InterruptedException {
         Path top = directory.resolve("seafile");

@@ -19,12 +19,15 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Assumptions;
 
 /** Runs single commands of built-in recipes as an agent would, with real programs of Debian's packages. */
 final class RecipeCommands {
     private static final Duration WITHIN = Duration.ofMinutes(1);
+    private static final Recipes BUILT_IN = Recipes.load(null);
 
     private final Path directory;
     private final Path bin;
@@ -63,7 +66,13 @@ final class RecipeCommands {
     /** Runs the command of the action with that title; {@code back} takes it from {@code rollback}. */
     Processes.Outcome carryOut(String recipe, Phase phase, boolean back, String title, Map<String, String> given)
             throws IOException, InterruptedException {
-        Recipe loaded = Recipes.load(null).find(recipe).orElseThrow();
+        return run(command(recipe, phase, back, title, given));
+    }
+
+    /** The words of that command, which may be one of a reload. */
+    List<String> command(String recipe, Phase phase, boolean back, String title, Map<String, String> given)
+            throws IOException {
+        Recipe loaded = BUILT_IN.find(recipe).orElseThrow();
         Map<String, String> values = new TreeMap<>(given);
         values.putAll(Map.of("hop.id", "r-1.1.back", "node.name", "n1"));
         for (Recipe.Parameter parameter : loaded.parameters().values()) {
@@ -74,7 +83,10 @@ final class RecipeCommands {
                     Values.script(script.getKey()),
                     write("scripts/" + script.getKey(), script.getValue()).toString());
         }
-        Work.Run work = loaded.phase(phase, back).orElseThrow().actions().stream()
+        Optional<Recipe.PhaseSpec> ofReload =
+                loaded.modules().map(modules -> (back ? modules.rollback() : modules.phases()).get(phase));
+        Work.Run work = Stream.concat(loaded.phase(phase, back).stream(), ofReload.stream())
+                .flatMap(spec -> spec.actions().stream())
                 .filter(action -> action.title().equals(title))
                 .map(action -> (Work.Run) action.work())
                 .findFirst()
@@ -85,7 +97,7 @@ final class RecipeCommands {
         }
         List<String> command = new ArrayList<>(List.of("env")); // finds programs on the PATH given here
         work.command().forEach(word -> command.add(Template.expand(word, values)));
-        return run(command);
+        return command;
     }
 
     Processes.Outcome run(List<String> command) throws IOException, InterruptedException {

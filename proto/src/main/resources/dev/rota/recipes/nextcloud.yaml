@@ -74,7 +74,7 @@ phases:
           - "${root}"
       # Maintenance mode that was on before stays on after the upgrade. On the way back, to an older release, it may be on.
       - title: it is in service, and no other upgrade is pending
-        run: [sh, "${script.state}", "${php}", "${root}"]
+        run: [sh, "${script.occ}", "${php}", "${root}", "${script.state}"]
         expect: [^maintenance off$, ^no upgrade pending$]
         unless: [{run: ["${php}", -r, 'exit((int) version_compare($argv[1], $argv[2], ">"));', --, "${release.version}", "${release.previous}"]}]
       - title: the new release accepts the installed one
@@ -111,6 +111,9 @@ phases:
           - "${releases}/${release.version}/nextcloud/version.php"
           - "${release.version}"
         unless: [{run: [test, "${release.previous}", "=", "${release.version}"]}]
+      - title: the files and the database to back up are those of this installation
+        run: [sh, "${script.occ}", "${php}", "${root}", "${script.parameters}", "${data}", "${database}", "${database_name}"]
+        unless: [{run: [test, -z, "${hop.backup}"]}]
       - title: the database can be dumped, which is needed when no node runs
         run:
           - sh
@@ -135,6 +138,9 @@ phases:
             done
           - "${reloads}"
           - "${root}"
+      - title: the backup could be put back
+        run: [sh, "${script.backups}", check, "", "", "", "${reloads}/restored", "", "", "", "${root}/config", "${root}/themes", "${root}/apps", "${data}"]
+        unless: [{run: [test, -z, "${hop.backup}"]}]
   backup:
     stopped: true                       # in a full stop; nothing is written after it that going back would lose
     within: 12h
@@ -147,7 +153,11 @@ phases:
             umask 077
             mkdir -p "$0" || exit 1
             case "$1" in
-              sqlite) sqlite3 "$2" .dump >"$0/database.part" ;;
+              sqlite)
+                # It dumps what it can read, which may be nothing, and ends with 0.
+                sqlite3 "$2" .dump >"$0/database.part" && grep -q '^CREATE TABLE' "$0/database.part" && [ "$(tail -n 1 "$0/database.part")" = 'COMMIT;' ] ||
+                  { echo "error: the dump of $2 is not whole: see sqlite3 $2 'pragma integrity_check'"; exit 1; }
+                ;;
               pgsql) PGPASSFILE="$3" pg_dump --no-password --no-owner --no-comments --exclude-table=rota_restore --dbname="$2" >"$0/database.part" ;;
               *) mysqldump --defaults-extra-file="$3" --loose-set-gtid-purged=OFF --single-transaction --quick --default-character-set=utf8mb4 --ignore-table="$2.rota_restore" "$2" >"$0/database.part" ;;
             esac || exit 1
@@ -158,7 +168,7 @@ phases:
           - "${database_password}"
       # The upgrade brings them up to date, and for the database of the backup they would be too new.
       - title: save apps that are in other directories
-        run: [sh, "${script.apps}", save, "${php}", "${root}", "${dump}", "", ""]
+        run: [sh, "${script.occ}", "${php}", "${root}", "${script.apps}", save, "${dump}", "", ""]
       - title: archive database, configuration, themes and files
         archive: {paths: ["${dump}", "${root}/config", "${root}/themes", "${root}/apps", "${data}"], to: "${backup.dir}/nextcloud.tar.gz"}
       - remove: {paths: ["${dump}"]}
@@ -166,13 +176,13 @@ phases:
     within: 5m
     do:
       - title: note who runs background jobs
-        run: [sh, "${script.jobs}", note, "${php}", "${root}", "${reloads}/jobs"]
+        run: [sh, "${script.occ}", "${php}", "${root}", "${script.jobs}", note, "${reloads}/jobs"]
       - title: note who has which third-party app
-        run: [sh, "${script.apps}", note, "${php}", "${root}", "${rollout.id}", "", ""]
+        run: [sh, "${script.occ}", "${php}", "${root}", "${script.apps}", note, "${rollout.id}", "", ""]
       # On every app server: the setting is in its own config.php. The command ends with 0 either way.
       - title: maintenance mode on
         run: ["${php}", "${root}/occ", maintenance:mode, --on]
-        until: [{run: [sh, "${script.state}", "${php}", "${root}"], expect: [^maintenance on$]}]
+        until: [{run: [sh, "${script.occ}", "${php}", "${root}", "${script.state}"], expect: [^maintenance on$]}]
         every: 500ms
         within: 1m
   stop:
@@ -193,7 +203,7 @@ phases:
       # As the manual says: one that is not ready could break the upgrade. By the old code, while it is whole: the new one may not be able to write
       # settings before its upgrade has run.
       - title: switch third-party apps off for a new major
-        run: [sh, "${script.apps}", aside, "${php}", "${root}", "${rollout.id}", "${keep_apps}", "", "${reloads}/aside", "${hop.id}"]
+        run: [sh, "${script.occ}", "${php}", "${root}", "${script.apps}", aside, "${rollout.id}", "${keep_apps}", "", "${reloads}/aside", "${hop.id}"]
         unless: [{run: [sh, -c, 'grep -qx "$0" "$1" || [ "$${2%%.*}" -ge "$${3%%.*}" ]', "${hop.id}", "${reloads}/aside", "${release.previous}", "${release.version}"]}]
       # Configuration, data, themes and apps that were added stay. What the new release brings replaces what is there.
       - title: put the new release in the place of the old one
@@ -238,31 +248,19 @@ phases:
       - title: upgrade the database
         run: ["${php}", "${root}/occ", upgrade, --no-interaction]
         exit: [0, 2]
-        until: [{run: [sh, "${script.state}", "${php}", "${root}"], expect: [^no upgrade pending$]}]
+        until: [{run: [sh, "${script.occ}", "${php}", "${root}", "${script.state}"], expect: [^no upgrade pending$]}]
         every: 1s
       - title: switch on again what is ready for this release
-        run: [sh, "${script.apps}", back, "${php}", "${root}", "${rollout.id}", "", ""]
+        run: [sh, "${script.occ}", "${php}", "${root}", "${script.apps}", back, "${rollout.id}", "", ""]
   restore:
     within: 2h
     do:
       # The installed version is a setting of each app server; one that lacks it would start an upgrade of its own. The upgrade has brought
       # apps from the store up to date, too, but only where it ran, and the database knows their versions.
       - title: this node takes over the version the database was brought to
-        run:
-          - sh
-          - -c
-          - |
-            cd "$0" || exit 1
-            version=$("$1" -r 'include "version.php"; echo implode(".", $OC_Version);') || exit 1
-            "$1" occ config:system:set version --value="$version" || exit 1
-            "$1" occ app:update --all --no-interaction
-            sh "$2" "$1" "$0" | grep -qx "no upgrade pending" ||
-              { echo "error: not every app is as the database knows it: copy $0/apps from the node that ran the upgrade"; exit 1; }
-          - "${root}"
-          - "${php}"
-          - "${script.state}"
-        unless: [{run: [sh, "${script.state}", "${php}", "${root}"], expect: [^no upgrade pending$]}]
-        until: [{run: [sh, "${script.state}", "${php}", "${root}"], expect: [^no upgrade pending$]}]
+        run: [sh, "${script.occ}", "${php}", "${root}", "${script.follow}"]
+        unless: [{run: [sh, "${script.occ}", "${php}", "${root}", "${script.state}"], expect: [^no upgrade pending$]}]
+        until: [{run: [sh, "${script.occ}", "${php}", "${root}", "${script.state}"], expect: [^no upgrade pending$]}]
         every: 1s
         within: 1h
       # The archive's .htaccess has only half of what the installation's had. Where it cannot be written, the web server does not read it.
@@ -285,27 +283,27 @@ phases:
         wait: true
         until:
           - {version: "${release.version}"}
-          - {run: [sh, "${script.state}", "${php}", "${root}"], expect: [^no upgrade pending$]}
+          - {run: [sh, "${script.occ}", "${php}", "${root}", "${script.state}"], expect: [^no upgrade pending$]}
         every: 1s
         within: 2m
   undrain:
     within: 5m
     do:
       - title: switch on again what was off for an upgrade that did not take place
-        run: [sh, "${script.apps}", resume, "${php}", "${root}", "", "", ""]
+        run: [sh, "${script.occ}", "${php}", "${root}", "${script.apps}", resume, "", "", ""]
       - title: maintenance mode off
         run: ["${php}", "${root}/occ", maintenance:mode, --off]
-        until: [{run: [sh, "${script.state}", "${php}", "${root}"], expect: [^maintenance off$, ^no upgrade pending$]}]
+        until: [{run: [sh, "${script.occ}", "${php}", "${root}", "${script.state}"], expect: [^maintenance off$, ^no upgrade pending$]}]
         every: 500ms
         within: 1m
   cleanup:
     within: 12h
     do:
       - title: name the apps that are still off
-        run: [sh, "${script.apps}", missing, "${php}", "${root}", "${rollout.id}", "${cluster.name}", ""]
+        run: [sh, "${script.occ}", "${php}", "${root}", "${script.apps}", missing, "${rollout.id}", "${cluster.name}", ""]
       # The next major wants what this one has left to them done, which takes more than one run.
       - title: run background jobs
-        run: [sh, "${script.jobs}", run, "${php}", "${root}", "${reloads}/jobs"]
+        run: [sh, "${script.occ}", "${php}", "${root}", "${script.jobs}", run, "${reloads}/jobs"]
       # Can run in service; older releases do not know all three.
       - title: add missing indices
         run: ["${php}", "${root}/occ", db:add-missing-indices, --no-interaction]
@@ -347,7 +345,7 @@ rollback:
       # The settings are from before it was switched on, and other app servers may not be back yet.
       - title: maintenance mode on
         run: ["${php}", "${root}/occ", maintenance:mode, --on]
-        until: [{run: [sh, "${script.state}", "${php}", "${root}"], expect: [^maintenance on$]}]
+        until: [{run: [sh, "${script.occ}", "${php}", "${root}", "${script.state}"], expect: [^maintenance on$]}]
       - title: links without index.php work as before
         run: ["${php}", "${root}/occ", maintenance:update:htaccess, --no-interaction]
         exit: any
@@ -359,7 +357,7 @@ rollback:
 modules:
   noun: app
   list:
-    run: [sh, "${script.apps}", list, "${php}", "${root}", "${reloads}/none", "${module.names}", "${artifact.file}"]
+    run: [sh, "${script.occ}", "${php}", "${root}", "${script.apps}", list, "${reloads}/none", "${module.names}", "${artifact.file}"]
     expect: ['^done$']
     each: '^app (?<name>\S+) loaded=(?<loaded>\S*) installed=(?<installed>\S*)$'
   phases:
@@ -368,18 +366,18 @@ modules:
       do:
         # Not whether its apps are older than the database knows: another app server may have had its turn.
         - title: in service, and no upgrade is pending
-          run: [sh, "${script.state}", "${php}", "${root}", release]
+          run: [sh, "${script.occ}", "${php}", "${root}", "${script.state}", release]
           expect: [^maintenance off$, ^no upgrade pending$]
         - title: forget that apps were off which are on again
-          run: [sh, "${script.apps}", missing, "${php}", "${root}", "", "${cluster.name}", ""]
+          run: [sh, "${script.occ}", "${php}", "${root}", "${script.apps}", missing, "", "${cluster.name}", ""]
         - title: the apps are there, and room for their copies
-          run: [sh, "${script.apps}", check, "${php}", "${root}", "${reloads}/none", "${module.names}", "${artifact.file}"]
+          run: [sh, "${script.occ}", "${php}", "${root}", "${script.apps}", check, "${reloads}/none", "${module.names}", "${artifact.file}"]
           until: [{free: "${root}", at_least: 200MB}]
     install:
       within: 30m
       do:
         - title: keep the apps as they are, and update them
-          run: [sh, "${script.apps}", install, "${php}", "${root}", "${reloads}/${rollout.id}", "${module.names}", ""]
+          run: [sh, "${script.occ}", "${php}", "${root}", "${script.apps}", install, "${reloads}/${rollout.id}", "${module.names}", ""]
     reload:
       within: 5m
       do:
@@ -392,12 +390,12 @@ modules:
       within: 5m
       do:
         - title: the newest versions are enabled
-          run: [sh, "${script.apps}", prove, "${php}", "${root}", "${reloads}/${rollout.id}", "${module.names}", ""]
+          run: [sh, "${script.occ}", "${php}", "${root}", "${script.apps}", prove, "${reloads}/${rollout.id}", "${module.names}", ""]
     cleanup:
       within: 5m
       do:
         - title: forget that the apps were off
-          run: [sh, "${script.apps}", missing, "${php}", "${root}", "", "${cluster.name}", ""]
+          run: [sh, "${script.occ}", "${php}", "${root}", "${script.apps}", missing, "", "${cluster.name}", ""]
         - remove: {paths: ["${reloads}"], keep: 3}
   rollback:
     # The database keeps what the new version has changed in it: Nextcloud knows no way back for that.
@@ -405,40 +403,94 @@ modules:
       within: 10m
       do:
         - title: put the old code of the apps back
-          run: [sh, "${script.apps}", restore, "${php}", "${root}", "${reloads}/${rollout.id}", "${module.names}", ""]
+          run: [sh, "${script.occ}", "${php}", "${root}", "${script.apps}", restore, "${reloads}/${rollout.id}", "${module.names}", ""]
     verify:
       within: 5m
       do:
         - title: the server answers with them
-          run: [sh, "${script.apps}", prove-back, "${php}", "${root}", "${reloads}/${rollout.id}", "${module.names}", ""]
+          run: [sh, "${script.occ}", "${php}", "${root}", "${script.apps}", prove-back, "${reloads}/${rollout.id}", "${module.names}", ""]
 scripts:
-  state: |
-    # Maintenance mode and pending upgrades, of which "occ status" says nothing in 19 and older: sh state PHP ROOT [release]
-    php=$1 root=$2 only=$3
+  occ: |
+    # Runs a script that has questions for Nextcloud: sh occ PHP ROOT SCRIPT ARGUMENT...
+    # PHP and occ write warnings and errors where they write answers, before and behind them. So an answer counts only if the command has ended
+    # well and exactly one line has its form.
+    php=$1 root=$2 script=$3
+    shift 3
 
-    # Warnings may stand in front of an answer.
-    value() { "$php" "$root/occ" config:system:get "$1" --default-value=false | tail -n 1; }
-    installed=$(value version)
-    code=$("$php" -r 'include $argv[1]; echo implode(".", $OC_Version);' -- "$root/version.php" | tail -n 1)
-    case $installed/$(value maintenance) in
-      [0-9]*/true | [0-9]*/1) echo "maintenance on" ;;
-      [0-9]*/false | [0-9]*/0) echo "maintenance off" ;;
-      *) echo "error: occ does not tell the version and the maintenance mode"; exit 1 ;;
+    fail() { echo "error: $*"; exit 1; }
+    occ() { "$php" "$root/occ" "$@" --no-interaction </dev/null; }
+    no_answer() { printf '%s\n' "$1" >&2; return 1; }
+    # answer FORM COMMAND...
+    answer() {
+      form=$1
+      shift
+      said=$("$@") && [ "$(printf '%s\n' "$said" | grep -acxE "$form")" = 1 ] || no_answer "$said" || return
+      printf '%s\n' "$said" | grep -axE "$form"
+    }
+    # decoded JSON CODE: the lines that this PHP code says, which has the JSON as $data.
+    decoded() {
+      said=$(printf '%s\n' "$1" | "$php" -r 'function say($line) { echo "\nsaid: $line\n"; }
+        $data = json_decode(stream_get_contents(STDIN), true);
+        if (!is_array($data)) { exit(1); } '"$2") || no_answer "$said" || return
+      printf '%s\n' "$said" | sed -n 's/^said: //p'
+    }
+    # setting NAME FORM: of config.php; false where it has none.
+    setting() { answer "$2" occ config:system:get "$1" --default-value=false; }
+    numbers='[0-9]+(\.[0-9]+)+'
+    installed_version() { setting version "$numbers"; }
+    code_version() { answer "$numbers" "$php" -r 'require $argv[1]; echo "\n", implode(".", $OC_Version), "\n";' -- "$root/version.php"; }
+    # Whether the database and the code differ, also that of an app; 19 and older never say so.
+    needs_upgrade() {
+      status=$(answer '\{"installed":true.*\}' occ status --output=json) || fail "occ does not tell its status"
+      printf '%s\n' "$status" | grep -q '"needsDbUpgrade":true'
+    }
+    . "$script"
+  state: |
+    # Maintenance mode and pending upgrades, of which "occ status" says nothing in 19 and older: state [release]
+    only=$1
+
+    installed=$(installed_version) && code=$(code_version) && maintenance=$(setting maintenance 'true|false|1|0') ||
+      fail "occ does not tell the version and the maintenance mode"
+    case $maintenance in
+      true | 1) echo "maintenance on" ;;
+      *) echo "maintenance off" ;;
     esac
-    # Newer ones count apps, too, unless only the release is asked for.
-    if [ "$installed" != "$code" ] || { [ -z "$only" ] && "$php" "$root/occ" status --output=json | grep -q '"needsDbUpgrade":true'; }; then
+    if [ "$installed" != "$code" ] || { [ -z "$only" ] && needs_upgrade; }; then
       echo "an upgrade is pending"
     else
       echo "no upgrade pending"
     fi
+  follow: |
+    # Brings an app server to where another one has brought the database.
+    version=$(code_version) && occ config:system:set version --value="$version" || fail "the version cannot be taken over"
+    occ app:update --all
+    if needs_upgrade; then fail "not every app is as the database knows it: copy $root/apps from the node that ran the upgrade"; fi
+  parameters: |
+    # Compares what is backed up, and would be written over by that backup, with config.php: parameters DATA DATABASE DATABASE-NAME
+    data=$1 database=$2 name=$3
+
+    files=$(setting datadirectory '/.*|false') && kind=$(setting dbtype '[a-z0-9]+') && own=$(setting dbname '[^ ]+') ||
+      fail "occ does not tell where the files and the database are"
+    [ "$files" != false ] || files=$root/data
+    case $(readlink -m "$files")/ in
+      "$(readlink -m "$data")"/*) ;;
+      *) [ "$data" -ef "$root/config" ] || fail "the users' files are not in $data: set the parameter data to $files, or to $root/config to leave them out" ;;
+    esac
+    case $kind in false | sqlite3) kind=sqlite ;; esac
+    [ "$database" = "$kind" ] || fail "config.php has no database of the kind $database: set the parameter database to $kind"
+    [ "$own" != false ] || own=owncloud
+    # A connection string of PostgreSQL need not have the name.
+    case $kind in
+      sqlite) own=$files/$own.db && [ "$name" -ef "$own" ] ;;
+      mysql) [ "$name" = "$own" ] ;;
+    esac || fail "$name is not the database of $root: set the parameter database_name to $own"
   jobs: |
-    # Runs what is waiting for cron.php: sh jobs note|run PHP ROOT FILE
-    command=$1 php=$2 root=$3 file=$4
-    # Warnings may stand in front of it; nothing where nobody has ever set it.
-    who_runs_them() { "$php" "$root/occ" config:app:get core backgroundjobs_mode | tail -n 1 | grep -x '[a-z]*'; }
+    # Runs what is waiting for cron.php: jobs note|run FILE
+    command=$1 file=$2
 
     if [ "$command" = note ]; then
-      mkdir -p "$(dirname "$file")" && { who_runs_them >"$file" || true; }
+      who=$(answer '[a-z]+' occ config:app:get core backgroundjobs_mode --default-value=unset) || fail "occ does not tell who runs background jobs"
+      mkdir -p "$(dirname "$file")" && echo "${who#unset}" >"$file"
       exit
     fi
     for run in 1 2 3; do "$php" -f "$root/cron.php"; done
@@ -446,37 +498,45 @@ scripts:
     [ -e "$file" ] || exit 0
     who=$(cat "$file")
     if [ -n "$who" ]; then
-      "$php" "$root/occ" config:app:set core backgroundjobs_mode --value="$who"
+      occ config:app:set core backgroundjobs_mode --value="$who"
     else
-      "$php" "$root/occ" config:app:delete core backgroundjobs_mode
+      occ config:app:delete core backgroundjobs_mode
     fi
   apps: |
-    # Apps of a Nextcloud: sh apps COMMAND PHP ROOT KEPT NAMES ARTIFACT [DONE HOP]
+    # Apps of a Nextcloud: apps COMMAND KEPT NAMES ARTIFACT [DONE HOP]
     # During an upgrade KEPT is the rollout, and a setting of an app "rota" in the database has who had each third-party app: yes is everybody.
-    command=$1 php=$2 root=$3 kept=$4 names=$5 artifact=$6 done=$7 hop=$8
+    command=$1 kept=$2 names=$3 artifact=$4 done=$5 hop=$6
 
-    fail() { echo "error: $*"; exit 1; }
-    occ() { "$php" "$root/occ" "$@" --no-interaction </dev/null; }
-    # Gives PHP code the answer of occ as $data; before 35 warnings may stand in front of it.
-    decoded() {
-      "$php" -r '$text = stream_get_contents(STDIN); $data = json_decode(substr($text, (int) strpos($text, "{")), true);
-        if (!is_array($data)) { exit(1); } '"$1"
-    }
     # NAME VERSION of each app that is enabled.
-    enabled() { occ app:list --output=json "$@" | decoded 'foreach ($data["enabled"] as $app => $version) { echo "$app $version\n"; }'; }
-    # NAME ROLLOUT VERSION WHO of each that was on when an upgrade began, until it is on again; VERSION is that of Nextcloud when it was switched off.
-    remembered() { occ config:list rota --output=json | decoded 'foreach ($data["apps"]["rota"] as $app => $who) { echo "$app $who\n"; }'; }
-    version() { occ config:system:get version | tail -n 1; }
-    who_has() { occ config:app:get "$1" enabled | tail -n 1; }
-    give() { [ "$(who_has "$1")" = "$2" ] || occ config:app:set "$1" enabled --value="$2"; }
-    # "APP new version available: VERSION"; nothing when all are current.
-    newer() {
-      answer=$(occ app:update --showonly) || return 1
-      printf '%s\n' "$answer" | sed -n 's/^\(\S*\) new version available: \(\S*\).*/\1 \2/p'
+    enabled() {
+      json=$(answer '\{"enabled":.*\}' occ app:list --output=json "$@") &&
+        decoded "$json" 'foreach ($data["enabled"] as $app => $version) { say("$app $version"); }'
     }
-
+    # NAME ROLLOUT VERSION WHO of each that was on when an upgrade began, until it is on again; VERSION is that of Nextcloud when it was switched off.
+    remembered() {
+      json=$(answer '\{"apps":.*\}' occ config:list rota --output=json) &&
+        decoded "$json" 'foreach ($data["apps"]["rota"] as $app => $who) { say("$app $who"); }'
+    }
+    # NAME VERSION of each for which the app store has a newer one.
+    newer() {
+      said=$(occ app:update --showonly) || no_answer "$said" || return
+      printf '%s\n' "$said" | sed -n 's/^\(\S*\) new version available: \(\S*\).*/\1 \2/p'
+    }
+    # of LINES NAME: what follows that name.
+    of() { printf '%s\n' "$1" | sed -n "s/^$2 //p"; }
+    # yes, no, or groups as JSON.
+    who_has() { answer 'yes|no|\[(".*")?\]|\{".*"\}' occ config:app:get "$1" enabled --default-value=no; }
+    is_off() {
+      has=$(who_has "$1") || fail "occ does not tell who has $1"
+      [ "$has" = no ]
+    }
+    give() { has=$(who_has "$1") && { [ "$has" = "$2" ] || occ config:app:set "$1" enabled --value="$2"; }; }
+    # Has Nextcloud look whether an app is ready, and set it up, before it is given to WHO. Groups it does not find, such as those of LDAP in
+    # maintenance mode, would mean everybody; admin is always there.
+    set_up() { if [ "$2" = yes ]; then occ app:enable "$1"; else occ app:enable "$1" --groups=admin; fi; }
+    switch_on() { { ! is_off "$1" || set_up "$1" "$2"; } && give "$1" "$2" || fail "$1 cannot be switched on for $2"; }
     old_code() {
-      path=$(cat "$kept/$1.path")
+      path=$(cat "$kept/$1.path") || exit 1
       rm -rf "$path.rota" && cp -a "$kept/$1" "$path.rota" && rm -rf "$path" && mv "$path.rota" "$path" || fail "$path cannot be put back"
     }
 
@@ -485,31 +545,24 @@ scripts:
       save)
         # Directories of apps (apps_paths) beside ROOT/apps, each with its path: apps-1.tar, apps-1.path
         rm -f "$kept"/apps-*
-        paths=$(occ config:system:get apps_paths --default-value=false --output=json) || fail "occ does not tell where the apps are"
-        # Where the owner cannot write, the upgrade changes nothing.
-        printf '%s' "$paths" | "$php" -r '
-          $text = stream_get_contents(STDIN);
-          $list = json_decode(substr($text, (int) strpos($text, "[{")), true);
-          foreach (is_array($list) ? $list : [] as $apps) {
-            $path = realpath($apps["path"]);
-            if ($path && is_writable($path) && $path !== realpath($argv[1])) { echo "$path\n"; }
-          }' -- "$root/apps" | {
-          number=0
-          while read -r path; do
-            number=$((number + 1))
-            tar -C "$path" -cf "$kept/apps-$number.tar" . && echo "$path" >"$kept/apps-$number.path" || exit 1
-          done
-        } || fail "the apps cannot be saved"
+        json=$(answer '"false"|\[(\{".*\})?\]|\{".*\}' occ config:system:get apps_paths --default-value=false --output=json) &&
+          paths=$([ "$json" = '"false"' ] || decoded "$json" 'foreach ($data as $apps) { say($apps["path"]); }') || fail "occ does not tell where the apps are"
+        number=0
+        printf '%s\n' "$paths" | while read -r path; do
+          # Where the owner cannot write, the upgrade changes nothing.
+          if [ ! -w "$path" ] || [ "$path" -ef "$root/apps" ]; then continue; fi
+          number=$((number + 1))
+          tar -C "$path" -cf "$kept/apps-$number.tar" . && readlink -e "$path" >"$kept/apps-$number.path" || exit 1
+        done || fail "the apps cannot be saved"
         ;;
       note)
         apps=$(enabled --shipped=false) || fail "occ does not list the apps"
         for app in $(printf '%s\n' "$apps" | cut -d ' ' -f 1); do
-          who=$(who_has "$app")
-          [ -n "$who" ] && occ config:app:set rota "$app" --value="$kept - $who" || fail "occ does not tell who has $app"
+          who=$(who_has "$app") && occ config:app:set rota "$app" --value="$kept - $who" || fail "occ does not tell who has $app"
         done
         ;;
       aside)
-        known=$(remembered) && from=$(version) || fail "occ does not tell which apps were on"
+        known=$(remembered) && from=$(installed_version) || fail "occ does not tell which apps were on"
         printf '%s\n' "$known" | while read -r app rollout _ who; do
           case " $names " in *" $app "*) continue ;; esac
           [ "$rollout" = "$kept" ] || continue
@@ -519,7 +572,7 @@ scripts:
         echo "$hop" >"$done" && sync "$done"
         ;;
       resume)
-        known=$(remembered) && now=$(version) || fail "occ does not tell which apps were on"
+        known=$(remembered) && now=$(installed_version) || fail "occ does not tell which apps were on"
         printf '%s\n' "$known" | while read -r app _ version who; do
           [ "$version" != "$now" ] || give "$app" "$who" || exit 1
         done
@@ -529,10 +582,10 @@ scripts:
         printf '%s\n' "$known" | while read -r app rollout _ who; do
           # What an earlier upgrade has left off, a reload offers.
           [ "$rollout" = "$kept" ] || continue
-          if [ "$(who_has "$app")" = no ]; then
+          if is_off "$app"; then
             # Without the app store it stays what it is, and may be ready all the same.
             occ app:update "$app"
-            occ app:enable "$app" || continue
+            set_up "$app" "$who" || continue
           fi
           give "$app" "$who" && occ config:app:delete rota "$app" || fail "$app cannot be given back to $who"
         done
@@ -541,7 +594,7 @@ scripts:
         known=$(remembered) || fail "occ does not tell which apps were on"
         printf '%s\n' "$known" | while read -r app rollout _; do
           if [ -z "$app" ]; then continue; fi
-          if [ "$(who_has "$app")" != no ]; then
+          if ! is_off "$app"; then
             occ config:app:delete rota "$app"
           elif [ "$rollout" = "$kept" ]; then
             echo "$app was switched off for the upgrade. To have it back when there is a version for this release: rota reload $names --modules $app; if it needed something else: occ app:enable $app"
@@ -552,14 +605,14 @@ scripts:
         now=$(enabled) && [ -n "$now" ] || fail "occ does not list the apps"
         next=$(newer) || fail "the app store cannot be asked"
         printf '%s\n' "$now" | while read -r app version; do
-          newest=$(printf '%s\n' "$next" | sed -n "s/^$app //p")
+          newest=$(of "$next" "$app")
           echo "app $app loaded=$version installed=${newest:-$version}"
         done
         # Those an upgrade has left off are offered as soon as there is a version for this release.
         known=$(remembered) || fail "occ does not tell which apps were on"
         printf '%s\n' "$known" | while read -r app _; do
           if [ -n "$app" ] && ! printf '%s\n' "$now" | grep -q "^$app "; then
-            echo "app $app loaded= installed=$(printf '%s\n' "$next" | sed -n "s/^$app //p")"
+            echo "app $app loaded= installed=$(of "$next" "$app")"
           fi
         done
         echo done
@@ -576,50 +629,56 @@ scripts:
             # A try that broke off may have left no code, or new code without its migrations, which would be taken for current.
             old_code "$app"
           else
-            path=$(occ app:getpath "$app" | tail -n 1) && [ -d "$path" ] || fail "$app is not installed"
+            path=$(answer "/.*/$app" occ app:getpath "$app") && [ -d "$path" ] || fail "$app is not installed"
+            # Only in the first try: after one that broke off it may be on or off.
+            who=$(who_has "$app") && known=$(remembered) && now=$(enabled) || fail "occ does not tell who has $app"
+            # One that an upgrade has left off; another app server may have switched it on just now.
+            had=$(of "$known" "$app" | cut -d ' ' -f 3-)
+            [ "${had:-$who}" != no ] || fail "somebody has switched $app off: leave it out with --modules, or switch it on with occ app:enable"
+            if [ -n "$had" ]; then touch "$kept/$app.off" || exit 1; fi
+            printf '%s\n' "${had:-$who}" >"$kept/$app.who" && of "$now" "$app" >"$kept/$app.before" || exit 1
             rm -rf "$kept/$app" && cp -a "$path" "$kept/$app" && echo "$path" >"$kept/$app.part" && sync -f "$kept" && mv "$kept/$app.part" "$kept/$app.path" || exit 1
           fi
-          before=$(enabled | sed -n "s/^$app //p")
-          # Another app server may have switched it on just now.
-          who=$(remembered | sed -n "s/^$app \S* \S* //p")
-          if [ -z "$before" ] || [ -n "$who" ]; then echo "${who:-yes}" >"$kept/$app.off" || exit 1; fi
+          who=$(cat "$kept/$app.who") || exit 1
           # 1 for "couldn't be updated".
           occ app:update "$app" || fail "$app could not be updated"
-          if [ -e "$kept/$app.off" ]; then occ app:enable "$app" && give "$app" "${who:-yes}" || fail "$app cannot be switched on"; fi
-          echo "$before" >"$kept/$app.done"
-          echo "fact: module.$app.before=$before"
+          if [ -e "$kept/$app.off" ]; then switch_on "$app" "$who"; fi
+          cp "$kept/$app.before" "$kept/$app.done" || exit 1
+          echo "fact: module.$app.before=$(cat "$kept/$app.done")"
         done
         ;;
       prove)
         left=$(newer) || fail "the app store cannot be asked"
+        now=$(enabled) || fail "occ does not list the apps"
         for app in $names; do
-          version=$(enabled | sed -n "s/^$app //p")
+          version=$(of "$now" "$app")
           [ -n "$version" ] || fail "$app is not enabled any more"
-          if printf '%s\n' "$left" | grep -q "^$app "; then fail "$app is still $version"; fi
+          [ -z "$(of "$left" "$app")" ] || fail "$app is still $version"
           echo "fact: module.$app.after=$version"
         done
         # It would send every visitor to the page for upgrades.
-        if occ status --output=json | grep -q '"needsDbUpgrade":true'; then fail "the database lacks what an app needs: occ upgrade"; fi
+        if needs_upgrade; then fail "the database lacks what an app needs: occ upgrade"; fi
         ;;
       restore)
         for app in $names; do
           [ -e "$kept/$app.path" ] || continue
-          old_code "$app" && rm -f "$kept/$app.done"
+          who=$(cat "$kept/$app.who") && rm -f "$kept/$app.done" && old_code "$app" || exit 1
           if [ -e "$kept/$app.off" ]; then
             # A reload after this one offers it again.
-            occ config:app:set rota "$app" --value="${kept##*/} - $(cat "$kept/$app.off")" && give "$app" no || exit 1
-          elif [ "$(who_has "$app")" = no ]; then
-            occ app:enable "$app" || exit 1
+            occ config:app:set rota "$app" --value="${kept##*/} - $who" && give "$app" no || exit 1
+          elif [ -e "$kept/$app.returns" ] || is_off "$app"; then
+            # A try that breaks off may leave it on, but not for those who had it.
+            touch "$kept/$app.returns" && switch_on "$app" "$who" && rm "$kept/$app.returns" || exit 1
           fi
         done
         ;;
       prove-back)
-        occ status --output=json | grep -q '"installed":true' || fail "the server does not answer"
-        for app in $names; do [ -e "$kept/$app.off" ] || enabled | grep "^$app " || fail "$app is not enabled"; done
+        now=$(enabled) || fail "the server does not answer"
+        for app in $names; do [ -e "$kept/$app.off" ] || [ -n "$(of "$now" "$app")" ] || fail "$app is not enabled"; done
         ;;
     esac
   backups: |
-    # sh backups restore|forget KIND DATABASE SECRET RESTORED DUMP HOP NODE DIRECTORY...: all app servers put their backups back at the same time, and
+    # sh backups check|restore|forget KIND DATABASE SECRET RESTORED DUMP HOP NODE DIRECTORY...: all app servers put their backups back at the same time, and
     # share the database, perhaps directories too. The first one begins, the others wait for it; who that is stands in the table rota_restore.
     # So it is the dump of any of them, and dumps are as far apart as the nodes' backups were.
     command=$1 kind=$2 database=$3 secret=$4 restored=$5 dump=$5/$(basename "$6")/database.sql hop=$7 node=$8
@@ -628,7 +687,7 @@ scripts:
     saved_secret=$restored/$(basename "$(dirname "$secret")")/$(basename "$secret")
     if [ ! -s "$secret" ]; then
       secret=$saved_secret
-    elif [ -n "$restored" ] && [ -f "$saved_secret" ]; then
+    elif [ "$command" = restore ] && [ -f "$saved_secret" ]; then
       cp -p "$secret" "$saved_secret" || exit 1
     fi
     sql() {
@@ -639,18 +698,36 @@ scripts:
       esac
     }
     of_hop() { echo "select $1 from rota_restore where hop = '$hop';" | sql; }
+    # Whether all in a directory can be copied and deleted; lost+found is the file system's, and a server that runs deletes files meanwhile.
+    in_reach() {
+      other=$(find "$1/" -name lost+found ! -readable -prune -o \( -type d ! \( -readable -writable -executable \) -o -type f ! -readable \) \
+        -exec test -e {} \; -print -quit 2>/dev/null)
+      [ -z "$other" ] || { echo "error: $(id -un), who puts backups back, cannot replace $other: give it to that user (chown, chmod), or move it away"; exit 1; }
+    }
+    replaceable() {
+      # An empty parameter would be the root directory.
+      case $1 in
+        /?*) ;;
+        *) echo "error: '$1' is no directory that can be put back"; exit 1 ;;
+      esac
+      case $(readlink -m "$restored")/ in
+        "$(readlink -m "$1")"/*) echo "error: $restored, where a backup is unpacked, is inside $1 and would be deleted with it: give it another place"; exit 1 ;;
+      esac
+      in_reach "$1"
+    }
     # What a directory is stays: it may be a link, or a file system of its own. One with this mark was put back, perhaps by another node.
     put_back() {
       directory=$1 saved=$2
-      # An empty parameter would be the root directory.
-      case $directory in
-        /?*) ;;
-        *) echo "error: '$directory' is no directory that can be put back"; exit 1 ;;
-      esac
       # Older backups may lack it.
       if [ ! -d "$saved" ] || [ "$(cat "$directory/.rota-restore" 2>/dev/null)" = "$hop" ]; then return; fi
+      replaceable "$directory" && in_reach "$saved"
+      find "$saved/" -mindepth 2 -name lost+found ! -readable -prune -exec rmdir {} + 2>/dev/null
       echo "== $directory"
-      find "$directory/" -mindepth 1 -delete && cp -a "$saved/." "$directory/" && sync -f "$directory" && echo "$hop" >"$directory/.rota-restore" || exit 1
+      find "$directory/" -name lost+found ! -readable -prune -o ! -type d -exec rm -f {} + || exit 1
+      # Those on which something is mounted stay.
+      find "$directory/" -mindepth 1 -readable -empty -delete 2>/dev/null
+      find "$saved/" -mindepth 1 -maxdepth 1 -name lost+found ! -readable -prune -o -exec cp -a -t "$directory/" {} + &&
+        sync -f "$directory" && echo "$hop" >"$directory/.rota-restore" || exit 1
     }
     directories() {
       for one in "$@"; do put_back "$one" "$restored/$(basename "$one")"; done
@@ -676,6 +753,10 @@ scripts:
       esac
     }
 
+    if [ "$command" = check ]; then
+      for directory in "$@"; do replaceable "$directory"; done
+      exit
+    fi
     if [ "$command" = forget ]; then
       for directory in "$@"; do rm -f "$directory/.rota-restore"; done
       [ "$kind" = sqlite ] || echo "drop table if exists rota_restore;" | sql

@@ -130,6 +130,9 @@ phases:
         until: [{backup_fits: ["${conf}", "${top}/seahub-data", "${search_index}", "${libraries}"]}]
         unless: [{run: [test, "${hop.migrations}", "=", minor-upgrade.sh]}]
         within: 1s
+      - title: the backup could be put back
+        run: [sh, "${script.backups}", check, "", "", "", "${top}/rota/restored", "", "", "${conf}", "${top}/seahub-data", "${search_index}", "${libraries}"]
+        unless: [{run: [sh, -c, '[ -z "$0" ] || [ "$1" = minor-upgrade.sh ]', "${hop.backup}", "${hop.migrations}"]}]
       - title: the new release brings every script of the way
         run:
           - sh
@@ -434,7 +437,7 @@ scripts:
     done
     forget_configuration && rm -f "$done.out" "$done.step"
   backups: |
-    # sh backups restore|forget CLIENT OPTIONS DATABASES RESTORED HOP NODE DIRECTORY...: all nodes put their backups back at the same time, and
+    # sh backups check|restore|forget CLIENT OPTIONS DATABASES RESTORED HOP NODE DIRECTORY...: all nodes put their backups back at the same time, and
     # share databases, perhaps directories too. The first one begins, the others wait for it; who that is stands in the table rota_restore.
     # So it is the dump of any of them, and dumps are as far apart as the nodes' backups were.
     command=$1 client=$2 options=$3 databases=$4 restored=$5 hop=$6 node=$7
@@ -444,26 +447,48 @@ scripts:
     saved_options=$restored/$(basename "$(dirname "$options")")/$(basename "$options")
     if [ ! -s "$options" ]; then
       options=$saved_options
-    elif [ -n "$restored" ] && [ -f "$saved_options" ]; then
+    elif [ "$command" = restore ] && [ -f "$saved_options" ]; then
       cp -p "$options" "$saved_options" || exit 1
     fi
     sql() { "$client" --defaults-extra-file="$options" --batch --skip-column-names "$@"; }
     of_hop() { sql "$first" -e "select $1 from rota_restore where hop = '$hop'"; }
-    # What a directory is stays: it may be a link, or a file system of its own. One with this mark was put back, perhaps by another node.
-    directories() {
-      for directory in "$@"; do
-        # An empty parameter would be the root directory.
-        case $directory in
-          /?*) ;;
-          *) echo "error: '$directory' is no directory that can be put back"; exit 1 ;;
-        esac
-        # Before maintenance only the configuration is saved.
-        if [ ! -d "$restored/$(basename "$directory")" ] || [ "$(cat "$directory/.rota-restore" 2>/dev/null)" = "$hop" ]; then continue; fi
-        echo "== $directory"
-        find "$directory/" -mindepth 1 -delete && cp -a "$restored/$(basename "$directory")/." "$directory/" && sync -f "$directory" && echo "$hop" >"$directory/.rota-restore" || exit 1
-      done
+    # Whether all in a directory can be copied and deleted; lost+found is the file system's, and a server that runs deletes files meanwhile.
+    in_reach() {
+      other=$(find "$1/" -name lost+found ! -readable -prune -o \( -type d ! \( -readable -writable -executable \) -o -type f ! -readable \) \
+        -exec test -e {} \; -print -quit 2>/dev/null)
+      [ -z "$other" ] || { echo "error: $(id -un), who puts backups back, cannot replace $other: give it to that user (chown, chmod), or move it away"; exit 1; }
     }
+    replaceable() {
+      # An empty parameter would be the root directory.
+      case $1 in
+        /?*) ;;
+        *) echo "error: '$1' is no directory that can be put back"; exit 1 ;;
+      esac
+      case $(readlink -m "$restored")/ in
+        "$(readlink -m "$1")"/*) echo "error: $restored, where a backup is unpacked, is inside $1 and would be deleted with it: give it another place"; exit 1 ;;
+      esac
+      in_reach "$1"
+    }
+    # What a directory is stays: it may be a link, or a file system of its own. One with this mark was put back, perhaps by another node.
+    put_back() {
+      directory=$1 saved=$2
+      # Before maintenance only the configuration is saved.
+      if [ ! -d "$saved" ] || [ "$(cat "$directory/.rota-restore" 2>/dev/null)" = "$hop" ]; then return; fi
+      replaceable "$directory" && in_reach "$saved"
+      find "$saved/" -mindepth 2 -name lost+found ! -readable -prune -exec rmdir {} + 2>/dev/null
+      echo "== $directory"
+      find "$directory/" -name lost+found ! -readable -prune -o ! -type d -exec rm -f {} + || exit 1
+      # Those on which something is mounted stay.
+      find "$directory/" -mindepth 1 -readable -empty -delete 2>/dev/null
+      find "$saved/" -mindepth 1 -maxdepth 1 -name lost+found ! -readable -prune -o -exec cp -a -t "$directory/" {} + &&
+        sync -f "$directory" && echo "$hop" >"$directory/.rota-restore" || exit 1
+    }
+    directories() { for one in "$@"; do put_back "$one" "$restored/$(basename "$one")"; done; }
 
+    if [ "$command" = check ]; then
+      for directory in "$@"; do replaceable "$directory"; done
+      exit
+    fi
     if [ "$command" = forget ]; then
       for directory in "$@"; do rm -f "$directory/.rota-restore"; done
       [ -z "$databases" ] || sql "$first" -e 'drop table if exists rota_restore'

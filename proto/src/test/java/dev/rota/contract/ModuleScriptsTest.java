@@ -24,9 +24,11 @@ class ModuleScriptsTest {
     private static final String PHP = """
             #!/bin/sh
             cd "$(dirname "$0")" || exit 1
-            [ "$1" = -r ] && exec sed '/^Warning/d'
+            [ "$1" = -r ] && exec sed 's/^[^:]*://; s/}$//; s/[^;]*;/said: &/g; y/;/\\n/'
             case "$2 $3" in
-              "app:list --output=json") echo "Warning: old PHP"; cat apps ;;
+              "app:list --output=json") echo "Warning: old PHP"; echo '{"enabled":'"$(tr '\\n' ';' <apps)}" ;;
+              "config:list rota") echo '{"apps":}' ;;
+              "config:app:get "*) echo yes ;;
               "app:getpath "*) [ -d "apps-code/$3" ] && echo "$PWD/apps-code/$3" ;;
               "app:update --showonly")
                 while read -r app version; do
@@ -61,12 +63,16 @@ class ModuleScriptsTest {
         return file;
     }
 
-    private String run(String recipe, String script, String... arguments) throws IOException, InterruptedException {
+    private String file(String recipe, String script) throws IOException {
         Recipe loaded = Recipes.load(null).find(recipe).orElseThrow();
-        Path file = Files.writeString(
-                top.resolve(script + ".sh"),
-                Objects.requireNonNull(loaded.scripts().get(script)));
-        List<String> command = new ArrayList<>(List.of("sh", file.toString()));
+        return Files.writeString(
+                        top.resolve(script + ".sh"),
+                        Objects.requireNonNull(loaded.scripts().get(script)))
+                .toString();
+    }
+
+    private String run(String recipe, String script, String... arguments) throws IOException, InterruptedException {
+        List<String> command = new ArrayList<>(List.of("sh", file(recipe, script)));
         command.addAll(Arrays.asList(arguments));
         ProcessBuilder builder = new ProcessBuilder(command).redirectErrorStream(true);
         builder.environment().put("PATH", top + ":" + builder.environment().get("PATH"));
@@ -97,7 +103,16 @@ class ModuleScriptsTest {
     }
 
     private String apps(String command, String names) throws IOException, InterruptedException {
-        return run("nextcloud", "apps", command, top + "/php", top.toString(), top + "/kept", names, "");
+        return run(
+                "nextcloud",
+                "occ",
+                top + "/php",
+                top.toString(),
+                file("nextcloud", "apps"),
+                command,
+                top + "/kept",
+                names,
+                "");
     }
 
     @Test

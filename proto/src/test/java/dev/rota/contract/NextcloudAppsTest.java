@@ -35,18 +35,19 @@ class NextcloudAppsTest {
                 .with("hop.id", "cloud-7.1");
         cloud.program("php", """
                 cd '%s' || exit 1
-                [ "$1" != -r ] || exec sed '/^Warning/d'
+                [ "$1" != -r ] || exec sed 's/^[^:]*://; s/}$//; s/[^;]*;/said: &/g; y/;/\\n/'
                 echo "Warning: old PHP"
                 on() { grep -L '^no$' apps/* | sed 's/.*[/]//; s/$/ 1.0/'; }
+                object() { echo "{\\"$1\\":$(tr '\\n' ';')}"; }
                 case "$2 $3" in
                   "config:system:get version") cat installed ;;
-                  "app:list --output=json") if [ "$4" = --shipped=false ]; then on; else on; echo "files 1.0"; fi ;;
+                  "app:list --output=json") if [ "$4" = --shipped=false ]; then on; else on; echo "files 1.0"; fi | object enabled ;;
                   "app:update --showonly") if [ -e mail-is-ready ]; then echo "mail new version available: 2.0"; fi ;;
                   "app:enable mail") [ -e mail-is-ready ] || exit 1; echo yes >apps/mail ;;
                   "app:enable "*) echo yes >"apps/$3" ;;
                   "app:disable "*) rm "apps/$3" ;;
                   "app:getpath "*) echo "$PWD/code-of/$3" ;;
-                  "config:list rota") for app in rota/*; do [ ! -e "$app" ] || echo "${app#*/} $(cat "$app")"; done ;;
+                  "config:list rota") for app in rota/*; do [ ! -e "$app" ] || echo "${app#*/} $(cat "$app")"; done | object apps ;;
                   "config:app:set rota") echo "${5#--value=}" >"rota/$4" ;;
                   "config:app:set "*) echo "${5#--value=}" >"apps/$3" ;;
                   "config:app:get "*) cat "apps/$3" ;;

@@ -43,7 +43,7 @@ class NextcloudScriptsTest {
 
     /** What the upgrade leaves to them must be done before the next major; running them says that cron does so, which may not be true. */
     @ParameterizedTest
-    @CsvSource({"webcron, set core backgroundjobs_mode --value=webcron", "'', delete core backgroundjobs_mode"})
+    @CsvSource({"webcron, set core backgroundjobs_mode --value=webcron", "unset, delete core backgroundjobs_mode"})
     void backgroundJobsRunSeveralTimesAfterEachMajorAndGoOnAsBefore(String before, String after)
             throws IOException, InterruptedException {
         cloud.text("answer", "PHP Warning: it is old\n" + before);
@@ -51,7 +51,7 @@ class NextcloudScriptsTest {
         // On another app server they run already.
         cloud.text("answer", "cron\n");
         assertThat(calls(Phase.CLEANUP, false, "run background jobs"))
-                .endsWith("-f cron.php", "-f cron.php", "-f cron.php", "occ config:app:" + after);
+                .endsWith("-f cron.php", "-f cron.php", "-f cron.php", "occ config:app:" + after + " --no-interaction");
     }
 
     @Test

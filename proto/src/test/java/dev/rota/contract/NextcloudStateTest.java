@@ -29,7 +29,7 @@ class NextcloudStateTest {
                   -r*) cat code ;;
                   *"config:system:get version"*) cat installed ;;
                   *"config:system:get maintenance"*) cat maintenance ;;
-                  *"status --output=json") cat status ;;
+                  *"status --output=json"*) cat status ;;
                   *) exit 1 ;;
                 esac
                 """);

@@ -95,7 +95,7 @@ final class Node {
         Files.writeString(root().resolve("config/config.php"), """
                 <?php
                 $CONFIG = ['version' => '%s.1', 'installed' => true, 'maintenance' => false, 'dbhost' => '127.0.0.1', 'dbport' => %d,
-                    'dbname' => 'nextcloud', 'dbuser' => '%s', 'dbpassword' => '%s', 'appstore' => '%s'];
+                    'dbtype' => 'mysql', 'dbname' => 'nextcloud', 'dbuser' => '%s', 'dbpassword' => '%s', 'appstore' => '%s'];
                 """.formatted(
                         version, database.port(), MariaDb.USER, MariaDb.PASSWORD, store));
         units().define(
