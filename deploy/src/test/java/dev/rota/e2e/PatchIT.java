@@ -14,6 +14,7 @@ import dev.rota.demo.SampleProduct;
 import dev.rota.demo.Stage;
 import dev.rota.demo.Unavailable;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -127,5 +128,16 @@ class PatchIT {
         assertThat(again.output()).contains("no node of shop has an update to install", "demo-held of n1 is held");
         Outcome asked = rota().rota("patch", "shop", "--reboot", "sometimes");
         assertThat(asked.exit()).isEqualTo(2);
+    }
+
+    @Test
+    @Order(5)
+    void anInstallationThatBrokeOffIsFinished() throws IOException, InterruptedException {
+        Path status = stage.directory().resolve("hosts/n3/system/var/lib/dpkg/status");
+        String libc = "Package: demo-libc\nStatus: install ok ";
+        Files.writeString(status, Files.readString(status).replace(libc + "installed", libc + "half-configured"));
+        assertThat(status).content().contains("half-configured");
+        assertThat(patch()).isZero();
+        assertThat(status).content().contains(libc + "installed");
     }
 }

@@ -58,6 +58,7 @@ phases:
       - title: start the host anew
         run: [sh, "${script.packages}", reboot, "${state}", "${reboot}"]
         exit: any
+        reject: ['^error: the host is not started anew']
         unless: [{run: [sh, "${script.packages}", rebooted, "${state}", "${boot}"]}]
         until: [{run: [sh, "${script.packages}", rebooted, "${state}", "${boot}"]}]
         every: 1s
@@ -119,6 +120,11 @@ scripts:
             *[Ss]ecurity*) show "$name" "$new" code "$origin" security ;;
             *) show "$name" "$new" code "$origin" ;;
           esac
+        done
+      # To apt a package whose installation broke off is up to date.
+      dpkg-query -W -f '${db:Status-Want} ${db:Status-Status} ${Package} ${Version}\n' | sed -nE 's/^install (half-installed|unpacked|half-configured) //p' | sort -u |
+        while read -r name new; do
+          case $planned in *"Inst $name "*) ;; *) show "$name" "$new" code dpkg "its installation is not finished" ;; esac
         done
       apt-mark showhold | while read -r name; do
         new=$(apt-cache policy "$name" | sed -n 's/^ *Candidate: //p')
@@ -273,7 +279,8 @@ scripts:
         ;;
       reboot)
         echo "starting the host anew: $3"
-        sh -c "$3"
+        # Above 128: ended by a signal, as everything is when the host goes down.
+        sh -c "$3" || [ $? -gt 128 ] || fail "the host is not started anew, since '$3' has failed: mend that or reboot by hand, then retry"
         ;;
       rebooted) [ "$(cat "$state/boot")" = none ] || [ "$(cat "$state/boot")" != "$(cat "$3")" ] ;;
       *) fail "unknown command $command" ;;

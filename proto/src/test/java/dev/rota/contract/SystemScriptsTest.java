@@ -52,6 +52,16 @@ class SystemScriptsTest {
         assertThat(judge("6.1.0-28-amd64")).isEqualTo("fact: patch.rebooted=no\n");
     }
 
+    /** Otherwise the node would wait for it, stopped, for most of an hour. */
+    @ParameterizedTest
+    @CsvSource({"true, true", "kill $$, true", "false, false", "no-such-program, false"})
+    void aRebootThatIsRefusedFailsAtOnce(String command, boolean wanted) throws IOException, InterruptedException {
+        assertThat(system.with("reboot", command)
+                        .run(Phase.INSTALL, "start the host anew")
+                        .asWanted())
+                .isEqualTo(wanted);
+    }
+
     private String judge(String running) throws IOException, InterruptedException {
         system.program("uname", "echo " + running);
         system.with("patch.reboot", "when-needed").with("rollout.id", "r1");
