@@ -29,7 +29,8 @@ final class Operator {
     /** A phase that is going to fail on a node. */
     record Fault(String node, String phase) {
         boolean caused(JsonObject hold) {
-            return Json.text(hold, "node").equals(node)
+            // One node migrates the database of all, whichever was named.
+            return (phase.equals("migrate") || Json.text(hold, "node").equals(node))
                     && Json.text(hold, "phase").equals(phase);
         }
     }

@@ -65,11 +65,16 @@ public final class Report {
         if (!fullStop && load.failedRequests() > 0) {
             all.add(load.failedRequests() + " requests failed");
         }
-        if (load.lostWrites() > 0) {
+        if (load.lostWrites() > 0 && !stillStopped(fields)) {
             all.add(load.lostWrites() + " accepted writes were lost");
         }
         fields.put("wrong", all);
         return new Report(fields, all);
+    }
+
+    /** Whether there may be nobody to ask for what was written. */
+    private static boolean stillStopped(Map<String, Object> fields) {
+        return FULL_STOP.equals(fields.get("mode")) && "held".equals(fields.get("state"));
     }
 
     /** What was not as it should be; empty when everything was. */
@@ -104,8 +109,13 @@ public final class Report {
                         figure("state"),
                         figure("seconds"),
                         figure("nodes")));
-        lines.add("clients: %s requests, %s failed, %s accepted writes lost, longest gap %s ms"
-                .formatted(figure("requests"), figure("failedRequests"), figure("lostWrites"), figure("maxGapMs")));
+        lines.add("clients: %s requests, %s failed, %s accepted writes %s, longest gap %s ms"
+                .formatted(
+                        figure("requests"),
+                        figure("failedRequests"),
+                        figure("lostWrites"),
+                        stillStopped(fields) ? "out of reach while it is held" : "lost",
+                        figure("maxGapMs")));
         if (fields.get("probe") instanceof Map<?, ?> p) {
             lines.add("outside probe: %s probes, %s failed, unavailable for %s ms, longest gap %s ms, known up to %s ms"
                     .formatted(
