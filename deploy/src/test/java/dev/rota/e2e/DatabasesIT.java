@@ -172,6 +172,15 @@ class DatabasesIT {
         }
         upgrade.make();
         String back = "put database, configuration, themes and files back, what is shared only once";
+        // A node that has failed in the middle of it is not waited for.
+        Path dump = restored.resolve("rota-dump/database.sql");
+        String whole = Files.readString(dump);
+        Files.writeString(dump, "nonsense;");
+        assertThat(commands.carryOut("nextcloud", Phase.RESTORE, true, back, values)
+                        .exit())
+                .isOne();
+        Files.writeString(dump, whole);
+        values.put("node.name", "n2");
         carryOut("nextcloud", true, back, values);
         carryOut("nextcloud", true, back, values);
     }

@@ -183,7 +183,7 @@ class NextcloudIT {
     void bothMajorsAreTakenBackAtOnceWithTheDataOfTheFirstBackup() throws IOException, InterruptedException {
         assertThat(cloud().put("kept", "2")).isTrue();
         writeFiles("after");
-        scene.takeBack();
+        scene.takeBackAtTheThirdTry();
         assertThat(Json.list(scene.rollout(), "path")).hasToString("[\"" + LAST + "\",\"" + INSTALLED + "\"]");
         scene.assertRuns(INSTALLED);
         assertThat(cloud().get("kept")).contains("1");

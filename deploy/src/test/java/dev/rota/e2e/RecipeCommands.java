@@ -74,7 +74,7 @@ final class RecipeCommands {
             throws IOException {
         Recipe loaded = BUILT_IN.find(recipe).orElseThrow();
         Map<String, String> values = new TreeMap<>(given);
-        values.putAll(Map.of("hop.id", "r-1.1.back", "node.name", "n1"));
+        Map.of("hop.id", "r-1.1.back", "node.name", "n1").forEach(values::putIfAbsent);
         for (Recipe.Parameter parameter : loaded.parameters().values()) {
             parameter.defaultValue().ifPresent(text -> values.putIfAbsent(parameter.name(), text));
         }

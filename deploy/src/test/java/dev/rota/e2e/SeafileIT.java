@@ -86,7 +86,7 @@ class SeafileIT {
         assertThat(seafile().data()).isNotEqualTo(before);
 
         scene.rota("rollouts", "abort", "files").orThrow("rota rollouts abort");
-        scene.takeBack();
+        scene.takeBackAtTheThirdTry();
         scene.assertRuns(MAINTENANCE);
         assertThat(seafile().data()).isEqualTo(before);
         seafile().heal();

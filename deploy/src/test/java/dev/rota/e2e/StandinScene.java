@@ -13,11 +13,13 @@ import dev.rota.demo.Product;
 import dev.rota.demo.Stage;
 import dev.rota.demo.Unavailable;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
+import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Assumptions;
 
 /** A coordinator, agents and the cluster of a product's stand-in, and short words for what tests do with them. */
@@ -218,6 +220,38 @@ final class StandinScene<P extends Product> implements AutoCloseable {
         }
         ended(outcome, DONE);
         return failed;
+    }
+
+    /** Takes the newest rollout back after two ways back were given up: one since a backup was away, one when a node had been started. */
+    void takeBackAtTheThirdTry() throws IOException, InterruptedException {
+        String upgrade = Json.text(rollout(), "id");
+        String[] back = {"plan", product.cluster(), "--rollback-of", upgrade, "--accept-loss"};
+        String node = product.nodes().get(0);
+        Path backup = stage.directory()
+                .resolve("rota/" + node + "-data/backups/" + upgrade + ".1/" + node + "/" + product.name() + ".tar.gz");
+        points.fail("stop", node, Points.END);
+        applyUntilHeld(planned(back), "stop");
+        Path away = Files.move(backup, stage.directory().resolve("away"));
+        retryUntilHeld("restore");
+        abortWhenAllRest();
+        Files.move(away, backup);
+
+        points.fail("start", node, Points.BEGIN);
+        applyUntilHeld(planned(back), "start");
+        abortWhenAllRest();
+        assertThat(rota("plan", product.cluster(), "--rollback-of", product.cluster(), "--accept-loss")
+                        .output())
+                .contains("DATA_HALF_CHANGED");
+        apply(planned(back), DONE);
+    }
+
+    private void abortWhenAllRest() throws IOException, InterruptedException {
+        String phase = Json.text(Json.object(rollout(), "hold"), "phase");
+        Awaitility.await("no other node is at work")
+                .atMost(Scene.LONG)
+                .until(() -> Json.list(rollout(), "nodes").asList().stream()
+                        .noneMatch(n -> Json.text(n.getAsJsonObject(), "state").equals(phase)));
+        answer("abort", ENDED_BADLY);
     }
 
     /** Takes the newest rollout back as a whole; what was written since its backups may be lost. */

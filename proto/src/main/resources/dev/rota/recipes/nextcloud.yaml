@@ -205,39 +205,8 @@ phases:
       - title: switch third-party apps off for a new major
         run: [sh, "${script.occ}", "${php}", "${root}", "${script.apps}", aside, "${rollout.id}", "${keep_apps}", "", "${reloads}/aside", "${hop.id}"]
         unless: [{run: [sh, -c, 'grep -qx "$0" "$1" || [ "$${2%%.*}" -ge "$${3%%.*}" ]', "${hop.id}", "${reloads}/aside", "${release.previous}", "${release.version}"]}]
-      # Configuration, data, themes and apps that were added stay. What the new release brings replaces what is there.
       - title: put the new release in the place of the old one
-        run:
-          - sh
-          - -c
-          - |
-            cd "$1" || exit 1
-            # What came with the old release and not with the new one; the list of its files is signed. PHP may complain in between, and no word of
-            # that is a name.
-            old=$([ ! -f "$0/core/signature.json" ] || "$2" -r '
-              $files = json_decode(file_get_contents($argv[1]), true)["hashes"];
-              foreach (array_unique(preg_replace("~/.*~", "", array_keys($files))) as $name) { echo "\ncame: $name\n"; }' -- "$0/core/signature.json" |
-              sed -n 's/^came: \([A-Za-z0-9_.-]*\)$/\1/p')
-            for entry in $old; do
-              case $entry in
-                config|data|themes|apps) ;;
-                *) [ -e "$entry" ] || rm -rf "$0/$entry" || exit 1 ;;
-              esac
-            done
-            for app in apps/*; do
-              rm -rf "$0/$app" || exit 1
-            done
-            for entry in * .[!.]*; do
-              case "$entry" in
-                '*'|'.[!.]*') ;;
-                # Each may be a link to another place.
-                config|data|themes|apps) mkdir -p "$0/$entry" && cp -a "$entry/." "$0/$entry/" || exit 1 ;;
-                *) rm -rf "$0/$entry" && cp -a "$entry" "$0/" || exit 1 ;;
-              esac
-            done
-          - "${root}"
-          - "${releases}/${release.version}/nextcloud"
-          - "${php}"
+        run: [sh, "${script.install}", "${root}", "${releases}/${release.version}/nextcloud", "${php}"]
       - title: say which artifact the installation came from
         copy: {from: "${releases}/${release.version}/.rota-artifact", to: "${root}/updater/.rota-artifact"}
   migrate:
@@ -321,6 +290,14 @@ phases:
       - title: forget who has put the database back
         run: [sh, "${script.backups}", forget, "${database}", "${database_name}", "${database_password}", "", "", "", "", "${root}/config", "${root}/themes", "${root}/apps", "${data}"]
 rollback:
+  # Without occ: the database may be broken until the backup is back.
+  install:
+    within: 30m
+    do:
+      - title: put the release of before back
+        run: [sh, "${script.install}", "${root}", "${releases}/${release.version}/nextcloud", "${php}"]
+      - title: say which artifact the installation came from
+        copy: {from: "${releases}/${release.version}/.rota-artifact", to: "${root}/updater/.rota-artifact"}
   restore:
     within: 12h
     do:
@@ -410,6 +387,34 @@ modules:
         - title: the server answers with them
           run: [sh, "${script.occ}", "${php}", "${root}", "${script.apps}", prove-back, "${reloads}/${rollout.id}", "${module.names}", ""]
 scripts:
+  install: |
+    # sh install ROOT RELEASE PHP: configuration, data, themes and apps that were added stay. What the release brings replaces what is there.
+    root=$1 release=$2 php=$3
+
+    cd "$release" || exit 1
+    # What came with the old release and not with the new one; the list of its files is signed. PHP may complain in between, and no word of
+    # that is a name.
+    old=$([ ! -f "$root/core/signature.json" ] || "$php" -r '
+      $files = json_decode(file_get_contents($argv[1]), true)["hashes"];
+      foreach (array_unique(preg_replace("~/.*~", "", array_keys($files))) as $name) { echo "\ncame: $name\n"; }' -- "$root/core/signature.json" |
+      sed -n 's/^came: \([A-Za-z0-9_.-]*\)$/\1/p')
+    for entry in $old; do
+      case $entry in
+        config|data|themes|apps) ;;
+        *) [ -e "$entry" ] || rm -rf "$root/$entry" || exit 1 ;;
+      esac
+    done
+    for app in apps/*; do
+      rm -rf "$root/$app" || exit 1
+    done
+    for entry in * .[!.]*; do
+      case "$entry" in
+        '*'|'.[!.]*') ;;
+        # Each may be a link to another place.
+        config|data|themes|apps) mkdir -p "$root/$entry" && cp -a "$entry/." "$root/$entry/" || exit 1 ;;
+        *) rm -rf "$root/$entry" && cp -a "$entry" "$root/" || exit 1 ;;
+      esac
+    done
   occ: |
     # Runs a script that has questions for Nextcloud: sh occ PHP ROOT SCRIPT ARGUMENT...
     # PHP and occ write warnings and errors where they write answers, before and behind them. So an answer counts only if the command has ended
@@ -688,7 +693,7 @@ scripts:
     if [ ! -s "$secret" ]; then
       secret=$saved_secret
     elif [ "$command" = restore ] && [ -f "$saved_secret" ]; then
-      cp -p "$secret" "$saved_secret" || exit 1
+      cp -p "$secret" "$saved_secret" && secret=$saved_secret || exit 1
     fi
     sql() {
       case $kind in
@@ -769,20 +774,25 @@ scripts:
       exit
     fi
     case $kind in
-      pgsql) ignore= conflict="on conflict do nothing" ;;
-      *) ignore=ignore conflict= ;;
+      pgsql) ignore= conflict="on conflict do nothing" quiet="set client_min_messages = warning;" ;;
+      *) ignore=ignore conflict= quiet= ;;
     esac
     claim() {
-      echo "create table if not exists rota_restore (hop varchar(190) primary key, node varchar(190), done int);
+      echo "$quiet create table if not exists rota_restore (hop varchar(190) primary key, node varchar(190), done int);
         insert $ignore into rota_restore values ('$hop', '$node', 0) $conflict;" | sql
     }
-    # PostgreSQL fails when two make the table at the same moment.
-    claim || claim || exit 1
-    first_node=$(of_hop node) && [ -n "$first_node" ] || exit 1
-    if [ "$first_node" != "$node" ]; then
-      echo "$first_node puts the database back"
-      until [ "$(of_hop done)" = 1 ]; do sleep 1; done
-    elif [ "$(of_hop done)" != 1 ]; then
+    while :; do
+      # PostgreSQL fails when two make the table at the same moment.
+      { claim || claim; } && first_node=$(of_hop node) && finished=$(of_hop done) || exit 1
+      if [ "$first_node" = "$node" ] || [ "$finished" = 1 ]; then break; fi
+      [ "$first_node" = "$named" ] || echo "$first_node puts the database back"
+      named=$first_node
+      sleep 1
+    done
+    if [ "$finished" != 1 ]; then
+      # After a failure one of those that wait has a try.
+      give_up() { echo "delete from rota_restore where hop = '$hop' and done = 0;" | sql; }
+      trap give_up EXIT
       statements=$(drops) && printf '%s\n' "$statements" | sql && sql <"$dump" || exit 1
       directories "$@"
       echo "update rota_restore set done = 1 where hop = '$hop';" | sql || exit 1

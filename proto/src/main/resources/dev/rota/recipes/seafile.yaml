@@ -428,7 +428,9 @@ scripts:
       yes '' | "./$name" >"$done.out" 2>&1
       code=$?
       cat "$done.out"
-      if grep 'Failed to execute sql' "$done.out" | grep -qvE "$harmless" || grep -q '\[ERROR\]' "$done.out"; then code=1; fi
+      cause=$({ grep -a '\[ERROR\]' "$done.out"; grep -a 'Failed to execute sql' "$done.out" | grep -avE "$harmless"; } | head -n 1)
+      # Their own last words are that all went well.
+      if [ -n "$cause" ]; then printf 'error: %s: %s\n' "$name" "$cause"; code=1; fi
       if [ $code != 0 ]; then
         configuration_back
         exit $code
@@ -448,7 +450,7 @@ scripts:
     if [ ! -s "$options" ]; then
       options=$saved_options
     elif [ "$command" = restore ] && [ -f "$saved_options" ]; then
-      cp -p "$options" "$saved_options" || exit 1
+      cp -p "$options" "$saved_options" && options=$saved_options || exit 1
     fi
     sql() { "$client" --defaults-extra-file="$options" --batch --skip-column-names "$@"; }
     of_hop() { sql "$first" -e "select $1 from rota_restore where hop = '$hop'"; }
@@ -508,13 +510,18 @@ scripts:
       done
       exit
     fi
-    sql "$first" -e "create table if not exists rota_restore (hop varchar(190) primary key, node varchar(190), done int);
-      insert ignore into rota_restore values ('$hop', '$node', 0)" || exit 1
-    first_node=$(of_hop node) && [ -n "$first_node" ] || exit 1
-    if [ "$first_node" != "$node" ]; then
-      echo "$first_node puts the databases back"
-      until [ "$(of_hop done)" = 1 ]; do sleep 1; done
-    elif [ "$(of_hop done)" != 1 ]; then
+    while :; do
+      sql "$first" -e "create table if not exists rota_restore (hop varchar(190) primary key, node varchar(190), done int);
+        insert ignore into rota_restore values ('$hop', '$node', 0)" && first_node=$(of_hop node) && finished=$(of_hop done) || exit 1
+      if [ "$first_node" = "$node" ] || [ "$finished" = 1 ]; then break; fi
+      [ "$first_node" = "$named" ] || echo "$first_node puts the databases back"
+      named=$first_node
+      sleep 1
+    done
+    if [ "$finished" != 1 ]; then
+      # After a failure one of those that wait has a try.
+      give_up() { sql "$first" -e "delete from rota_restore where hop = '$hop' and done = 0"; }
+      trap give_up EXIT
       for database in $databases; do
         echo "== $database"
         # Tables the newer release has added would be in the way of the next upgrade.

@@ -75,11 +75,11 @@ class SeafileScriptsTest {
 
     @Test
     void aStatementThatFailsIsAFailureAndNothingFollows() throws IOException, InterruptedException {
-        script("upgrade_8.0_9.0.sh", "echo '[WARNING] Failed to execute sql: x'");
+        script("upgrade_8.0_9.0.sh", "echo '[WARNING] Failed to execute sql: x'; echo Upgraded successfully.");
         script("upgrade_9.0_10.0.sh", note("10.0"));
         Ended ended = migrate("upgrade_8.0_9.0.sh upgrade_9.0_10.0.sh");
         assertThat(ended.code()).isEqualTo(1);
-        assertThat(ended.output()).contains("Failed to execute sql: x");
+        assertThat(ended.output()).endsWith("Failed to execute sql: x\n");
         assertThat(ran()).isEmpty();
     }
 

@@ -48,19 +48,22 @@ final class BackLayout {
      *
      * @param stopped nodes whose product does not run: nothing to ask whether it is fit, or to drain, and often nothing that could back it
      *     up. Their backup is read before it is put back
+     * @param arrived nodes that have the release to go back to already, and would be checked for the other one
      * @param backup no node is backed up
      * @param install the release that is there stays
      */
-    record LeftOut(Set<String> stopped, boolean backup, boolean install) {
-        /** Copies the set. */
+    record LeftOut(Set<String> stopped, Set<String> arrived, boolean backup, boolean install) {
+        /** Copies the sets. */
         LeftOut {
             stopped = Set.copyOf(stopped);
+            arrived = Set.copyOf(arrived);
         }
 
         private boolean phase(String node, Phase phase, boolean backsUpStopped) {
             return switch (phase) {
                 case BACKUP -> backup || (stopped.contains(node) && !backsUpStopped);
-                case CHECK, DRAIN -> stopped.contains(node);
+                case CHECK -> stopped.contains(node) || arrived.contains(node);
+                case DRAIN -> stopped.contains(node);
                 case STAGE, INSTALL, MIGRATE -> install;
                 default -> false;
             };

@@ -1,5 +1,6 @@
 package dev.rota.coordinator.plan;
 
+import dev.rota.contract.Phase;
 import dev.rota.contract.Version;
 import dev.rota.coordinator.domain.Inventory;
 import dev.rota.coordinator.domain.ManualStep;
@@ -72,8 +73,8 @@ public final class BackPlanner {
         boolean begun = false;
         for (Leg leg : legs()) {
             if (!begun) {
-                refused = versionsOf(leg.newest());
-                boolean untouched = running(leg.done().hop().to()).isEmpty();
+                refused = versionsOf(leg);
+                boolean untouched = running(leg.done().hop().to()).isEmpty() && !leftStopped(leg.done());
                 if (refused.isEmpty() && untouched && leg.way() == Reversibility.REVERSIBLE) {
                     continue;
                 }
@@ -92,6 +93,13 @@ public final class BackPlanner {
                         .<PlanResult>map(r -> r)
                         .orElseGet(() -> new Planned(putBack.whole(
                                 planned, batches, manual, request.policy().with(places.turns(bounds)))));
+    }
+
+    /** A node that was not started after an installation had begun may have half of each release, whichever its files name. */
+    private boolean leftStopped(RolledOut.Done done) {
+        return done.hop().mode() == Mode.FULL_STOP
+                && done.phases().contains(Phase.INSTALL)
+                && !standing.stopped().isEmpty();
     }
 
     /** What is taken back at once: a hop, or several with the oldest one's backup; {@code newest} is the last of them as it was. */
@@ -171,14 +179,30 @@ public final class BackPlanner {
                                             + " --from' loads the module files of before again"
                                     : ", and only restarted it")));
         }
-        return tooOld(past, in.cluster());
+        return halfChanged().or(() -> tooOld(past, in.cluster()));
     }
 
-    private Optional<Refused> versionsOf(RolledOut.Done done) {
+    private Optional<Refused> halfChanged() {
+        String plan = "'rota plan " + in.cluster().name();
+        return past.halfChangedBy()
+                .map(by -> new Refused(
+                        "DATA_HALF_CHANGED",
+                        "rollout " + past.id() + " began with data that " + by + " had left half changed, and taking it"
+                                + " back would put that into service. If " + past.id() + " was given up, " + plan
+                                + " --rollback-of "
+                                + past.plan().takesBack().orElse(by) + "' finishes its work; after that, " + plan
+                                + " --to VERSION' upgrades"));
+    }
+
+    private Optional<Refused> versionsOf(Leg leg) {
+        RolledOut.Done done = leg.newest();
+        // The last is where a way back that was given up may have brought a node.
+        List<Version> expected =
+                List.of(done.hop().to(), done.hop().from(), leg.done().hop().from());
         TreeSet<String> strange = new TreeSet<>();
         for (Inventory.Node n : in.cluster().nodes()) {
             Version v = standing.version(n);
-            if (!v.equals(done.hop().to()) && !v.equals(done.hop().from())) {
+            if (!expected.contains(v)) {
                 strange.add(n.name() + " runs " + v);
             }
         }
@@ -241,7 +265,9 @@ public final class BackPlanner {
         if (tight.isPresent()) {
             return tight;
         }
-        List<Plan.Batch> own = putBack.layout(decided.mode(), order, restored.keySet(), false);
+        List<String> arrived =
+                first ? running(hop.from()).stream().map(Inventory.Node::name).toList() : List.of();
+        List<Plan.Batch> own = putBack.layout(decided.mode(), order, restored.keySet(), arrived, false);
         int start = batches.size();
         byHand(done, start + ManualSteps.firstEffect(own));
         if (decided.mode() == Mode.SOFT) {

@@ -82,15 +82,16 @@ final class PutBack {
      * Lays a hop out.
      *
      * @param order in which nodes are taken out; the last one comes up first
+     * @param arrived nodes that have the release the hop leads to already
      * @param same the release stays what it is, and is not installed
      */
-    List<Plan.Batch> layout(Mode mode, List<String> order, Set<String> restored, boolean same) {
+    List<Plan.Batch> layout(Mode mode, List<String> order, Set<String> restored, List<String> arrived, boolean same) {
         BackLayout layout = new BackLayout(
                 in.recipe(),
                 order,
                 restored,
                 estimates(),
-                new BackLayout.LeftOut(Set.copyOf(standing.stopped()), loss.now(), same));
+                new BackLayout.LeftOut(Set.copyOf(standing.stopped()), Set.copyOf(arrived), loss.now(), same));
         if (mode == Mode.SOFT) {
             return layout.soft();
         }

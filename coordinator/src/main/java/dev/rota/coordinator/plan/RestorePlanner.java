@@ -140,7 +140,8 @@ public final class RestorePlanner {
         return "no rollout has made a verified backup"
                 + (what.backup().isEmpty()
                         ? " of " + what.node() + " with the release that is installed"
-                        : " " + what.backup() + " of " + what.node())
+                        : " " + what.backup() + " of " + what.node()
+                                + " (one of data that was left half changed does not count)")
                 + (known.isEmpty() ? "; there is none of that node" : "; known are " + known);
     }
 
@@ -179,7 +180,7 @@ public final class RestorePlanner {
                 .sorted(Comparator.comparing(this::healthy))
                 .toList());
         order.add(node);
-        return putBack.layout(Mode.FULL_STOP, order, Set.of(node), true);
+        return putBack.layout(Mode.FULL_STOP, order, Set.of(node), List.of(), true);
     }
 
     private boolean healthy(String other) {

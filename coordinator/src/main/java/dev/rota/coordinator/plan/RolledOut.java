@@ -17,9 +17,10 @@ import java.util.SortedMap;
  *
  * @param id of the rollout
  * @param state its status in a word, if it has not ended
- * @param later a rollout of the same cluster that was started after it
- * @param hops those that were begun, in order
+ * @param later a rollout of the same cluster that was started after it, and is no way back from it that was given up
+ * @param hops those that were begun and are not taken back yet, in order
  * @param left the release it has left on each node, as far as that is certain
+ * @param halfChangedBy the rollout in whose unfinished migration or restore it has found the data
  */
 public record RolledOut(
         String id,
@@ -27,7 +28,8 @@ public record RolledOut(
         Optional<String> state,
         Optional<String> later,
         List<Done> hops,
-        Map<String, Version> left) {
+        Map<String, Version> left,
+        Optional<String> halfChangedBy) {
     /** Copies the collections. */
     public RolledOut {
         hops = List.copyOf(hops);

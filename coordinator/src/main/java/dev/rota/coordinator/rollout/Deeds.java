@@ -28,7 +28,7 @@ import java.util.stream.Stream;
 
 /** What a rollout has done to its cluster, read from its history. */
 public final class Deeds {
-    private static final Set<Phase> CHANGES_DATA = EnumSet.of(Phase.MIGRATE, Phase.RESTORE);
+    static final List<Phase> CHANGES_DATA = List.of(Phase.MIGRATE, Phase.RESTORE);
 
     private final RolloutState state;
 
@@ -38,10 +38,9 @@ public final class Deeds {
 
     /** Of a rollout, for a plan that takes it back. */
     public static RolledOut of(CoordinatorState all, RolloutState state) {
-        Optional<String> later = all.inOrder().stream()
-                .dropWhile(r -> !r.id().equals(state.id()))
-                .skip(1)
-                .filter(r -> r.plan().cluster().equals(state.plan().cluster()))
+        Succession succession = new Succession(all, state);
+        Set<String> takenBack = succession.hopsTakenBack();
+        Optional<String> later = succession.later().stream()
                 .filter(r -> r.plan().staysAsItIs() ? loadsTheSame(all, r, state) : !leftAllAsItWas(r))
                 .map(RolloutState::id)
                 .reduce((a, b) -> b);
@@ -52,8 +51,17 @@ public final class Deeds {
                         ? Optional.empty()
                         : Optional.of(state.status().label()),
                 later,
-                new Deeds(state).hops(),
-                left(state));
+                new Deeds(state)
+                        .hops().stream()
+                                .takeWhile(done -> !takenBack.contains(done.id()))
+                                .toList(),
+                left(succession.attempts().stream().reduce(state, (a, b) -> b)),
+                succession.halfChangedBy());
+    }
+
+    /** Whether it has begun to migrate or restore in the hop it has got to. */
+    static boolean changesDataInItsHop(RolloutState state) {
+        return new Deeds(state).phases(state.hop()).stream().anyMatch(CHANGES_DATA::contains);
     }
 
     /** It has changed modules that the other reload has changed, and was not taken back itself. */
@@ -101,7 +109,7 @@ public final class Deeds {
     }
 
     /** It has ended with every node on the release and with the data it had before; whether all serve is seen when a plan is made. */
-    private static boolean leftAllAsItWas(RolloutState r) {
+    static boolean leftAllAsItWas(RolloutState r) {
         SortedMap<String, Version> left = left(r);
         return r.status().ended()
                 && r.plan().members().stream()
@@ -143,17 +151,21 @@ public final class Deeds {
         return hop.firstBatch() == 0 ? state.plan().member(node).version() : hop.from();
     }
 
-    /** The backups of a node that the cluster's rollouts have made, newest first. */
+    /** The backups of a node that the cluster's rollouts have made, newest first; not those of data that was half changed. */
     public static List<Saved> saved(CoordinatorState all, String cluster, String node) {
         List<Saved> saved = new ArrayList<>();
-        all.inOrder().stream()
-                .filter(r -> r.plan().cluster().equals(cluster))
-                .forEach(r -> new Deeds(r)
-                        .hops()
-                        .forEach(done -> Optional.ofNullable(done.backups().get(node))
-                                .ifPresent(b -> saved.add(
-                                        0,
-                                        new Saved(r.id(), done.id(), done.hop().from(), b)))));
+        for (RolloutState r : all.inOrder()) {
+            if (!r.plan().cluster().equals(cluster)) {
+                continue;
+            }
+            boolean halfChanged = new Succession(all, r).halfChangedBy().isPresent();
+            for (RolledOut.Done done : new Deeds(r).hops()) {
+                TakenBack.Backup backup = done.backups().get(node);
+                if (backup != null && !(halfChanged && done.hop().firstBatch() == 0)) {
+                    saved.add(0, new Saved(r.id(), done.id(), done.hop().from(), backup));
+                }
+            }
+        }
         return saved;
     }
 

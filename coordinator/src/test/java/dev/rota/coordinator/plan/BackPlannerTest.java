@@ -74,7 +74,8 @@ class BackPlannerTest {
                     Optional.empty(),
                     Optional.empty(),
                     List.of(new RolledOut.Done("chat-7.1", hop, Set.copyOf(done), started, saved, List.of())),
-                    Map.of());
+                    Map.of(),
+                    Optional.empty());
         }
 
         PlanResult back(RolledOut past) {
@@ -235,7 +236,8 @@ class BackPlannerTest {
                 Optional.empty(),
                 Optional.empty(),
                 List.of(first.hops().get(0), last),
-                Map.of()));
+                Map.of(),
+                Optional.empty()));
 
         assertThat(plan.hops()).singleElement().satisfies(hop -> {
             assertThat(hop.from() + " to " + hop.to()).isEqualTo("1.2 to 1.0");
@@ -282,7 +284,7 @@ class BackPlannerTest {
     }
 
     private static RolledOut left(RolledOut past, Map<String, Version> left) {
-        return new RolledOut(past.id(), past.plan(), past.state(), past.later(), past.hops(), left);
+        return new RolledOut(past.id(), past.plan(), past.state(), past.later(), past.hops(), left, Optional.empty());
     }
 
     @Test
@@ -418,11 +420,23 @@ class BackPlannerTest {
         Story story = soft();
         RolledOut past = story.past(ALL, IN_ORDER, "n1");
         assertThat(story.refused(new RolledOut(
-                                past.id(), past.plan(), Optional.of("held"), Optional.empty(), past.hops(), Map.of()))
+                                past.id(),
+                                past.plan(),
+                                Optional.of("held"),
+                                Optional.empty(),
+                                past.hops(),
+                                Map.of(),
+                                Optional.empty()))
                         .code())
                 .isEqualTo("NOT_ENDED");
-        PlanResult.Refused old = story.refused(
-                new RolledOut(past.id(), past.plan(), Optional.empty(), Optional.of("chat-8"), past.hops(), Map.of()));
+        PlanResult.Refused old = story.refused(new RolledOut(
+                past.id(),
+                past.plan(),
+                Optional.empty(),
+                Optional.of("chat-8"),
+                past.hops(),
+                Map.of(),
+                Optional.empty()));
         assertThat(old.code()).isEqualTo("ROLLOUT_TOO_OLD");
         assertThat(old.sentence()).contains("chat-8", "take back chat-8 first");
     }

@@ -79,7 +79,8 @@ final class Backwards {
                 Optional.empty(),
                 List.of(new RolledOut.Done(
                         "r0.1", done.hops().get(0), EnumSet.allOf(Phase.class), List.of(names), saved, List.of())),
-                Map.of());
+                Map.of(),
+                Optional.empty());
         PlanResult result = BackPlanner.plan(now.inputs(), now.request(), past, new Loss(true, false));
         if (!(result instanceof PlanResult.Planned planned)) {
             throw new AssertionError("no plan: " + result);
