@@ -13,8 +13,9 @@ final class ActionReader {
 
     private static final List<String> KINDS = List.of(
             "run", "fetch", "unpack", "link", "copy", "archive", "restore", "remove", "service", "proxy", "http",
-            "wait");
+            "wait", "package");
     private static final int MAX_KEEP = 1000;
+    private static final int DEFAULT_KEEP = 3;
 
     private final TemplateCheck templates;
     private final RequestReader requests;
@@ -71,9 +72,25 @@ final class ActionReader {
                         paths(node),
                         node.map().get("keep").map(n -> n.integer(0, MAX_KEEP)).orElse(0));
             }
+            case "package" -> packages(node.map());
             case "service" -> service(node);
             default -> waiting(map, node);
         };
+    }
+
+    private Work packages(YamlMap map) {
+        Work.Packages.Operation operation = Work.Packages.Operation.valueOf(
+                map.require("do").oneOf("stage", "install", "clean").toUpperCase(Locale.ROOT));
+        switch (operation) {
+            case STAGE -> map.allowOnly("do", "name", "to");
+            case INSTALL -> map.allowOnly("do", "name");
+            case CLEAN -> map.allowOnly("do", "name", "keep");
+        }
+        return new Work.Packages(
+                operation,
+                templates.word(map.require("name")),
+                map.get("to").map(templates::path),
+                map.get("keep").map(n -> n.integer(1, MAX_KEEP)).orElse(DEFAULT_KEEP));
     }
 
     private Work service(YamlNode node) {

@@ -26,11 +26,19 @@ final class ProxyReader {
         }
         Optional<String> server = map.get("server").map(templates::word);
         Optional<String> page = map.get("page").map(templates::path);
-        ProxyState state = state(map.require("do"), page.isPresent());
+        ProxyState state = state(map.require("do"), page.isPresent(), map.has("haproxy"));
         if (map.has("haproxy")) {
-            map.allowOnly("haproxy", "backend", "server", "page", "do");
+            map.allowOnly("haproxy", "backend", "server", "page", "do", "authorization");
+            if (page.isPresent() && Work.Haproxy.isUrl(map.require("haproxy").string())) {
+                map.problem("a page needs haproxy's admin socket; the statistics page cannot change a map");
+            }
             return new Work.Haproxy(
-                    socket(map.require("haproxy")), templates.word(map.require("backend")), server, page, state);
+                    socket(map.require("haproxy")),
+                    templates.word(map.require("backend")),
+                    server,
+                    page,
+                    state,
+                    map.get("authorization").map(templates::text).orElse(""));
         }
         map.allowOnly("nginx", "server", "page", "do", "program");
         return new Work.Nginx(
@@ -42,13 +50,19 @@ final class ProxyReader {
     }
 
     /** A page is there or not; nothing of it can be drained. */
-    private static ProxyState state(YamlNode node, boolean page) {
-        String word = page ? node.oneOf("maintenance", "ready") : node.oneOf("drain", "ready", "maintenance");
+    private static ProxyState state(YamlNode node, boolean page, boolean haproxy) {
+        String word = page
+                ? node.oneOf("maintenance", "ready")
+                : haproxy
+                        ? node.oneOf("drain", "ready", "maintenance", "check")
+                        : node.oneOf("drain", "ready", "maintenance");
         return ProxyState.valueOf(word.toUpperCase(Locale.ROOT));
     }
 
     private String socket(YamlNode node) {
         String socket = node.string();
-        return socket.startsWith("/") || socket.startsWith("${") ? templates.word(node) : templates.address(node);
+        return socket.startsWith("/") || socket.startsWith("${") || Work.Haproxy.isUrl(socket)
+                ? templates.word(node)
+                : templates.address(node);
     }
 }

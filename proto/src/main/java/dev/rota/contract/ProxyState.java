@@ -9,7 +9,9 @@ public enum ProxyState {
     /** In service. */
     READY,
     /** Out of service; clients are shown the maintenance page where nobody else serves them. */
-    MAINTENANCE;
+    MAINTENANCE,
+    /** Changes nothing, and fails unless the server is in service. Only for haproxy. */
+    CHECK;
 
     /** The word in the recipe file. */
     public String label() {

@@ -95,7 +95,7 @@ final class RecipeWarnings {
     /** The agent itself waits for the end of a daemon it knows by its process id file, and for what it has told a proxy. */
     private static boolean isProven(Recipe.Action action) {
         return !action.until().isEmpty()
-                || action.work() instanceof Work.Haproxy
+                || (action.work() instanceof Work.Haproxy proxy && proxy.state() != ProxyState.CHECK)
                 || action.work() instanceof Work.Nginx
                 || (action.work() instanceof Work.Service service
                         && service.verb() == Work.Service.Verb.STOP

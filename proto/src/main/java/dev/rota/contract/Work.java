@@ -80,6 +80,32 @@ public sealed interface Work {
         }
     }
 
+    /**
+     * Stages, installs or cleans up the apt or dnf packages of {@code ${release.version}}. Runs as the agent's own user.
+     *
+     * @param name the package whose version is the product's version
+     * @param to where {@code stage} extracts the packages that will be installed
+     * @param keep how many releases {@code clean} keeps
+     */
+    record Packages(Operation operation, String name, Optional<String> to, int keep) implements Work {
+        /** What to do with the packages. */
+        public enum Operation {
+            STAGE,
+            INSTALL,
+            CLEAN
+        }
+
+        @Override
+        public String kind() {
+            return "package";
+        }
+
+        @Override
+        public String describe() {
+            return operation.name().toLowerCase(Locale.ROOT) + " package " + name;
+        }
+    }
+
     /** Points a symbolic link at a target, atomically; the old target is kept as {@code <link>.previous}. */
     record Link(String link, String target) implements Work {
         @Override
@@ -185,12 +211,36 @@ public sealed interface Work {
     /**
      * Takes a server out of haproxy, puts it back, or shows a page instead of a whole backend, through haproxy's runtime API.
      *
-     * @param socket {@code host:port} or path of a stats socket with {@code level admin}
+     * @param socket {@code host:port} or path of a stats socket with {@code level admin}, or the URL of the statistics page
      * @param server name of the server in the backend; empty: it is about the page
      * @param page the map file in which a backend that is there shows its page; empty: it is about the server
+     * @param authorization the Authorization header for the statistics page, or empty; a secret
      */
-    record Haproxy(String socket, String backend, Optional<String> server, Optional<String> page, ProxyState state)
+    record Haproxy(
+            String socket,
+            String backend,
+            Optional<String> server,
+            Optional<String> page,
+            ProxyState state,
+            String authorization)
             implements Work {
+        /** An action without credentials. */
+        public Haproxy(
+                String socket, String backend, Optional<String> server, Optional<String> page, ProxyState state) {
+            this(socket, backend, server, page, state, "");
+        }
+
+        /** Whether an address names the statistics page rather than a socket. */
+        public static boolean isUrl(String address) {
+            return address.startsWith("http://") || address.startsWith("https://");
+        }
+
+        /** Omits the credentials. */
+        @Override
+        public String toString() {
+            return describe();
+        }
+
         @Override
         public String kind() {
             return "proxy";

@@ -25,6 +25,11 @@ public final class Expansion {
         return "".equals(values.get(name));
     }
 
+    /** The values by name. */
+    public Map<String, String> asMap() {
+        return values;
+    }
+
     /** A text with its values. */
     public String text(String template) {
         return Template.expand(template, values);
@@ -94,7 +99,16 @@ public final class Expansion {
                     text(w.directory()));
         }
         if (work instanceof Work.Haproxy w) {
-            return new Work.Haproxy(text(w.socket()), text(w.backend()), text(w.server()), text(w.page()), w.state());
+            return new Work.Haproxy(
+                    text(w.socket()),
+                    text(w.backend()),
+                    text(w.server()),
+                    text(w.page()),
+                    w.state(),
+                    text(w.authorization()));
+        }
+        if (work instanceof Work.Packages w) {
+            return new Work.Packages(w.operation(), text(w.name()), text(w.to()), w.keep());
         }
         if (work instanceof Work.Nginx w) {
             return new Work.Nginx(text(w.file()), text(w.server()), text(w.page()), texts(w.program()), w.state());

@@ -14,7 +14,7 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 
 /**
- * Tells haproxy through its runtime API what to do with a server or a backend, and waits until that is so: a server is drained when
+ * Tells haproxy what to do with a server or a backend, and waits until that is so: a server is drained when
  * it has no session left, and ready when haproxy finds it well.
  */
 final class HaproxyAction implements Action<Work.Haproxy> {
@@ -26,10 +26,16 @@ final class HaproxyAction implements Action<Work.Haproxy> {
     public Done perform(Work.Haproxy work, Task task) throws ActionFailure, IOException, InterruptedException {
         HaproxySocket socket = new HaproxySocket(work.socket(), task.deadline());
         Instant begun = task.context().clock().instant();
+        boolean http = Work.Haproxy.isUrl(work.socket());
         if (work.page().isPresent()) {
+            if (http) {
+                throw new ActionFailure(
+                        Code.BAD_REQUEST, "a page needs haproxy's admin socket, not its statistics page");
+            }
             page(work, work.page().get(), socket);
         } else {
-            server(work, work.server().orElse(""), socket, task.deadline());
+            HaproxyAdmin admin = http ? new HaproxyStatisticsPage(work.socket(), work.authorization()) : socket;
+            server(work, work.server().orElse(""), admin, task.deadline());
         }
         Instant now = task.context().clock().instant();
         return new Done(now, Duration.between(begun, now).toMillis(), Map.of(), "");
@@ -56,19 +62,20 @@ final class HaproxyAction implements Action<Work.Haproxy> {
         return entries.lines().anyMatch(line -> line.matches("\\S+ " + Pattern.quote(backend) + " .*"));
     }
 
-    private static void server(Work.Haproxy work, String server, HaproxySocket socket, Deadline deadline)
+    private static void server(Work.Haproxy work, String server, HaproxyAdmin admin, Deadline deadline)
             throws ActionFailure, IOException, InterruptedException {
         String name = work.backend() + "/" + server;
         switch (work.state()) {
-            case DRAIN -> socket.tell("set server " + name + " state drain");
-            case READY -> socket.tell("set server " + name + " state ready");
+            case DRAIN -> admin.setState(work.backend(), server, "drain");
+            case READY -> admin.setState(work.backend(), server, "ready");
             case MAINTENANCE -> {
-                socket.tell("set server " + name + " state maint");
-                socket.tell("shutdown sessions server " + name);
+                admin.setState(work.backend(), server, "maint");
+                admin.closeSessions(work.backend(), server);
             }
+            case CHECK -> {}
         }
         while (true) {
-            Optional<String> missing = missing(work.state(), row(socket, work.backend(), server));
+            Optional<String> missing = missing(work.state(), row(admin, work.backend(), server));
             if (missing.isEmpty()) {
                 return;
             }
@@ -81,18 +88,22 @@ final class HaproxyAction implements Action<Work.Haproxy> {
 
     private static Optional<String> missing(ProxyState state, Map<String, String> row) {
         String status = row.getOrDefault("status", "");
-        if (state == ProxyState.READY) {
+        if (state == ProxyState.READY || state == ProxyState.CHECK) {
             boolean up = status.equals("UP") || status.equals("no check");
             return up ? Optional.empty() : Optional.of("is " + status + ", not UP");
+        }
+        // haproxy shows a draining server that fails its checks as DOWN or NOLB.
+        if (!status.matches(state == ProxyState.DRAIN ? "(DRAIN|MAINT|DOWN|NOLB).*" : "MAINT.*")) {
+            return Optional.of("is " + status + ", not " + (state == ProxyState.DRAIN ? "DRAIN" : "MAINT"));
         }
         String sessions = row.getOrDefault("scur", "");
         return sessions.equals("0") ? Optional.empty() : Optional.of("still has " + sessions + " sessions");
     }
 
     /** The server's line of haproxy's statistics, by column. */
-    private static Map<String, String> row(HaproxySocket socket, String backend, String server)
+    private static Map<String, String> row(HaproxyAdmin admin, String backend, String server)
             throws ActionFailure, IOException {
-        List<String> lines = socket.ask("show stat").lines().toList();
+        List<String> lines = admin.statistics().lines().toList();
         List<String> names = lines.isEmpty() ? List.of() : cells(lines.get(0).replaceFirst("^# ", ""));
         for (String line : lines) {
             Map<String, String> row = new HashMap<>();

@@ -15,7 +15,7 @@ import java.time.Duration;
 import java.util.Locale;
 
 /** One command after the other for haproxy's runtime API; each has a connection of its own, which haproxy closes behind its answer. */
-final class HaproxySocket {
+final class HaproxySocket implements HaproxyAdmin {
     private static final Duration LIMIT = Duration.ofSeconds(5);
     private static final int MAX_ANSWER = 4 * 1024 * 1024;
 
@@ -26,6 +26,21 @@ final class HaproxySocket {
     HaproxySocket(String address, Deadline deadline) {
         this.address = address;
         this.deadline = deadline;
+    }
+
+    @Override
+    public void setState(String backend, String server, String state) throws ActionFailure, IOException {
+        tell("set server " + backend + "/" + server + " state " + state);
+    }
+
+    @Override
+    public void closeSessions(String backend, String server) throws ActionFailure, IOException {
+        tell("shutdown sessions server " + backend + "/" + server);
+    }
+
+    @Override
+    public String statistics() throws ActionFailure, IOException {
+        return ask("show stat");
     }
 
     /** Gives an order, which haproxy answers with nothing, or with what is wrong with it. */

@@ -13,6 +13,7 @@ import java.net.URL;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
@@ -31,7 +32,7 @@ final class HttpClient {
     private HttpClient() {}
 
     /** What came back. */
-    record Answer(int status, String body) {}
+    record Answer(int status, String body, String location) {}
 
     /**
      * Sends an expanded request and reads the answer.
@@ -56,7 +57,10 @@ final class HttpClient {
             sendBody(connection, request.body());
             int status = connection.getResponseCode();
             @Nullable InputStream stream = status >= 400 ? connection.getErrorStream() : connection.getInputStream();
-            return new Answer(status, stream == null ? "" : read(stream, end));
+            return new Answer(
+                    status,
+                    stream == null ? "" : read(stream, end),
+                    Objects.requireNonNullElse(connection.getHeaderField("Location"), ""));
         } finally {
             connection.disconnect();
         }

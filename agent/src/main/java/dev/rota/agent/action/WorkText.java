@@ -40,7 +40,10 @@ final class WorkText {
             return w.keep() == 0 ? List.of(paths) : List.of(paths, "the newest " + w.keep() + " entries stay");
         }
         if (work instanceof Work.Haproxy w) {
-            return List.of(w.describe(), "through " + w.socket());
+            return List.of(w.describe(), "through " + HaproxyStatisticsPage.redacted(w.socket()));
+        }
+        if (work instanceof Work.Packages w && w.to().isPresent()) {
+            return List.of(w.describe(), "extract to " + w.to().get());
         }
         if (work instanceof Work.Nginx w) {
             return List.of(w.describe(), "by " + w.file() + ", then " + command(w.program()) + " -t and -s reload");
