@@ -1,0 +1,78 @@
+package dev.rota.coordinator.runtime;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.rota.coordinator.codec.SnapshotCodec;
+import dev.rota.coordinator.journal.RaftJournal;
+import dev.rota.coordinator.port.JournalException;
+import dev.rota.coordinator.rollout.CoordinatorState;
+import dev.rota.coordinator.rollout.Ledger;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.zip.ZipEntry;
+import java.util.zip.ZipInputStream;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/**
+ * Journals written by release d9bb2f7 replay to the state that release gave them. A failure means that a change to the engine rewrites
+ * stored history. The README beside the recordings says how they were made.
+ */
+class ReleasedDataTest {
+    private static final Path RECORDINGS = Path.of("src/test/resources/released/d9bb2f7");
+
+    @TempDir
+    private Path data;
+
+    @ParameterizedTest
+    @CsvSource({
+        "succeeded, upgrade succeeded",
+        "full-stop, upgrade succeeded",
+        "retried, upgrade succeeded",
+        "held, upgrade held",
+        "rolled-back, rollback succeeded",
+        "rolled-back-by-policy, upgrade rolled-back",
+        "windowed, upgrade succeeded",
+        "scripted, restart succeeded",
+        "patched, patch succeeded"
+    })
+    void opensWithTheStateItWasClosedWith(String recording, String rollout) throws IOException, JournalException {
+        unpack(recording);
+
+        CoordinatorState replayed = replay();
+
+        assertThat(replayed.inOrder())
+                .map(r -> r.plan().operation() + " " + r.status().label())
+                .contains(rollout);
+        assertThat(replayed).isEqualTo(SnapshotCodec.decode(Files.readAllBytes(data.resolve("state"))));
+    }
+
+    private CoordinatorState replay() throws JournalException {
+        List<Throwable> failures = new CopyOnWriteArrayList<>();
+        try (RaftJournal journal = new RaftJournal(data.resolve("journal"), "c1", Optional.empty())) {
+            Replica replica = new Replica(
+                    journal, leader -> {}, failures::add, Ledger::apply, (index, entry, before, after) -> {});
+            journal.start(replica);
+            journal.barrier().toCompletableFuture().join();
+            assertThat(failures).isEmpty();
+            return replica.state();
+        }
+    }
+
+    private void unpack(String recording) throws IOException {
+        try (ZipInputStream zip = new ZipInputStream(Files.newInputStream(RECORDINGS.resolve(recording + ".zip")))) {
+            for (ZipEntry entry = zip.getNextEntry(); entry != null; entry = zip.getNextEntry()) {
+                if (entry.isDirectory()) {
+                    Files.createDirectories(data.resolve(entry.getName()));
+                } else {
+                    Files.copy(zip, data.resolve(entry.getName()));
+                }
+            }
+        }
+    }
+}

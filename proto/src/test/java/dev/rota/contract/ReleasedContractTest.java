@@ -1,0 +1,58 @@
+package dev.rota.contract;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.PrintWriter;
+import java.io.StringWriter;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.spi.ToolProvider;
+import java.util.zip.GZIPInputStream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Code and recipes written against release d9bb2f7 keep working. Never regenerate the files read here. */
+class ReleasedContractTest {
+    private static final Path RELEASED = Path.of("src/test/resources/released/d9bb2f7");
+
+    /** The file lists each public class, followed by its members as {@code javap -protected} printed them. */
+    @Test
+    void everyPublicSignatureStillExists() throws IOException {
+        List<String> classes =
+                List.of(Files.readString(RELEASED.resolve("contract.txt")).split("\n(?=\\S)"));
+
+        assertThat(classes).hasSizeGreaterThan(50).allSatisfy(released -> {
+            String name = released.lines().findFirst().orElseThrow();
+            List<String> current = signatures(name);
+            assertThat(current).as("%s is public", name).anyMatch(line -> line.startsWith("public "));
+            assertThat(released.lines().skip(1).filter(member -> !current.contains(member)))
+                    .as("members missing from %s", name)
+                    .isEmpty();
+        });
+    }
+
+    @Test
+    void aCopyOfTheReleasedEjabberdRecipeLoadsWithTheSameDigest(@TempDir Path directory) throws IOException {
+        try (InputStream in = new GZIPInputStream(Files.newInputStream(RELEASED.resolve("ejabberd.yaml.gz")))) {
+            Files.copy(in, directory.resolve("ejabberd.yaml"));
+        }
+
+        Recipe recipe = Recipes.load(directory).find("ejabberd").orElseThrow();
+
+        assertThat(Recipes.isBuiltIn(recipe)).isFalse();
+        assertThat(recipe.digest()).isEqualTo("5b51574d76f8b81326a0d38a777980a9d9a940a27854614387412e5bca5576c8");
+    }
+
+    private static List<String> signatures(String className) {
+        StringWriter text = new StringWriter();
+        PrintWriter out = new PrintWriter(text);
+        ToolProvider.findFirst("javap").orElseThrow().run(out, out, "-protected", "-cp", "target/classes", className);
+        return text.toString()
+                .replaceAll("(final|abstract|default|synchronized) ", "")
+                .lines()
+                .toList();
+    }
+}
