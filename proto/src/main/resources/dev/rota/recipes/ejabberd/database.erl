@@ -1,0 +1,98 @@
+%% The part of database.sh that the running node evaluates. Bound: Say, Fail, Command, Apply and Backup ("yes" or "no"), and Id (the
+%% database for copy-sqlite).
+Option = fun(Key, Host) -> ejabberd_config:get_option({Key, Host}) end,
+Type = fun(Host) -> case Option(sql_type, Host) of pgsql -> postgresql; Other -> Other end end,
+%% Read from the configuration, which is complete even while modules are starting. An SQL pool also counts: contributed modules
+%% and session tables use one without a db_type.
+Backends = fun(Host) ->
+    [Method || Method <- Option(auth_method, Host), lists:member(Method, [mnesia, sql, ldap])]
+        ++ [Backend || {_, #{db_type := Backend}} <- Option(modules, Host)]
+        ++ [Option(oauth_db_type, global) || Host =:= ejabberd_config:get_myname()]
+        ++ [sql || ejabberd_sql_sup:is_started(Host)]
+end,
+Hosts = ejabberd_option:hosts(),
+SqlHosts = [Host || Host <- Hosts, lists:member(sql, Backends(Host))],
+
+%% Runs a query on all hosts in parallel. ejabberd itself would wait a minute for a database that is down.
+QueryAll = fun(Targets, Sql, Millis) ->
+    Deadline = erlang:monotonic_time(millisecond) + Millis,
+    Queries = [{Host, spawn_monitor(fun() -> exit(catch ejabberd_sql:sql_query(Host, [Sql])) end)} || Host <- Targets],
+    [receive {'DOWN', Monitor, _, _, Result} -> {Host, Result}
+     after max(0, Deadline - erlang:monotonic_time(millisecond)) ->
+         demonitor(Monitor, [flush]),
+         exit(Pid, kill),
+         {Host, timeout}
+     end || {Host, {Pid, Monitor}} <- Queries]
+end,
+
+Text = fun(Key, Host, Default) -> case Option(Key, Host) of undefined -> Default; Value -> Value end end,
+%% Database name, server, port and user. The sql_server of ODBC is left out because it may hold a password.
+Address = fun(Host) ->
+    case Type(Host) of
+        sqlite -> [filename:absname(list_to_binary(ejabberd_sql:sqlite_file(Host))), "", "", ""];
+        Server when Server =:= postgresql; Server =:= mysql ->
+            [binary:replace(Text(sql_database, Host, <<"ejabberd">>), <<"@HOST@">>, Host, [global]),
+             Option(sql_server, Host), integer_to_list(Option(sql_port, Host)), Option(sql_username, Host)];
+        _ -> [Host, "", "", ""]
+    end
+end,
+Credentials = fun(Host) ->
+    Authority = Text(sql_ssl_cafile, Host, ""),
+    Tls = case {Option(sql_ssl, Host), Option(sql_ssl_verify, Host) andalso Authority =/= ""} of
+        {false, _} -> "off";
+        {true, false} -> "on";
+        {true, true} -> "verify"
+    end,
+    [Option(sql_password, Host), Tls, Authority, Text(sql_ssl_certfile, Host, "")]
+end,
+%% Names the dump file, so it must not change between releases of Rota.
+Identify = fun(Host) ->
+    <<Hash:64, _/binary>> = crypto:hash(sha256, lists:join(0, Address(Host))),
+    lists:flatten(io_lib:format("~s-~16.16.0b", [Type(Host), Hash]))
+end,
+Databases = lists:ukeysort(1, [{Identify(Host), Host} || Host <- SqlHosts]),
+
+case Command of
+    "facts" ->
+        YesNo = fun(true) -> yes; (false) -> no end,
+        Types = lists:usort(lists:map(Type, SqlHosts)),
+        Unsupported = Types -- [postgresql, mysql, sqlite],
+        Storage = lists:usort(Types ++ [Backend || Host <- Hosts, Backend <- Backends(Host), Backend =/= sql]),
+        NotOwned = [Host || {Host, {selected, _, [_ | _]}} <- QueryAll(
+            [H || {_, H} <- Databases, Type(H) =:= postgresql],
+            <<"SELECT 1 FROM pg_tables WHERE schemaname = ANY (current_schemas(false)) AND NOT pg_has_role(tableowner, 'USAGE')">>,
+            1500)],
+        Obstacles = ["the database type is not supported" || Unsupported =/= []]
+            ++ ["the virtual hosts use different database types" || length(Types) > 1]
+            ++ ["each node has its own SQLite file" || Types =:= [sqlite], length(mnesia:system_info(db_nodes)) > 1]
+            ++ ["the database user does not own all tables" || NotOwned =/= []],
+        Applies = Apply =:= "yes" andalso Obstacles =:= [],
+        Say("storage=~s", [lists:join(",", lists:map(fun erlang:atom_to_list/1, Storage))]),
+        Say("schema=~s", [case ejabberd_sql:use_new_schema() of true -> new; false -> default end]),
+        %% As written in the file: the next release may have another default.
+        Say("auto_schema=~s", [YesNo(not (lists:keymember(update_sql_schema, 1, Option(yaml_config, global))
+            andalso Option(update_sql_schema, global) =:= false))]),
+        Say("apply_sql=~s", [YesNo(Applies)]),
+        [Say("warning=apply_sql is ignored: ~s", [Obstacle]) || Apply =:= "yes", Obstacle <- Obstacles],
+        [Say("warning=Rota cannot back up or restore the ~s database; back it up before the rollout", [T]) || T <- Unsupported],
+        [Say("warning=sql_backup is off: Rota neither backs up nor restores the SQL database", []) || Backup =:= "no", Types =/= []],
+        [Say("warning=the PostgreSQL user of ~ts does not own all tables, so a rollback cannot restore the dump", [Host])
+         || Backup =/= "no", Host <- NotOwned];
+    "health" ->
+        [case Answer of
+             {selected, _, [_]} -> ok;
+             timeout -> Fail("the ~s database of ~ts does not answer", [Type(Host), Host]);
+             _ -> Fail("the ~s database of ~ts does not answer: ~0P", [Type(Host), Host, Answer, 20])
+         end || {Host, Answer} <- QueryAll(SqlHosts, <<"SELECT 1">>, 2500)];
+    "connections" ->
+        [Say("~s~s", [Key, [[":", base64:encode(iolist_to_binary(Field))] || Field <- Address(Host) ++ Credentials(Host)]])
+         || {Key, Host} <- Databases];
+    %% On ejabberd's own connection, so that its writes queue up. The read lock of another process would make them fail.
+    "copy-sqlite" ->
+        {_, Owner} = lists:keyfind(Id, 1, Databases),
+        Copy = iolist_to_binary(["VACUUM INTO '", binary:replace(hd(Address(Owner)), <<"'">>, <<"''">>, [global]), ".rota-copy'"]),
+        case ejabberd_sql:sql_bloc(Owner, fun() -> sqlite3:sql_exec_timeout(ejabberd_sql:sqlite_db(Owner), Copy, infinity) end) of
+            {atomic, ok} -> ok;
+            Failure -> Fail("cannot copy the SQLite database of ~ts: ~0P", [Owner, Failure, 20])
+        end
+end.

@@ -1,0 +1,454 @@
+#!/bin/sh
+# SQL storage of an ejabberd node: sh database COMMAND
+#   facts                    what the planner needs to know, as NAME=VALUE lines
+#   health                   queries every database through the node
+#   check                    saves the node's connection settings and tries the client programs
+#   dump DIR SHARED          dumps SQLite files, and database servers if SHARED is "yes"
+#   restorable DIR [SHARED]  fails unless restore has all it needs
+#   restore DIR [SHARED]     replaces the databases with their dumps; no node may run
+#   apply DIR KEY            runs DIR/0001.sql, ... once per database and KEY
+# Environment: ROTA_COMMON, ROTA_DATABASE_ERL, ROTA_STATE, ROTA_USER, ROTA_APPLY_SQL, ROTA_SQL_BACKUP.
+#
+# Each database type implements TYPE_connect, _sql, _check, _dump, _restorable, _restore and _execute. Clients run as ejabberd's user,
+# which socket authentication, TLS keys and SQLite files require, and get the password through the environment.
+set -eu
+# shellcheck source=/dev/null
+. "$ROTA_COMMON"
+
+: "${ROTA_APPLY_SQL:=no}" "${ROTA_SQL_BACKUP:=yes}"
+connections=$ROTA_STATE/sql-connections
+# Queries queue behind a statement that waits for a lock, so it waits briefly and tries again.
+lock_seconds=2
+lock_attempts=15
+opt_out='To back up and restore the database yourself, set the parameter sql_backup to "no"'
+
+ask_node() {
+  evaluate "$ROTA_DATABASE_ERL" "Command=$1" "Id=${2:-}" "Apply=$ROTA_APPLY_SQL" "Backup=$ROTA_SQL_BACKUP"
+}
+
+require_program() {
+  command -v "$1" >/dev/null || fail "$label needs the program $1: install the package $2. $opt_out"
+}
+
+# query SQL: sets $rows, or fails with the client's message.
+query() {
+  rows=$(printf '%s\n' "$1" | "${type}_sql" 2>"$errors") || fail "cannot query $label: $(cat "$errors")"
+}
+
+hex() { od -An -v -tx1 "$1" | tr -d ' \n'; }
+digest() { sha256sum | cut -c 1-64; }
+
+# PostgreSQL. Dump and restore cover the schemas on the user's search path.
+
+postgresql_connect() {
+  require_program psql "postgresql-client (RPM: postgresql)"
+  unset PGSERVICE PGHOSTADDR PGOPTIONS PGSSLROOTCERT
+  export PGHOST="${server#unix:}" PGPORT="$port" PGDATABASE="$database" PGUSER="$login" PGPASSWORD="$password"
+  export PGCONNECT_TIMEOUT=10 PGAPPNAME=rota PGSSLMODE=disable PGSSLCERT="$certificate" PGSSLKEY="$certificate"
+  case $server in unix:*/.s.PGSQL.*) PGHOST=${PGHOST%/*} PGPORT=${server##*.} ;; esac
+  case $tls in
+    on) PGSSLMODE=require ;;
+    verify) export PGSSLMODE=verify-full PGSSLROOTCERT="$authority" ;;
+  esac
+  query "SELECT current_setting('server_version_num')::int / 10000"
+  major=$rows
+  PATH=/usr/lib/postgresql/$major/bin:/usr/pgsql-$major/bin:$PATH
+}
+
+postgresql_sql() { as_user psql -X -w -q -A -t -v ON_ERROR_STOP=1 -v VERBOSITY=verbose -v SHOW_CONTEXT=never; }
+
+postgresql_export() {
+  query "SELECT string_agg(quote_ident(s), '|') FROM unnest(current_schemas(false)) s"
+  as_user pg_dump -w --format=custom --lock-wait-timeout=30s --schema="$rows" "$@" >"$partial" 2>"$errors" ||
+    fail "cannot dump $label: $(cat "$errors"). $opt_out"
+}
+
+postgresql_check() {
+  package="postgresql-client-$major (RPM: postgresql$major)"
+  require_program pg_dump "$package"
+  require_program pg_restore "$package"
+  [ "$(pg_dump --version | sed 's/^[^0-9]*\([0-9]*\).*/\1/')" -ge "$major" ] ||
+    fail "pg_dump is older than the server of $label: install the package $package"
+  postgresql_export --schema-only
+}
+
+postgresql_dump() {
+  postgresql_export
+  pg_restore --file=/dev/null "$partial" || fail "the dump of $label is incomplete"
+}
+
+# Lists what a restore drops, as (step, kind, name, owner). Members of extensions are not in the dump and stay.
+postgresql_objects="
+  SELECT step, kind, (pg_identify_object(catalog, id, 0)).identity AS name, owner FROM (
+    SELECT pg_class.tableoid, oid, relnamespace, relowner, step, kind FROM pg_class JOIN (VALUES ('v', 1, 'VIEW'), ('m', 2, 'MATERIALIZED VIEW'),
+      ('f', 3, 'FOREIGN TABLE'), ('r', 4, 'TABLE'), ('p', 4, 'TABLE'), ('S', 5, 'SEQUENCE'), ('c', 7, 'TYPE')) k (code, step, kind)
+      ON code = relkind::text
+    UNION ALL SELECT tableoid, oid, pronamespace, proowner, 6, 'ROUTINE' FROM pg_proc
+    UNION ALL SELECT tableoid, oid, typnamespace, typowner, 7, 'TYPE' FROM pg_type WHERE typtype IN ('d', 'e', 'r')
+  ) o (catalog, id, namespace, owner, step, kind)
+  WHERE namespace IN (SELECT oid FROM pg_namespace WHERE nspname = ANY (current_schemas(false)))
+    AND NOT EXISTS (SELECT FROM pg_depend WHERE deptype = 'e' AND objid IN (id, (SELECT reltype FROM pg_class WHERE oid = id)))"
+
+postgresql_restorable() {
+  pg_restore --list "$dump" >"$scratch/$id.contents" || fail "pg_restore cannot read $dump: install the package postgresql-client-$major"
+  query "SELECT 'does not own ' || name FROM ($postgresql_objects) o WHERE NOT pg_has_role(owner, 'USAGE')
+    UNION ALL SELECT 'may not create tables' WHERE NOT has_schema_privilege(current_schema(), 'CREATE') LIMIT 1"
+  [ -z "$rows" ] || fail "cannot restore $label: the user $login $rows. $opt_out"
+}
+
+# One transaction, committed only if pg_restore reached the end. Without CASCADE, so that nothing outside the dump is dropped.
+postgresql_restore() {
+  sed -E '/^[0-9; ]+(SCHEMA|(ACL|COMMENT) - SCHEMA|DEFAULT ACL) /d' "$scratch/$id.contents" >"$scratch/wanted"
+  {
+    printf '%s\n' "BEGIN; SET LOCAL lock_timeout = '60s'; SET LOCAL client_min_messages = error;
+      SELECT format('DROP %s IF EXISTS %s', kind, string_agg(name, ', ')) FROM ($postgresql_objects) o
+      GROUP BY step, kind ORDER BY step \\gexec"
+    pg_restore --use-list="$scratch/wanted" --file=- "$dump" && echo "COMMIT; RESET ALL; SELECT 'committed';"
+    # Clients from version 17 on set a parameter that older servers reject.
+  } | sed '1,50{/^SET transaction_timeout = 0;$/d;}' | postgresql_sql 2>"$errors" | grep -x committed >/dev/null ||
+    fail "cannot restore $label: $(cat "$errors")"
+}
+
+# The statement travels as a hex literal, so psql never parses it.
+postgresql_execute() {
+  literal="convert_from(decode('$(hex "$statement")', 'hex'), 'UTF8')"
+  if matches '^((CREATE|DROP) (UNIQUE )?INDEX CONCURRENTLY|VACUUM)'; then # not possible in a transaction
+    printf '%s\n' "$mark_started; SELECT $literal \\gexec" "$mark_done;" | postgresql_sql
+  else
+    echo "BEGIN; SET LOCAL lock_timeout = '${lock_seconds}s'; $mark_started;
+      DO \$\$ BEGIN EXECUTE $literal; END \$\$; $mark_done; COMMIT;" | postgresql_sql
+  fi
+}
+
+# MySQL and MariaDB
+
+mysql_connect() {
+  client=mysql dumper=mysqldump package="mariadb-client or mysql-client (RPM: mariadb or mysql)"
+  if command -v mariadb >/dev/null; then client=mariadb dumper=mariadb-dump; fi
+  require_program "$client" "$package"
+  case $("$client" --version) in *MariaDB*) vendor=mariadb ;; *) vendor=oracle ;; esac
+  export MYSQL_PWD="$password"
+  default_database=$database
+}
+
+mysql_run() {
+  program=$1
+  shift
+  case $server in
+    unix:*) set -- --protocol=socket --socket="${server#unix:}" "$@" ;;
+    *) set -- --protocol=tcp --host="$server" --port="$port" "$@" ;;
+  esac
+  case $vendor-$tls in
+    mariadb-off) set -- --skip-ssl "$@" ;;
+    mariadb-on) set -- --ssl --skip-ssl-verify-server-cert "$@" ;;
+    mariadb-verify) set -- --ssl-verify-server-cert --ssl-ca="$authority" "$@" ;;
+    oracle-on) set -- --ssl-mode=REQUIRED "$@" ;;
+    oracle-verify) set -- --ssl-mode=VERIFY_IDENTITY --ssl-ca="$authority" "$@" ;;
+  esac
+  if [ "$tls" != off ] && [ -n "$certificate" ]; then set -- --ssl-cert="$certificate" --ssl-key="$certificate" "$@"; fi
+  as_user "$program" --no-defaults --user="$login" --default-character-set=utf8mb4 --max-allowed-packet=1G "$@"
+}
+
+mysql_sql() {
+  mysql_run "$client" --batch --skip-column-names --binary-mode --local-infile=0 --skip-reconnect --connect-timeout=10 \
+    ${default_database:+"--database=$default_database"}
+}
+
+mysql_export() {
+  if [ "$vendor" = oracle ]; then set -- --set-gtid-purged=OFF --loose-column-statistics=0 "$@"; fi
+  mysql_run "$dumper" --no-tablespaces --hex-blob --routines --events --add-drop-database "$@" --databases -- "$database" \
+    >"$partial" 2>"$errors" || fail "cannot dump $label: $(cat "$errors"). $opt_out"
+}
+
+mysql_check() {
+  require_program "$dumper" "$package"
+  mysql_export --single-transaction --no-data
+}
+
+mysql_dump() {
+  # Only InnoDB has snapshots.
+  query "SELECT 1 FROM information_schema.tables WHERE table_schema = DATABASE() AND engine <> 'InnoDB'"
+  if [ -z "$rows" ]; then mysql_export --single-transaction; else mysql_export --lock-tables; fi
+  tail -n 1 "$partial" | grep -q '^-- Dump completed' || fail "the dump of $label is incomplete"
+}
+
+# A restore is not atomic, so missing privileges must show before it starts.
+mysql_restorable() {
+  default_database= # an interrupted restore may have dropped it
+  query "$(grep -a -m 1 '^CREATE DATABASE .*IF NOT EXISTS' "$dump")"
+  default_database=$database
+  query "CREATE TABLE IF NOT EXISTS rota_probe (id int PRIMARY KEY); ALTER TABLE rota_probe DISABLE KEYS;
+    LOCK TABLES rota_probe WRITE; UNLOCK TABLES; DROP TABLE rota_probe"
+  # shellcheck disable=SC2016 # the backticks are MySQL's quotes
+  query "$(sed -nE 's#^(/\*!|CREATE ).*(DEFINER=`[^`]*`@`[^`]*`).*#CREATE OR REPLACE \2 VIEW rota_probe_view AS SELECT 1;#p' "$dump")
+    DROP VIEW IF EXISTS rota_probe_view"
+}
+
+mysql_restore() {
+  echo "SET lock_wait_timeout = 60;" | cat - "$dump" | mysql_sql 2>"$errors" ||
+    fail "the restore of $label is incomplete; remove the cause and retry: $(tail -n 1 "$errors")"
+}
+
+# Schema changes commit by themselves, so the "started" mark is removed only if the server itself rejected the statement (line 2).
+mysql_execute() {
+  printf '%s\n' "SET autocommit = 1, lock_wait_timeout = $lock_seconds, innodb_lock_wait_timeout = $lock_seconds; $mark_started;" \
+    "SET @text = CONVERT(x'$(hex "$statement")' USING utf8mb4); PREPARE change_ FROM @text; EXECUTE change_;" \
+    "$mark_done;" | mysql_sql && return
+  if grep -E '^ERROR [134][0-9]{3} .* at line 2:' "$errors" | grep -Eqv '\((08...|70100)\)'; then echo "$unmark;" | mysql_sql; fi
+  return 1
+}
+
+# SQLite
+
+sqlite_connect() { require_program sqlite3 "sqlite3 (RPM: sqlite)"; }
+
+sqlite_run() { as_user sqlite3 -init /dev/null -batch -bail -cmd ".timeout ${lock_seconds}000" "$@"; }
+
+sqlite_sql() { as_user ls "$database" >/dev/null && sqlite_run "$database"; } # sqlite3 would create a missing file
+
+sqlite_check() {
+  as_user test -w "${database%/*}" || fail "ejabberd's user cannot write to the directory of $label"
+}
+
+sqlite_dump() {
+  as_user rm -f "$database.rota-copy"
+  if [ "$node_runs" = yes ]; then
+    ask_node copy-sqlite "$id"
+  else
+    query "VACUUM INTO '$(printf %s "$database" | sed "s/'/''/g").rota-copy';"
+  fi
+  verdict=$(sqlite_run "$database.rota-copy" "PRAGMA integrity_check" 2>&1) && as_user cat "$database.rota-copy" >"$partial" ||
+    verdict="cannot copy it ($verdict)"
+  as_user rm -f "$database.rota-copy"
+  [ "$verdict" = ok ] || fail "cannot dump $label: $verdict"
+}
+
+sqlite_restorable() {
+  as_user mkdir -p "${database%/*}"
+  sqlite_check
+}
+
+sqlite_restore() {
+  as_user dd of="$database.rota-copy" bs=1M conv=fsync status=none <"$dump"
+  if [ -e "$database" ]; then as_user chmod --reference="$database" "$database.rota-copy"; fi
+  as_user rm -f "$database-journal" "$database-wal" "$database-shm"
+  as_user mv -f "$database.rota-copy" "$database"
+  as_user sync "${database%/*}"
+}
+
+# sqlite3 looks for a dot command only at the start of an argument.
+sqlite_execute() {
+  sqlite_run -safe "$database" "BEGIN IMMEDIATE; $mark_started; $(cat "$statement")
+    ; $mark_done; COMMIT;"
+}
+
+# Statements from release notes
+
+# matches REGEX: tests the outline of the statement, which is one line without comments, strings and text in parentheses.
+matches() {
+  sed -zE "s#'[^']*'|--[^\n]*|/\*([^*]|\*+[^*/])*\*+/# #g; :a; s/\([^()]*\)/ /; ta; s/[[:space:]]+/ /g; s/^ //; s/[ ;]*\$//" "$statement" |
+    grep -Eiq "$1"
+}
+
+validate_statement() {
+  # BEGIN, SET and PRAGMA would silently do nothing, because each statement has its own connection.
+  matches '^(ALTER|ANALYZE|COMMENT|CREATE|DELETE|DROP|INSERT|REINDEX|RENAME|REPLACE|TRUNCATE|UPDATE|VACUUM|WITH)( |$)' ||
+    fail "${statement##*/} is not an SQL statement that changes schema or data; nothing was applied: $(head -c 200 "$statement")"
+  # Some versions of sqlite3 allow these even with -safe.
+  if grep -q '^sqlite-' "$connections" && grep -Eiqw 'readfile|writefile|edit|load_extension|fsdir|zipfile' "$statement"; then
+    fail "${statement##*/} uses a file function of the sqlite3 program; nothing was applied"
+  fi
+}
+
+failed_with() { grep -Eq "$1" "$errors"; }
+
+# Whether the statement only adds one object that exists, or only drops one that does not. Codes: PostgreSQL, MySQL, SQLite.
+already_in_effect() {
+  if matches '[,;]| SELECT '; then
+    return 1
+  elif matches '^CREATE (TABLE|(UNIQUE |FULLTEXT )?INDEX) '; then
+    failed_with ' 42P07: |^ERROR 10(50|61) |^Error: .*(table|index) .* already exists'
+  elif matches '^ALTER TABLE [^ ]+ ADD '; then
+    failed_with ' 42701: |^ERROR 106[01] |^Error: .*duplicate column name'
+  elif matches '^DROP (TABLE|INDEX) '; then
+    failed_with ' 42(P01|704): |^ERROR 10[59]1 |^Error: .*no such (table|index)'
+  else
+    matches '^ALTER TABLE [^ ]+ DROP (COLUMN|INDEX) ' && failed_with ' 42703: |^ERROR 1091 |^Error: in prepare, no such column'
+  fi
+}
+
+# Whether the statement is recorded as done. Fails if it was started and its outcome is unknown.
+is_applied() {
+  query "SELECT state FROM rota_applied WHERE id = '$mark';"
+  [ "$rows" != started ] || fail "$title was started on $label, but its outcome is unknown. Wait until it no longer runs and inspect" \
+    "the database. If it took effect, run \"$mark_done\", otherwise \"$unmark\". Then retry."
+  [ "$rows" = "done" ]
+}
+
+apply_statement() {
+  title="${statement##*/} ($(tr -s '[:space:]' ' ' <"$statement" | cut -c 1-100))"
+  # A batch may hold the same statement twice, for example to drop a temporary table.
+  checksum=$(digest <"$statement")
+  echo "$checksum" >>"$scratch/$id.seen"
+  mark=$(printf '%s' "$key $checksum $(grep -c "$checksum" "$scratch/$id.seen")" | digest | cut -c 1-32)
+  mark_started="INSERT INTO rota_applied VALUES ('$mark', 'started')"
+  mark_skipped="INSERT INTO rota_applied VALUES ('$mark', 'done')"
+  mark_done="UPDATE rota_applied SET state = 'done' WHERE id = '$mark'"
+  unmark="DELETE FROM rota_applied WHERE id = '$mark'"
+  attempt=1
+  until is_applied; do
+    if "${type}_execute" >/dev/null 2>"$errors"; then
+      is_applied || fail "$title is not a complete statement"
+      echo "$label: applied $title"
+      return
+    fi
+    reason=$(sed '/^LOCATION: /d; /^-----/,/^-----/d; /^$/d' "$errors")
+    if failed_with ' (55P03|40P01): |^ERROR 12(05|13) |^Error: .*database is locked'; then
+      [ "$attempt" -lt "$lock_attempts" ] || fail "$title cannot get its lock on $label: end the transaction that holds it and retry"
+      echo "$label: waiting for a lock for $title"
+      attempt=$((attempt + 1))
+      sleep 1
+    elif already_in_effect && ! is_applied; then
+      query "$mark_skipped;"
+      echo "$label: skipped $title without comparing definitions: $reason"
+      return
+    else
+      printf '%s\n' "$reason" >&2
+      is_applied || fail "$title failed on $label: $reason. Remove the cause and retry, or make the change yourself, run" \
+        "\"$mark_skipped\" and retry."
+    fi
+  done
+  echo "$label: already applied $title"
+}
+
+# Commands, each for one database
+
+is_supported() { [ "$type" = postgresql ] || [ "$type" = mysql ] || [ "$type" = sqlite ]; }
+
+belongs_in_backup() { [ "$ROTA_SQL_BACKUP" != no ] && { [ "$type" = sqlite ] || [ "$shared" = yes ]; }; }
+
+check_database() {
+  is_supported || return 0
+  [ "$ROTA_SQL_BACKUP" != no ] || [ "$ROTA_APPLY_SQL" = yes ] || return 0
+  "${type}_connect"
+  query "SELECT 1;"
+  if [ "$ROTA_SQL_BACKUP" != no ]; then "${type}_check"; fi
+  if [ "$type-$ROTA_APPLY_SQL" = sqlite-yes ]; then
+    sqlite_run -safe :memory: "SELECT 1" >/dev/null || fail "apply_sql needs the package sqlite3 in version 3.37 or newer"
+  fi
+}
+
+dump_database() {
+  is_supported && belongs_in_backup || return 0
+  "${type}_connect"
+  mkdir -p "$directory"
+  partial=$dump.partial
+  trap 'rm -f "$partial"' EXIT
+  "${type}_dump"
+  digest <"$partial" >"$dump.sha256"
+  mv "$partial" "$dump"
+  cp "$connections" "$directory/connections"
+  sync "$dump" "$dump.sha256" "$directory/connections" "$directory"
+  echo "dumped $label: $(wc -c <"$dump") bytes"
+}
+
+check_restorable() {
+  belongs_in_backup || return 0
+  [ -f "$dump" ] || fail "the backup has no dump of $label. $opt_out"
+  [ "$(digest <"$dump")" = "$(cat "$dump.sha256")" ] || fail "the dump of $label is damaged: $dump does not match its checksum"
+  "${type}_connect"
+  "${type}_restorable"
+}
+
+restore_database() {
+  [ "$ROTA_SQL_BACKUP" != no ] || echo "warning: $label is not restored, because sql_backup is off"
+  belongs_in_backup || return 0
+  "${type}_connect"
+  "${type}_restore"
+  echo "restored $label"
+}
+
+# The record of applied statements is in the database itself: all nodes see it, and a restore rewinds it.
+apply_statements() {
+  is_supported || fail "Rota cannot apply SQL to $label"
+  "${type}_connect"
+  query "CREATE TABLE IF NOT EXISTS rota_applied (id varchar(32) PRIMARY KEY, state varchar(8) NOT NULL);"
+  for statement in "$directory"/[0-9]*.sql; do apply_statement; done
+}
+
+# Connection settings: one line per database, its id followed by base64 fields.
+
+field() { printf '%s\n' "$connection" | cut -d : -f "$1" | base64 -d; }
+
+for_each_database() {
+  while read -r connection; do
+    [ -n "$connection" ] || continue
+    id=${connection%%:*} type=${connection%%-*}
+    database=$(field 2) server=$(field 3) port=$(field 4) login=$(field 5) tls=$(field 7) authority=$(field 8) certificate=$(field 9)
+    password=$(field 6 && echo .) # the dot protects a final newline
+    password=${password%.}
+    label="the $type database $database${server:+ at $server}"
+    dump=$directory/$id.dump
+    ("$1") </dev/null
+  done <"$connections"
+}
+
+# Saves the settings if the node answers. Its answer holds passwords and is never shown.
+refresh_connections() {
+  umask 077
+  scratch=$(mktemp -d "$ROTA_STATE/sql.XXXXXX")
+  trap 'rm -rf "$scratch"' EXIT
+  trap 'exit 143' INT TERM
+  errors=$scratch/errors partial=$scratch/trial node_runs=no
+  if (ask_node connections) >"$scratch/answer" 2>/dev/null; then
+    ! grep -Eqv '^([a-z]+-[0-9a-f]{16}(:[A-Za-z0-9+/=]*){8})?$' "$scratch/answer" || fail "cannot parse the node's SQL settings"
+    sync "$scratch/answer"
+    mv "$scratch/answer" "$connections"
+    node_runs=yes
+  fi
+}
+
+require_connections() {
+  refresh_connections
+  [ -f "$connections" ] || fail "the SQL settings are unknown, because ejabberd does not answer: start it and retry"
+}
+
+# A rebuilt host has only the settings in the backup.
+prepare_restore() {
+  refresh_connections
+  [ -f "$connections" ] || connections=$directory/connections
+  [ -f "$connections" ] || exit 0
+  for_each_database check_restorable
+}
+
+directory=${2:+$(realpath -m "$2")}
+shared=${3-yes}
+cd / # ejabberd's user may not be able to enter the agent's directory
+case ${1:-}/$# in
+  facts/1 | health/1) ask_node "$1" ;;
+  check/1)
+    require_connections
+    for_each_database check_database
+    ;;
+  dump/3)
+    require_connections
+    for_each_database dump_database
+    ;;
+  restorable/[23]) prepare_restore ;;
+  restore/[23])
+    prepare_restore
+    if [ "$node_runs" = yes ] && [ -f "$directory/connections" ]; then fail "stop ejabberd before restoring its SQL database"; fi
+    for_each_database restore_database
+    ;;
+  apply/3)
+    key=$3
+    require_connections
+    grep -q . "$connections" || exit 0
+    [ "$ROTA_APPLY_SQL" = yes ] || fail "this agent does not apply SQL: set the parameter apply_sql to \"yes\" in its configuration"
+    [ "$(cut -d - -f 1 "$connections" | sort -u | wc -l)" -eq 1 ] || fail "cannot apply the same SQL to databases of different types"
+    [ -f "$directory/0001.sql" ] || fail "there are no statements in $directory"
+    for statement in "$directory"/[0-9]*.sql; do validate_statement; done
+    for_each_database apply_statements
+    ;;
+  *) fail "usage: database facts | health | check | dump DIR SHARED | restorable DIR [SHARED] | restore DIR [SHARED] | apply DIR KEY" ;;
+esac
