@@ -9,7 +9,7 @@ import java.util.Optional;
 /** Reads what an action does: the one key that names its kind, and what belongs to it. */
 final class ActionReader {
     /** The keys every action may have beside its kind. */
-    static final List<String> GUARDS = List.of("title", "unless", "until", "alive", "within", "every");
+    static final List<String> GUARDS = List.of("title", "unless", "until", "alive", "within", "every", "when");
 
     private static final List<String> KINDS = List.of(
             "run", "fetch", "unpack", "link", "copy", "archive", "restore", "remove", "service", "proxy", "http",

@@ -107,6 +107,18 @@ final class PhaseReader {
         return phases;
     }
 
+    /** The section {@code sql}, as a phase that migrates once. */
+    Recipe.PhaseSpec readSql(YamlNode node) {
+        YamlMap map = node.map();
+        map.allowOnly("within", "estimate", "do");
+        Duration within =
+                map.get("within").map(n -> n.duration(MIN_WITHIN, MAX_WITHIN)).orElse(Recipe.PhaseSpec.DEFAULT_WITHIN);
+        List<Recipe.Action> actions =
+                actions(Phase.MIGRATE, map.require("do"), templates.in(TemplateCheck.Scope.SQL), within);
+        return new Recipe.PhaseSpec(
+                Phase.MIGRATE, Recipe.On.SELF, true, false, within, estimate(map, within), actions, List.of());
+    }
+
     private void unknown(YamlMap map, String key) {
         Set<Phase> known = modules ? MODULES : TURN;
         if (Phase.of(key).isPresent()) {
@@ -221,7 +233,8 @@ final class PhaseReader {
                     map.get("until").map(conditions::list).orElse(List.of()),
                     map.get("alive").map(conditions::list).orElse(List.of()),
                     map.get("within").map(n -> within(n, phaseWithin)).orElse(phaseWithin),
-                    map.get("every").map(n -> n.duration(MIN_EVERY, MAX_EVERY)).orElse(DEFAULT_EVERY));
+                    map.get("every").map(n -> n.duration(MIN_EVERY, MAX_EVERY)).orElse(DEFAULT_EVERY),
+                    map.get("when").map(here::matches).orElse(Map.of()));
             if (!action.alive().isEmpty() && action.until().isEmpty()) {
                 map.problems()
                         .add(

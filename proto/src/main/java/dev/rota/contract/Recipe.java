@@ -45,6 +45,7 @@ import java.util.stream.Stream;
  * @param watching how a rollout is watched beside its gates
  * @param modules what can be loaded again while the product runs; absent: nothing
  * @param scripts texts that commands need as files, by name; the agent keeps them, {@link Values#script} is where
+ * @param installation how the recipe adapts to the installation on a node
  */
 public record Recipe(
         String name,
@@ -77,7 +78,87 @@ public record Recipe(
         Map<Phase, PhaseSpec> rollback,
         Watching watching,
         Optional<Modules> modules,
-        Map<String, String> scripts) {
+        Map<String, String> scripts,
+        Installation installation) {
+    /** A recipe without the sections of {@link Installation}. */
+    public Recipe(
+            String name,
+            String digest,
+            String source,
+            String about,
+            boolean clustered,
+            VersionScheme scheme,
+            int seriesParts,
+            Query detect,
+            PathRule path,
+            Procedure procedure,
+            Notes notes,
+            List<Hazard> hazards,
+            List<Manual> manual,
+            FullStop fullStop,
+            boolean downgradeAllowed,
+            boolean dataShared,
+            Map<String, Parameter> parameters,
+            Map<String, String> environment,
+            String user,
+            String member,
+            Optional<Query> members,
+            Optional<Query> replicas,
+            Optional<Query> master,
+            List<Condition> health,
+            String installed,
+            GateSettings gate,
+            Map<Phase, PhaseSpec> phases,
+            Map<Phase, PhaseSpec> rollback,
+            Watching watching,
+            Optional<Modules> modules,
+            Map<String, String> scripts) {
+        this(
+                name,
+                digest,
+                source,
+                about,
+                clustered,
+                scheme,
+                seriesParts,
+                detect,
+                path,
+                procedure,
+                notes,
+                hazards,
+                manual,
+                fullStop,
+                downgradeAllowed,
+                dataShared,
+                parameters,
+                environment,
+                user,
+                member,
+                members,
+                replicas,
+                master,
+                health,
+                installed,
+                gate,
+                phases,
+                rollback,
+                watching,
+                modules,
+                scripts,
+                Installation.NONE);
+    }
+
+    /**
+     * How a recipe adapts to the installation on a node.
+     *
+     * @param discover finds values for parameters that are not configured; groups {@code name} and {@code value}
+     * @param survey finds facts and warnings for a plan; groups {@code name} and {@code value}
+     * @param sql runs the SQL statements of a plan
+     */
+    public record Installation(Optional<Query> discover, Optional<Query> survey, Optional<PhaseSpec> sql) {
+        /** None of the three. */
+        public static final Installation NONE = new Installation(Optional.empty(), Optional.empty(), Optional.empty());
+    }
 
     /** What of a cluster its hazards and steps by hand depend on, by the names operators say it with. */
     public SortedSet<String> conditions() {
@@ -125,7 +206,8 @@ public record Recipe(
                 rollback,
                 watching,
                 modules,
-                scripts);
+                scripts,
+                installation);
     }
 
     /** Whether a text can be the name of a recipe. */
@@ -326,6 +408,8 @@ public record Recipe(
      * One action with its guards. {@code unless} is asked first (all hold: already done, skip); after the work {@code until}
      * must come to hold (all of them, asked every {@code every}) or the action has failed when {@code within} is over, or sooner:
      * when {@code alive}, without which it never will, has not held for a while.
+     *
+     * @param when regular expressions by the name of a value; the action is skipped unless each matches its whole value
      */
     public record Action(
             String title,
@@ -334,7 +418,26 @@ public record Recipe(
             List<Condition> until,
             List<Condition> alive,
             Duration within,
-            Duration every) {}
+            Duration every,
+            Map<String, String> when) {
+        /** An action for every node. */
+        public Action(
+                String title,
+                Work work,
+                List<Condition> unless,
+                List<Condition> until,
+                List<Condition> alive,
+                Duration within,
+                Duration every) {
+            this(title, work, unless, until, alive, within, every, Map.of());
+        }
+
+        /** Whether the action runs with these values; a missing value counts as empty. */
+        public boolean appliesTo(Map<String, String> values) {
+            return when.entrySet().stream()
+                    .allMatch(e -> values.getOrDefault(e.getKey(), "").matches(e.getValue()));
+        }
+    }
 
     /**
      * Asks the product something and reads the answer from text by a regular expression with named groups.

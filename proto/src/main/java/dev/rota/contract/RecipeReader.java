@@ -79,7 +79,10 @@ final class RecipeReader {
                 "phases",
                 "rollback",
                 "modules",
-                "scripts");
+                "scripts",
+                "discover",
+                "survey",
+                "sql");
         required("format").integer(FORMAT, FORMAT);
         boolean clustered = flag("clustered", true);
         YamlMap version = required("version").map();
@@ -107,7 +110,9 @@ final class RecipeReader {
                 flag("shared_data", false),
                 declared.map(map -> ParameterReader.read(map, templates)).orElse(Map.of()),
                 root.get("environment").map(templates::variables).orElse(Map.of()),
-                root.get("user").map(templates::word).orElse(""),
+                root.get("user")
+                        .map(templates.in(TemplateCheck.Scope.USER)::word)
+                        .orElse(""),
                 root.get("member")
                         .map(templates.in(TemplateCheck.Scope.SETUP)::word)
                         .orElse("${" + Values.NODE_NAME + "}"),
@@ -123,7 +128,11 @@ final class RecipeReader {
                         .orElse(Map.of()),
                 new Recipe.Watching(between()),
                 root.get("modules").map(new ModulesReader(templates, membersKnown)::read),
-                root.get("scripts").map(ScriptReader::read).orElse(Map.of()));
+                root.get("scripts").map(ScriptReader::read).orElse(Map.of()),
+                new Recipe.Installation(
+                        root.get("discover").map(n -> queries.each(n, "name", "value")),
+                        root.get("survey").map(n -> queries.each(n, "name", "value")),
+                        root.get("sql").map(new PhaseReader(templates, membersKnown, false)::readSql)));
         RecipeRules.check(recipe, root, templates.used());
         if (root.problems().isEmpty()) {
             declared.ifPresent(map -> ParameterReader.refuseUnused(map, templates.used()));

@@ -11,6 +11,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -21,6 +23,7 @@ public final class Recipes {
 
     private static final List<String> BUILT_IN =
             List.of("appcircle", "ejabberd", "mattermost", "nextcloud", "sample", "seafile", SYSTEM);
+    private static final Pattern INCLUDE = Pattern.compile("!include (\\S+)$", Pattern.MULTILINE);
     private static final String SUFFIX = ".yaml";
     private static final String BUILT_IN_SOURCE = "built-in ";
 
@@ -77,7 +80,7 @@ public final class Recipes {
 
     /** The file of a recipe as it is written, with its comments. */
     public static String text(Recipe recipe) {
-        return isBuiltIn(recipe) ? resource(recipe.name() + SUFFIX) : RecipeLoader.text(Path.of(recipe.source()));
+        return isBuiltIn(recipe) ? builtInText(recipe.name()) : RecipeLoader.text(Path.of(recipe.source()));
     }
 
     /**
@@ -90,7 +93,14 @@ public final class Recipes {
     }
 
     private static Recipe builtIn(String name) {
-        return RecipeLoader.load(resource(name + SUFFIX), BUILT_IN_SOURCE + name + SUFFIX);
+        return RecipeLoader.load(builtInText(name), BUILT_IN_SOURCE + name + SUFFIX);
+    }
+
+    /** Inlines the script files, so that the digest covers them and a copy of the text is a complete recipe. */
+    private static String builtInText(String name) {
+        return INCLUDE.matcher(resource(name + SUFFIX))
+                .replaceAll(file -> Matcher.quoteReplacement(
+                        "|\n" + resource(file.group(1)).stripTrailing().replaceAll("(?m)^(?=.)", "    ")));
     }
 
     private static String resource(String name) {

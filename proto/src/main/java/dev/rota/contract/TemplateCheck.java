@@ -14,6 +14,7 @@ import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.regex.PatternSyntaxException;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Reads a recipe's templates and checks that each value they use is available where they stand. */
 final class TemplateCheck {
@@ -21,6 +22,8 @@ final class TemplateCheck {
     enum Scope {
         /** Defaults of parameters, and the member name. */
         SETUP,
+        /** The user that runs commands. */
+        USER,
         /** What is asked at any time, outside a rollout too. */
         NODE,
         /** A phase without a peer. */
@@ -30,15 +33,27 @@ final class TemplateCheck {
         /** The question for the modules, also outside a rollout. */
         LIST,
         /** A phase that loads modules again. */
-        MODULES;
+        MODULES,
+        /** The section that runs SQL statements. */
+        SQL;
 
         private Set<String> known() {
             return switch (this) {
                 case SETUP -> Set.of(Values.NODE_NAME);
-                case NODE -> Set.of(Values.NODE_NAME, Values.NODE_MEMBER);
+                case USER -> Set.of(Values.NODE_NAME, Values.NODE_MEMBER);
+                case NODE -> Set.of(Values.NODE_NAME, Values.NODE_MEMBER, Values.STATE_DIR);
+                case SQL ->
+                    Stream.concat(PHASE.known().stream(), Stream.of(Values.SQL_DIR))
+                            .collect(Collectors.toSet());
                 case PHASE -> all(v -> !isPeer(v) && !v.equals(Values.MODULE_NAMES));
                 case PEER -> all(v -> !v.equals(Values.MODULE_NAMES));
-                case LIST -> Set.of(Values.NODE_NAME, Values.NODE_MEMBER, Values.MODULE_NAMES, Values.ARTIFACT_FILE);
+                case LIST ->
+                    Set.of(
+                            Values.NODE_NAME,
+                            Values.NODE_MEMBER,
+                            Values.MODULE_NAMES,
+                            Values.ARTIFACT_FILE,
+                            Values.STATE_DIR);
                 case MODULES -> all(v -> !isPeer(v) && !v.equals(Values.HOP_MIGRATIONS));
             };
         }
@@ -47,9 +62,9 @@ final class TemplateCheck {
             return Values.ALL.stream().filter(which).collect(Collectors.toSet());
         }
 
-        /** What is asked when the agent is not even running has nothing but the recipe's own values. */
+        /** What is resolved while the configuration is read has nothing but the recipe's own values. */
         private boolean hasScripts() {
-            return this != SETUP && this != NODE;
+            return this != SETUP && this != USER;
         }
     }
 
@@ -180,6 +195,22 @@ final class TemplateCheck {
             node.problem(String.valueOf(e.getMessage()));
         }
         return template;
+    }
+
+    /** Regular expressions by the name of the value that each must match. */
+    Map<String, String> matches(YamlNode node) {
+        YamlMap map = node.map();
+        Map<String, String> patterns = new LinkedHashMap<>();
+        for (String name : map.keys()) {
+            YamlNode pattern = map.require(name);
+            check(pattern, name);
+            try {
+                patterns.put(name, Pattern.compile(pattern.string()).pattern());
+            } catch (PatternSyntaxException e) {
+                pattern.problem("bad regular expression: " + e.getDescription());
+            }
+        }
+        return Collections.unmodifiableMap(patterns);
     }
 
     /** Environment variables; their values may be empty. */

@@ -42,6 +42,13 @@ public final class Values {
     /** Directory for this hop's backups of this node (set by the agent; made before the step). */
     public static final String BACKUP_DIR = "backup.dir";
 
+    /** {@code yes} on the one node whose backup includes what the cluster shares, such as an SQL database; empty on the others. */
+    public static final String BACKUP_SHARED = "backup.shared";
+    /** A directory in which the recipe may keep files between steps (set by the agent). */
+    public static final String STATE_DIR = "state.dir";
+    /** Directory of the statements to run, one in each file, in the order of their names; only in the section {@code sql}. */
+    public static final String SQL_DIR = "sql.dir";
+
     /** Those that only the recipe {@link Recipes#SYSTEM} has. */
     static final Set<String> OF_SYSTEM = Set.of(PATCH_PACKAGES, PATCH_REBOOT);
 
@@ -61,7 +68,9 @@ public final class Values {
             ARTIFACT_FILE,
             ARTIFACT_SHA256,
             MODULE_NAMES,
-            BACKUP_DIR);
+            BACKUP_DIR,
+            BACKUP_SHARED,
+            STATE_DIR);
 
     private static final String SCRIPT = "script.";
 

@@ -30,6 +30,11 @@ public final class Expansion {
         return values;
     }
 
+    /** Whether an action runs with these values. */
+    public boolean applies(Recipe.Action action) {
+        return action.appliesTo(values);
+    }
+
     /** A text with its values. */
     public String text(String template) {
         return Template.expand(template, values);

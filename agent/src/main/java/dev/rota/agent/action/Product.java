@@ -6,6 +6,9 @@ import dev.rota.contract.Recipe;
 import dev.rota.contract.Work;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.SortedSet;
@@ -21,7 +24,7 @@ public final class Product {
 
     static final Duration HTTP_LIMIT = Duration.ofSeconds(5);
     private static final int MAX_MEMBERS = 256;
-    private static final int MAX_REPLICAS = 1_000;
+    private static final int MAX_PAIRS = 1_000;
 
     private final Context context;
 
@@ -56,12 +59,24 @@ public final class Product {
     /** What the replica query answers: name to value. */
     public SortedMap<String, String> replicas(Deadline deadline) throws ActionFailure, InterruptedException {
         Recipe.Query query = context.recipe().replicas().orElseThrow(() -> noQuery("replicas"));
-        Matcher found = ask(query, deadline, "the replicas");
         SortedMap<String, String> replicas = new TreeMap<>();
-        while (found.find() && replicas.size() < MAX_REPLICAS) {
-            replicas.put(group(found, "name"), group(found, "value"));
-        }
+        pairs(query, deadline, "the replicas").forEach(pair -> replicas.put(pair.getKey(), pair.getValue()));
         return replicas;
+    }
+
+    /**
+     * The groups {@code name} and {@code value} of each match, in order; at most 1,000.
+     *
+     * @param what the subject of the query, for messages
+     */
+    public List<Map.Entry<String, String>> pairs(Recipe.Query query, Deadline deadline, String what)
+            throws ActionFailure, InterruptedException {
+        Matcher found = ask(query, deadline, what);
+        List<Map.Entry<String, String>> pairs = new ArrayList<>();
+        while (found.find() && pairs.size() < MAX_PAIRS) {
+            pairs.add(Map.entry(group(found, "name"), group(found, "value")));
+        }
+        return pairs;
     }
 
     /** The member that leads the others, as this node's product reports it. */

@@ -1,6 +1,5 @@
 package dev.rota.agent.app;
 
-import dev.rota.agent.action.Observer;
 import dev.rota.agent.config.Settings;
 import dev.rota.agent.exec.ProcessTable;
 import dev.rota.agent.file.Durable;
@@ -93,7 +92,7 @@ final class AgentProcess {
         if (jobs.open().isEmpty()) {
             selfTest();
         }
-        link.start(jobs, new Observer(contexts.observation(), pool), pool, Clock.systemUTC());
+        link.start(jobs, contexts, pool, Clock.systemUTC());
     }
 
     /** A host that fails is served nevertheless: on a full disk, say, products can still be stopped and started. */

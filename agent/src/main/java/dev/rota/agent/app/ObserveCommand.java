@@ -1,9 +1,12 @@
 package dev.rota.agent.app;
 
 import dev.rota.agent.action.Observer;
+import dev.rota.agent.action.Survey;
 import dev.rota.agent.config.Settings;
+import dev.rota.agent.job.Contexts;
 import java.io.IOException;
 import java.io.PrintWriter;
+import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutorService;
 import picocli.CommandLine.Command;
@@ -35,10 +38,22 @@ final class ObserveCommand implements Callable<Integer> {
         Settings settings = config.load();
         ExecutorService pool = Wiring.pool();
         try {
-            Observer observer = new Observer(Wiring.offline(settings).observation(), pool);
+            Contexts contexts = Wiring.offline(settings);
+            Optional<String> undiscovered = Wiring.prepareQueries(contexts);
+            Observer observer = new Observer(contexts.observation(), pool);
             PrintWriter out = spec.commandLine().getOut();
             Observer.describe(observer.look(replicas, true))
                     .forEach((name, value) -> out.println(name + ": " + value.replace("\n", "\n  ")));
+            undiscovered.ifPresent(why -> out.println("discovery failed: " + why));
+            contexts.parameters()
+                    .discovered()
+                    .forEach((name, value) -> out.println("discovered " + name + ": " + value));
+            Survey survey = Survey.of(contexts.observation());
+            survey.facts().forEach((name, value) -> out.println("fact " + name + ": " + value));
+            survey.warnings().forEach(warning -> out.println("warning: " + warning));
+            if (!survey.error().isEmpty()) {
+                out.println("survey failed: " + survey.error());
+            }
         } finally {
             pool.shutdownNow();
         }

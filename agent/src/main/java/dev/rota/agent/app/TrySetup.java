@@ -8,6 +8,7 @@ import dev.rota.agent.config.SettingsLoader;
 import dev.rota.agent.exec.RunAs;
 import dev.rota.agent.file.Durable;
 import dev.rota.agent.job.Contexts;
+import dev.rota.agent.job.NodeParameters;
 import dev.rota.contract.Parameters;
 import dev.rota.contract.Recipe;
 import dev.rota.contract.RecipeLoader;
@@ -62,8 +63,15 @@ record TrySetup(Recipe recipe, Optional<Path> config, Map<String, String> given)
      * @param real files are going to be written; below the agent's data directory, else in a new temporary one
      * @throws ConfigException if something is missing or unknown
      */
-    Contexts contexts(boolean real) throws IOException {
+    Contexts contexts(boolean real) throws IOException, InterruptedException {
         refuseUnknown();
+        Contexts contexts = create(real || Wiring.needsFiles(recipe));
+        // A stopped product cannot be discovered; the stored values or the defaults apply then.
+        var unused = Wiring.prepareQueries(contexts);
+        return contexts;
+    }
+
+    private Contexts create(boolean real) throws IOException {
         if (config.isPresent()) {
             Settings settings = SettingsLoader.load(config.get(), new HostChecks(Clock.systemUTC()), recipe);
             Contexts agents = Wiring.offline(settings);
@@ -75,12 +83,12 @@ record TrySetup(Recipe recipe, Optional<Path> config, Map<String, String> given)
         }
         String node = Optional.ofNullable(given.get(Values.NODE_NAME))
                 .orElse(InetAddress.getLocalHost().getHostName());
-        Map<String, String> parameters = parameters(node);
+        NodeParameters parameters = parameters(node);
         return new Contexts(
                 node,
                 recipe,
                 parameters,
-                RunAs.user(Settings.user(recipe, node, parameters)),
+                RunAs.user(Settings.user(recipe, node, parameters.values())),
                 new Places(data),
                 (sha256, offset, limit, sink) -> {
                     throw new ArtifactSource.UnavailableException("no artifact was given: --artifact FILE");
@@ -113,13 +121,13 @@ record TrySetup(Recipe recipe, Optional<Path> config, Map<String, String> given)
                 agents.clock());
     }
 
-    private Map<String, String> parameters(String node) {
+    private NodeParameters parameters(String node) {
         Map<String, String> own = new TreeMap<>(given);
         own.keySet().retainAll(recipe.parameters().keySet());
         Problems problems = new Problems();
-        Map<String, String> all = Parameters.resolve(recipe, node, own, name -> AT + " " + name + "=VALUE", problems);
+        var unused = Parameters.resolve(recipe, node, own, name -> AT + " " + name + "=VALUE", problems);
         problems.throwIfAny();
-        return all;
+        return new NodeParameters(recipe, node, own);
     }
 
     private void refuseUnknown() {

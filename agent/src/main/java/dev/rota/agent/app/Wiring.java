@@ -4,8 +4,11 @@ import dev.rota.agent.action.ArtifactSource;
 import dev.rota.agent.action.Places;
 import dev.rota.agent.config.Settings;
 import dev.rota.agent.exec.RunAs;
+import dev.rota.agent.file.Durable;
 import dev.rota.agent.job.Contexts;
+import dev.rota.agent.job.NodeParameters;
 import dev.rota.agent.job.Subjects;
+import dev.rota.contract.Recipe;
 import java.io.IOException;
 import java.time.Clock;
 import java.util.Optional;
@@ -48,9 +51,31 @@ final class Wiring {
         });
     }
 
+    /**
+     * Readies contexts for queries outside a running agent: writes the recipe's files and discovers its parameters.
+     *
+     * @return what failed; queries that depend on neither still work
+     */
+    static Optional<String> prepareQueries(Contexts contexts) throws InterruptedException {
+        try {
+            if (needsFiles(contexts.recipe())) {
+                Durable.directories(contexts.places().data(), DataLock.MODE);
+                contexts.writeFiles();
+            }
+        } catch (IOException e) {
+            return Optional.of("cannot write the recipe's scripts: " + e);
+        }
+        return contexts.discover(true);
+    }
+
+    /** Whether queries may use the data directory. */
+    static boolean needsFiles(Recipe recipe) {
+        return !recipe.scripts().isEmpty() || recipe.installation().discover().isPresent();
+    }
+
     /** Contexts for what is about the product. */
     static Contexts contexts(Settings settings, ArtifactSource source) throws IOException {
-        return contexts(settings, new Settings.Handling(settings.recipe(), settings.parameters()), source);
+        return contexts(settings, new Settings.Handling(settings.recipe(), settings.configured()), source);
     }
 
     /** Contexts for what is about the product, and for what is about the operating system. */
@@ -60,11 +85,14 @@ final class Wiring {
 
     private static Contexts contexts(Settings settings, Settings.Handling handling, ArtifactSource source)
             throws IOException {
+        NodeParameters parameters = new NodeParameters(handling.recipe(), settings.node(), handling.parameters());
+        RunAs user = RunAs.user(Settings.user(handling.recipe(), settings.node(), parameters.values()));
+        parameters.load(settings.data());
         return new Contexts(
                 settings.node(),
                 handling.recipe(),
-                handling.parameters(),
-                RunAs.user(Settings.user(handling.recipe(), settings.node(), handling.parameters())),
+                parameters,
+                user,
                 new Places(settings.data()),
                 source,
                 settings.limits().outputBytes(),

@@ -16,6 +16,7 @@ import java.util.TreeMap;
  * @param data directory that is the agent's own
  * @param recipe what this node's product is and how it is handled
  * @param parameters the recipe's parameters with their values
+ * @param configured those of them that the file sets
  * @param system how the host's packages are updated, with the values of that recipe's parameters
  * @param keepBackups of so many hops the backups are kept, at least 1
  */
@@ -26,6 +27,7 @@ public record Settings(
         Tls tls,
         Recipe recipe,
         Map<String, String> parameters,
+        Map<String, String> configured,
         Handling system,
         Limits limits,
         int keepBackups) {

@@ -125,6 +125,7 @@ public final class SettingsLoader {
                 tls,
                 recipe.orElseThrow(),
                 parameters,
+                configured("parameters", map),
                 system.orElseThrow(),
                 limits,
                 keepBackups);
@@ -238,13 +239,18 @@ public final class SettingsLoader {
         return found;
     }
 
-    /** The values of a recipe's parameters; {@code key} has those that are configured. */
-    private static Map<String, String> resolve(Recipe recipe, String node, String key, YamlMap map) {
+    private static Map<String, String> configured(String key, YamlMap map) {
         Map<String, String> configured = new LinkedHashMap<>();
         map.get(key)
                 .map(YamlNode::map)
                 .ifPresent(p -> p.keys()
                         .forEach(name -> configured.put(name, p.require(name).string())));
+        return configured;
+    }
+
+    /** The values of a recipe's parameters; {@code key} has those that are configured. */
+    private static Map<String, String> resolve(Recipe recipe, String node, String key, YamlMap map) {
+        Map<String, String> configured = configured(key, map);
         Optional<YamlMap> written = map.get(key).filter(YamlNode::isMap).map(YamlNode::map);
         UnaryOperator<String> at = name -> written.map(p -> p.at(name)).orElse(map.at(key));
         return Parameters.resolve(recipe, node, configured, at, map.problems());

@@ -75,6 +75,9 @@ final class Admission {
     private static void expandAll(Recipe.PhaseSpec phase, Expansion values, Map<String, String> environment) {
         environment.values().forEach(values::text);
         for (Recipe.Action action : phase.actions()) {
+            if (!values.applies(action)) {
+                continue;
+            }
             values.text(action.title());
             values.work(action.work());
             values.conditions(action.unless());
@@ -99,6 +102,7 @@ final class Admission {
     private static boolean writes(Work work) {
         return work instanceof Work.Fetch
                 || work instanceof Work.Unpack
+                || (work instanceof Work.Packages p && p.operation() == Work.Packages.Operation.STAGE)
                 || work instanceof Work.Copy
                 || work instanceof Work.Archive
                 || work instanceof Work.Restore;

@@ -6,13 +6,17 @@ import dev.rota.agent.action.Context;
 import dev.rota.agent.action.Expansion;
 import dev.rota.agent.action.Places;
 import dev.rota.agent.exec.RunAs;
+import dev.rota.agent.file.Durable;
 import dev.rota.contract.Recipe;
 import dev.rota.contract.Template;
 import dev.rota.contract.Values;
 import dev.rota.wire.agent.v1.Artifact;
 import dev.rota.wire.agent.v1.ListModules;
 import dev.rota.wire.agent.v1.RunStep;
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Clock;
 import java.util.Map;
 import java.util.Optional;
@@ -28,7 +32,7 @@ import java.util.TreeMap;
 public record Contexts(
         String node,
         Recipe recipe,
-        Map<String, String> parameters,
+        NodeParameters parameters,
         RunAs user,
         Places places,
         ArtifactSource source,
@@ -38,9 +42,72 @@ public record Contexts(
     /** A command keeps this part of a step's output from its start and as much from its end; recipes run few commands in a phase. */
     private static final int SHARE = 16;
 
+    /** With the configured values of the parameters, and nothing discovered yet. */
+    public Contexts(
+            String node,
+            Recipe recipe,
+            Map<String, String> configured,
+            RunAs user,
+            Places places,
+            ArtifactSource source,
+            long outputBytes,
+            long diskFloorBytes,
+            Clock clock) {
+        this(
+                node,
+                recipe,
+                new NodeParameters(recipe, node, configured),
+                user,
+                places,
+                source,
+                outputBytes,
+                diskFloorBytes,
+                clock);
+    }
+
+    /** Creates the recipe's script files and its state directory. */
+    public void writeFiles() throws IOException {
+        ScriptFiles.write(recipe, places.scripts(recipe.digest()));
+        Durable.directories(state(), PosixFilePermissions.fromString("rwx--x--x"));
+        Optional<RunAs.Ids> owner = user.ids();
+        if (owner.isPresent()) {
+            Files.setAttribute(state(), "unix:uid", owner.get().uid());
+        }
+    }
+
+    private Path state() {
+        return places.data().resolve("state").resolve(recipe.name());
+    }
+
+    private Map<String, String> withFiles(Map<String, String> parameterValues) {
+        Map<String, String> values = new TreeMap<>(parameterValues);
+        values.putAll(ScriptFiles.values(recipe, places));
+        values.put(Values.STATE_DIR, state().toString());
+        return values;
+    }
+
+    /** Where the SQL statements of the current step are. */
+    Path statements() {
+        return places.data().resolve("sql");
+    }
+
+    /**
+     * Updates the discovered parameters when that is due.
+     *
+     * @param force also if the last attempt is recent
+     * @return why the last attempt failed
+     */
+    public Optional<String> discover(boolean force) throws InterruptedException {
+        return parameters.refresh(observation(parameters.hints()), force);
+    }
+
     /** The context of a look at this node. */
     public Context observation() {
-        Map<String, String> values = new TreeMap<>(parameters);
+        return observation(parameters.values());
+    }
+
+    private Context observation(Map<String, String> parameterValues) {
+        Map<String, String> values = withFiles(parameterValues);
         values.put(Values.NODE_NAME, node);
         values.put(Values.NODE_MEMBER, Template.expand(recipe.member(), values));
         return context(values, Optional.empty());
@@ -48,6 +115,9 @@ public record Contexts(
 
     /** What a step carries out: its phase, or what takes the phase back; nothing if the recipe has none. */
     static Optional<Recipe.PhaseSpec> phase(Recipe recipe, JobId id, RunStep order) {
+        if (order.getSqlCount() > 0) {
+            return recipe.installation().sql();
+        }
         Optional<Recipe.PhaseSpec> phase = order.getModules()
                 ? recipe.modules().flatMap(m -> m.phase(id.phase(), order.getBack()))
                 : recipe.phase(id.phase(), order.getBack());
@@ -60,19 +130,25 @@ public record Contexts(
      * @throws IllegalArgumentException if its artifact is none
      */
     Context step(RunStep order) {
-        Map<String, String> values = new TreeMap<>(parameters);
-        values.putAll(ScriptFiles.values(recipe, places));
+        Map<String, String> values = withFiles(parameters.values());
         if (order.getModules()) {
             values.put(Values.ARTIFACT_FILE, "");
             values.put(Values.ARTIFACT_SHA256, "");
         }
-        values.putAll(order.getValuesMap());
+        // The node's own configuration wins: a coordinator cannot opt in to SQL, or name another program.
+        order.getValuesMap().forEach(values::putIfAbsent);
+        values.putIfAbsent(Values.BACKUP_SHARED, "yes");
+        values.put(Values.SQL_DIR, statements().toString());
         Optional<ArtifactRef> artifact = Optional.empty();
         if (order.hasArtifact() && !order.getArtifact().getSha256().isEmpty()) {
             ArtifactRef ref = artifact(order.getArtifact());
             values.put(Values.ARTIFACT_FILE, places.artifact(ref).toString());
             values.put(Values.ARTIFACT_SHA256, ref.sha256());
             artifact = Optional.of(ref);
+        }
+        if (order.getBack()) {
+            // The release that was installed before Rota has no artifact.
+            values.putIfAbsent(Values.ARTIFACT_FILE, "");
         }
         values.put(Values.BACKUP_DIR, backup(order).toString());
         values.putIfAbsent(Values.ROLLOUT_ID, order.getId().getRolloutId());
@@ -87,8 +163,7 @@ public record Contexts(
      * @throws IllegalArgumentException if what is offered is no artifact
      */
     Context list(ListModules request) {
-        Map<String, String> values = new TreeMap<>(parameters);
-        values.putAll(ScriptFiles.values(recipe, places));
+        Map<String, String> values = withFiles(parameters.values());
         values.put(Values.NODE_NAME, node);
         values.put(Values.NODE_MEMBER, Template.expand(recipe.member(), values));
         values.put(Values.MODULE_NAMES, String.join(" ", request.getNamesList()));
@@ -113,7 +188,7 @@ public record Contexts(
 
     /** The context of fetching an artifact outside of any step. */
     Context prefetch(ArtifactRef artifact) {
-        return context(parameters, Optional.of(artifact));
+        return context(withFiles(parameters.values()), Optional.of(artifact));
     }
 
     /**

@@ -131,6 +131,10 @@ final class JobRunner {
 
     private JobEvent ask(JobState.Asking s) throws InterruptedException {
         Recipe.Action action = action(s.index());
+        if (!context.values().applies(action)) {
+            resuming = false;
+            return new JobEvent.AlreadyDone(0);
+        }
         reporter.begin(s.index(), phase.actions().size(), title(s.index()));
         Deadline deadline = stepDeadline(s);
         if (deadline.passed()) {

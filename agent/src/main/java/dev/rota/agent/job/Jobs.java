@@ -90,7 +90,11 @@ public final class Jobs implements AutoCloseable {
         this.stale = new StaleModules(contexts.places());
         this.moduleSteps = new ModuleSteps(stale);
         this.modules = new ModuleLists(subjects, actions, prefetcher, stale);
-        ScriptFiles.write(subjects.recipes(), contexts.places());
+        contexts.writeFiles();
+        if (subjects.system().isPresent()) {
+            subjects.system().get().writeFiles();
+        }
+        ScriptFiles.retain(subjects.recipes(), contexts.places());
     }
 
     /** Goes on with every step that an earlier agent process left unfinished. */
@@ -256,6 +260,13 @@ public final class Jobs implements AutoCloseable {
         Duration timeout =
                 order.getTimeoutMs() == 0 ? phase.within() : Duration.ofMillis(order.getTimeoutMs() & 0xffffffffL);
         JobReporter reporter = new JobReporter(id, listener);
+        if (order.getSqlCount() > 0) {
+            // After a restart of the agent, a command may still be reading the files.
+            if (directory.progress().isEmpty()) {
+                ScriptFiles.writeStatements(order.getSqlList(), about.statements());
+            }
+            return new JobRunner(directory, phase, context, actions, timeout, reporter, false).run();
+        }
         Map<String, String> restorable;
         try {
             restorable = backups.verified(order);

@@ -12,7 +12,9 @@ import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermission;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 
@@ -34,11 +36,8 @@ final class ScriptFiles {
         return values;
     }
 
-    /** Writes the files, and removes those of recipes that were there before. */
-    static void write(List<Recipe> recipes, Places places) throws IOException {
-        for (Recipe recipe : recipes) {
-            write(recipe, places.scripts(recipe.digest()));
-        }
+    /** Removes the files of all other recipes. */
+    static void retain(List<Recipe> recipes, Places places) throws IOException {
         List<Path> own = recipes.stream().map(r -> places.scripts(r.digest())).toList();
         Path all = own.get(0).resolveSibling("");
         if (Files.isDirectory(all)) {
@@ -50,14 +49,28 @@ final class ScriptFiles {
         }
     }
 
-    private static void write(Recipe recipe, Path own) throws IOException {
+    /** Replaces a directory by one with a numbered file for each SQL statement. */
+    static void writeStatements(List<String> statements, Path directory) throws IOException {
+        Trees.delete(directory);
+        Durable.directories(directory, DIRECTORY);
+        for (int i = 0; i < statements.size(); i++) {
+            writeFile(directory.resolve(String.format(Locale.ROOT, "%04d.sql", i + 1)), statements.get(i) + "\n");
+        }
+    }
+
+    private static void writeFile(Path file, String text) throws IOException {
+        if (!Durable.readText(file).equals(Optional.of(text))) {
+            Durable.write(file, text);
+        }
+        Files.setPosixFilePermissions(file, FILE);
+    }
+
+    static void write(Recipe recipe, Path own) throws IOException {
         if (!recipe.scripts().isEmpty()) {
             Durable.directories(own, DIRECTORY);
         }
         for (Map.Entry<String, String> script : recipe.scripts().entrySet()) {
-            Path file = own.resolve(script.getKey());
-            Durable.write(file, script.getValue());
-            Files.setPosixFilePermissions(file, FILE);
+            writeFile(own.resolve(script.getKey()), script.getValue());
         }
     }
 }

@@ -79,7 +79,13 @@ final class StoppedNode {
         new Boot().awaitEnd();
         Recipe.PhaseSpec stop = found.get();
         Deadline look = new Deadline(context.clock().instant().plus(stop.within()), context.clock());
-        if (new Conditions(context).missing(proof(stop), look).isEmpty()) {
+        if (new Conditions(context)
+                .missing(
+                        proof(stop.with(stop.actions().stream()
+                                .filter(context.values()::applies)
+                                .toList())),
+                        look)
+                .isEmpty()) {
             return Optional.empty();
         }
         LOG.warn(

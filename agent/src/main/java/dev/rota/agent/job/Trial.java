@@ -54,6 +54,7 @@ public final class Trial {
         known.putIfAbsent(Values.NODE_NAME, contexts.node());
         known.putIfAbsent(Values.HOP_MIGRATIONS, "");
         known.putIfAbsent(Values.HOP_BACKUP, "yes");
+        known.putIfAbsent(Values.BACKUP_SHARED, "yes");
         String id = "try-" + contexts.clock().instant().getEpochSecond();
         known.putIfAbsent(Values.ROLLOUT_ID, id);
         known.putIfAbsent(Values.HOP_ID, id);
@@ -82,6 +83,7 @@ public final class Trial {
                 unknown.add(name);
             }
         }
+        unknown.remove(Values.STATE_DIR);
     }
 
     /** What of a recipe is tried. */
@@ -128,7 +130,10 @@ public final class Trial {
         RunStep.Builder shown = order.toBuilder();
         unknown.forEach(name -> shown.putValues(name, "<" + name + ">"));
         Context context = contexts.step(shown.build());
-        return new Preview(context, unknown).lines(phase);
+        return new Preview(context, unknown)
+                .lines(phase.with(phase.actions().stream()
+                        .filter(context.values()::applies)
+                        .toList()));
     }
 
     /**

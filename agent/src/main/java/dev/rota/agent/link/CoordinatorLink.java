@@ -2,7 +2,7 @@ package dev.rota.agent.link;
 
 import com.google.protobuf.Timestamp;
 import dev.rota.agent.action.ArtifactSource;
-import dev.rota.agent.action.Observer;
+import dev.rota.agent.job.Contexts;
 import dev.rota.agent.job.JobListener;
 import dev.rota.agent.job.Jobs;
 import dev.rota.agent.job.Terms;
@@ -24,6 +24,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Executor;
+import java.util.concurrent.ExecutorService;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.ScheduledFuture;
@@ -95,11 +96,11 @@ public final class CoordinatorLink implements JobListener, AutoCloseable {
     }
 
     /** Begins to connect; returns at once. */
-    public void start(Jobs steps, Observer observer, Executor pool, Clock time) {
+    public void start(Jobs steps, Contexts contexts, ExecutorService pool, Clock time) {
         onThread(() -> {
             clock = time;
             jobs = steps;
-            observations = new Observations(observer, steps.stale(), pool, this::onThread, this::send, time);
+            observations = new Observations(contexts, steps.stale(), pool, this::onThread, this::send, time);
             lists = pool;
             connect();
         });
@@ -253,7 +254,8 @@ public final class CoordinatorLink implements JobListener, AutoCloseable {
                         message.getObserve().getRequestId(),
                         new Observations.Questions(
                                 message.getObserve().getReplicas(),
-                                message.getObserve().getMaster()));
+                                message.getObserve().getMaster(),
+                                message.getObserve().getSurvey()));
             case LIST_BACKUPS -> {
                 long requestId = message.getListBackups().getRequestId();
                 list(() -> AgentMessage.newBuilder()

@@ -1,7 +1,10 @@
 package dev.rota.agent.link;
 
 import com.google.protobuf.Timestamp;
+import dev.rota.agent.action.Context;
 import dev.rota.agent.action.Observer;
+import dev.rota.agent.action.Survey;
+import dev.rota.agent.job.Contexts;
 import dev.rota.agent.job.StaleModules;
 import dev.rota.wire.agent.v1.Observation;
 import java.time.Clock;
@@ -10,7 +13,11 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Executor;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Future;
 import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -24,22 +31,22 @@ final class Observations {
     private static final int MAX_WAITING = 64;
     private static final int MAX_STALE = 100;
 
-    private final Observer observer;
+    private final Contexts contexts;
     private final StaleModules stale;
-    private final Executor pool;
+    private final ExecutorService pool;
     private final Executor linkThread;
     private final Consumer<Observation> send;
     private final Clock clock;
     private final Map<Questions, Lane> lanes = new HashMap<>();
 
     Observations(
-            Observer observer,
+            Contexts contexts,
             StaleModules stale,
-            Executor pool,
+            ExecutorService pool,
             Executor linkThread,
             Consumer<Observation> send,
             Clock clock) {
-        this.observer = observer;
+        this.contexts = contexts;
         this.stale = stale;
         this.pool = pool;
         this.linkThread = linkThread;
@@ -48,8 +55,8 @@ final class Observations {
     }
 
     /** What to ask beside the usual. */
-    record Questions(boolean replicas, boolean master) {
-        static final Questions NONE = new Questions(false, false);
+    record Questions(boolean replicas, boolean master, boolean survey) {
+        static final Questions NONE = new Questions(false, false, false);
     }
 
     /** Asks for a look that begins after this call; 0 for one nobody asked for. */
@@ -81,18 +88,18 @@ final class Observations {
             waiting.clear();
             pool.execute(() -> {
                 try {
-                    Observer.Seen seen = observer.look(also.replicas(), also.master());
+                    Observation seen = observe(also);
                     linkThread.execute(() -> answer(served, seen));
                 } catch (InterruptedException e) {
                     Thread.currentThread().interrupt();
-                } catch (RuntimeException e) {
+                } catch (ExecutionException | RuntimeException e) {
                     LOG.error("cannot look at the product", e);
                     linkThread.execute(this::next);
                 }
             });
         }
 
-        private void answer(List<Long> served, Observer.Seen seen) {
+        private void answer(List<Long> served, Observation seen) {
             Instant now = clock.instant();
             for (long requestId : served) {
                 send.accept(message(seen, requestId, now));
@@ -108,10 +115,36 @@ final class Observations {
         }
     }
 
-    private Observation message(Observer.Seen seen, long requestId, Instant now) {
-        Observation.Builder b = Observation.newBuilder()
+    private Observation observe(Questions also) throws InterruptedException, ExecutionException {
+        Optional<String> undiscovered = contexts.discover(also.survey());
+        Context context = contexts.observation();
+        Optional<Future<Survey>> pending =
+                also.survey() ? Optional.of(pool.submit(() -> Survey.of(context))) : Optional.empty();
+        Observation.Builder b = encode(new Observer(context, pool).look(also.replicas(), also.master()));
+        if (pending.isPresent()) {
+            Survey survey = pending.get().get();
+            b.setSurveyKnown(survey.error().isEmpty())
+                    .setSurveyError(survey.error())
+                    .putAllFacts(survey.facts())
+                    .addAllWarnings(survey.warnings());
+        }
+        // Without any discovery the health checks ran with defaults, and their failure is only a consequence.
+        if (!b.getHealthy() && contexts.parameters().discovered().isEmpty()) {
+            undiscovered.ifPresent(b::setUnhealthyReason);
+        }
+        return b.build();
+    }
+
+    private Observation message(Observation seen, long requestId, Instant now) {
+        return seen.toBuilder()
                 .setRequestId(requestId)
                 .setAt(Timestamp.newBuilder().setSeconds(now.getEpochSecond()).setNanos(now.getNano()))
+                .addAllStaleModules(stale.names().stream().limit(MAX_STALE).toList())
+                .build();
+    }
+
+    private static Observation.Builder encode(Observer.Seen seen) {
+        Observation.Builder b = Observation.newBuilder()
                 .setMember(seen.member())
                 .setRunningVersion(seen.version())
                 .setArtifactSha256(seen.artifact())
@@ -119,11 +152,10 @@ final class Observations {
                 .setUnhealthyReason(seen.unhealthy())
                 .setDiskFreeBytes(seen.diskFreeBytes())
                 .addAllProblems(seen.problems())
-                .addAllStaleModules(stale.names().stream().limit(MAX_STALE).toList())
                 .setProductMs((int) Math.min(seen.productMs(), Integer.MAX_VALUE));
         seen.master().ifPresent(b::setMaster);
         seen.members().ifPresent(m -> b.addAllMembers(m).setMembersKnown(true));
         seen.replicas().ifPresent(r -> b.putAllReplicas(r).setReplicasKnown(true));
-        return b.build();
+        return b;
     }
 }

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dev.rota.agent.TestRecipes;
-import dev.rota.agent.action.Observer;
 import dev.rota.agent.action.Places;
 import dev.rota.agent.exec.RunAs;
 import dev.rota.agent.job.Contexts;
@@ -104,7 +103,7 @@ class LinkContractTest {
                 Clock.systemUTC());
         Jobs jobs = new Jobs(contexts, terms, 10, link);
         jobs.resume();
-        link.start(jobs, new Observer(contexts.observation(), pool), pool, Clock.systemUTC());
+        link.start(jobs, contexts, pool, Clock.systemUTC());
         open.add(link);
         open.add(jobs);
     }

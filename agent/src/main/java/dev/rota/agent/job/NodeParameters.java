@@ -1,0 +1,123 @@
+package dev.rota.agent.job;
+
+import dev.rota.agent.action.ActionFailure;
+import dev.rota.agent.action.Context;
+import dev.rota.agent.action.Deadline;
+import dev.rota.agent.action.Product;
+import dev.rota.agent.file.Durable;
+import dev.rota.contract.Parameters;
+import dev.rota.contract.Recipe;
+import dev.rota.contract.yaml.Problems;
+import java.io.IOException;
+import java.io.StringReader;
+import java.io.StringWriter;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Properties;
+import java.util.TreeMap;
+
+/**
+ * The values of a recipe's parameters on this node: configured, else discovered, else the default. The last successful discovery is
+ * stored, because steps need it while the product is stopped, also after a reboot. Thread-safe.
+ */
+public final class NodeParameters {
+    private static final Duration MAX_AGE = Duration.ofSeconds(30);
+    private static final Duration LIMIT = Duration.ofSeconds(5);
+
+    private final Recipe recipe;
+    private final String node;
+    private final Map<String, String> configured;
+    private volatile Map<String, String> discovered = Map.of();
+    private Instant attempted = Instant.EPOCH;
+    private Optional<String> failure = Optional.empty();
+
+    /** Starts with nothing discovered. */
+    public NodeParameters(Recipe recipe, String node, Map<String, String> configured) {
+        this.recipe = recipe;
+        this.node = node;
+        this.configured = Map.copyOf(configured);
+    }
+
+    /** Reads the discovery stored in an agent's data directory, if there is one. */
+    public void load(Path data) throws IOException {
+        if (recipe.installation().discover().isPresent()) {
+            Properties stored = new Properties();
+            stored.load(new StringReader(Durable.readText(file(data)).orElse("")));
+            Map<String, String> values = new TreeMap<>();
+            stored.forEach((name, value) -> values.put(name.toString(), value.toString()));
+            discovered = values;
+        }
+    }
+
+    /** A value for every parameter. */
+    public Map<String, String> values() {
+        Map<String, String> known = new TreeMap<>(discovered);
+        known.putAll(configured);
+        return Parameters.resolve(recipe, node, known, name -> name, new Problems());
+    }
+
+    /** The discovered values that are in use. */
+    public Map<String, String> discovered() {
+        Map<String, String> used = new TreeMap<>(discovered);
+        used.keySet().removeAll(configured.keySet());
+        return used;
+    }
+
+    /** What the discovery query sees: a parameter that is not configured is empty. */
+    Map<String, String> hints() {
+        Map<String, String> hints = new TreeMap<>(configured);
+        recipe.parameters().keySet().forEach(name -> hints.putIfAbsent(name, ""));
+        return hints;
+    }
+
+    /**
+     * Runs the discovery query when it is due. After a failure the previous values stay in use.
+     *
+     * @param context with the {@link #hints}
+     * @param force also if the last attempt is recent
+     * @return why the last attempt failed
+     */
+    synchronized Optional<String> refresh(Context context, boolean force) throws InterruptedException {
+        Optional<Recipe.Query> query = recipe.installation().discover();
+        Instant now = context.clock().instant();
+        boolean due = force
+                || discovered.isEmpty()
+                || Duration.between(attempted, now).abs().compareTo(MAX_AGE) > 0;
+        if (query.isEmpty() || !due) {
+            return failure;
+        }
+        attempted = now;
+        try {
+            Map<String, String> found = new TreeMap<>();
+            new Product(context)
+                    .pairs(query.get(), Deadline.in(LIMIT, context.clock()), "the installation")
+                    .forEach(pair -> found.put(pair.getKey(), pair.getValue()));
+            found.keySet().retainAll(recipe.parameters().keySet());
+            if (!found.equals(discovered)) {
+                store(found, context.places().data());
+                discovered = found;
+            }
+            failure = Optional.empty();
+        } catch (ActionFailure e) {
+            failure = Optional.of(e.message());
+        } catch (IOException e) {
+            failure = Optional.of("cannot store the discovered parameters: " + e);
+        }
+        return failure;
+    }
+
+    private void store(Map<String, String> values, Path data) throws IOException {
+        Properties properties = new Properties();
+        properties.putAll(values);
+        StringWriter text = new StringWriter();
+        properties.store(text, "Discovered parameters of the recipe " + recipe.name());
+        Durable.write(file(data), text.toString());
+    }
+
+    private Path file(Path data) {
+        return data.resolve("discovered-" + recipe.name() + ".properties");
+    }
+}
