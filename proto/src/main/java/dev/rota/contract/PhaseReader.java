@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 
 /** Reads the phases of a recipe. */
 final class PhaseReader {
@@ -42,7 +43,9 @@ final class PhaseReader {
             Phase.VERIFY,
             Phase.UNDRAIN);
 
-    private static final Set<Phase> TURN = EnumSet.complementOf(EnumSet.of(Phase.RELOAD));
+    private static final Set<Phase> TURN = EnumSet.range(Phase.STAGE, Phase.CLEANUP).stream()
+            .filter(phase -> phase != Phase.RELOAD)
+            .collect(Collectors.toCollection(() -> EnumSet.noneOf(Phase.class)));
 
     /** Phases of a node whose product goes on running while modules of it are loaded again. */
     private static final Set<Phase> MODULES =
