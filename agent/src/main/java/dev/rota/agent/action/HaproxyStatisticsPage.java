@@ -1,7 +1,7 @@
 package dev.rota.agent.action;
 
+import dev.rota.agent.step.Code;
 import dev.rota.contract.Work;
-import io.grpc.Status.Code;
 import java.io.IOException;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
