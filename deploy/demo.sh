@@ -1,7 +1,7 @@
 #!/bin/sh
 # Upgrades a real cluster on this machine, under load, with everything Rota has: a coordinator, an agent for each node, the rota
-# command. Needs nothing but a JDK (and Debian's packages for all products but the sample); everything stays on loopback and is stopped at
-# the end. deploy/demo.sh --help lists the options.
+# command. Needs nothing but a JDK (and Debian's packages for all products but the sample); everything stays on loopback or in private
+# network namespaces and is stopped at the end. deploy/demo.sh --help lists the options.
 set -eu
 repo=$(cd "$(dirname "$0")/.." && pwd -P)
 for word in "$@"; do

@@ -10,7 +10,7 @@
   <name>Rota deploy</name>
   <properties>
     <!-- deploy/test.sh runs the long ones as well -->
-    <e2e.excluded>%regex[.*/(Kill|Fault|Hops|Rollback|Back|Restore|Reload|Doctor|Order|Watch|Script|Window|Patch|Rabbit|Proxy|Databases|Seafile|Nextcloud|Mattermost|Appcircle)IT.*]</e2e.excluded>
+    <e2e.excluded>%regex[.*/(Kill|Fault|Hops|Rollback|Back|Restore|Reload|Doctor|Order|Watch|Script|Window|Patch|Rabbit|Proxy|Databases|Seafile|Nextcloud|Mattermost|Appcircle|Packaged[A-Za-z0-9]*)IT.*]</e2e.excluded>
   </properties>
   <dependencies>
     <dependency>

@@ -252,7 +252,8 @@ up() {
     trap down EXIT
     [ -z "$owner" ] || setsid --fork "$self" watch "$site" "$owner" < /dev/null > /dev/null 2>&1
     ln -s "$root" "$site/image"
-    printf %s "$shared" > "$site/binds"
+    mkdir -m 1777 "$site/shared"
+    echo "$shared--bind=$site/shared:/shared" > "$site/binds"
     create_hosts "$@"
     start_bridge "$here"
     for host in "$@"; do power_on "$host"; done

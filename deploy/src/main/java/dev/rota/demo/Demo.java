@@ -3,6 +3,8 @@ package dev.rota.demo;
 import com.google.gson.JsonArray;
 import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
+import dev.rota.demo.ejabberd.PackagedEjabberd;
+import dev.rota.demo.ejabberd.PackagedSetup;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.file.Path;
@@ -57,12 +59,17 @@ public final class Demo implements Operator.Desk {
     private static int start(Path repository, List<String> words)
             throws IOException, InterruptedException, Unavailable, Options.Misuse {
         if (words.size() == 2 && words.get(0).equals("--stop")) {
-            System.out.println("demo: " + WorkDirectory.of(words.get(1)).stop());
+            WorkDirectory kept = WorkDirectory.of(words.get(1));
+            SystemdHosts.remove(repository, kept.path());
+            System.out.println("demo: " + kept.stop());
             return 0;
         }
         Options options = Options.parse(words);
         if (options.report().isPresent()) {
             ReportFile.check(options.report().get());
+        }
+        if (options.packaged().isPresent() && !IsolatedJvm.isCurrent()) {
+            return IsolatedJvm.run(repository, options.packaged().get().image(), words);
         }
         return run(repository, options);
     }
@@ -75,7 +82,9 @@ public final class Demo implements Operator.Desk {
         Stage stage = new Stage(
                 repository,
                 directory.path(),
-                options.product(),
+                site -> options.packaged()
+                        .<Product>map(setup -> new PackagedEjabberd(site, setup, options.keep()))
+                        .orElseGet(() -> Products.of(options.product(), site)),
                 options.nodes(),
                 damage.map(Damage::recipes),
                 options.coordinators(),
@@ -144,6 +153,9 @@ public final class Demo implements Operator.Desk {
                         options.coordinators() == 1 ? "a coordinator" : options.coordinators() + " coordinators",
                         options.nodes(),
                         stage.directory()));
+        if (options.packaged().filter(PackagedSetup::upgradable).isPresent()) {
+            say("23.01 and 24.12 are Debian's unmodified packages; 23.04 is 23.01 repackaged under that version");
+        }
         product.watch();
         boolean reloads = options.operation() == Options.Operation.RELOAD;
         if (reloads) {
@@ -220,7 +232,14 @@ public final class Demo implements Operator.Desk {
                 }
             });
         }
-        Report report = Report.of(rollout(), load, extras, wrong);
+        JsonObject rollout = rollout();
+        if (options.rollback() && exit == 0) {
+            RollbackRun rollback =
+                    RollbackRun.perform(this, stage.rota(), (PackagedEjabberd) product, options.stable());
+            extras.putAll(rollback.figures());
+            wrong.addAll(rollback.problems());
+        }
+        Report report = Report.of(rollout, load, extras, wrong);
         report.summary().forEach(this::say);
         if (options.report().isPresent()) {
             report.write(options.report().get());

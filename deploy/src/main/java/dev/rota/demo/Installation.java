@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 
 /**
  * Coordinators and an agent for each of a product's nodes, set up and started with their own command lines, and the operator's
@@ -27,6 +28,7 @@ public final class Installation {
     private final Site site;
     private final Product product;
     private final Coordinators coordinators;
+    private final Network network;
     private final Path directory;
     private final Optional<Path> recipes;
     private final Map<String, String> zones = new LinkedHashMap<>();
@@ -44,7 +46,8 @@ public final class Installation {
         this.product = product;
         this.recipes = recipes;
         this.directory = site.directory().resolve("rota");
-        this.coordinators = new Coordinators(site, directory, count, network);
+        this.network = product.systemdHosts().map(Network.class::cast).orElse(network);
+        this.coordinators = new Coordinators(site, directory, count, this.network);
     }
 
     /** The coordinators, each by its name. */
@@ -90,7 +93,18 @@ public final class Installation {
 
     /** Starts a node's agent. */
     public void startAgent(String node) throws IOException {
-        startAgent(node, "run", "--config", directory.resolve(node + ".yaml").toString());
+        Optional<SystemdHosts> systemd = product.systemdHosts();
+        if (systemd.isEmpty()) {
+            startAgent(
+                    node, "run", "--config", directory.resolve(node + ".yaml").toString());
+            return;
+        }
+        try {
+            AgentUnit.start(systemd.get(), node, directory.resolve(node), agentSettings(node, node));
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new IOException("interrupted while starting the agent of " + node, e);
+        }
     }
 
     /** Starts the agent of one node with the certificate of another. */
@@ -179,14 +193,9 @@ public final class Installation {
     }
 
     /** What {@code rota} is told to add a release. */
-    String[] addReleaseWords(ReleaseFile release) {
-        List<String> words = new ArrayList<>(List.of(
-                "releases",
-                "add",
-                product.name(),
-                release.version(),
-                "--file",
-                release.artifact().toString()));
+    String[] addReleaseWords(ReleaseFile release) throws IOException {
+        List<String> words = new ArrayList<>(List.of("releases", "add", product.name(), release.version()));
+        words.addAll(product.releaseSource(release));
         release.soft()
                 .ifPresent(
                         soft -> words.addAll(List.of(soft ? "--soft" : "--full-stop", "--reason", release.reason())));
@@ -214,9 +223,15 @@ public final class Installation {
 
     /** Runs the operator's command line and hands each line of its output on as it comes. */
     public Processes.Outcome rota(Consumer<String> lines, String... words) throws IOException, InterruptedException {
-        List<String> command = new ArrayList<>(List.of(program("rota")));
+        List<String> command = new ArrayList<>(commandLine());
         command.addAll(List.of(words));
         return site.processes().run(command, environment(), site.directory(), COMMAND_WITHIN, lines);
+    }
+
+    /** The command that runs {@code rota} where it reaches the coordinators. */
+    List<String> commandLine() {
+        return Stream.concat(network.enterAsOperator().stream(), Stream.of(program("rota")))
+                .toList();
     }
 
     /** What a person's shell needs so that {@code rota} speaks to these coordinators. */

@@ -22,4 +22,9 @@ public interface Network {
 
     /** The words before a command that make it run where that address is. */
     List<String> enter(String coordinator);
+
+    /** The prefix that runs a command where it can reach the coordinators. */
+    default List<String> enterAsOperator() {
+        return List.of();
+    }
 }

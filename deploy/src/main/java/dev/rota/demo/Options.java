@@ -1,5 +1,6 @@
 package dev.rota.demo;
 
+import dev.rota.demo.ejabberd.PackagedSetup;
 import java.nio.file.Path;
 import java.util.Iterator;
 import java.util.List;
@@ -21,6 +22,8 @@ import java.util.Optional;
  * @param onFailure what the plan is to do about it: hold, rollback-node or rollback-all
  * @param report where the figures are written
  * @param keep stop nothing at the end
+ * @param packaged the installation from packages on systemd hosts; empty: directories on this machine
+ * @param rollback roll the upgrade back after it has succeeded
  */
 record Options(
         String product,
@@ -34,7 +37,9 @@ record Options(
         boolean heal,
         String onFailure,
         Optional<Path> report,
-        boolean keep) {
+        boolean keep,
+        Optional<PackagedSetup> packaged,
+        boolean rollback) {
     private static final int NODES = 3;
     private static final int NODES_MAX = 9;
 
@@ -87,6 +92,11 @@ record Options(
         private String onFailure = "hold";
         private Optional<Path> report = Optional.empty();
         private boolean keep;
+        private boolean packaged;
+        private Optional<String> from = Optional.empty();
+        private Optional<String> storage = Optional.empty();
+        private Optional<String> balancer = Optional.empty();
+        private boolean rollback;
 
         private void take(String option, Iterator<String> words) throws Misuse {
             switch (option) {
@@ -105,12 +115,31 @@ record Options(
                 case "--on-failure" -> onFailure = oneOf(option, words, "hold", "rollback-node", "rollback-all");
                 case "--report" -> report = Optional.of(Path.of(value(option, words)));
                 case "--keep" -> keep = true;
+                case "--install" ->
+                    packaged = oneOf(option, words, "archive", "package").equals("package");
+                case "--from" -> from = Optional.of(oneOf(option, words, PackagedSetup.VERSIONS));
+                case "--storage" -> storage = Optional.of(oneOf(option, words, "mnesia", "postgresql"));
+                case "--balancer" -> balancer = Optional.of(oneOf(option, words, "haproxy", "none"));
+                case "--rollback" -> rollback = true;
                 case "--stop" -> throw new Misuse("--stop goes with the directory of a kept run and nothing else");
                 default -> throw new Misuse("unknown option " + option);
             }
         }
 
-        private Options options() {
+        private Optional<PackagedSetup> setup() throws Misuse {
+            if (packaged) {
+                return Optional.of(new PackagedSetup(
+                        from.orElse(PackagedSetup.VERSIONS.get(0)),
+                        storage.orElse("mnesia").equals("postgresql"),
+                        balancer.orElse("haproxy").equals("haproxy")));
+            }
+            if (from.isPresent() || storage.isPresent() || balancer.isPresent() || rollback) {
+                throw new Misuse("--from, --storage, --balancer and --rollback need --install package");
+            }
+            return Optional.empty();
+        }
+
+        private Options options() throws Misuse {
             return new Options(
                     product,
                     operation.orElseGet(
@@ -124,7 +153,9 @@ record Options(
                     heal,
                     onFailure,
                     report,
-                    keep);
+                    keep,
+                    setup(),
+                    rollback);
         }
     }
 
@@ -141,9 +172,27 @@ record Options(
         if (options.failure.isPresent() && options.failure.get().node() > options.nodes) {
             throw new Misuse("--fail names node " + options.failure.get().node() + " of " + options.nodes);
         }
+        if (options.packaged.isPresent()) {
+            options.checkPackaged(options.packaged.get());
+        }
         options.checkAgainstOperation();
         options.checkAgainstProduct();
         return options;
+    }
+
+    private void checkPackaged(PackagedSetup setup) throws Misuse {
+        if (!product.equals("ejabberd")) {
+            throw new Misuse("--install package needs --product ejabberd");
+        }
+        if (operation == Operation.PATCH || failure.isPresent()) {
+            throw new Misuse("--install package does not support --operation patch or --fail");
+        }
+        if (operation == Operation.UPGRADE && !setup.upgradable()) {
+            throw new Misuse("--from " + setup.version() + " has no newer release: use --operation restart or reload");
+        }
+        if (rollback && operation != Operation.UPGRADE) {
+            throw new Misuse("--rollback needs --operation upgrade");
+        }
     }
 
     private void checkAgainstOperation() throws Misuse {

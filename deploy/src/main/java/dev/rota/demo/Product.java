@@ -42,6 +42,16 @@ public interface Product extends AutoCloseable {
     /** Releases for the coordinator, oldest first, up to and with the target; the installed one is among them. Made by {@link #prepare}. */
     List<ReleaseFile> releases();
 
+    /** The options of {@code rota releases add} that say where a release comes from. */
+    default List<String> releaseSource(ReleaseFile release) throws IOException {
+        return List.of("--file", release.artifact().toString());
+    }
+
+    /** The hosts of the nodes and their agents; empty if they run directly on this machine. */
+    default Optional<SystemdHosts> systemdHosts() {
+        return Optional.empty();
+    }
+
     /**
      * Writes release notes for the coordinator, also of releases nobody goes to.
      *

@@ -62,7 +62,9 @@ public final class Report {
         fields.put("overheadMs", Json.number(rollout, "overheadMs"));
         fields.putAll(extras);
         List<String> all = new ArrayList<>(wrong);
-        if (!fullStop && load.failedRequests() > 0) {
+        // Only a balancer can drain a node. Without one, a request in progress fails when its node stops.
+        boolean drained = !"none".equals(extras.get("balancer"));
+        if (!fullStop && drained && load.failedRequests() > 0) {
             all.add(load.failedRequests() + " requests failed");
         }
         if (load.lostWrites() > 0 && !stillStopped(fields)) {

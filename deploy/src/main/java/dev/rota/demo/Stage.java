@@ -5,6 +5,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 
 /** Everything a run brings up: the product's cluster, the coordinators and the agents. Closing it leaves no process behind. */
 public final class Stage implements AutoCloseable {
@@ -39,8 +40,21 @@ public final class Stage implements AutoCloseable {
             int coordinators,
             Network network)
             throws IOException {
+        this(repository, directory, site -> Products.of(product, site), nodes, recipes, coordinators, network);
+    }
+
+    /** Plans a run of the product that the factory creates. A product on systemd hosts uses their network. */
+    public Stage(
+            Path repository,
+            Path directory,
+            Function<Site, Product> factory,
+            int nodes,
+            Optional<Path> recipes,
+            int coordinators,
+            Network network)
+            throws IOException {
         this.site = new Site(repository, directory, nodes, new Ports(), new Processes(directory));
-        this.product = Products.of(product, site);
+        this.product = factory.apply(site);
         this.rota = new Installation(site, this.product, recipes.or(this.product::recipes), coordinators, network);
     }
 
@@ -77,7 +91,7 @@ public final class Stage implements AutoCloseable {
         List<String> lines = new ArrayList<>();
         lines.add("demo: everything is left running; to " + (held ? "go on:" : "look around:"));
         rota.environment().forEach((name, value) -> lines.add("  export " + name + "=" + value));
-        String command = "  " + rota.program("rota") + " ";
+        String command = "  " + String.join(" ", rota.commandLine()) + " ";
         String cluster = product.cluster();
         if (held) {
             if (!product.healCommand().equals("true")) {

@@ -57,12 +57,24 @@ public final class Balancer {
 
     /** What the recipe needs to drive it. */
     Map<String, String> parameters() {
-        return Map.of("balancer", "http://127.0.0.1:" + page + "/balancer", "balancer_authorization", authorization());
+        return Map.of(
+                "balancer",
+                "http://127.0.0.1:" + page + "/balancer",
+                "balancer_authorization",
+                authorization(password));
     }
 
     void start(List<Node> nodes) throws IOException {
         Path file = site.directory().resolve("haproxy.cfg");
-        Files.writeString(file, configuration(nodes));
+        Files.writeString(
+                file,
+                configuration(
+                        c2s(),
+                        http(),
+                        new InetSocketAddress(InetAddress.getLoopbackAddress(), page),
+                        password,
+                        Node.addresses(nodes, Node::c2s),
+                        Node.addresses(nodes, Node::http)));
         site.processes()
                 .start(
                         PROCESS,
@@ -87,7 +99,7 @@ public final class Balancer {
      * @return nothing when it does not answer
      */
     public Optional<Set<String>> serving() throws InterruptedException {
-        Optional<String> table = Http.get("http://127.0.0.1:" + page + "/balancer;csv", authorization());
+        Optional<String> table = Http.get("http://127.0.0.1:" + page + "/balancer;csv", authorization(password));
         return table.map(text -> {
             Set<String> up = used(text, "http");
             up.retainAll(used(text, "c2s"));
@@ -100,7 +112,7 @@ public final class Balancer {
         for (String backend : List.of("http", "c2s")) {
             int status = Http.form(
                     "http://127.0.0.1:" + page + "/balancer",
-                    authorization(),
+                    authorization(password),
                     "s=" + node.name() + "&action=" + action + "&b=" + backend);
             if (status != DONE) {
                 throw new IOException("the balancer answered " + status + " to " + action + " of " + node.name());
@@ -120,11 +132,17 @@ public final class Balancer {
         return up;
     }
 
-    private String authorization() {
+    static String authorization(String password) {
         return "Basic " + Base64.getEncoder().encodeToString((USER + ":" + password).getBytes(StandardCharsets.UTF_8));
     }
 
-    private String configuration(List<Node> nodes) {
+    static String configuration(
+            InetSocketAddress c2s,
+            InetSocketAddress http,
+            InetSocketAddress page,
+            String password,
+            Map<String, InetSocketAddress> c2sServers,
+            Map<String, InetSocketAddress> httpServers) {
         return """
                 global
                   maxconn 4000
@@ -138,15 +156,15 @@ public final class Balancer {
                   default-server inter 500ms fastinter 100ms downinter 100ms fall 2 rise 1
                 frontend c2s
                   mode tcp
-                  bind 127.0.0.1:%d
+                  bind %s
                   default_backend c2s
                 frontend http
                   mode http
-                  bind 127.0.0.1:%d
+                  bind %s
                   default_backend http
                 frontend page
                   mode http
-                  bind 127.0.0.1:%d
+                  bind %s
                   stats enable
                   stats uri /balancer
                   stats auth %s:%s
@@ -161,13 +179,24 @@ public final class Balancer {
                   option httpchk
                   http-check send meth POST uri /api/status ver HTTP/1.1 hdr Host localhost hdr Content-Type application/json body {}
                 %s
-                """.formatted(c2s, http, page, USER, password, servers(nodes, true), servers(nodes, false));
+                """.formatted(
+                        text(c2s),
+                        text(http),
+                        text(page),
+                        USER,
+                        password,
+                        servers(c2sServers, true),
+                        servers(httpServers, false));
     }
 
-    private static String servers(List<Node> nodes, boolean sessions) {
-        return nodes.stream()
-                .map(node -> "  server " + node.name() + " 127.0.0.1:" + (sessions ? node.c2s() : node.http())
-                        + " check" + (sessions ? " on-marked-down shutdown-sessions" : ""))
+    private static String text(InetSocketAddress address) {
+        return address.getAddress().getHostAddress() + ":" + address.getPort();
+    }
+
+    private static String servers(Map<String, InetSocketAddress> servers, boolean sessions) {
+        return servers.entrySet().stream()
+                .map(server -> "  server " + server.getKey() + " " + text(server.getValue()) + " check"
+                        + (sessions ? " on-marked-down shutdown-sessions" : ""))
                 .collect(Collectors.joining("\n"));
     }
 }

@@ -1,18 +1,24 @@
 package dev.rota.demo.ejabberd;
 
+import dev.rota.load.Endpoints;
 import dev.rota.load.api.ApiCall;
 import dev.rota.load.api.ApiClient;
 import dev.rota.load.api.ApiFigures;
 import dev.rota.load.api.ApiLoad;
 import dev.rota.load.xmpp.XmppFigures;
 import dev.rota.load.xmpp.XmppLoad;
+import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.LongFunction;
 
 /**
  * The clients: users who chat, two who ask the API about accounts a hundred times a second together, and one who writes ten times a
@@ -29,7 +35,7 @@ public final class Clients implements AutoCloseable {
     private static final int ASKING = 2;
 
     private final int users;
-    private final Nodes nodes;
+    private final Map<String, InetSocketAddress> nodes;
     private final XmppLoad xmpp;
     private final ApiLoad api;
     /** The values a user's card may have: the last accepted one, and those sent since whose fate is unknown. */
@@ -37,24 +43,82 @@ public final class Clients implements AutoCloseable {
 
     /** That many users, whose clients know the balancer only. */
     public Clients(int users, Nodes nodes, Balancer balancer) {
+        this(
+                users,
+                Node.addresses(nodes.all(), Node::http),
+                Endpoints.of(balancer.c2s()),
+                Endpoints.of(balancer.http()));
+    }
+
+    /** Clients of these endpoints. {@code nodes} has each node's own API, for setting up and checking the data. */
+    Clients(int users, Map<String, InetSocketAddress> nodes, Endpoints c2s, Endpoints http) {
         this.users = users;
         this.nodes = nodes;
-        this.xmpp = new XmppLoad(balancer.c2s(), DOMAIN, users, PASSWORD, CHAT_EVERY);
-        this.api = new ApiLoad(new ApiClient(balancer.http(), ANSWER_WITHIN));
+        this.xmpp = new XmppLoad(c2s, DOMAIN, users, PASSWORD, CHAT_EVERY);
+        this.api = new ApiLoad(new ApiClient(http, ANSWER_WITHIN));
     }
 
     /** Makes the accounts and gives each a card. */
     public void register() {
-        Node node = nodes.all().get(0);
         for (int u = 0; u < users; u++) {
-            String answer = nodes.ask(node, "register", account(u, ",\"password\":\"" + PASSWORD + "\""))
-                    .orElse("no answer");
-            if (!answer.contains("successfully registered")) {
-                throw new IllegalStateException("registering u" + u + " on " + node.name() + ": " + answer);
-            }
-            nodes.ask(node, "set_vcard", card(u, "new"));
+            register("u" + u);
+            ask(firstNode(), "set_vcard", card(u, "new"));
             written.put(u, Set.of("new"));
         }
+    }
+
+    void register(String user) {
+        String json = "{\"user\":\"%s\",\"host\":\"%s\",\"password\":\"%s\"}".formatted(user, DOMAIN, PASSWORD);
+        String answer = ask(firstNode(), "register", json).orElse("no answer");
+        if (!answer.contains("successfully registered")) {
+            throw new IllegalStateException("registering " + user + " on " + firstNode() + ": " + answer);
+        }
+    }
+
+    private String firstNode() {
+        return nodes.keySet().iterator().next();
+    }
+
+    private Optional<String> ask(String node, String command, String json) {
+        return Nodes.ask(Objects.requireNonNull(nodes.get(node)), command, json);
+    }
+
+    /** Starts one more API client, whose requests are counted with the others. */
+    void add(String name, Duration pace, LongFunction<ApiCall> calls) {
+        api.start(name, pace, calls);
+    }
+
+    Set<String> deliveredMessages() {
+        return xmpp.delivered();
+    }
+
+    /** The clients' part of the report. */
+    Map<String, Object> figures(XmppFigures xmpp, ApiFigures api, List<String> lost) {
+        Map<String, Object> extras = new LinkedHashMap<>();
+        extras.put(
+                "xmpp",
+                Map.of(
+                        "sessions", xmpp.sessions(),
+                        "disconnects", xmpp.disconnects(),
+                        "resumed", xmpp.resumed(),
+                        "reconnectMaxMs", xmpp.reconnectMaxMs(),
+                        "authFailures", xmpp.authFailures(),
+                        "sent", xmpp.sent(),
+                        "received", xmpp.received(),
+                        "duplicates", xmpp.duplicates(),
+                        "bounced", xmpp.bounced(),
+                        "lost", xmpp.lost()));
+        extras.put("wrongAnswers", api.wrongAnswers());
+        extras.put("maxLatencyMs", api.maxLatencyMs());
+        extras.put("downtimeMs", api.downtimeMs());
+        extras.put("accounts", users);
+        if (!api.failures().isEmpty()) {
+            extras.put("failures", api.failures());
+        }
+        if (!lost.isEmpty()) {
+            extras.put("lost", lost);
+        }
+        return extras;
     }
 
     /** Starts the clients; returns when all sessions are up. */
@@ -97,12 +161,12 @@ public final class Clients implements AutoCloseable {
     /** Accounts that cannot be used on some node. */
     public List<String> missingAccounts() {
         List<String> missing = new ArrayList<>();
-        for (Node node : nodes.all()) {
+        for (String node : nodes.keySet()) {
             for (int u = 0; u < users; u++) {
-                String answer = nodes.ask(node, "check_password", account(u, ",\"password\":\"" + PASSWORD + "\""))
+                String answer = ask(node, "check_password", account(u, ",\"password\":\"" + PASSWORD + "\""))
                         .orElse("no answer");
                 if (!answer.equals("0")) {
-                    missing.add("u" + u + " on " + node.name() + ": " + answer);
+                    missing.add("u" + u + " on " + node + ": " + answer);
                 }
             }
         }
@@ -112,15 +176,15 @@ public final class Clients implements AutoCloseable {
     /** Accepted writes that some node does not have. A node that does not run has lost nothing, unless none runs. */
     public List<String> lostWrites() {
         List<String> lost = new ArrayList<>();
-        List<Node> running = nodes.all().stream()
-                .filter(node -> nodes.ask(node, "status", "{}").isPresent())
+        List<String> running = nodes.keySet().stream()
+                .filter(node -> ask(node, "status", "{}").isPresent())
                 .toList();
-        for (Node node : running.isEmpty() ? nodes.all() : running) {
+        for (String node : running.isEmpty() ? nodes.keySet() : running) {
             written.forEach((u, values) -> {
-                String answer = nodes.ask(node, "get_vcard", account(u, ",\"name\":\"FN\""))
-                        .orElse("no answer");
+                String answer =
+                        ask(node, "get_vcard", account(u, ",\"name\":\"FN\"")).orElse("no answer");
                 if (values.stream().noneMatch(v -> answer.contains("\"" + v + "\""))) {
-                    lost.add("card of u" + u + " on " + node.name() + ": " + answer + " instead of " + values);
+                    lost.add("card of u" + u + " on " + node + ": " + answer + " instead of " + values);
                 }
             });
         }

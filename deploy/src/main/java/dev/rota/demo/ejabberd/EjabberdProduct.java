@@ -151,29 +151,7 @@ public final class EjabberdProduct implements Product, Reloadable {
         XmppFigures xmpp = stopping.stopXmpp();
         ApiFigures api = stopping.stopApi();
         List<String> lost = stopping.lostWrites();
-        extras.put(
-                "xmpp",
-                Map.of(
-                        "sessions", xmpp.sessions(),
-                        "disconnects", xmpp.disconnects(),
-                        "resumed", xmpp.resumed(),
-                        "reconnectMaxMs", xmpp.reconnectMaxMs(),
-                        "authFailures", xmpp.authFailures(),
-                        "sent", xmpp.sent(),
-                        "received", xmpp.received(),
-                        "duplicates", xmpp.duplicates(),
-                        "bounced", xmpp.bounced(),
-                        "lost", xmpp.lost()));
-        extras.put("wrongAnswers", api.wrongAnswers());
-        extras.put("maxLatencyMs", api.maxLatencyMs());
-        extras.put("downtimeMs", api.downtimeMs());
-        extras.put("accounts", USERS);
-        if (!api.failures().isEmpty()) {
-            extras.put("failures", api.failures());
-        }
-        if (!lost.isEmpty()) {
-            extras.put("lost", lost);
-        }
+        extras.putAll(stopping.figures(xmpp, api, lost));
         if (api.downtimeMs() > 0) {
             // The measure of a full stop: what ejabberd itself needs to stop and start one node, without any load.
             extras.put("restartMs", nodes.stopAndStart(nodes.all().get(0)).toMillis());

@@ -5,8 +5,10 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Base64;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 
 /**
  * Module files for a reload: one of ejabberd's own, compiled again from the debug information in its file with another text in it, and one
@@ -19,14 +21,19 @@ final class ErlangModules {
     static final String API = "mod_http_api";
 
     private static final Duration COMPILE_WITHIN = Duration.ofSeconds(60);
-    private static final String WRITE = "ok = file:write_file(\"%s/\" ++ atom_to_list(M) ++ \".beam\", B), halt(0).";
+    // The compiler may run on another host, so the module comes back on standard output.
+    private static final String PRINT = "io:put_chars(base64:encode(B)), halt(0).";
 
     private final Site site;
-    private final Kit kit;
+    private final List<String> erl;
 
     ErlangModules(Site site, Kit kit) {
+        this(site, List.of(kit.program("erl").toString()));
+    }
+
+    ErlangModules(Site site, List<String> erl) {
         this.site = site;
-        this.kit = kit;
+        this.erl = erl;
     }
 
     /** Writes the module that is not ejabberd's, which answers with that number. */
@@ -36,7 +43,7 @@ final class ErlangModules {
                 Parsed = fun(Text) -> {ok, Tokens, _} = erl_scan:string(Text), {ok, Form} = erl_parse:parse_form(Tokens), Form end,
                 {ok, M, B} = compile:forms([Parsed(Text) || Text <- [
                     "-module(%s).", "-export([process/2]).", "process(_, _) -> {200, [], <<\\"hello %d\\">>}."]], [debug_info]),
-                """.formatted(HELLO, number) + WRITE.formatted(directory));
+                """.formatted(HELLO, number), directory.resolve(HELLO + ".beam"));
     }
 
     /** Writes ejabberd's own module with a better answer to calls that name no command. */
@@ -51,17 +58,19 @@ final class ErlangModules {
                     Change(Form) -> Form
                 end,
                 {ok, M, B} = compile:forms(Change(Code), [debug_info]),
-                """.formatted(ebin, API) + WRITE.formatted(directory));
+                """.formatted(ebin, API), directory.resolve(API + ".beam"));
     }
 
-    private void compile(String program) throws IOException, InterruptedException {
-        site.processes()
+    private void compile(String program, Path file) throws IOException, InterruptedException {
+        String encoded = site.processes()
                 .run(
-                        List.of(kit.program("erl").toString(), "-noinput", "-eval", program),
+                        Stream.concat(erl.stream(), Stream.of("-noinput", "-eval", program + PRINT))
+                                .toList(),
                         Map.of("HOME", site.directory().toString(), "ERL_CRASH_DUMP_SECONDS", "0"),
                         site.directory(),
                         COMPILE_WITHIN,
                         line -> {})
                 .orThrow("compiling a module");
+        Files.write(file, Base64.getDecoder().decode(encoded));
     }
 }

@@ -1,6 +1,12 @@
 package dev.rota.demo.ejabberd;
 
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
 import java.nio.file.Path;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Function;
 
 /**
  * Where one node lives.
@@ -69,5 +75,13 @@ public record Node(int number, Path home, int c2s, int http, int distribution, i
     /** Base of the API's addresses. */
     public String api() {
         return "http://127.0.0.1:" + http + "/api";
+    }
+
+    /** One port of each node, by node name. */
+    static Map<String, InetSocketAddress> addresses(List<Node> nodes, Function<Node, Integer> port) {
+        Map<String, InetSocketAddress> addresses = new LinkedHashMap<>();
+        nodes.forEach(node ->
+                addresses.put(node.name(), new InetSocketAddress(InetAddress.getLoopbackAddress(), port.apply(node))));
+        return addresses;
     }
 }

@@ -178,10 +178,12 @@ public final class Nodes {
 
     /** Asks the node's own API; nothing when it does not give a good answer. */
     public Optional<String> ask(Node node, String command, String json) {
+        return ask(new InetSocketAddress(InetAddress.getLoopbackAddress(), node.http()), command, json);
+    }
+
+    static Optional<String> ask(InetSocketAddress api, String command, String json) {
         try {
-            ApiClient.Answer answer = new ApiClient(
-                            new InetSocketAddress(InetAddress.getLoopbackAddress(), node.http()), ASK_WITHIN)
-                    .post("/api/" + command, json);
+            ApiClient.Answer answer = new ApiClient(api, ASK_WITHIN).post("/api/" + command, json);
             return answer.status() == 200 ? Optional.of(answer.body()) : Optional.empty();
         } catch (IOException silent) {
             return Optional.empty();

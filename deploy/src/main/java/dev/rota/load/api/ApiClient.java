@@ -1,5 +1,6 @@
 package dev.rota.load.api;
 
+import dev.rota.load.Endpoints;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.Socket;
@@ -8,7 +9,7 @@ import java.time.Duration;
 
 /** Calls an HTTP API, one connection for each call: nothing is retried and no connection is kept, so a failure is a failure. */
 public final class ApiClient {
-    private final InetSocketAddress address;
+    private final Endpoints endpoints;
     private final Duration within;
 
     /** An answer as it came. */
@@ -16,7 +17,12 @@ public final class ApiClient {
 
     /** A client of the API at that address; a call that takes longer than {@code within} to connect or to answer has failed. */
     public ApiClient(InetSocketAddress address, Duration within) {
-        this.address = address;
+        this(Endpoints.of(address), within);
+    }
+
+    /** A client that fails over when it cannot connect. A request is never sent twice. */
+    public ApiClient(Endpoints endpoints, Duration within) {
+        this.endpoints = endpoints;
         this.within = within;
     }
 
@@ -31,9 +37,7 @@ public final class ApiClient {
                 "POST " + path + " HTTP/1.1\r\nHost: localhost\r\nContent-Type: application/json\r\nContent-Length: "
                         + body.length + "\r\nConnection: close\r\n\r\n";
         int limit = Math.toIntExact(within.toMillis());
-        try (Socket socket = new Socket()) {
-            socket.setTcpNoDelay(true);
-            socket.connect(address, limit);
+        try (Socket socket = endpoints.connect(within)) {
             socket.setSoTimeout(limit);
             socket.getOutputStream().write((head + json).getBytes(StandardCharsets.UTF_8));
             return parse(new String(socket.getInputStream().readAllBytes(), StandardCharsets.UTF_8));

@@ -1,7 +1,7 @@
 package dev.rota.load.xmpp;
 
+import dev.rota.load.Endpoints;
 import java.io.IOException;
-import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Base64;
@@ -10,13 +10,13 @@ import java.util.Optional;
 /**
  * Who logs in where.
  *
- * @param address the one address the clients know
+ * @param endpoints the addresses the clients know
  * @param domain the server's domain
  * @param user local part of the account
  * @param password its password, sent by SASL PLAIN
  * @param resource bound resource
  */
-record Login(InetSocketAddress address, String domain, String user, String password, String resource) {
+record Login(Endpoints endpoints, String domain, String user, String password, String resource) {
     private static final Duration ANSWER_WITHIN = Duration.ofSeconds(5);
     private static final String MANAGEMENT = "urn:xmpp:sm:3";
     private static final String REQUEST = "<r xmlns='" + MANAGEMENT + "'/>";
@@ -38,7 +38,7 @@ record Login(InetSocketAddress address, String domain, String user, String passw
      * earlier or a new session alike.
      */
     Session perform(StreamManagement management) throws IOException {
-        StanzaStream stream = StanzaStream.connect(address, domain);
+        StanzaStream stream = StanzaStream.connect(endpoints, domain);
         try {
             stream.limitWait(ANSWER_WITHIN);
             authenticate(stream);

@@ -1,10 +1,10 @@
 package dev.rota.load.xmpp;
 
+import dev.rota.load.Endpoints;
 import java.io.EOFException;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
-import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -36,11 +36,9 @@ final class StanzaStream implements AutoCloseable {
     }
 
     /** Connects; the stream is not open yet. */
-    static StanzaStream connect(InetSocketAddress address, String domain) throws IOException {
-        Socket socket = new Socket();
+    static StanzaStream connect(Endpoints endpoints, String domain) throws IOException {
+        Socket socket = endpoints.connect(CONNECT_WITHIN);
         try {
-            socket.setTcpNoDelay(true);
-            socket.connect(address, Math.toIntExact(CONNECT_WITHIN.toMillis()));
             return new StanzaStream(socket, domain);
         } catch (IOException e) {
             socket.close();

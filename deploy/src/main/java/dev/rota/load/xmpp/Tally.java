@@ -14,6 +14,7 @@ final class Tally {
     final LongAdder authFailures = new LongAdder();
     final LongAdder connectFailures = new LongAdder();
     final LongAdder bounced = new LongAdder();
+    final Set<String> delivered = ConcurrentHashMap.newKeySet();
     private final LongAdder sent = new LongAdder();
     private final LongAdder received = new LongAdder();
     private final LongAdder duplicates = new LongAdder();
@@ -30,6 +31,7 @@ final class Tally {
     }
 
     void received(String id) {
+        delivered.add(id);
         (underway.remove(id) ? received : duplicates).increment();
     }
 

@@ -1,9 +1,11 @@
 package dev.rota.load.xmpp;
 
+import dev.rota.load.Endpoints;
 import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
@@ -12,7 +14,7 @@ import java.util.concurrent.atomic.AtomicLong;
 
 /**
  * A number of users who each hold a session and send a chat message to their partner at a fixed pace. User {@code i} is
- * {@code u<i>}, and partners are neighbours: 0 and 1, 2 and 3, and so on. Clients are as real ones are: they know one address,
+ * {@code u<i>}, and partners are neighbours: 0 and 1, 2 and 3, and so on. Clients are as real ones are: they
  * reconnect at once, and use stream management (XEP-0198) to send again what was not acknowledged.
  */
 public final class XmppLoad implements AutoCloseable {
@@ -33,6 +35,11 @@ public final class XmppLoad implements AutoCloseable {
 
     /** Users of that domain, an even number of them, all with one password, sending every {@code pace}. */
     public XmppLoad(InetSocketAddress address, String domain, int users, String password, Duration pace) {
+        this(Endpoints.of(address), domain, users, password, pace);
+    }
+
+    /** Users who fail over among several addresses. */
+    public XmppLoad(Endpoints endpoints, String domain, int users, String password, Duration pace) {
         if (users < 2 || users % 2 != 0) {
             throw new IllegalArgumentException("users have partners: " + users + " is not an even number above 0");
         }
@@ -40,7 +47,7 @@ public final class XmppLoad implements AutoCloseable {
         this.pace = pace;
         this.firstLogins = new CountDownLatch(users);
         for (int i = 0; i < users; i++) {
-            Login login = new Login(address, domain, "u" + i, password, "load");
+            Login login = new Login(endpoints, domain, "u" + i, password, "load");
             XmppSession session = new XmppSession(login, tally, firstLogins, i);
             sessions.add(session);
             Thread thread = new Thread(session, "xmpp-u" + i);
@@ -85,6 +92,11 @@ public final class XmppLoad implements AutoCloseable {
         XmppFigures figures = figures();
         close();
         return figures;
+    }
+
+    /** The ids of the messages that have reached their recipient. */
+    public Set<String> delivered() {
+        return Set.copyOf(tally.delivered);
     }
 
     /** What has been counted so far. */

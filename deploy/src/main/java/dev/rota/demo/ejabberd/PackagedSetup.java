@@ -1,0 +1,25 @@
+package dev.rota.demo.ejabberd;
+
+import java.util.List;
+
+/**
+ * The variant of a packaged ejabberd cluster.
+ *
+ * @param version the installed release, one of {@link #VERSIONS}
+ * @param postgresql whether the data is in PostgreSQL instead of Mnesia
+ * @param haproxy whether clients connect through haproxy instead of failing over among the nodes
+ */
+public record PackagedSetup(String version, boolean postgresql, boolean haproxy) {
+    /** The releases in Debian 12 and in the backports of Debian 13. */
+    public static final List<String> VERSIONS = List.of("23.01", "26.07");
+
+    /** Whether the hosts' mirror has newer releases. */
+    public boolean upgradable() {
+        return version.equals(VERSIONS.get(0));
+    }
+
+    /** The image in {@code deploy/hosts/images}. */
+    public String image() {
+        return upgradable() ? "bookworm-ejabberd" : "trixie-ejabberd";
+    }
+}
