@@ -3,6 +3,7 @@ package dev.rota.demo;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.rota.demo.ejabberd.PackagedSetup;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
@@ -115,5 +116,28 @@ class OptionsTest {
                     .contains(product + ": " + String.join(", ", Products.targets(product)))
                     .contains(product + ": " + String.join(", ", Products.phases(product)));
         }
+    }
+
+    @Test
+    void selectsThePackagedVariant() throws Options.Misuse {
+        assertThat(Options.parse(List.of("--product", "ejabberd")).packaged()).isEmpty();
+        assertThat(packaged("").packaged()).contains(new PackagedSetup("23.01", false, true));
+        assertThat(packaged("--storage postgresql --balancer none --from 26.07 --operation restart")
+                        .packaged())
+                .contains(new PackagedSetup("26.07", true, false));
+    }
+
+    @Test
+    void refusesUnsupportedPackagedVariants() {
+        assertThatThrownBy(() -> Options.parse(List.of("--storage", "mnesia")))
+                .hasMessageContaining("need --install package");
+        assertThatThrownBy(() -> packaged("--product sample")).hasMessageContaining("needs --product ejabberd");
+        assertThatThrownBy(() -> packaged("--from 26.07")).hasMessageContaining("no newer release");
+        assertThatThrownBy(() -> packaged("--fail start@2")).hasMessageContaining("does not support");
+        assertThatThrownBy(() -> packaged("--operation restart --rollback")).hasMessageContaining("--rollback needs");
+    }
+
+    private static Options packaged(String more) throws Options.Misuse {
+        return Options.parse(List.of(("--product ejabberd --install package " + more).split(" ")));
     }
 }
