@@ -1,0 +1,72 @@
+# shellcheck shell=sh
+# Collects what a backup archives, and restores its data: sh backup COMMAND DIRECTORY [SHARED]
+set -eu
+# shellcheck source-path=SCRIPTDIR source=common.sh
+. "$ROTA_COMMON"
+directory=$2
+# ejabberd's unit may not be able to write anywhere else.
+dump=$ROTA_SPOOL/rota.backup
+trap 'as_user rm -f "$dump" "$dump.read"' EXIT
+
+free_kb() { df -Pk "$1" | awk 'NR == 2 { print $4 }'; }
+
+# Copies a file or a tree below another directory, following links; a link that leads nowhere holds no data.
+copy() {
+  find -L "$1" ! -type l ! -type s ! -type p -print0 >"$directory/list"
+  tar --create --file "$directory/files.tar" --dereference --hard-dereference --no-recursion --null --files-from "$directory/list"
+  tar --extract --file "$directory/files.tar" --preserve-permissions --directory "$2"
+}
+
+case $1 in
+  check)
+    size=$(find "$ROTA_SPOOL/" -maxdepth 1 \( -name '*.DAT' -o -name '*.DC[DL]' \) -printf '%k\n' | awk '{ sum += $1 } END { print sum + 0 }')
+    for place in "$ROTA_SPOOL" "$directory"; do
+      [ "$(free_kb "$place")" -gt $((2 * size)) ] || fail "the backup needs $((size / 512)) MB free at $place"
+    done
+    sh "$ROTA_DATABASE" check
+    # Only a rollback or a restore is checked with an existing backup.
+    if [ -f "$directory/ejabberd.tar.gz" ]; then
+      mkdir -p "$directory/content"
+      if tar -tzf "$directory/ejabberd.tar.gz" | grep -q '^node/sql/'; then tar -xzf "$directory/ejabberd.tar.gz" -C "$directory/content" node/sql; fi
+      sh "$ROTA_DATABASE" restorable "$directory/content/node/sql"
+      rm -r "$directory/content"
+    fi
+    ;;
+  collect)
+    rm -rf "$directory"
+    mkdir -p "$directory/conf" "$directory/node/files"
+    as_user rm -f "$dump"
+    { output=$(ctl --no-timeout backup "$dump" 2>&1) && [ -s "$dump" ]; } || fail "ejabberdctl backup failed: $(printf '%s\n' "$output" | head -n 3)"
+    # Mnesia restores a truncated file without complaint. Only an intact one comes out unchanged when it is rewritten.
+    evaluate "$ROTA_BACKUP_ERL" Command=read "File=$dump"
+    cmp "$dump" "$dump.read" || fail "the backup $dump is incomplete"
+    as_user rm "$dump.read"
+    as_user cat "$dump" >"$directory/rota.backup"
+    cd "$ROTA_CONFIG"
+    copy . "$directory/conf"
+    files=$(evaluate "$ROTA_BACKUP_ERL" Command=files File=)
+    cd /
+    {
+      printf '%s\n' "$files"
+      readlink -e "$ROTA_CONFIG/ejabberdctl.cfg" || true
+      if [ -n "$ROTA_UNIT" ]; then unit_property FragmentPath,DropInPaths | tr ' ' '\n' | grep -v '/rota-maintenance.conf$' || true; fi
+    } | while IFS= read -r file; do
+      if [ -r "$file" ]; then
+        copy ".$(realpath --no-symlinks "$file")" "$directory/node/files"
+      elif [ -n "$file" ]; then
+        echo "not in the backup, because the agent cannot read it: $file"
+      fi
+    done
+    status installation >"$directory/node/installation"
+    sh "$ROTA_DATABASE" dump "$directory/node/sql" "$3"
+    ;;
+  restore)
+    sh "$ROTA_DATABASE" restorable "$directory/node/sql"
+    as_user tee "$dump" <"$directory/rota.backup" >/dev/null
+    evaluate_offline "$ROTA_BACKUP_ERL" Command=restore "File=$dump"
+    as_user rm -f "$ROTA_SPOOL/rota.left"
+    sync -f "$ROTA_SPOOL"
+    sh "$ROTA_DATABASE" restore "$directory/node/sql"
+    ;;
+  *) fail "unknown command $1" ;;
+esac

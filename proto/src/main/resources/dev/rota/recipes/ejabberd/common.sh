@@ -1,0 +1,176 @@
+# shellcheck shell=sh
+# Functions that reach the node, for all other scripts. The ROTA_* variables are the recipe's `environment`.
+[ -d "$ROTA_STATE" ] || mkdir -m 700 "$ROTA_STATE" 2>/dev/null || [ -d "$ROTA_STATE" ]
+agent_user=$(id -un 2>/dev/null) || agent_user=$(id -u)
+newline='
+'
+
+fail() {
+  printf 'error: %s\n' "$*" >&2
+  exit 1
+}
+
+# Replaces a file atomically and durably with standard input.
+store() {
+  cat >"$1.$$" && sync "$1.$$" && mv -f "$1.$$" "$1" && sync "${1%/*}"
+}
+
+# Whether two versions name one release, as 26.07, 26.7.0 and 26.07-1 do.
+same_release() {
+  awk 'BEGIN { for (v = 1; v <= 2; v++) { sub(/[-~+].*/, "", ARGV[v]); split(ARGV[v], n, "."); key[v] = (n[1] + 0) "." (n[2] + 0) "." (n[3] + 0) }
+    exit key[1] != key[2] }' "$1" "$2"
+}
+
+# Runs a command as ejabberd's user, with the variables that discovery has saved from the node. $launcher comes first, if set.
+as_user() (
+  if [ -f "${environment:=$ROTA_STATE/environment}" ]; then
+    while IFS= read -r variable; do
+      # Macros may hold passwords, which do not belong in arguments. The others must not affect a program that still runs as root.
+      case $variable in EJABBERD_MACRO_*) export "${variable?}" ;; *) set -- "$variable" "$@" ;; esac
+    done <"$environment"
+  fi
+  set -- env "$@"
+  if [ "$agent_user" = root ] && [ "${ROTA_USER:-root}" != root ]; then
+    set -- setpriv --reuid "$ROTA_USER" --regid "$(id -g "$ROTA_USER")" --init-groups -- "$@"
+  fi
+  ${launcher:-} "$@"
+)
+
+# What outlives a command (the node, epmd) must not stay in the agent's unit, or it would end with the agent.
+own_scope() {
+  if [ "$agent_user" = root ] && [ -d /run/systemd/system ]; then set -- systemd-run --quiet --collect --scope -- "$@"; fi
+  "$@"
+}
+
+unit_property() { systemctl show --property "$1" --value -- "$ROTA_UNIT"; }
+
+# The ejabberdctl that the unit starts; nothing if it starts another program.
+unit_ctl() { unit_property ExecStart | grep -o "/[^ ;'\"=]*/ejabberdctl" | head -n 1; }
+
+package_files() { dpkg-query --listfiles "$ROTA_PACKAGE" 2>/dev/null || rpm --query --list "$ROTA_PACKAGE"; }
+
+# ProcessOne's ejabberdctl moves with each release.
+ctl_path() {
+  case $ROTA_LAYOUT:$ROTA_UNIT:$ROTA_CTL in
+    package:*/ejabberd-[0-9]*/bin/ejabberdctl) package_files | grep -m 1 '/ejabberd-[0-9][^/]*/bin/ejabberdctl$' ;;
+    installer:?*:*/ejabberd-[0-9]*/bin/ejabberdctl) unit_ctl ;;
+    *) printf '%s\n' "$ROTA_CTL" ;;
+  esac
+}
+
+shell_quote() { printf "'%s'" "$(printf '%s' "$1" | sed "s/'/'\\\\''/g")"; }
+
+# Runs ejabberdctl for this node. With $ROTA_PROGRAM set, the Erlang VM evaluates that instead of the command.
+ctl() (
+  script=$(command -v "$(ctl_path)") || fail "ejabberdctl not found at $ROTA_CTL; set the parameter ctl"
+  set -- --config-dir "$ROTA_CONFIG" --config "$ROTA_CONFIG_FILE" --node "$ROTA_NODE" --spool "$ROTA_SPOOL" "$@"
+  if grep -qs '^INSTALLUSER=' "$script"; then
+    as_user "$script" "$@"
+  elif [ -z "${ROTA_PROGRAM:-}" ]; then
+    ${launcher:-} "$script" "$@"
+  else
+    # A wrapper changes the user itself, and may drop the environment, as sudo does.
+    settings=$(mktemp) || exit 1
+    trap 'rm -f "$settings"' EXIT
+    own=$(shell_quote "$ROTA_CONFIG/ejabberdctl.cfg")
+    printf '[ ! -f %s ] || . %s\nexport ERL_AFLAGS=%s ROTA_PROGRAM=%s ROTA_TARGET=%s\n' "$own" "$own" \
+      "$(shell_quote "$ERL_AFLAGS")" "$(shell_quote "$ROTA_PROGRAM")" "$(shell_quote "$ROTA_TARGET")" >"$settings" &&
+      chmod 644 "$settings" && ${launcher:-} "$script" --ctl-config "$settings" "$@"
+  fi
+)
+
+# The process ids of all ejabberd VMs, except those in containers.
+all_vms() {
+  grep -lsxzF -e -mnesia /proc/[0-9]*/cmdline | while IFS=/ read -r _ _ pid _; do
+    if grep -qs '^beam' "/proc/$pid/comm" && grep -qsxzF ejabberd "/proc/$pid/cmdline" &&
+      ! grep -qs '^NSpid:.*[0-9][[:space:]][0-9]' "/proc/$pid/status"; then echo "$pid"; fi
+  done
+}
+
+# vm_argument PID FLAG: the word after a flag, which is a regular expression.
+vm_argument() { tr '\0' '\n' 2>/dev/null <"/proc/$1/cmdline" | sed -nE "/^($2)\$/{n;s/^\"(.*)\"\$/\\1/;p;q}"; }
+
+# The process id of this node's VM; fails if it does not run.
+vm_pid() {
+  for pid in $(all_vms); do
+    case $(vm_argument "$pid" '-s?name') in "$ROTA_NODE" | "${ROTA_NODE%@*}") echo "$pid" && return ;; esac
+  done
+  return 1
+}
+
+# program FILE [Name=value]...: the Erlang expressions of a file, with the names bound to strings.
+program() {
+  body=$1
+  shift
+  cat "$ROTA_PRELUDE_ERL"
+  for binding; do
+    case ${binding#*=} in
+      *[!A-Za-z0-9_./@:,+\ -]*) printf '%s = RotaString("%s"),\n' "${binding%%=*}" "$(printf '%s' "${binding#*=}" | base64 -w 0)" ;;
+      *) printf '%s = "%s",\n' "${binding%%=*}" "${binding#*=}" ;;
+    esac
+  done
+  echo 'RotaRun(fun() ->'
+  sed '$s/\.$/ end)./' "$body"
+}
+
+# Prints what a program has said, and fails unless it ran to its end. Exit codes of Erlang's tools prove nothing.
+answer() {
+  case $newline$1 in
+    *"${newline}rota:done"*) printf '%s\n' "$1" | sed -n 's/^rota:say //p' ;;
+    *"${newline}rota:error "*) fail "${1#*rota:error }" ;;
+    *) fail "$ROTA_NODE did not answer: $(printf '%s\n' "$1" | grep -v '^rota:' | tail -n 3)" ;;
+  esac
+}
+
+# shellcheck disable=SC2089 # erl reads the quotes
+bootstrap='{ok, T, _} = erl_scan:string(os:getenv("ROTA_PROGRAM")), {ok, E} = erl_parse:parse_exprs(T),
+  case os:getenv("ROTA_TARGET", "") of
+    "" -> erl_eval:exprs(E, []);
+    N -> case net_kernel:connect_node(list_to_atom(N)) of
+      true -> rpc:call(list_to_atom(N), erl_eval, exprs, [E, []]);
+      _ -> io:format("the connection was refused; check the node name and the cookie~n") end
+  end, halt()'
+
+# through_ctl COMMAND TARGET PROGRAM: ejabberdctl knows every setting of the distribution. Its unnamed helper VMs are left alone.
+through_ctl() (
+  export ROTA_TARGET="$2" ROTA_PROGRAM="$3"
+  export ERL_AFLAGS="-eval 'case {init:get_argument(name), init:get_argument(sname)} of {error, error} -> ok; _ -> $bootstrap end'"
+  ctl "$1" </dev/null 2>&1
+)
+
+# evaluate FILE [Name=value]...: on the running node. erl_call is much faster, but knows neither TLS, IPv6 nor -setcookie.
+evaluate() (
+  pid=$(vm_pid) || fail "ejabberd is not running as $ROTA_NODE"
+  text=$(program "$@")
+  call=$(vm_argument "$pid" -bindir)/erl_call
+  case $ROTA_NODE in *.*) set -- -name "$ROTA_NODE" ;; *) set -- -sname "$ROTA_NODE" ;; esac
+  output=$(printf '%s\n' "$text" | as_user "$call" "$@" -R -e -fetch_stdout -no_result_term 2>&1) || true
+  case $output in *rota:begin*) ;; *) output=$(through_ctl status "$ROTA_NODE" "$text") || true ;; esac
+  answer "$output"
+)
+
+# The same in a VM with the stopped node's name, settings and database. It does not start ejabberd, so no client can reach it.
+evaluate_offline() (
+  ! vm_pid >/dev/null || fail "$ROTA_NODE is still running"
+  launcher=own_scope
+  answer "$(through_ctl foreground "" "$(program "$@" "Spool=$ROTA_SPOOL")")"
+)
+
+# The same in a VM that has the installed code and the node's settings, but neither its name nor its database.
+evaluate_installed() (
+  launcher=own_scope
+  answer "$(through_ctl status "" "$(program "$@")")"
+)
+
+status() { evaluate "$ROTA_STATUS_ERL" "Command=$1" "C2s=$ROTA_C2S"; }
+
+# field NAME TEXT: the values of the lines NAME=VALUE.
+field() { printf '%s\n' "$2" | sed -n "s/^$1=//p"; }
+
+# release_directory PREFIX VERSION: the directory PREFIX + VERSION, however the version is spelled in its name.
+release_directory() (
+  for directory in "$1$2" "$1"[0-9]*; do
+    if [ -d "$directory" ] && same_release "${directory#"$1"}" "$2"; then printf '%s\n' "$directory" && return; fi
+  done
+  fail "release $2 is not at $1$2"
+)

@@ -1,0 +1,64 @@
+# shellcheck shell=sh
+# Reloads modules of the running node: sh modules COMMAND KEPT NAMES ARTIFACT
+#   COMMAND   list, check, install, load, prove; restore, load-back, prove-back in a rollback
+#   KEPT      directory for the files that are replaced; an artifact is unpacked beside it
+#   NAMES     the modules, separated by spaces; for list, none means all
+#   ARTIFACT  archive with the new files; without one, the installed files are loaded
+set -eu
+# shellcheck source-path=SCRIPTDIR source=common.sh
+. "$ROTA_COMMON"
+command=$1 kept=$2 names=$3 artifact=$4
+umask 022
+
+# The artifact's beams in one directory, whatever directories it has.
+beams=
+if [ -n "$artifact" ]; then
+  beams=${kept%/*}/offered-$(basename "${artifact%/*}" | cut -c 1-16)
+  if [ ! -d "$beams" ]; then
+    part=$beams.$$
+    mkdir -p "$part/all" "$part/beams"
+    tar -xzf "$artifact" -C "$part/all" || fail "$artifact cannot be unpacked"
+    find "$part/all" -name '*.beam' -type f -exec mv -f -t "$part/beams" {} +
+    chmod -R a+rX "$part/beams"
+    mv -T "$part/beams" "$beams" 2>/dev/null || [ -d "$beams" ] || fail "$beams cannot be made"
+    rm -rf "$part"
+  fi
+fi
+
+ask() {
+  answer=$(evaluate "$ROTA_MODULES_ERL" "Command=$1" "Names=$names" "Offered=$beams" "Kept=$kept" "Restarted=$ROTA_RESTARTED")
+}
+
+# A file is whole at any moment: the old one or the new one.
+replace() { { install -m 644 -T "$1" "$2.rota" && sync "$2.rota" && mv -f "$2.rota" "$2"; } || fail "$2 cannot be replaced"; }
+
+tab=$(printf '\t')
+case $command in
+  install)
+    ask check
+    mkdir -p "$kept" || exit 1
+    printf '%s\n' "$answer" | while IFS=$tab read -r kind name file loaded; do
+      [ "$kind" = file ] || continue
+      [ "${file##*/}" = "$name.beam" ] || fail "$file is not the file of the module $name"
+      # What was there before the first try is what the node goes back to.
+      if [ ! -e "$kept/$name.before" ]; then
+        if [ -e "$file" ]; then replace "$file" "$kept/$name.beam"; fi
+        printf '%s\n%s\n' "$file" "$loaded" >"$kept/$name.part" && mv "$kept/$name.part" "$kept/$name.before" || exit 1
+      fi
+      if [ -e "$beams/$name.beam" ]; then replace "$beams/$name.beam" "$file"; fi
+      echo "$name is in place"
+    done || exit 1
+    ;;
+  restore)
+    for name in $names; do
+      [ -e "$kept/$name.before" ] || continue
+      file=$(head -n 1 "$kept/$name.before")
+      if [ -e "$kept/$name.beam" ]; then replace "$kept/$name.beam" "$file"; else rm -f "$file"; fi
+      echo "$name is as it was"
+    done
+    ;;
+  *)
+    ask "$command"
+    printf '%s\n' "$answer"
+    ;;
+esac

@@ -1,0 +1,151 @@
+# shellcheck shell=sh
+# Observes, drains, stops and starts the node: sh node COMMAND [ARGUMENT]. Every command can be repeated after a crash.
+set -eu
+# shellcheck source-path=SCRIPTDIR source=common.sh
+. "$ROTA_COMMON"
+fence=/etc/systemd/system/${ROTA_UNIT%.service}.service.d/rota-maintenance.conf
+
+runs() { vm_pid >/dev/null; }
+serves() { status version >/dev/null 2>&1; }
+tables() { evaluate "$ROTA_TABLES_ERL" "Command=$1" "Member=${2:-$ROTA_NODE}" "Ignored=$ROTA_IGNORED_TABLES"; }
+clients() { evaluate "$ROTA_CLIENTS_ERL" "Command=$1"; }
+joined() { evaluate "$ROTA_CLUSTER_ERL" Command=joined "Member=$1" Spool=; }
+
+# Keeps a reboot, a restart policy or a package from starting a node whose database is no longer the cluster's.
+add_fence() {
+  [ -n "$ROTA_UNIT" ] || return 0
+  if [ ! -f "$fence" ]; then
+    (umask 022 && mkdir -p "${fence%/*}" && store "$fence") <<EOF
+# Rota has taken this node out of service, and removes this file when it starts the node. See: rota why, rota doctor
+[Unit]
+ConditionPathExists=!$fence
+EOF
+  fi
+  unit_property DropInPaths | grep -qF "$fence" || systemctl daemon-reload
+}
+
+remove_fence() {
+  [ -n "$ROTA_UNIT" ] && [ -f "$fence" ] || return 0
+  rm "$fence"
+  sync "${fence%/*}"
+  rmdir --ignore-fail-on-non-empty "${fence%/*}"
+  systemctl daemon-reload
+}
+
+# Prints what is wrong with the unit of a running node.
+unit_problem() {
+  [ -n "$ROTA_UNIT" ] || return 0
+  state="$(unit_property ActiveState) ($(unit_property SubState))"
+  if ! grep -qF "/$(unit_property Id)" "/proc/$(vm_pid)/cgroup"; then
+    echo "ejabberd runs outside its unit $ROTA_UNIT"
+  elif [ "$state" != "active (running)" ] && [ "$state" != "active (exited)" ]; then
+    echo "the unit $ROTA_UNIT is $state, not active (running); systemd will kill a node that was not restarted after join_cluster"
+  fi
+}
+
+stop() {
+  add_fence
+  # systemctl would only wait for its time-out on a unit that is stuck in "deactivating".
+  if runs; then ctl stop >/dev/null 2>&1 || { pid=$(vm_pid) && kill "$pid"; } || true; fi
+  if [ -n "$ROTA_UNIT" ]; then systemctl stop --no-block -- "$ROTA_UNIT"; fi
+  # A VM that waits for tables ignores requests to stop. Mnesia recovers from its log.
+  deadline=$(($(date +%s) + 120))
+  while pid=$(vm_pid); do
+    [ "$(date +%s)" -lt "$deadline" ] || kill -KILL "$pid"
+    sleep 0.1
+  done
+  if [ -n "$ROTA_UNIT" ]; then systemctl stop -- "$ROTA_UNIT"; fi
+}
+
+start() {
+  if [ -n "$ROTA_UNIT" ]; then
+    remove_fence
+    systemctl reset-failed -- "$ROTA_UNIT" 2>/dev/null || true
+    if ! systemctl start -- "$ROTA_UNIT"; then
+      journalctl --unit "$ROTA_UNIT" --lines 15 --output cat --no-pager || true
+      stop
+      fail "the unit $ROTA_UNIT failed to start"
+    fi
+  elif ! runs; then
+    # shellcheck disable=SC3045 # every Linux shell has it
+    [ -z "$ROTA_OPEN_FILES" ] || ulimit -S -n "$ROTA_OPEN_FILES" 2>/dev/null || ulimit -n "$ROTA_OPEN_FILES" || true
+    (launcher=own_scope && ctl start)
+  fi
+  # ejabberdctl returns before the VM has read its configuration.
+  absent=0
+  until serves; do
+    runs || absent=$((absent + 1))
+    [ "$absent" -lt 15 ] || fail "ejabberd exited while it started"
+    sleep 0.2
+  done
+  problem=$(unit_problem)
+  [ -z "$problem" ] || fail "$problem"
+}
+
+start_member() {
+  if runs && ! { serves && [ -z "$(unit_problem)" ]; }; then stop; fi
+  standing=member
+  runs || standing=$(evaluate_offline "$ROTA_CLUSTER_ERL" Command=standing Member=)
+  if [ "$standing" = member ]; then
+    start
+  else
+    [ "$ROTA_VALIDATE" = no ] || evaluate_installed "$ROTA_PREFLIGHT_ERL" Command=validate Calls=
+    echo "this node has left the cluster: ejabberd starts in the phase join, once the tables are copied"
+  fi
+}
+
+case $1 in
+  version | members) status "$1" ;;
+  health) status health && sh "$ROTA_DATABASE" health ;;
+  sizes) tables sizes ;;
+  check) status listening && tables check ;;
+  survey)
+    status warnings
+    unit_problem | sed 's/^/warning=/'
+    sh "$ROTA_DATABASE" facts
+    ;;
+  secure)
+    if serves; then tables drain; fi
+    add_fence
+    ;;
+  close | move) if serves; then clients "$1"; fi ;;
+  leave | rollback)
+    tables "$1" "$2"
+    evaluate "$ROTA_CLUSTER_ERL" Command=leave "Member=$2" Spool=
+    ;;
+  stop) stop ;;
+  stopped)
+    ! runs || fail "$ROTA_NODE is running"
+    [ -z "$ROTA_UNIT" ] || [ -f "$fence" ] || fail "nothing keeps $ROTA_UNIT from starting"
+    ;;
+  start) start_member ;;
+  installed)
+    if runs; then found=$(status version); else found=$(evaluate_installed "$ROTA_PREFLIGHT_ERL" Command=version Calls=); fi
+    same_release "$found" "$2" || fail "expected version $2, found $found"
+    ;;
+  join)
+    if ! joined "$2" 2>/dev/null || [ -n "$(unit_problem)" ]; then
+      stop
+      evaluate_offline "$ROTA_CLUSTER_ERL" Command=join "Member=$2"
+      sync -f "$ROTA_SPOOL"
+      as_user rm -f "$ROTA_SPOOL/rota.left"
+    fi
+    start
+    joined "$2"
+    ;;
+  joined) joined "$2" ;;
+  verify)
+    # The host was rebooted after drain, and the turn was rolled back before anything else.
+    if [ -f "$fence" ] && ! runs; then start_member; fi
+    joined "$ROTA_NODE"
+    clients open
+    problem=$(unit_problem)
+    [ -f "$fence" ] || [ -z "$problem" ] || fail "$problem"
+    ;;
+  open)
+    clients open
+    status listening
+    remove_fence
+    ;;
+  *) fail "unknown command $1" ;;
+esac

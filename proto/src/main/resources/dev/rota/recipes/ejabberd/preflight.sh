@@ -1,0 +1,113 @@
+# shellcheck shell=sh
+# Refuses what would fail after the node is stopped: sh preflight VERSION PREVIOUS. Both are equal when nothing is installed.
+set -eu
+# shellcheck source-path=SCRIPTDIR source=common.sh
+. "$ROTA_COMMON"
+version=$1
+
+same_file() { [ "$(readlink -m "$1")" = "$(readlink -m "$2")" ]; }
+
+# Where the ejabberdctl in use finds ejabberd's code.
+ctl_code() { evaluate_installed "$ROTA_PREFLIGHT_ERL" Command=code Calls=; }
+
+check_parameters() {
+  for parameter in "spool=$ROTA_SPOOL" "config_file=$ROTA_CONFIG_FILE"; do
+    used=$(field "${parameter%%=*}" "$node")
+    same_file "$used" "${parameter#*=}" || fail "the parameter ${parameter%%=*} is ${parameter#*=}, but the node uses $used; correct or remove it"
+  done
+  [ -f "$ROTA_CONFIG/ejabberdctl.cfg" ] || same_file "$ROTA_CONFIG" "${ROTA_CONFIG_FILE%/*}" ||
+    fail "the parameter config is $ROTA_CONFIG, but the node uses $ROTA_CONFIG_FILE; correct or remove it"
+  [ "$ROTA_USER" = "$(stat -c %U "/proc/$vm")" ] || fail "ejabberd does not run as the user $ROTA_USER"
+  output=$(ctl status 2>&1) || fail "ejabberdctl cannot reach $ROTA_NODE; check the cookie: $(printf '%s\n' "$output" | head -n 2)"
+  found=$(ctl_code)
+  same_file "$found" "$code/ebin/ejabberd.beam" || fail "$(ctl_path) would start $found, but the node runs from $code"
+  if [ -n "$ROTA_UNIT" ]; then
+    [ "$(unit_property LoadState)" = loaded ] || fail "the unit $ROTA_UNIT is $(unit_property LoadState), so it could not be started"
+    [ "$agent_user" = root ] || fail "ejabberd runs in the unit $ROTA_UNIT, which only a root agent can manage"
+  fi
+}
+
+# Whether a program is below root/current, links there, or is a wrapper that calls it.
+follows_current() {
+  case $1 in "$ROTA_ROOT"/current/*) return ;; esac
+  if [ -L "$1" ]; then follows_current "$(cd "${1%/*}" && realpath --no-symlinks "$(readlink "$1")")"; else grep -qsF "$ROTA_ROOT/current" "$1"; fi
+}
+
+check_install_takes_effect() {
+  starter=$(ctl_path)
+  if [ -n "$ROTA_UNIT" ]; then
+    starter=$(unit_ctl)
+    : "${starter:=$(unit_property ExecStart | sed -n 's/^{ path=\([^ ]*\).*/\1/p')}"
+  fi
+  case $ROTA_LAYOUT in
+    tree)
+      { [ -L "$ROTA_ROOT/current" ] && follows_current "$starter" && follows_current "$ROTA_CTL"; } ||
+        fail "install switches the link $ROTA_ROOT/current, but ejabberd is started by $starter, which does not follow it"
+      if [ -z "${ROTA_CTL##"$ROTA_ROOT"/current/*}" ]; then
+        found=$(ROTA_CTL=$staged/${ROTA_CTL#"$ROTA_ROOT"/current/} && ctl_code)
+        case $found in "$ROTA_ROOT"/current/*) ;; *)
+          same_file "$found" "${application%.app}.beam" || fail "the ejabberdctl of release $version would start $found instead of its own code" ;;
+        esac
+      fi
+      ;;
+    package)
+      package_files | grep -qxF "$code/ebin/ejabberd.app" || fail "the node runs from $code, which is not part of the package $ROTA_PACKAGE"
+      [ "$(echo "$code" | cut -d / -f 2)" = "$(echo "${application#"$staged"}" | cut -d / -f 2)" ] ||
+        fail "release $version is packaged for another layout than $code, and would start without this node's configuration and data"
+      if [ -n "$ROTA_UNIT" ] && [ -z "${starter##*/ejabberd-[0-9]*}" ]; then
+        refuse_pinned "$starter"
+        fragment=$(unit_property FragmentPath)
+        package_files | grep -qF "${fragment#/usr}" || fail "$fragment starts $starter, which the upgrade removes; use the package's own unit"
+      fi
+      ;;
+    installer)
+      { [ "$ROTA_UNIT" = ejabberd.service ] && [ "$(unit_property FragmentPath)" = /etc/systemd/system/ejabberd.service ] &&
+        [ "$starter" = "${code%%/lib/*}/bin/ejabberdctl" ]; } ||
+        fail "the installer changes /etc/systemd/system/ejabberd.service, but that unit does not start this node"
+      refuse_pinned "$starter"
+      ;;
+  esac
+}
+
+refuse_pinned() {
+  for file in $(unit_property DropInPaths); do
+    ! grep -qF "$1" "$file" || fail "$file names $1, so the unit would not start release $version"
+  done
+}
+
+# Loads the configuration with the staged code, and with the staged Erlang if the release brings one.
+validate() {
+  calls=$(evaluate "$ROTA_PREFLIGHT_ERL" Command=calls Calls=)
+  erlexec=$(find "$staged/" -path '*/erts-*/bin/erlexec' | head -n 1)
+  : "${erlexec:=$(vm_argument "$vm" -bindir)/erlexec}"
+  erlang=${erlexec%/erts-*}
+  boot=$(find "$erlang/bin/" "$erlang/releases/" -name start_clean.boot 2>/dev/null | head -n 1)
+  libraries=$(find "$staged/" -path '*/ebin/*.app' | sed 's|/[^/]*/ebin/[^/]*$||' | sort -u | tr '\n' :)$(vm_argument "$vm" -root)/lib
+  case $erlexec in */erts-13.*) set -- -enable-feature maybe_expr ;; *) set -- ;; esac
+  as_user test -r "$application" || fail "the user $ROTA_USER cannot read $application"
+  answer "$(cd "$ROTA_SPOOL" && as_user "ROOTDIR=$erlang" "BINDIR=${erlexec%/*}" EMU=beam PROGNAME=erl "ERL_LIBS=$libraries" ERL_CRASH_DUMP_BYTES=0 \
+    "EJABBERD_CONFIG_PATH=$ROTA_CONFIG_FILE" "EJABBERD_LOG_PATH=$(field log "$node")" "ROTA_PROGRAM=$(program "$ROTA_PREFLIGHT_ERL" Command=validate "Calls=$calls")" \
+    "$erlexec" "$@" ${boot:+-boot "${boot%.boot}"} -boot_var RELEASE_LIB "$erlang/lib" -noinput -eval "$bootstrap" 2>&1)"
+}
+
+node=$(status installation)
+vm=$(vm_pid)
+code=$(readlink -m "$(field code "$node")")
+check_parameters
+if same_release "$version" "$2"; then
+  [ "$ROTA_VALIDATE" = no ] || evaluate_installed "$ROTA_PREFLIGHT_ERL" Command=validate Calls=
+  exit
+fi
+
+case $ROTA_LAYOUT in
+  tree) staged=$(release_directory "$ROTA_ROOT/releases/" "$version") ;;
+  package) staged=$ROTA_WORK/staged ;;
+  installer) staged=$(release_directory "$ROTA_WORK/staged/ejabberd-" "$version" 2>/dev/null || release_directory /opt/ejabberd- "$version") ;;
+  *) fail "ejabberd runs from $code, which belongs to no package, installer or $ROTA_ROOT/releases; Rota can restart and reload it, but not install a release" ;;
+esac
+application=$(find "$staged/" -path '*/ebin/ejabberd.app' | head -n 1)
+[ -n "$application" ] || fail "release $version contains no ejabberd"
+contained=$(sed -n 's/.*{vsn, *"\([^"]*\)".*/\1/p' "$application")
+same_release "$contained" "$version" || fail "release $version contains ejabberd $contained"
+check_install_takes_effect
+[ "$ROTA_VALIDATE" = no ] || validate

@@ -1,0 +1,36 @@
+%% Questions to the running node. Bound: Command, C2s (host:port that must accept connections, or "").
+Serves(node()) orelse Fail("the Erlang VM ~s runs, but ejabberd is not started in it", [node()]),
+Drained = persistent_term:get(rota_drained, false),
+Listening = fun() ->
+    Open = [Endpoint || {Endpoint, Pid, _, _} <- supervisor:which_children(ejabberd_listener), is_pid(Pid)],
+    [Fail("the listener ~s on port ~0p is closed", [Module, element(1, Endpoint)])
+        || {Endpoint, Module, _} <- ejabberd_option:listen(), not lists:member(Endpoint, Open)],
+    C2s =:= "" orelse begin
+        [Name, Port] = string:split(C2s, ":", trailing),
+        Host = case inet:parse_address(string:trim(Name, both, "[]")) of {ok, Address} -> Address; _ -> Name end,
+        case gen_tcp:connect(Host, list_to_integer(Port), [], 2000) of
+            {ok, Socket} -> gen_tcp:close(Socket);
+            {error, Why} -> Fail("~ts does not accept connections: ~ts", [C2s, inet:format_error(Why)])
+        end
+    end
+end,
+%% Only persistent rooms are stored.
+TemporaryRooms = fun() ->
+    [[Room, "@", Service] || Host <- ejabberd_option:hosts(), gen_mod:is_loaded(Host, mod_muc),
+        Service <- gen_mod:get_module_opt_hosts(Host, mod_muc), {Room, _, Pid} <- mod_muc:get_online_rooms(Service),
+        node(Pid) =:= node(), mod_muc:restore_room(Host, Service, Room) =:= error]
+end,
+case Command of
+    "version" -> Say("~ts", [element(2, application:get_key(ejabberd, vsn))]);
+    "members" -> [Say("~s", [Node]) || Node <- mnesia:system_info(running_db_nodes)];
+    "health" -> Drained orelse Listening();
+    "listening" -> Listening();
+    "installation" ->
+        Say("erlang_node=~s~nspool=~ts~nconfig_file=~ts~nlog=~ts~ncode=~ts", [node(), mnesia:system_info(directory),
+            filename:absname(ejabberd_config:path()), ejabberd_logger:get_log_path(), filename:dirname(filename:dirname(code:which(ejabberd)))]);
+    "warnings" ->
+        [Say("warning=~s is in the Mnesia schema but does not run; no other node can leave or join until it is started or removed", [Node])
+            || Node <- mnesia:system_info(db_nodes) -- mnesia:system_info(running_db_nodes)],
+        [Say("warning=~b temporary chat room(s) will be lost when this node stops, such as ~ts; make them persistent to keep them",
+            [length(Rooms), lists:join(", ", lists:sublist(Rooms, 3))]) || [_ | _] = Rooms <- [TemporaryRooms()]]
+end.
