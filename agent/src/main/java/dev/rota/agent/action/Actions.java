@@ -26,6 +26,7 @@ public final class Actions {
         unpack = new UnpackAction(verified);
         register(Work.Fetch.class, fetch);
         register(Work.Unpack.class, unpack);
+        register(Work.Packages.class, new PackageAction(fetch));
         register(Work.Link.class, new LinkAction());
         register(Work.Copy.class, new CopyAction());
         register(Work.Archive.class, new ArchiveAction());
@@ -56,7 +57,10 @@ public final class Actions {
         var unused = fetch.perform(new Work.Fetch(), task);
         Optional<Recipe.PhaseSpec> stage =
                 Optional.ofNullable(task.context().recipe().phases().get(Phase.STAGE));
+        FetchedArtifact fetched = new FetchedArtifact(task.context().artifact().orElseThrow(), task.context());
         if (stage.isPresent()
+                && !fetched.holdsPackages()
+                && !fetched.isExecutable()
                 && stage.get().actions().stream()
                         .anyMatch(a ->
                                 a.work() instanceof Work.Unpack u && u.from().equals(ARTIFACT_FILE))) {

@@ -1,5 +1,7 @@
 package dev.rota.agent.action;
 
+import dev.rota.contract.BundleManifest;
+
 /**
  * A release's artifact.
  *
@@ -20,5 +22,10 @@ public record ArtifactRef(String sha256, long sizeBytes, String fileName) {
             throw new IllegalArgumentException(
                     "'" + fileName + "' is no plain file name (letters, digits and ._+~- only, at most 128)");
         }
+    }
+
+    /** Whether it holds several files or names repository packages, see {@link BundleManifest}. */
+    boolean isBundle() {
+        return fileName.endsWith(BundleManifest.SUFFIX);
     }
 }

@@ -199,13 +199,17 @@ public final class Conditions {
                 found.map(p -> "process " + p.pid() + " runs").orElse("none runs"));
     }
 
-    private static Answer link(Condition.LinkPoints c) throws IOException {
+    private Answer link(Condition.LinkPoints c) throws IOException {
         Path link = Path.of(c.link());
         if (!Files.isSymbolicLink(link)) {
             return new Answer(false, Trees.exists(link) ? "it is no symbolic link" : "it is not there");
         }
         Path target = Files.readSymbolicLink(link);
-        return new Answer(target.equals(Path.of(c.target())), "it points at " + target);
+        if (!Files.exists(link)) {
+            return new Answer(false, "it points at " + target + ", which does not exist");
+        }
+        return new Answer(
+                target.equals(ReleaseDirectories.target(link, Path.of(c.target()), context)), "it points at " + target);
     }
 
     private Answer version(Condition.VersionRuns c, Deadline deadline) throws ActionFailure, InterruptedException {

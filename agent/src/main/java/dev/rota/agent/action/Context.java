@@ -46,7 +46,7 @@ public record Context(
         return environment;
     }
 
-    /** Whether this is about modules whose files are on the node already: {@code artifact.file} is known then, and empty. */
+    /** Whether the files are on the node already, as for some reloads and rollbacks: {@code artifact.file} is known then, and empty. */
     boolean offersNothing() {
         return artifact.isEmpty() && values.isEmpty(Values.ARTIFACT_FILE);
     }

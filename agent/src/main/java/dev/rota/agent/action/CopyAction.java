@@ -14,8 +14,11 @@ import java.nio.file.Path;
 final class CopyAction implements Action<Work.Copy> {
     @Override
     public Done perform(Work.Copy work, Task task) throws ActionFailure, IOException, InterruptedException {
-        Path from = Path.of(work.from());
-        Path to = Path.of(work.to());
+        Path from = ReleaseDirectories.existing(Path.of(work.from()), task.context());
+        Path to = ReleaseDirectories.existing(Path.of(work.to()), task.context());
+        if (work.from().isEmpty()) {
+            return ReleaseDirectories.requireKept(to, task.context());
+        }
         if (!Files.exists(from)) {
             throw new ActionFailure(Code.BAD_PATH, from + " is not there to be copied");
         }

@@ -58,7 +58,7 @@ final class FetchAction implements Action<Work.Fetch> {
         }
         try {
             Places places = task.context().places();
-            Path file = places.artifact(artifact);
+            Path file = places.download(artifact);
             Durable.directories(places.artifacts(), READABLE);
             if (!isComplete(file, artifact)) {
                 Trees.delete(file.resolveSibling(artifact.fileName()));
@@ -66,6 +66,7 @@ final class FetchAction implements Action<Work.Fetch> {
                 publish(places.artifactPart(artifact), file);
                 verified.remember(file, artifact.sha256());
             }
+            new FetchedArtifact(artifact, task.context()).select();
             prune(places.artifacts(), artifact);
             return Done.at(task.context().clock().instant(), Map.of("artifact.sha256", artifact.sha256()));
         } catch (IOException e) {

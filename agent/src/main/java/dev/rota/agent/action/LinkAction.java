@@ -1,6 +1,7 @@
 package dev.rota.agent.action;
 
 import dev.rota.agent.file.Durable;
+import dev.rota.agent.file.Modes;
 import dev.rota.agent.file.Trees;
 import dev.rota.agent.step.Code;
 import dev.rota.contract.Work;
@@ -9,20 +10,22 @@ import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.util.Map;
+import java.util.Optional;
 
 /** Points a symbolic link at a target by one rename; where it pointed before is kept beside it. */
 final class LinkAction implements Action<Work.Link> {
     @Override
     public Done perform(Work.Link work, Task task) throws ActionFailure, IOException {
         Path link = Path.of(work.link());
-        Path target = Path.of(work.target());
-        if (!Files.exists(link.resolveSibling(target))) {
+        Path target = ReleaseDirectories.target(link, Path.of(work.target()), task.context());
+        if (work.target().isEmpty() || !Files.exists(link.resolveSibling(target))) {
             throw new ActionFailure(
                     Code.BAD_PATH, "link " + link + " would point at " + target + ", which is not there");
         }
         if (Trees.exists(link) && !Files.isSymbolicLink(link)) {
             throw new ActionFailure(Code.BAD_PATH, link + " is there and is no symbolic link");
         }
+        recordExecutable(link, link.resolveSibling(target), task.context());
         Trees.sweep(link);
         if (!Files.isSymbolicLink(link)) {
             point(link, target);
@@ -36,6 +39,19 @@ final class LinkAction implements Action<Work.Link> {
             }
         }
         return Done.at(task.context().clock().instant());
+    }
+
+    /** An installer or a bare binary is not unpacked, so its digest is recorded when its directory becomes the installed one. */
+    private static void recordExecutable(Path link, Path directory, Context context) throws IOException {
+        Optional<ArtifactRef> artifact = context.artifact();
+        if (artifact.isPresent()
+                && Files.isDirectory(directory)
+                && new FetchedArtifact(artifact.get(), context).isExecutable()
+                && link.equals(Path.of(context.values().text(context.recipe().installed())))) {
+            Path marker = directory.resolve(UnpackAction.MARKER);
+            Durable.write(marker, artifact.get().sha256() + "\n");
+            Files.setPosixFilePermissions(marker, Modes.permissions(0644));
+        }
     }
 
     private static void point(Path link, Path target) throws IOException, ActionFailure {

@@ -2,7 +2,6 @@ package dev.rota.agent.action;
 
 import dev.rota.agent.file.Space;
 import java.io.IOException;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -26,7 +25,7 @@ public final class Observer {
     private final Context context;
     private final ExecutorService pool;
 
-    /** Looks with the values of a context; the pool runs up to five questions at once. */
+    /** Looks with the values of a context; the pool runs up to six questions at once. */
     public Observer(Context context, ExecutorService pool) {
         this.context = context;
         this.pool = pool;
@@ -37,7 +36,7 @@ public final class Observer {
      *
      * @param member this node's name inside the product's cluster
      * @param version of the product that runs; empty when it does not run or does not answer
-     * @param artifact SHA-256 of the artifact the current release was unpacked from; empty when unknown
+     * @param artifact SHA-256 of the artifact the current release was installed from; empty when unknown
      * @param unhealthy why not all health conditions hold; empty when they do
      * @param members as the product reports them; empty when it was not asked or did not answer
      * @param replicas what the replica query answered; empty when it was not asked or did not answer
@@ -81,6 +80,7 @@ public final class Observer {
                 withMaster && context.recipe().master().isPresent()
                         ? Optional.of(pool.submit(() -> product.master(deadline)))
                         : Optional.empty();
+        Future<String> artifact = pool.submit(new InstalledReleases(context)::artifact);
         Optional<String> versionSeen = get(version, "version", problems);
         Optional<List<String>> healthSeen = get(health, "health", problems);
         Optional<SortedSet<String>> membersSeen =
@@ -96,7 +96,7 @@ public final class Observer {
                         problems,
                         () -> context.values().text(context.recipe().member())),
                 versionSeen.orElse(""),
-                text("artifact", problems, this::artifact),
+                get(artifact, "artifact", problems).orElse(""),
                 cut(unhealthy, MAX_REASON),
                 membersSeen,
                 replicasSeen,
@@ -118,12 +118,6 @@ public final class Observer {
             return problems.isEmpty() ? "no version" : problems.get(0);
         }
         return String.join("\n", health.get());
-    }
-
-    private String artifact() throws IOException {
-        return UnpackAction.marker(
-                        Path.of(context.values().text(context.recipe().installed())))
-                .orElse("");
     }
 
     private long free(List<String> problems) {

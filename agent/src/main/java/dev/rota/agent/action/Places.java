@@ -30,8 +30,19 @@ public record Places(Path data) {
         return data.resolve("artifacts");
     }
 
-    /** Where a complete artifact is kept; its own name is kept for programs that go by the suffix. */
+    /** Staged and secured packages: a directory for each product. */
+    Path packages() {
+        return data.resolve("packages");
+    }
+
+    /** The value of {@code ${artifact.file}}: the artifact itself, or a bundle's file for this node's architecture. */
     public Path artifact(ArtifactRef artifact) {
+        String name = artifact.fileName();
+        return download(artifact).resolveSibling(artifact.isBundle() ? name.substring(0, name.lastIndexOf('.')) : name);
+    }
+
+    /** Where a complete artifact is kept; its own name is kept for programs that go by the suffix. */
+    Path download(ArtifactRef artifact) {
         return artifacts().resolve(artifact.sha256()).resolve(artifact.fileName());
     }
 

@@ -6,6 +6,7 @@ import dev.rota.agent.file.Durable;
 import dev.rota.agent.file.Space;
 import dev.rota.agent.file.Trees;
 import dev.rota.agent.step.Code;
+import dev.rota.contract.ArtifactFormat;
 import dev.rota.contract.Work;
 import java.io.IOException;
 import java.nio.file.AtomicMoveNotSupportedException;
@@ -31,7 +32,11 @@ final class UnpackAction implements Action<Work.Unpack> {
     @Override
     public Done perform(Work.Unpack work, Task task) throws ActionFailure, IOException, InterruptedException {
         Path from = Path.of(work.from());
-        Path to = Path.of(work.to());
+        Path to = ReleaseDirectories.existing(Path.of(work.to()), task.context());
+        if (work.from().isEmpty()) {
+            return ReleaseDirectories.requireKept(to, task.context());
+        }
+        requireArchive(from, task.context());
         Path parent = to.toAbsolutePath().getParent();
         if (!Files.isRegularFile(from) || parent == null) {
             throw new ActionFailure(Code.BAD_PATH, from + " is not there to be unpacked");
@@ -46,6 +51,20 @@ final class UnpackAction implements Action<Work.Unpack> {
             preparing.unlock();
         }
         return Done.at(task.context().clock().instant());
+    }
+
+    private static void requireArchive(Path from, Context context) throws ActionFailure, IOException {
+        Optional<ArtifactRef> artifact =
+                context.artifact().filter(a -> context.places().artifact(a).equals(from));
+        if (artifact.isPresent()) {
+            FetchedArtifact fetched = new FetchedArtifact(artifact.get(), context);
+            if (fetched.holdsPackages() || fetched.isExecutable()) {
+                throw new ActionFailure(
+                        Code.BAD_ARCHIVE,
+                        "this node installs the product from an archive, but the release consists of "
+                                + (fetched.holdsPackages() ? "packages" : ArtifactFormat.EXECUTABLE.description()));
+            }
+        }
     }
 
     private static void unpack(Path from, String digest, Path to, Path parent, Context context)
@@ -128,10 +147,10 @@ final class UnpackAction implements Action<Work.Unpack> {
     }
 
     private String digest(Path from, Context context) throws IOException, ActionFailure {
-        String found = verified.digest(from);
-        Optional<String> expected = context.artifact()
-                .filter(a -> context.places().artifact(a).equals(from))
-                .map(ArtifactRef::sha256);
+        Optional<ArtifactRef> artifact =
+                context.artifact().filter(a -> context.places().artifact(a).equals(from));
+        String found = verified.digest(artifact.map(context.places()::download).orElse(from));
+        Optional<String> expected = artifact.map(ArtifactRef::sha256);
         if (expected.isPresent() && !expected.get().equals(found)) {
             throw new ActionFailure(
                     Code.DIGEST_MISMATCH, from + " has SHA-256 " + found + " instead of " + expected.get());

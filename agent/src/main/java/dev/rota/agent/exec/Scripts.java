@@ -7,12 +7,17 @@ import java.nio.charset.StandardCharsets;
 import java.util.stream.Collectors;
 
 /** The shell scripts that run beside the agent; they are part of the program, so that an upgrade of the agent cannot change one that runs. */
-final class Scripts {
+public final class Scripts {
     private Scripts() {}
 
     /** A script without its comment lines: it is passed as an argument and shows in process lists. */
     static String load(String name) {
-        try (InputStream in = Scripts.class.getResourceAsStream(name)) {
+        return load(Scripts.class, name);
+    }
+
+    /** Loads a script from the package of another class. */
+    public static String load(Class<?> owner, String name) {
+        try (InputStream in = owner.getResourceAsStream(name)) {
             if (in == null) {
                 throw new IllegalStateException(name + " is missing from the program");
             }

@@ -3,6 +3,7 @@ package dev.rota.agent.link;
 import com.google.protobuf.Timestamp;
 import dev.rota.agent.action.Context;
 import dev.rota.agent.action.Observer;
+import dev.rota.agent.action.RollbackSurvey;
 import dev.rota.agent.action.Survey;
 import dev.rota.agent.job.Contexts;
 import dev.rota.agent.job.StaleModules;
@@ -120,6 +121,8 @@ final class Observations {
         Context context = contexts.observation();
         Optional<Future<Survey>> pending =
                 also.survey() ? Optional.of(pool.submit(() -> Survey.of(context))) : Optional.empty();
+        Optional<Future<RollbackSurvey>> rollback =
+                also.survey() ? Optional.of(pool.submit(() -> RollbackSurvey.of(context))) : Optional.empty();
         Observation.Builder b = encode(new Observer(context, pool).look(also.replicas(), also.master()));
         if (pending.isPresent()) {
             Survey survey = pending.get().get();
@@ -127,6 +130,10 @@ final class Observations {
                     .setSurveyError(survey.error())
                     .putAllFacts(survey.facts())
                     .addAllWarnings(survey.warnings());
+        }
+        if (rollback.isPresent()) {
+            RollbackSurvey found = rollback.get().get();
+            b.setRollbackObstacle(found.obstacle()).addAllRollbackVersions(found.versions());
         }
         // Without any discovery the health checks ran with defaults, and their failure is only a consequence.
         if (!b.getHealthy() && contexts.parameters().discovered().isEmpty()) {

@@ -27,7 +27,8 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "add",
         customSynopsis = {
-            "rota releases add PRODUCT VERSION (--file FILE | --url URL --sha256 HEX)",
+            "rota releases add PRODUCT VERSION (--file [ARCH=]FILE... |",
+            "           --package NAME=VERSION... | --url URL --sha256 HEX)",
             "           [--soft | --full-stop] [--reason TEXT] [--follows VERSION]",
             "           [--date YYYY-MM-DD] [--notes FILE]... [OPTIONS]",
         },
@@ -40,6 +41,9 @@ import picocli.CommandLine.Parameters;
         footerHeading = "%nExamples:%n",
         footer = {
             "  rota releases add ejabberd 24.02 --file ejabberd-24.02.tar.gz",
+            "  rota releases add ejabberd 24.12 --package ejabberd=24.12",
+            "  rota releases add ejabberd 26.07 --file ejabberd_26.07-1_amd64.deb \\",
+            "      --file ejabberd_26.07-1_arm64.deb",
             "  rota releases add ejabberd 24.02 --file ejabberd-24.02.tar.gz \\",
             "      --full-stop --reason 'table roster changes its format' --follows 23.10",
             "  rota releases add ejabberd 24.02 \\",
@@ -66,7 +70,8 @@ final class AddReleaseCommand extends RemoteCommand {
     String sha256 = "";
 
     @ArgGroup
-    @Nullable Judgement judgement;
+    @Nullable
+    Judgement judgement;
 
     @Option(
             names = "--reason",
@@ -83,7 +88,8 @@ final class AddReleaseCommand extends RemoteCommand {
     String follows = "";
 
     @Option(names = "--date", paramLabel = "YYYY-MM-DD", description = "The day the release came out.")
-    @Nullable LocalDate date;
+    @Nullable
+    LocalDate date;
 
     @Option(
             names = "--notes",
@@ -122,6 +128,9 @@ final class AddReleaseCommand extends RemoteCommand {
             throw CommandFailure.of(ExitCode.USAGE, "--url needs --sha256, from where the release is announced");
         }
         source.check();
+        if (source.isBundle() && !sha256.isEmpty()) {
+            throw CommandFailure.of(ExitCode.USAGE, "--sha256 applies to --url or to a single --file without ARCH=");
+        }
         toSend = NotesFolder.of(version, notes);
     }
 
@@ -130,7 +139,8 @@ final class AddReleaseCommand extends RemoteCommand {
         Release release;
         try (ProgressLine line = context().console().progressLine()) {
             Progress progress = new Progress(line, context().session().pacer());
-            release = source.with(progress, (file, name) -> send(client, progress, file, name));
+            release =
+                    source.with(product + "-" + version, progress, (file, name) -> send(client, progress, file, name));
         }
         return context().show(toSend.isEmpty() ? release : withNotes(client, release), ReleasesView::text);
     }

@@ -7,19 +7,35 @@ import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
-/** Where the artifact of a release is: exactly one of the two. */
+/** Where the artifact of a release is: exactly one of the three options. */
 final class ArtifactSource {
-    @Option(names = "--file", paramLabel = "FILE", description = "The artifact.")
-    @Nullable Path file;
+    @Option(
+            names = "--file",
+            paramLabel = "[ARCH=]FILE",
+            description =
+                    "An archive, installer, binary, .deb or .rpm file. Repeat it for several packages or architectures.")
+    List<String> files = new ArrayList<>();
+
+    @Option(
+            names = "--package",
+            paramLabel = "NAME=VERSION",
+            description = "A package in the nodes' own apt or dnf repositories; may be repeated.")
+    List<String> packages = new ArrayList<>();
 
     @Option(
             names = "--url",
             paramLabel = "URL",
             description = "The artifact's http or https address; it is fetched and verified here. Needs --sha256.")
-    @Nullable String url;
+    @Nullable
+    String url;
+
+    private @Nullable ReleaseBundle bundle;
 
     /** Finds what cannot be sent before anything is. */
     void check() throws IOException {
@@ -30,10 +46,25 @@ final class ArtifactSource {
                 throw CommandFailure.of(ExitCode.USAGE, "--url: " + e.getMessage());
             }
         }
-        String wrong = file == null ? "" : wrong(file);
-        if (!wrong.isEmpty()) {
-            throw CommandFailure.of(ExitCode.USAGE, "--file " + file + " " + wrong);
+        List<ReleaseBundle.Input> inputs =
+                files.stream().map(ReleaseBundle.Input::parse).toList();
+        for (ReleaseBundle.Input input : inputs) {
+            String wrong = wrong(input.path());
+            if (!wrong.isEmpty()) {
+                throw CommandFailure.of(ExitCode.USAGE, "--file " + input.path() + " " + wrong);
+            }
         }
+        if (!packages.isEmpty()) {
+            bundle = ReleaseBundle.ofPackages(packages);
+        } else if (inputs.size() > 1
+                || inputs.stream().anyMatch(input -> input.architecture().isPresent())) {
+            bundle = ReleaseBundle.ofFiles(inputs);
+        }
+    }
+
+    /** Whether the artifact is packed here rather than sent as it is; known after {@link #check}. */
+    boolean isBundle() {
+        return bundle != null;
     }
 
     private static String wrong(Path file) throws IOException {
@@ -53,17 +84,20 @@ final class ArtifactSource {
     }
 
     /** Has the artifact as a local file for as long as it is used; what was fetched is removed afterwards. */
-    <T> T with(Progress progress, Use<T> use) throws IOException, InterruptedException {
-        if (url == null) {
-            Path local = file == null ? Path.of("") : file;
-            return use.of(
-                    local, local.toAbsolutePath().normalize().getFileName().toString());
+    <T> T with(String release, Progress progress, Use<T> use) throws IOException, InterruptedException {
+        if (url == null && bundle == null) {
+            Path local = Path.of(files.get(0));
+            return use.of(local, ReleaseBundle.plain(ModuleArchive.name(local)));
         }
-        URI from = Download.url(url);
         Path temporary = Files.createTempFile("rota-", ".part");
         try {
+            if (bundle != null) {
+                bundle.write(temporary);
+                return use.of(temporary, ReleaseBundle.fileName(release));
+            }
+            URI from = Download.url(Objects.requireNonNull(url));
             Download.fetch(from, temporary, size -> progress.of("fetching", size));
-            return use.of(temporary, Download.fileName(from));
+            return use.of(temporary, ReleaseBundle.plain(Download.fileName(from)));
         } finally {
             Files.deleteIfExists(temporary);
         }

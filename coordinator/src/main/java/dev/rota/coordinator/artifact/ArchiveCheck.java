@@ -30,7 +30,12 @@ public final class ArchiveCheck {
      * @throws IOException when the store cannot be read
      */
     public static Optional<String> problem(Content content) throws IOException {
-        try (InputStream in = new BufferedInputStream(new ContentStream(content), BUFFER)) {
+        return problem(new ContentStream(content));
+    }
+
+    /** Checks and closes a stream. */
+    static Optional<String> problem(InputStream archive) throws IOException {
+        try (InputStream in = new BufferedInputStream(archive, BUFFER)) {
             in.mark(4);
             byte[] head = in.readNBytes(4);
             in.reset();
@@ -147,7 +152,7 @@ public final class ArchiveCheck {
     }
 
     /** Reads the content in order; closing it is for whoever has opened it. */
-    private static final class ContentStream extends InputStream {
+    static final class ContentStream extends InputStream {
         private final Content content;
         private long offset;
 

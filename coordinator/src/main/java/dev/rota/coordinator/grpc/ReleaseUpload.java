@@ -1,10 +1,10 @@
 package dev.rota.coordinator.grpc;
 
 import dev.rota.contract.Phase;
+import dev.rota.contract.Recipe;
 import dev.rota.contract.Recipes;
 import dev.rota.contract.Version;
-import dev.rota.contract.Work;
-import dev.rota.coordinator.artifact.ArchiveCheck;
+import dev.rota.coordinator.artifact.ReleaseCheck;
 import dev.rota.coordinator.domain.Release;
 import dev.rota.coordinator.domain.Release.ArtifactRef;
 import dev.rota.coordinator.port.ArtifactStore;
@@ -18,6 +18,7 @@ import java.io.IOException;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.time.format.DateTimeParseException;
+import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
@@ -119,16 +120,13 @@ final class ReleaseUpload implements StreamObserver<AddReleaseRequest> {
         try {
             ArtifactStore.StoredArtifact stored = u.finish();
             over = true;
-            if (isUnpacked(h.getProduct())) {
-                Optional<String> problem = problem(stored.sha256());
-                if (problem.isPresent()) {
-                    catalogue.forget(stored.sha256());
-                    throw new Refusal(
-                            Refusal.Kind.REFUSED,
-                            "BAD_ARTIFACT",
-                            h.getFileName() + " cannot be unpacked by the nodes: " + problem.get() + "; "
-                                    + h.getProduct() + " " + h.getVersion() + " is not added, get the file again");
-                }
+            Optional<String> problem = problem(h, stored.sha256());
+            if (problem.isPresent()) {
+                catalogue.forget(stored.sha256());
+                throw new Refusal(
+                        Refusal.Kind.REFUSED,
+                        "BAD_ARTIFACT",
+                        problem.get() + "; " + h.getProduct() + " " + h.getVersion() + " is not added");
             }
             Release release = new Release(
                             h.getProduct(),
@@ -149,16 +147,13 @@ final class ReleaseUpload implements StreamObserver<AddReleaseRequest> {
         }
     }
 
-    private boolean isUnpacked(String product) {
-        return recipes.find(product)
-                .flatMap(r -> Optional.ofNullable(r.phases().get(Phase.STAGE)))
-                .filter(stage -> stage.actions().stream().anyMatch(a -> a.work() instanceof Work.Unpack))
-                .isPresent();
-    }
-
-    private Optional<String> problem(String sha256) throws IOException {
+    private Optional<String> problem(ReleaseHeader h, String sha256) throws IOException {
+        List<Recipe.Action> stage = recipes.find(h.getProduct())
+                .map(recipe -> recipe.phases().get(Phase.STAGE))
+                .map(Recipe.PhaseSpec::actions)
+                .orElse(List.of());
         try (ArtifactStore.Content content = store.open(sha256)) {
-            return ArchiveCheck.problem(content);
+            return new ReleaseCheck(stage).problem(h.getFileName(), content);
         }
     }
 

@@ -1,0 +1,118 @@
+package dev.rota.agent.action;
+
+import dev.rota.agent.exec.RunAs;
+import dev.rota.agent.step.Code;
+import dev.rota.contract.Values;
+import dev.rota.contract.Version;
+import dev.rota.contract.Work;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+
+/** The {@code package} action. After an agent restart, an installation is picked up; staging and cleaning are repeated. */
+final class PackageAction implements Action<Work.Packages> {
+    private final FetchAction fetch;
+
+    PackageAction(FetchAction fetch) {
+        this.fetch = fetch;
+    }
+
+    @Override
+    public Done perform(Work.Packages work, Task task) throws ActionFailure, IOException, InterruptedException {
+        PackageStore store = new PackageStore(task.context(), work.name());
+        requireRoot();
+        PackageManager manager = PackageManager.owning(work.name(), task.deadline());
+        Version release = version(task, Values.RELEASE_VERSION)
+                .orElseThrow(() -> new ActionFailure(
+                        Code.MISSING_VALUE, "the package action needs a version in ${release.version}"));
+        return switch (work.operation()) {
+            case STAGE -> stage(work, release, manager, store, task);
+            case INSTALL -> install(work, release, manager, store, task);
+            case CLEAN -> clean(work, release, store, task);
+        };
+    }
+
+    static void requireRoot() throws ActionFailure {
+        if (!RunAs.agentIsRoot()) {
+            throw new ActionFailure(Code.NOT_STARTED, "the agent must run as root to install packages");
+        }
+    }
+
+    private Done stage(Work.Packages work, Version release, PackageManager manager, PackageStore store, Task task)
+            throws ActionFailure, IOException, InterruptedException {
+        PackageStaging staging = new PackageStaging(work.name(), release, manager, store, task);
+        try {
+            if (isRestart(release, task) && isInstalled(work, release, manager, store)) {
+                staging.keepInstalled();
+            } else {
+                if (task.context().artifact().isPresent()) {
+                    var unused = fetch.perform(new Work.Fetch(), task);
+                }
+                staging.stage();
+            }
+            if (work.to().isPresent()) {
+                staging.extract(Path.of(work.to().get()));
+            }
+        } finally {
+            store.discardUnused();
+        }
+        return Done.at(task.context().clock().instant());
+    }
+
+    private static Done install(
+            Work.Packages work, Version release, PackageManager manager, PackageStore store, Task task)
+            throws ActionFailure, IOException, InterruptedException {
+        Optional<PackageSet> set = store.set(release);
+        if (!PackageInstallation.hasStarted(task)
+                && isInstalled(work, release, manager, store)
+                && (set.isEmpty()
+                        || isRestart(release, task)
+                        || set.get().isInstalled(manager.installed(set.get().names())))) {
+            return Done.at(task.context().clock().instant());
+        }
+        return new PackageInstallation(store.require(release), manager, store).run(task);
+    }
+
+    private static Done clean(Work.Packages work, Version release, PackageStore store, Task task) throws IOException {
+        Set<Version> kept = new HashSet<>(List.of(release));
+        version(task, Values.RELEASE_PREVIOUS).ifPresent(kept::add);
+        for (PackageSet set : store.sets()) {
+            if (kept.size() < work.keep()) {
+                kept.add(set.release());
+            } else if (!kept.contains(set.release())) {
+                store.remove(set.release());
+            }
+        }
+        store.discardUnused();
+        return Done.at(task.context().clock().instant());
+    }
+
+    private static boolean isInstalled(Work.Packages work, Version release, PackageManager manager, PackageStore store)
+            throws ActionFailure, IOException, InterruptedException {
+        PackageManager.Installed installed = manager.installed(work.name());
+        return !store.interrupted()
+                && installed.complete()
+                && PackageManager.release(installed.version()).equals(Optional.of(release));
+    }
+
+    private static boolean isRestart(Version release, Task task) {
+        return version(task, Values.RELEASE_PREVIOUS).equals(Optional.of(release));
+    }
+
+    private static Optional<Version> version(Task task, String value) {
+        return Version.tryParse(task.context().values().asMap().getOrDefault(value, ""));
+    }
+
+    @Override
+    public boolean leavesTraces() {
+        return true;
+    }
+
+    @Override
+    public boolean canResume(Work.Packages work, Task task, boolean sameBoot) throws IOException {
+        return JobCommands.canResume(task, sameBoot);
+    }
+}

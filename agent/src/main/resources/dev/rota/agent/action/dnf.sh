@@ -1,0 +1,128 @@
+# shellcheck shell=bash disable=SC2154 # packages.sh sets the variables of an installation
+# Package operations for RPM systems: dnf resolves and downloads, rpm installs. Follows packages.sh.
+native=$(uname -m)
+locks=/etc/dnf/plugins/versionlock.list
+evr='%|EPOCH?{%{EPOCH}:}|%{VERSION}-%{RELEASE}'
+# Packages are named as apt names them: NAME, or NAME:ARCH for a foreign architecture. A zero epoch is omitted.
+awk_library='function id(name, arch) { return arch == "'$native'" || arch == "noarch" ? name : name ":" arch }
+    function version(text) { sub(/^0:/, "", text); return text }'
+
+# Version locks are treated as holds: the agent decides which of them may move.
+run_dnf() { dnf --disableplugin=versionlock --setopt=install_weak_deps=False --setopt=clean_requirements_on_remove=False "$@"; }
+
+# Sets "specs" to the arguments with NAME[:ARCH]=VERSION in dnf's notation.
+translate() { mapfile -t specs < <(printf '%s\n' "$@" | sed -E '/^[/-]/b; s/^([^:=]+):([^=]+)=(.*)/\1-\3.\2/; s/=/-/'); }
+
+locked_names() { [ ! -f "$locks" ] || sed -nE 's/^([0-9]+:)?([^#!].*)-[^-]+-[^-]+$/\2/p' "$locks"; }
+
+# An interrupted transaction leaves two versions of a package in the database.
+op_installed() {
+    command -v rpm > /dev/null || return 0
+    rpm -qa --qf "%{NAME} %{ARCH} $evr %{SIZE}\n" "${@%:*}" | awk -v locked=" $(locked_names | xargs) " "$awk_library"'
+        { name = id($1, $2); count[name]++; found[name] = version($3); size[name] = int($4 / 1024); held[name] = index(locked, " " $1 " ") }
+        END { for (name in count) print "rota:", name, found[name], (count[name] == 1 ? "complete" : "incomplete"), (held[name] ? "held" : "free"), size[name] }'
+}
+
+op_automatic() {
+    run_dnf -q --disablerepo='*' repoquery --installed --qf '%{name} %{arch} %{reason}\n' "${@%:*}" |
+        awk "$awk_library"' $3 ~ /dependency/ { print "rota:", id($1, $2) }'
+}
+
+op_inspect() {
+    local file
+    for file; do
+        rpm -K --nosignature --quiet "$file" || fail "${file##*/} is damaged or is not an .rpm file"
+        rpm -qp --nosignature --qf "%{NAME} %{ARCH} ${evr}[ %{OBSOLETENAME}]\n" "$file" |
+            awk "$awk_library"' { $2 = id($1, $2); $1 = "rota:"; $3 = version($3); print }'
+    done
+}
+
+op_refresh() { run_dnf -q --refresh makecache || echo 'dnf makecache failed; using the existing metadata'; }
+
+op_available() { run_dnf -q repoquery --arch "$native,noarch" --qf 'rota: %{evr}\n' "$1" | sort -urV; }
+
+# Reads dnf's transaction table word by word, because it wraps long rows. A row is: name, arch, version, repository, size.
+op_resolve() {
+    local plan
+    translate "$@"
+    plan=$(run_dnf --assumeno --best --allowerasing install "${specs[@]}" 2>&1) || [[ $plan == *'Transaction Summary'* ]] || fail "$plan"
+    awk "$awk_library"'
+        /^[^ ]/ { section = /^(Installing|Upgrading|Downgrading).*:$/ ? "install" : /^Removing.*:$/ ? "remove" : ""; n = 0; next }
+        section == "" { next }
+        $1 == "replacing" { name = arch = $2; sub(/\.[^.]*$/, "", name); sub(/.*\./, "", arch); print "rota:", id(name, arch); next }
+        { for (i = 1; i <= NF; i++) row[++n] = $i }
+        n >= 5 { print "rota:", id(row[1], row[2]), (section == "install" ? version(row[3]) : ""); n = 0 }' <<< "$plan"
+}
+
+op_resolve_offline() { op_resolve --disablerepo='*' "$@"; }
+
+# Unlike "dnf download", --downloadonly checks signatures as the repository's configuration requires.
+op_download() {
+    translate "${@:2}"
+    run_dnf -y --allowerasing --downloadonly --destdir "$1" install "${specs[@]}"
+}
+
+# find_cached NAME=VERSION
+find_cached() {
+    local file
+    for file in /var/cache/dnf/*/packages/"${1%%[:=]*}"-*.rpm; do
+        if [[ "$(op_inspect "$file") " == "rota: ${1/=/ } "* ]]; then echo "$file" && return; fi
+    done
+    return 1
+}
+
+op_securable() {
+    translate "$1"
+    find_cached "$1" || [ -n "$(run_dnf -q repoquery --available "${specs[@]}")" ] || fail "$1 is in no repository and not in dnf's cache"
+}
+
+op_secure() {
+    local spec file missing=()
+    for spec in "${@:2}"; do
+        if file=$(find_cached "$spec"); then cp "$file" "$1"; else missing+=("$spec"); fi
+    done
+    [ ${#missing[@]} != 0 ] || return 0
+    translate "${missing[@]}"
+    run_dnf -y --downloadonly --destdir "$1" reinstall "${specs[@]}"
+}
+
+extract_package() { rpm2archive - < "$1" | tar -C "$2" -xzf -; }
+
+list_files() { rpm -ql "${@/:/.}"; }
+
+# Without a terminal, rpm fails rather than waits. The action's deadline ends the wait.
+await_lock() {
+    local lock
+    lock=$(rpm --eval '%{_rpmlock_path}')
+    while [ -e "$lock" ] && grep -q "POSIX.*:$(stat -Lc %i "$lock") " /proc/locks; do
+        echo 'waiting for another package manager to finish'
+        sleep 2
+    done
+}
+
+# rpm replaces an edited configuration file unless the package marks it "noreplace".
+save_package_settings() {
+    { rpm -V --nodeps --noscripts "${names[@]/:/.}" || true; } | sed -nE 's,^(..5.{6}|.M.{7}|....L....) +c /,,p' |
+        tar -C / --no-recursion --verbatim-files-from --selinux -cf "$1/configuration.tar" -T -
+}
+
+restore_package_settings() {
+    local name lock
+    tar -C / --selinux -xpf "$1/configuration.tar"
+    for name in $(locked_names); do
+        [[ " ${names[*]} " == *" $name "* ]] || continue
+        lock=$(rpm -q --qf '%{NAME}-%{EPOCHNUM}:%{VERSION}-%{RELEASE}.*\n' "$name" | tail -n 1) || continue
+        sed -i "s/^\([0-9]*:\)\?${name//./\\.}-[^-]*-[^-]*\$/$lock/" "$locks"
+    done
+}
+
+# rpm reports success when %post fails, so its output is checked as well.
+install_files() {
+    local upgrade=(rpm --upgrade --verbose --oldpackage --replacepkgs)
+    # rpm removes obsoleted packages itself.
+    if [ ${#removals[@]} != 0 ] && ! "${upgrade[@]}" --test "$@" &> /dev/null; then guarded rpm --erase --nodeps "${removals[@]/:/.}"; fi
+    guarded "${upgrade[@]}" "$@" 2>&1 | tee "$state/log"
+    if grep -qE '%post(trans)?\(.*scriptlet failed' "$state/log"; then exit 1; fi
+    if [ ${#optional[@]} != 0 ] && rpm --erase --test "${optional[@]/:/.}"; then guarded rpm --erase "${optional[@]/:/.}"; fi
+    [ ${#automatic[@]} = 0 ] || run_dnf -q --disablerepo='*' mark remove "${automatic[@]/:/.}"
+}
