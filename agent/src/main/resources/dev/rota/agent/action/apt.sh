@@ -41,11 +41,16 @@ op_resolve_offline() {
 
 # The suites that offer a requested version, then the backports.
 fallback_suites() {
-    local spec
-    for spec; do
-        [[ $spec == /* ]] || apt-cache madison "${spec%%=*}" | awk -v version="${spec#*=}" '$3 "" == version { sub("/[^/]*$", "", $6); print $6 }'
-    done
-    apt-get indextargets --format '$(RELEASE)' | sed -n '/-backports$/p' | sort -u
+    local spec indexes
+    indexes=$(for spec; do
+        [[ $spec == /* ]] || apt-cache madison "${spec%%=*}" | awk -v version="${spec#*=}" '$3 "" == version { printf "<%s %s>", $5, $6 }'
+    done)
+    apt-cache policy | awk -v indexes="$indexes" '
+        $NF == "Packages" { offers = index(indexes, "<" $2 " " $3 ">") }
+        $1 == "release" && match($0, /[ ,][an]=[^,]+/) {
+            suite = substr($0, RSTART + 3, RLENGTH - 3)
+            if (offers || suite ~ /-backports$/) print !offers, suite
+        }' | sort -u | cut -d ' ' -f 2
 }
 
 # apt takes dependencies from a low-priority suite only if that suite is the target release.
