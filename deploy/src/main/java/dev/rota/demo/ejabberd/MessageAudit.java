@@ -14,7 +14,7 @@ final class MessageAudit {
     private final List<String> nodes;
     private final boolean sql;
 
-    /** The ids of the messages that each store must hold. */
+    /** The ids of the messages that each store must hold for their recipients. */
     record Expected(Set<String> offline, Set<String> archived) {}
 
     MessageAudit(SystemdHosts hosts, List<String> nodes, boolean sql) {
@@ -36,23 +36,32 @@ final class MessageAudit {
     private List<String> missing(String node, String table, Set<String> expected)
             throws IOException, InterruptedException {
         String read = sql
-                ? "ejabberd_sql, sql_query, [<<\"localhost\">>, [<<\"SELECT xml FROM " + table + "\">>]]"
+                ? "ejabberd_sql, sql_query, [<<\"localhost\">>, [<<\"SELECT username, xml FROM " + table + "\">>]]"
                 : "mnesia, dirty_select, [" + table + ", [{'_', [], ['$_']}]]";
         Processes.Outcome stored =
                 hosts.run(node, "runuser -u ejabberd -- erl -sname audit -hidden -noinput -eval \"$1\"", """
-                Rows = rpc:call(ejabberd@%s, %s, 60000),
-                case re:run(term_to_binary(Rows), "(?:u[0-9]+|away)-[0-9]+(?= hello)", [global, {capture, first, binary}]) of
-                    {match, Ids} -> io:put_chars(lists:join("\\n", Ids)), halt(0);
-                    nomatch -> io:format("~0P", [Rows, 10]), halt(1)
-                end.
+                Rows = case rpc:call(ejabberd@%s, %s, 60000) of
+                    {selected, _, Selected} -> Selected;
+                    Records when is_list(Records) -> [[element(1, element(2, R)), term_to_binary(R)] || R <- Records];
+                    Error -> io:format("~0P", [Error, 10]), halt(1)
+                end,
+                io:put_chars([[Owner, " ", Id, "\\n"] || [Owner, Text] <- Rows,
+                    {match, [Id]} <- [re:run(Text, "(?:u[0-9]+|away)-[0-9]+(?= hello)", [{capture, first, binary}])]]),
+                halt(0).
                 """.formatted(
                                 node, read));
         Set<String> ids = stored.output().lines().collect(Collectors.toSet());
         String cause = stored.exit() == 0 ? "" : ": " + stored.output();
         return expected.stream()
-                .filter(id -> !ids.contains(id))
+                .filter(id -> !ids.contains(recipient(id) + " " + id))
                 .sorted()
                 .map(id -> "message " + id + " in " + table + " on " + node + cause)
                 .toList();
+    }
+
+    /** {@code away-7} goes to the user {@code away}, and {@code u2-7} from {@code u2} to its partner {@code u3}. */
+    private static String recipient(String id) {
+        String user = id.substring(0, id.indexOf('-'));
+        return user.equals("away") ? user : "u" + (Integer.parseInt(user.substring(1)) ^ 1);
     }
 }

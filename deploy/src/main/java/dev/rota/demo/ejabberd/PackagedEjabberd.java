@@ -165,10 +165,12 @@ public final class PackagedEjabberd implements Product, Reloadable {
         if (withHello) {
             modules.writeHello(hosts.shared(), 1);
             for (String node : names) {
-                hosts.sh(
-                        node,
-                        "runuser -u ejabberd -- install -D -m 644 -t ~ejabberd/.ejabberd-modules/$1/ebin /shared/$1.beam",
-                        ErlangModules.HELLO);
+                hosts.sh(node, """
+                        cd ~ejabberd
+                        install -D -m 644 -t .ejabberd-modules/$1/ebin /shared/$1.beam
+                        echo 'summary: "Answers /hello"' > .ejabberd-modules/$1/$1.spec
+                        chown -R ejabberd: .ejabberd-modules
+                        """, ErlangModules.HELLO);
             }
         }
         if (setup.postgresql()) {
