@@ -73,16 +73,18 @@ finish() {
 }
 
 need_jdk || { fail "JDK" "not found"; finish; }
-# A test that fails once and then passes is counted as a flake in the output, not hidden.
+check "ShellCheck" 0 "$repo/deploy/lib/shellcheck.sh"
 if [ -n "$all" ]; then
   excluded=none
 else
-  excluded='%regex[.*/(Appcircle|Back|Doctor|Fault|Hops|Kill|Mattermost|Nextcloud|Order|Rabbit|Reload|Restore|Rollback|Script|Seafile|Watch|Window)IT.*]'
-  skip "AppcircleIT, BackIT, DoctorIT, FaultIT, HopsIT, KillIT, MattermostIT, NextcloudIT, OrderIT, RabbitIT, ReloadIT, RestoreIT, RollbackIT, ScriptIT, SeafileIT, WatchIT, WindowIT" "they take long: deploy/test.sh --all runs them"
+  excluded='%regex[.*/(Appcircle|Back|Doctor|Fault|Hops|Kill|Mattermost|Nextcloud|Order|Packaged[A-Za-z0-9]*|Rabbit|Reload|Restore|Rollback|Script|Seafile|Watch|Window)IT.*]'
+  skip "AppcircleIT, BackIT, DoctorIT, FaultIT, HopsIT, KillIT, MattermostIT, NextcloudIT, OrderIT, Packaged*IT, RabbitIT, ReloadIT, RestoreIT, RollbackIT, ScriptIT, SeafileIT, WatchIT, WindowIT" "they take long: deploy/test.sh --all runs them"
 fi
-verify() { (cd "$repo" && maven -Dsurefire.rerunFailingTestsCount=1 -Dfailsafe.rerunFailingTestsCount=1 "-De2e.excluded=$excluded" verify); }
+check "test hosts: base image" 0 "$repo/deploy/hosts/hosts.sh" image bookworm
+# shellcheck disable=SC2317 # called through check
+verify() { (cd "$repo" && maven "-De2e.excluded=$excluded" verify); }
 if check "mvn verify" 0 verify; then
-  sed -n 's/.*\(Tests run: [0-9]*, Failures: [0-9]*, Errors: [0-9]*, Skipped: [0-9]*\(, Flakes: [0-9]*\)\{0,1\}\)$/      \1/p' "$work/out"
+  sed -n 's/.*\(Tests run: [0-9]*, Failures: [0-9]*, Errors: [0-9]*, Skipped: [0-9]*\)$/      \1/p' "$work/out"
   touch "$repo/deploy/target/built"
 else
   finish
@@ -133,6 +135,38 @@ if check_all "demo: ejabberd, full stop to 24.12" 0 "$demo" --product ejabberd -
   figure "$work/ejabberd-skips.json" mode '"full-stop"'
   figure "$work/ejabberd-skips.json" reason '"PATH_SKIPS"'
 fi
+
+# packaged check|check_all NAME OPTION...: a demonstration on systemd hosts, whose report is then in $report.
+packaged() {
+  runner=$1
+  variant=$2
+  shift 2
+  report=$work/packaged-$variant.json
+  "$runner" "demo: packaged ejabberd, $*" 0 "$demo" --product ejabberd --install package "$@" --report "$report" || return
+  figure "$report" lostWrites 0
+  figure "$report" refusedLogins 0
+}
+if packaged check full-stop --to 24.12; then
+  figure "$report" mode '"full-stop"'
+fi
+for storage in mnesia postgresql; do
+  if packaged check_all "$storage-rollback" --storage "$storage" --to 24.12 --rollback; then
+    figure "$report" rollbackLostWrites 0
+  fi
+  if packaged check_all "$storage-soft" --storage "$storage" --to 23.04; then
+    figure "$report" mode '"soft"'
+    figure "$report" failedRequests 0
+  fi
+done
+if packaged check_all no-balancer --to 23.04 --balancer none --rollback; then
+  figure "$report" mode '"soft"'
+  figure "$report" rollbackLostWrites 0
+fi
+for operation in restart reload; do
+  if packaged check_all "$operation" --from 26.07 --operation "$operation"; then
+    figure "$report" failedRequests 0
+  fi
+done
 
 if check_all "demo: seafile, maintenance, soft" 0 "$demo" --product seafile --to 9.0.16 --report "$work/seafile-soft.json"; then
   figure "$work/seafile-soft.json" mode '"soft"'
