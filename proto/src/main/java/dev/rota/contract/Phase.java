@@ -21,7 +21,11 @@ public enum Phase {
     JOIN("join"),
     VERIFY("verify"),
     UNDRAIN("undrain"),
-    CLEANUP("cleanup");
+    CLEANUP("cleanup"),
+    /** Runs SQL that the old release tolerates, with the recipe's section {@code sql}; not part of a turn. */
+    EXPAND("expand"),
+    /** Runs SQL that the old release may not tolerate, with the recipe's section {@code sql}; not part of a turn. */
+    CONTRACT("contract");
 
     private final String label;
 
@@ -32,6 +36,11 @@ public enum Phase {
     /** The word used in recipes, on the wire, in logs and on the command line. */
     public String label() {
         return label;
+    }
+
+    /** Whether its steps run SQL statements of the plan. */
+    public boolean runsSql() {
+        return this == EXPAND || this == CONTRACT;
     }
 
     /** The phase with that label, if there is one. */

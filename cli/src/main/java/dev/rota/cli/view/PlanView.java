@@ -17,9 +17,12 @@ import dev.rota.wire.operator.v1.Lane;
 import dev.rota.wire.operator.v1.Limit;
 import dev.rota.wire.operator.v1.ManualStep;
 import dev.rota.wire.operator.v1.Plan;
+import dev.rota.wire.operator.v1.SqlStep;
 import dev.rota.wire.operator.v1.Undo;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -58,12 +61,14 @@ public final class PlanView {
         text.field("artifact", single ? plan.getArtifactSha256() : "")
                 .field("recipe", plan.getRecipeDigest())
                 .field("migrations", single ? String.join(" ", plan.getMigrationsList()) : "")
-                .field("assumed", assumed(plan))
+                .field("detected", facts(plan.getDetectedMap()))
+                .field("assumed", facts(plan.getAssumedMap()))
                 .field("override", plan.getOverride())
                 .field("again", plan.getAgain())
                 .field("failure", plan.getBatchesCount() == 0 ? "" : failure(plan))
                 .field("pauses", TurnsView.pauses(plan))
                 .field("planned", planned(plan));
+        warnings(plan, text);
         OversightView.broken(plan.getOversight().getAlreadyBrokenList(), text);
         ModulesView.add(plan, text);
         PackagesView.add(plan, text);
@@ -81,6 +86,7 @@ public final class PlanView {
             }
             hop(plan, hop, text);
         }
+        sql(plan, text);
         byHand(plan, single, text);
         if (explain) {
             findings(plan, text);
@@ -109,6 +115,7 @@ public final class PlanView {
         BindingView.add(plan, text);
         ModulesView.add(plan, text);
         PackagesView.add(plan, text);
+        warnings(plan, text);
         return text.line("").toString();
     }
 
@@ -196,6 +203,32 @@ public final class PlanView {
         }
     }
 
+    private static void warnings(Plan plan, Text text) {
+        List<String> warnings = new ArrayList<>(plan.getWarningsList());
+        if (!plan.getRollbackObstacle().isEmpty()) {
+            warnings.add(0, "rollback to " + plan.getFrom() + " is impossible: " + plan.getRollbackObstacle());
+        }
+        if (!warnings.isEmpty()) {
+            text.heading("Warnings");
+            warnings.forEach(warning -> text.paragraph(2, Words.printable(warning)));
+        }
+    }
+
+    private static void sql(Plan plan, Text text) {
+        if (plan.getSqlCount() > 0) {
+            text.heading("SQL that Rota runs, once for the cluster");
+        }
+        for (SqlStep step : plan.getSqlList()) {
+            Lane lane = plan.getBatches(step.getBatch()).getLanes(0);
+            text.line("batch " + (step.getBatch() + 1) + ", "
+                    + Words.printable(lane.getPhases(0) + " on " + lane.getNode()));
+            step.getStatementsList().stream()
+                    .flatMap(statement -> (statement + ";").lines())
+                    .forEach(line -> text.line("     | " + Words.printable(line)));
+            step.getCitedList().forEach(cited -> text.paragraph(5, ReasonView.place(cited)));
+        }
+    }
+
     private static void byHand(Plan plan, boolean single, Text text) {
         if (plan.getManualCount() == 0) {
             return;
@@ -244,9 +277,11 @@ public final class PlanView {
         }
     }
 
-    private static String assumed(Plan plan) {
-        return new TreeMap<>(plan.getAssumedMap())
-                .entrySet().stream().map(e -> e.getKey() + "=" + e.getValue()).collect(Collectors.joining(", "));
+    private static String facts(Map<String, String> facts) {
+        return new TreeMap<>(facts)
+                .entrySet().stream()
+                        .map(e -> Words.printable(e.getKey() + "=" + e.getValue()))
+                        .collect(Collectors.joining(", "));
     }
 
     /** What makes it stale. */
@@ -255,6 +290,9 @@ public final class PlanView {
             text.heading("It goes stale when one of these changes");
             text.line("  the nodes, their versions and their places in the cluster");
             text.line("  the recipe " + Words.printable(plan.getProduct()) + ", or an artifact on the way");
+            if (plan.getDetectedCount() > 0) {
+                text.line("  a detected fact");
+            }
             new TreeMap<>(plan.getBasisMap()).keySet().forEach(what -> text.line("  " + Words.printable(what)));
         }
     }

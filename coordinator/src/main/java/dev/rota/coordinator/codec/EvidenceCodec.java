@@ -4,11 +4,13 @@ import dev.rota.coordinator.domain.Citation;
 import dev.rota.coordinator.domain.Evidence;
 import dev.rota.coordinator.domain.ManualStep;
 import dev.rota.coordinator.domain.Reason;
+import dev.rota.coordinator.domain.SqlStep;
 import dev.rota.coordinator.domain.Undo;
 import dev.rota.wire.journal.v1.CitationRecord;
 import dev.rota.wire.journal.v1.EvidenceRecord;
 import dev.rota.wire.journal.v1.ManualStepRecord;
 import dev.rota.wire.journal.v1.ReasonRecord;
+import dev.rota.wire.journal.v1.SqlStepRecord;
 import dev.rota.wire.journal.v1.UndoRecord;
 import java.util.Optional;
 
@@ -20,7 +22,10 @@ final class EvidenceCodec {
         EvidenceRecord.Builder b = EvidenceRecord.newBuilder()
                 .putAllAssumed(e.assumed())
                 .setOverride(e.override())
-                .setAgain(e.again());
+                .setAgain(e.again())
+                .putAllDetected(e.detected())
+                .addAllWarnings(e.warnings());
+        e.sql().forEach(step -> b.addSql(encode(step)));
         e.findings().forEach(f -> b.addFindings(encode(f)));
         e.manual().forEach(step -> b.addManual(encode(step)));
         return b.build();
@@ -32,7 +37,24 @@ final class EvidenceCodec {
                 r.getManualList().stream().map(EvidenceCodec::decode).toList(),
                 ObservationCodec.sorted(r.getAssumedMap()),
                 r.getOverride(),
-                r.getAgain());
+                r.getAgain(),
+                ObservationCodec.sorted(r.getDetectedMap()),
+                r.getWarningsList(),
+                r.getSqlList().stream().map(EvidenceCodec::decode).toList());
+    }
+
+    private static SqlStepRecord encode(SqlStep step) {
+        SqlStepRecord.Builder b =
+                SqlStepRecord.newBuilder().setBatch(step.batch()).addAllStatements(step.statements());
+        step.cited().forEach(c -> b.addCited(encode(c)));
+        return b.build();
+    }
+
+    private static SqlStep decode(SqlStepRecord r) {
+        return new SqlStep(
+                r.getBatch(),
+                r.getStatementsList(),
+                r.getCitedList().stream().map(EvidenceCodec::decode).toList());
     }
 
     static ManualStepRecord encode(ManualStep step) {

@@ -33,8 +33,11 @@ final class Formats {
     static final int CALENDAR = 4;
     /** Plans that update the packages of operating systems, and what such a plan leaves to be undone. */
     static final int PATCHING = 5;
+    /** Plans with detected facts, SQL steps, a rollback obstacle, detached nodes, or a release that is not in the catalogue. */
+    static final int SURVEY = 6;
+
     /** The highest number this version reads. */
-    static final int NEWEST = PATCHING;
+    static final int NEWEST = SURVEY;
 
     private static final Set<Event.Control> GO_BACK =
             EnumSet.of(Event.Control.ROLLBACK, Event.Control.ROLLBACK_ALL, Event.Control.SKIP);
@@ -42,6 +45,9 @@ final class Formats {
     private Formats() {}
 
     static int of(Entry entry) {
+        if (needsSurvey(entry)) {
+            return SURVEY;
+        }
         if (needsPatching(entry)) {
             return PATCHING;
         }
@@ -66,6 +72,10 @@ final class Formats {
     }
 
     static int of(CoordinatorState state) {
+        if (state.plans().values().stream().anyMatch(Formats::needsSurvey)
+                || state.rollouts().values().stream().anyMatch(r -> needsSurvey(r.plan()))) {
+            return SURVEY;
+        }
         if (state.runs().all().stream().anyMatch(r -> r.script().patches())
                 || state.clusterFacts().leftOver().values().stream()
                         .flatMap(List::stream)
@@ -88,6 +98,22 @@ final class Formats {
                 || state.rollouts().values().stream().anyMatch(Formats::needsGoingBack)
                 || !state.clusterFacts().leftOver().isEmpty();
         return later ? GOING_BACK : FIRST;
+    }
+
+    private static boolean needsSurvey(Entry entry) {
+        return entry instanceof Entry.PlanMade p
+                ? needsSurvey(p.plan())
+                : entry instanceof Entry.RolloutChanged c
+                        && c.event() instanceof Event.StepReported r
+                        && r.key().phase().runsSql();
+    }
+
+    private static boolean needsSurvey(Plan plan) {
+        return !plan.evidence().detected().isEmpty()
+                || !plan.evidence().sql().isEmpty()
+                || !plan.rollbackObstacle().isEmpty()
+                || plan.hops().stream()
+                        .anyMatch(h -> h.usesLocalRelease() || !h.detached().isEmpty());
     }
 
     private static boolean needsPatching(Entry entry) {

@@ -55,8 +55,10 @@ final class HopCodec {
     }
 
     static TakenBackRecord encode(TakenBack t) {
-        TakenBackRecord.Builder b =
-                TakenBackRecord.newBuilder().setRollout(t.rollout()).setHop(t.hopId());
+        TakenBackRecord.Builder b = TakenBackRecord.newBuilder()
+                .setRollout(t.rollout())
+                .setHop(t.hopId())
+                .addAllDetached(t.detached());
         t.restored()
                 .forEach((node, backup) -> b.putRestored(
                         node,
@@ -73,11 +75,12 @@ final class HopCodec {
         r.getRestoredMap()
                 .forEach((node, b) -> restored.put(
                         node, new TakenBack.Backup(b.getSha256(), Times.instant(b.getAtUs()), b.getSizeBytes())));
-        return new TakenBack(r.getRollout(), r.getHop(), restored);
+        return new TakenBack(r.getRollout(), r.getHop(), restored, r.getDetachedList());
     }
 
     static WayBackRecord encode(WayBack w) {
-        WayBackRecord.Builder b = WayBackRecord.newBuilder().setReadsNewerData(w.readsNewerData());
+        WayBackRecord.Builder b =
+                WayBackRecord.newBuilder().setReadsNewerData(w.readsNewerData()).setObstacle(w.obstacle());
         w.steps().forEach(step -> b.addSteps(PlanCodec.encode(step)));
         w.artifact().ifPresent(a -> b.setArtifact(PlanCodec.encode(a)));
         return b.build();
@@ -87,7 +90,8 @@ final class HopCodec {
         return new WayBack(
                 r.getStepsList().stream().map(PlanCodec::decode).toList(),
                 r.hasArtifact() ? Optional.of(PlanCodec.decode(r.getArtifact())) : Optional.empty(),
-                r.getReadsNewerData());
+                r.getReadsNewerData(),
+                r.getObstacle());
     }
 
     static Mode mode(String label) {

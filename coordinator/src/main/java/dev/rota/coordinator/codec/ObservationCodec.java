@@ -5,6 +5,7 @@ import com.google.protobuf.CodedOutputStream;
 import com.google.protobuf.UnsafeByteOperations;
 import dev.rota.contract.Version;
 import dev.rota.coordinator.domain.NodeObservation;
+import dev.rota.coordinator.domain.Survey;
 import dev.rota.wire.agent.v1.Observation;
 import dev.rota.wire.journal.v1.ObservationRecord;
 import java.io.IOException;
@@ -51,7 +52,22 @@ public final class ObservationCodec {
                 o.getDiskFreeBytes(),
                 List.copyOf(o.getProblemsList()),
                 o.getProductMs(),
-                o.getMaster().isEmpty() ? Optional.empty() : Optional.of(o.getMaster()));
+                o.getMaster().isEmpty() ? Optional.empty() : Optional.of(o.getMaster()),
+                survey(o));
+    }
+
+    private static Optional<Survey> survey(Observation o) {
+        if (!o.getSurveyKnown() && o.getSurveyError().isEmpty()) {
+            return Optional.empty();
+        }
+        return Optional.of(new Survey(
+                o.getSurveyKnown() ? o.getFactsMap() : Map.of(),
+                o.getWarningsList(),
+                o.getSurveyError(),
+                o.getRollbackObstacle(),
+                o.getRollbackVersionsList().stream()
+                        .flatMap(v -> Version.tryParse(v).stream())
+                        .toList()));
     }
 
     /**

@@ -6,20 +6,26 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * What a plan took from the release notes.
+ * What a plan took from the release notes and from the survey of the nodes.
  *
  * @param findings what the notes say about the way, in their order; at most {@value #MAX_FINDINGS}
  * @param manual what a person must do
  * @param assumed what was taken as known about the cluster, such as {@code storage} = {@code sql}
  * @param override why an operator overrode notes that are unclear; empty when nobody did
  * @param again why a version that was rolled back is tried again; empty when it was not
+ * @param detected facts that all nodes reported alike; the plan is stale when one changes
+ * @param warnings what an operator should know before applying the plan
+ * @param sql the statements that Rota runs
  */
 public record Evidence(
         List<Citation> findings,
         List<ManualStep> manual,
         SortedMap<String, String> assumed,
         String override,
-        String again) {
+        String again,
+        SortedMap<String, String> detected,
+        List<String> warnings,
+        List<SqlStep> sql) {
     /** More than a person reads. */
     public static final int MAX_FINDINGS = 200;
 
@@ -28,10 +34,26 @@ public record Evidence(
         findings = List.copyOf(findings);
         manual = List.copyOf(manual);
         assumed = Collections.unmodifiableSortedMap(new TreeMap<>(assumed));
+        detected = Collections.unmodifiableSortedMap(new TreeMap<>(detected));
+        warnings = List.copyOf(warnings);
+        sql = List.copyOf(sql);
     }
 
     /** Of a plan that no notes were read for. */
     public static Evidence none() {
-        return new Evidence(List.of(), List.of(), new TreeMap<>(), "", "");
+        return of(List.of(), List.of());
+    }
+
+    /** Of a plan that has only manual steps and warnings. */
+    public static Evidence of(List<ManualStep> manual, List<String> warnings) {
+        return new Evidence(List.of(), manual, new TreeMap<>(), "", "", new TreeMap<>(), warnings, List.of());
+    }
+
+    /** The SQL statements of a batch; none for most. */
+    public List<String> statements(int batch) {
+        return sql.stream()
+                .filter(s -> s.batch() == batch)
+                .flatMap(s -> s.statements().stream())
+                .toList();
     }
 }

@@ -17,6 +17,7 @@ import java.util.SortedMap;
  * @param replicas answer of the recipe's replica query; empty when it was not or could not be asked
  * @param productMs milliseconds spent inside the product's own commands
  * @param master the member that leads the others; empty when it was not asked, or the product does not say
+ * @param survey empty when none was requested; not stored in the journal
  */
 public record NodeObservation(
         String node,
@@ -31,11 +32,44 @@ public record NodeObservation(
         long diskFreeBytes,
         List<String> problems,
         long productMs,
-        Optional<String> master) {
+        Optional<String> master,
+        Optional<Survey> survey) {
     /** Copies the lists. */
     public NodeObservation {
         members = members.map(List::copyOf);
         problems = List.copyOf(problems);
+    }
+
+    /** An observation without a survey. */
+    public NodeObservation(
+            String node,
+            Instant at,
+            String member,
+            Optional<Version> version,
+            String artifactSha256,
+            boolean healthy,
+            String unhealthyReason,
+            Optional<List<String>> members,
+            Optional<SortedMap<String, String>> replicas,
+            long diskFreeBytes,
+            List<String> problems,
+            long productMs,
+            Optional<String> master) {
+        this(
+                node,
+                at,
+                member,
+                version,
+                artifactSha256,
+                healthy,
+                unhealthyReason,
+                members,
+                replicas,
+                diskFreeBytes,
+                problems,
+                productMs,
+                master,
+                Optional.empty());
     }
 
     /** The same, found out with so much of the product's time. */
@@ -53,6 +87,7 @@ public record NodeObservation(
                 diskFreeBytes,
                 problems,
                 ms,
-                master);
+                master,
+                survey);
     }
 }

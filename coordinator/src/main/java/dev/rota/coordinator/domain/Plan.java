@@ -177,10 +177,28 @@ public record Plan(
     /** Index of the first batch of the hop in which a node has that phase. */
     public OptionalInt first(PlannedHop hop, Phase phase) {
         return IntStream.range(hop.firstBatch(), endOf(hop))
-                .filter(i -> batches.get(i).lanes().stream()
-                        .flatMap(l -> l.steps().stream())
-                        .anyMatch(s -> s.phase() == phase))
+                .filter(i -> batches.get(i).has(phase))
                 .findFirst();
+    }
+
+    /**
+     * The node whose backup in a hop includes what the cluster shares, such as an SQL dump. In a soft hop it is backed up first; in a full
+     * stop it starts first, and is the one that a rollback restores.
+     */
+    public Optional<String> sharedBackupNode(PlannedHop hop) {
+        return first(hop, hop.mode() == Mode.SOFT ? Phase.BACKUP : Phase.VERIFY).stream()
+                .mapToObj(i -> batches.get(i).lanes().get(0).node())
+                .findFirst();
+    }
+
+    /** Whether Rota runs SQL statements in a hop. */
+    public boolean runsSql(PlannedHop hop) {
+        return evidence.sql().stream().anyMatch(s -> hopOf(s.batch()).equals(hop));
+    }
+
+    /** Why the installed release cannot be installed again; empty when no node reported an obstacle. */
+    public String rollbackObstacle() {
+        return hops.get(0).wayBack().obstacle();
     }
 
     /** Whether a batch begins another hop than the first. */
@@ -211,6 +229,11 @@ public record Plan(
         /** Copies the lanes. */
         public Batch {
             lanes = List.copyOf(lanes);
+        }
+
+        /** Whether any node has a step of that phase. */
+        public boolean has(Phase phase) {
+            return lanes.stream().flatMap(l -> l.steps().stream()).anyMatch(s -> s.phase() == phase);
         }
 
         /** The lane of a node, if it has one in this batch. */

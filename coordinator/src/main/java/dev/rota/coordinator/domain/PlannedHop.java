@@ -103,6 +103,16 @@ public record PlannedHop(
                 Optional.empty());
     }
 
+    /** Whether it is a rollback or restore to a release that the nodes have on disk and the catalogue lacks. */
+    public boolean usesLocalRelease() {
+        return takesBack.isPresent() && reload.isEmpty() && artifact.equals(Release.ArtifactRef.NONE);
+    }
+
+    /** Nodes that are outside the cluster when it begins; see {@link TakenBack#detached}. */
+    public List<String> detached() {
+        return takesBack.map(TakenBack::detached).orElse(List.of());
+    }
+
     /** This hop and all that follow it up to that one, as a single one. */
     public PlannedHop upTo(PlannedHop last) {
         return new PlannedHop(

@@ -67,5 +67,8 @@ public record Release(
     public record Withdrawal(String reason, String by, Instant at) {}
 
     /** Content address, size in bytes and original name of an artifact. */
-    public record ArtifactRef(String sha256, long sizeBytes, String fileName) {}
+    public record ArtifactRef(String sha256, long sizeBytes, String fileName) {
+        /** Of a release that is not in the catalogue. */
+        public static final ArtifactRef NONE = new ArtifactRef("", 0, "");
+    }
 }

@@ -2,6 +2,7 @@ package dev.rota.coordinator.domain;
 
 import java.time.Instant;
 import java.util.Collections;
+import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
@@ -11,11 +12,18 @@ import java.util.TreeMap;
  * @param rollout its id
  * @param hopId id of the hop in it, which names its backups
  * @param restored by node: the backups whose data is put back, on these nodes; what was written since is lost. Empty: the data stays
+ * @param detached nodes that left the cluster in an aborted rollout, after a verified backup, and have not joined again
  */
-public record TakenBack(String rollout, String hopId, SortedMap<String, Backup> restored) {
-    /** Copies the map. */
+public record TakenBack(String rollout, String hopId, SortedMap<String, Backup> restored, List<String> detached) {
+    /** Copies the collections. */
     public TakenBack {
         restored = Collections.unmodifiableSortedMap(new TreeMap<>(restored));
+        detached = List.copyOf(detached);
+    }
+
+    /** In a cluster that has all its members. */
+    public TakenBack(String rollout, String hopId, SortedMap<String, Backup> restored) {
+        this(rollout, hopId, restored, List.of());
     }
 
     /** Whether data is put back. */

@@ -11,6 +11,7 @@ import dev.rota.wire.agent.v1.StepId;
 import dev.rota.wire.agent.v1.StepOutcome;
 import dev.rota.wire.agent.v1.StepProgress;
 import dev.rota.wire.agent.v1.StepResult;
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -70,6 +71,12 @@ final class AgentBounds {
         entries("observation.replicas", o.getReplicasMap(), 1000);
         texts("observation.problems", o.getProblemsList(), 20, 500);
         texts("observation.stale_modules", o.getStaleModulesList(), 100, NAME);
+        text("observation.survey_error", o.getSurveyError(), 500);
+        texts("observation.facts", o.getFactsMap().keySet(), 64, NAME);
+        texts("observation.facts", o.getFactsMap().values(), 64, NAME);
+        texts("observation.warnings", o.getWarningsList(), 20, 500);
+        text("observation.rollback_obstacle", o.getRollbackObstacle(), 500);
+        texts("observation.rollback_versions", o.getRollbackVersionsList(), 64, WORD);
     }
 
     private void backups(BackupList list) {
@@ -123,7 +130,7 @@ final class AgentBounds {
         require(id.getAttempt() > 0, field + ".attempt is not positive");
     }
 
-    private void texts(String field, List<String> values, int maxCount, int maxLength) {
+    private void texts(String field, Collection<String> values, int maxCount, int maxLength) {
         count(field, values.size(), maxCount);
         values.forEach(value -> text(field, value, maxLength));
     }

@@ -74,6 +74,15 @@ public final class PlanViews {
         p.evidence().findings().forEach(c -> b.addFindings(citation(c)));
         p.evidence().manual().forEach(m -> b.addManual(manual(m, p)));
         b.putAllAssumed(p.evidence().assumed()).setOverride(p.evidence().override());
+        b.putAllDetected(p.evidence().detected())
+                .addAllWarnings(p.evidence().warnings())
+                .setRollbackObstacle(p.rollbackObstacle());
+        p.evidence()
+                .sql()
+                .forEach(s -> b.addSqlBuilder()
+                        .setBatch(s.batch())
+                        .addAllStatements(s.statements())
+                        .addAllCited(s.cited().stream().map(PlanViews::citation).toList()));
         List<Reversibility> back = GoingBack.afterEachBatch(p);
         for (int i = 0; i < p.batches().size(); i++) {
             b.addBatches(batch(p.batches().get(i)).setReversibility(back.get(i).label()));
@@ -174,12 +183,17 @@ public final class PlanViews {
         PlannedHop hop = p.hopOf(after ? m.beforeBatch() - 1 : m.beforeBatch());
         var b = dev.rota.wire.operator.v1.ManualStep.newBuilder()
                 .setId(m.id())
-                .setWhen(after ? "after" : stopped(p, hop, m) ? "stopped" : "before-start")
+                .setWhen(after || upgraded(p, hop, m) ? "after" : stopped(p, hop, m) ? "stopped" : "before-start")
                 .setRelease(hop.to().text())
                 .setTitle(m.title())
                 .addAllLines(m.lines());
         m.cited().ifPresent(c -> b.setCited(citation(c)));
         return b.build();
+    }
+
+    /** All nodes of the hop have passed their health gates before the step. */
+    private static boolean upgraded(Plan p, PlannedHop hop, ManualStep m) {
+        return p.batches().subList(m.beforeBatch(), p.endOf(hop)).stream().noneMatch(b -> b.has(Phase.VERIFY));
     }
 
     /** In a full stop, when a node has been stopped before. */

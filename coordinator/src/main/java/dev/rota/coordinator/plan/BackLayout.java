@@ -43,28 +43,42 @@ final class BackLayout {
     private final LeftOut leftOut;
     private final List<Batch> batches = new ArrayList<>();
 
+    /** Where the release to go back to comes from. */
+    enum Source {
+        /** Its artifact is staged and installed. */
+        CATALOGUE,
+        /** The nodes have kept it, so there is nothing to stage. */
+        DISK,
+        /** It is installed already. */
+        INSTALLED
+    }
+
     /**
      * What is not done.
      *
      * @param stopped nodes whose product does not run: nothing to ask whether it is fit, or to drain, and often nothing that could back it
      *     up. Their backup is read before it is put back
      * @param arrived nodes that have the release to go back to already, and would be checked for the other one
+     * @param detached nodes that have left the cluster already
      * @param backup no node is backed up
-     * @param install the release that is there stays
+     * @param source of the release
      */
-    record LeftOut(Set<String> stopped, Set<String> arrived, boolean backup, boolean install) {
+    record LeftOut(Set<String> stopped, Set<String> arrived, Set<String> detached, boolean backup, Source source) {
         /** Copies the sets. */
         LeftOut {
             stopped = Set.copyOf(stopped);
             arrived = Set.copyOf(arrived);
+            detached = Set.copyOf(detached);
         }
 
         private boolean phase(String node, Phase phase, boolean backsUpStopped) {
             return switch (phase) {
                 case BACKUP -> backup || (stopped.contains(node) && !backsUpStopped);
-                case CHECK -> stopped.contains(node) || arrived.contains(node);
+                case CHECK -> stopped.contains(node) || arrived.contains(node) || detached.contains(node);
                 case DRAIN -> stopped.contains(node);
-                case STAGE, INSTALL, MIGRATE -> install;
+                case LEAVE -> detached.contains(node);
+                case STAGE -> source != Source.CATALOGUE;
+                case INSTALL, MIGRATE -> source == Source.INSTALLED;
                 default -> false;
             };
         }
@@ -136,7 +150,7 @@ final class BackLayout {
             turn("take out " + node, node, OUT, node.equals(others.get(0)));
         }
         turn("stop " + last, last, List.of(Phase.DRAIN, Phase.STOP), others.isEmpty());
-        turn((leftOut.install() ? "restore " : "take back ") + last, last, LAST, false);
+        turn((leftOut.source() == Source.INSTALLED ? "restore " : "take back ") + last, last, LAST, false);
         for (String node : others) {
             turn("bring back " + node, node, IN, false);
         }
@@ -184,7 +198,7 @@ final class BackLayout {
     private boolean wanted(String node, Phase phase) {
         return switch (phase) {
             case VERIFY -> true;
-            case STAGE, CHECK, BACKUP, DRAIN, INSTALL -> has(phase) && !leftOut(node, phase);
+            case STAGE, CHECK, BACKUP, DRAIN, LEAVE, INSTALL -> has(phase) && !leftOut(node, phase);
             case RESTORE -> restored.contains(node);
             case MIGRATE ->
                 !leftOut(node, phase)

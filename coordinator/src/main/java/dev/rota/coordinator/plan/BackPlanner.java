@@ -35,6 +35,7 @@ public final class BackPlanner {
     private final PlanInputs in;
     private final PlanRequest request;
     private final RolledOut past;
+    private final Optional<ShrunkCluster> shrunk;
     private final Standing standing;
     private final PutBack putBack;
     private final Bounds bounds;
@@ -47,7 +48,19 @@ public final class BackPlanner {
         this.in = in;
         this.request = request;
         this.past = past;
-        this.standing = new Standing(in, past.left());
+        Optional<PlannedHop> last =
+                past.hops().stream().map(RolledOut.Done::hop).reduce((a, b) -> b);
+        this.shrunk = last.filter(
+                        h -> h.mode() == Mode.FULL_STOP || request.mode().equals(Optional.of(Mode.FULL_STOP)))
+                .flatMap(h -> ShrunkCluster.of(in, past.departed()));
+        Map<String, Version> installed = new TreeMap<>(past.left());
+        if (shrunk.isPresent()) {
+            // A node whose installation failed may have either release, so it gets the old one like an upgraded node.
+            in.cluster()
+                    .nodeNames()
+                    .forEach(n -> installed.putIfAbsent(n, last.orElseThrow().to()));
+        }
+        this.standing = new Standing(in, installed);
         this.putBack = new PutBack(in, request, standing, loss);
         this.bounds = Bounds.of(request, in.cluster().nodes().size());
     }
@@ -64,7 +77,7 @@ public final class BackPlanner {
     private PlanResult plan() {
         Optional<Refused> refused = inOrder()
                 .or(this::noCanaries)
-                .or(standing::notReady)
+                .or(() -> shrunk.isPresent() ? Optional.empty() : standing.notReady())
                 .or(putBack::unwatched)
                 .or(putBack::backupNeeded);
         if (refused.isPresent()) {
@@ -74,7 +87,9 @@ public final class BackPlanner {
         for (Leg leg : legs()) {
             if (!begun) {
                 refused = versionsOf(leg);
-                boolean untouched = running(leg.done().hop().to()).isEmpty() && !leftStopped(leg.done());
+                boolean untouched = running(leg.done().hop().to()).isEmpty()
+                        && !leftStopped(leg.done())
+                        && detached().isEmpty();
                 if (refused.isEmpty() && untouched && leg.way() == Reversibility.REVERSIBLE) {
                     continue;
                 }
@@ -109,7 +124,7 @@ public final class BackPlanner {
         List<Leg> legs = new ArrayList<>();
         for (int i = past.hops().size() - 1; i >= 0; i--) {
             RolledOut.Done done = past.hops().get(i);
-            Reversibility way = GoingBack.after(past.plan(), done.hop(), done.phases());
+            Reversibility way = GoingBack.ofData(past.plan(), done.hop(), done.phases());
             Leg before = legs.isEmpty() ? null : legs.get(legs.size() - 1);
             if (before != null && before.way() == Reversibility.WITH_RESTORE && way == Reversibility.WITH_RESTORE) {
                 legs.set(legs.size() - 1, new Leg(joined(done, before.done()), way, before.newest()));
@@ -224,11 +239,15 @@ public final class BackPlanner {
     private Optional<Refused> add(RolledOut.Done done, Reversibility way) {
         PlannedHop hop = done.hop();
         Optional<Release> target = in.release(hop.from());
-        if (target.isEmpty() || target.get().withdrawn().isPresent()) {
+        List<String> lacking = lacking(hop.from());
+        if (target.map(r -> r.withdrawn().isPresent()).orElse(!lacking.isEmpty())) {
             return Optional.of(new Refused(
                     "RELEASE_MISSING",
                     "the way back leads to " + in.recipe().name() + " " + hop.from() + ", which "
-                            + (target.isEmpty() ? "is not in the catalogue" : "was withdrawn") + ": add it ('rota"
+                            + (target.isEmpty()
+                                    ? "is not in the catalogue, nor on disk on " + String.join(", ", lacking)
+                                    : "was withdrawn")
+                            + ": add it ('rota"
                             + " releases add " + in.recipe().name() + " " + hop.from()
                             + " --file FILE'), then plan again"));
         }
@@ -251,6 +270,10 @@ public final class BackPlanner {
                         ? running(hop.to())
                         : in.cluster().nodes(),
                 decided.mode() == Mode.SOFT);
+        List<String> detached = detached();
+        order = order.stream()
+                .sorted(Comparator.comparing(n -> !detached.contains(n)))
+                .toList();
         SortedMap<String, TakenBack.Backup> restored = new TreeMap<>();
         if (way == Reversibility.WITH_RESTORE) {
             Optional<Refused> missing = choose(done, order, restored);
@@ -259,7 +282,15 @@ public final class BackPlanner {
             }
             if (putBack.canShrink()) {
                 order = lastOf(order, restored.firstKey());
+            } else if (in.recipe().installation().sql().isPresent()) {
+                order = lastOf(order, past.plan().sharedBackupNode(hop).orElseThrow());
             }
+        }
+        if (detached.contains(order.get(order.size() - 1))) {
+            return Optional.of(new Refused(
+                    "MEMBERS_DISAGREE",
+                    "the backup to restore is on " + order.get(order.size() - 1)
+                            + ", which is outside the cluster; start it and join it to the others, then plan again"));
         }
         Optional<Refused> tight = decided.mode() == Mode.SOFT ? tooTight() : Optional.empty();
         if (tight.isPresent()) {
@@ -267,7 +298,13 @@ public final class BackPlanner {
         }
         List<String> arrived =
                 first ? running(hop.from()).stream().map(Inventory.Node::name).toList() : List.of();
-        List<Plan.Batch> own = putBack.layout(decided.mode(), order, restored.keySet(), arrived, false);
+        TakenBack takenBack = new TakenBack(past.id(), done.id(), restored, detached);
+        List<Plan.Batch> own = putBack.layout(
+                decided.mode(),
+                order,
+                takenBack,
+                arrived,
+                target.isPresent() ? BackLayout.Source.CATALOGUE : BackLayout.Source.DISK);
         int start = batches.size();
         byHand(done, start + ManualSteps.firstEffect(own));
         if (decided.mode() == Mode.SOFT) {
@@ -275,22 +312,38 @@ public final class BackPlanner {
         }
         batches.addAll(own);
         planned.add(new PlannedHop(
-                hop.to(),
-                hop.from(),
+                in.spelling(hop.to()),
+                in.spelling(hop.from()),
                 start,
                 decided.mode(),
-                putBack.strategy(restored.keySet()),
+                putBack.strategy(takenBack),
                 decided.reasons(),
                 List.of(),
                 hop.from().compareTo(hop.to()) < 0,
-                target.get().artifact(),
+                target.map(Release::artifact).orElse(Release.ArtifactRef.NONE),
                 putBack.undo(restored),
                 new WayBack(
                         restored.isEmpty() ? List.of() : hop.wayBack().steps(),
                         Optional.of(hop.artifact()),
                         restored.isEmpty()),
-                Optional.of(new TakenBack(past.id(), done.id(), restored))));
+                Optional.of(takenBack)));
         return Optional.empty();
+    }
+
+    /** Nodes that are outside the cluster when the next hop begins. */
+    private List<String> detached() {
+        return shrunk.filter(s -> planned.isEmpty())
+                .map(ShrunkCluster::detached)
+                .orElse(List.of());
+    }
+
+    /** Nodes that neither have a release installed nor can install it from their own disk. */
+    private List<String> lacking(Version version) {
+        ClusterSurvey survey = in.survey();
+        return in.cluster().nodes().stream()
+                .filter(n -> !standing.version(n).equals(version) && !survey.keeps(n.name(), version))
+                .map(Inventory.Node::name)
+                .toList();
     }
 
     private record Decided(Mode mode, List<Reason> reasons) {}
@@ -363,7 +416,8 @@ public final class BackPlanner {
     }
 
     /**
-     * The backups to put back. Where nodes join, one is enough: of a full stop that of the node that comes up first, else the oldest,
+     * The backups to put back. Where nodes join, one is enough: the one with the shared data. Failing that,
+     * of a full stop that of the node that comes up first, else the oldest,
      * from before any node had changed. Otherwise each node needs its own.
      */
     private Optional<Refused> choose(
@@ -375,7 +429,11 @@ public final class BackPlanner {
                     : there.entrySet().stream()
                             .min(Map.Entry.comparingByValue(Comparator.comparing(TakenBack.Backup::at)))
                             .map(Map.Entry::getKey);
-            node.flatMap(n -> Optional.ofNullable(there.get(n)).map(b -> Map.entry(n, b)))
+            past.plan()
+                    .sharedBackupNode(done.hop())
+                    .filter(there::containsKey)
+                    .or(() -> node)
+                    .flatMap(n -> Optional.ofNullable(there.get(n)).map(b -> Map.entry(n, b)))
                     .ifPresent(e -> restored.put(e.getKey(), e.getValue()));
         } else {
             restored.putAll(there);

@@ -98,6 +98,8 @@ final class Bringing {
     static Optional<Version> installed(Inputs in, String node, NodeObservation o) {
         return Release.from(o.artifactSha256(), in.releases())
                 .map(Release::version)
-                .or(() -> Optional.ofNullable(in.untouched().get(node)));
+                .or(() -> Optional.ofNullable(in.untouched().get(node)))
+                .or(() -> Optional.ofNullable(in.installed().get(node))
+                        .filter(v -> o.artifactSha256().isEmpty()));
     }
 }

@@ -26,7 +26,7 @@ record Decision(Mode mode, List<Reason> reasons) {
      *
      * @param target the release it leads to
      */
-    static Decision of(PlanInputs in, PlanRequest request, Hop hop, Release target, ReadNotes notes) {
+    static Decision of(PlanInputs in, PlanRequest request, Hop hop, Release target, ReadNotes notes, SqlSchedule sql) {
         List<Reason> looked = new ArrayList<>();
         for (Rule rule : List.<Rule>of(
                 (i, r, h) -> operatorChoice(r),
@@ -34,7 +34,7 @@ record Decision(Mode mode, List<Reason> reasons) {
                 (i, r, h) -> pathSkips(i, h, target),
                 (i, r, h) -> notesBan(i, h, notes),
                 (i, r, h) -> notesUnclear(i, r, notes),
-                (i, r, h) -> SchemaHazards.look(i, h, notes))) {
+                (i, r, h) -> SchemaHazards.look(i, h, notes, sql))) {
             Reason reason = rule.look(in, request, hop);
             looked.add(reason);
             if (reason.decided()) {

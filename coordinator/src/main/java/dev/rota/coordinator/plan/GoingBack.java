@@ -20,8 +20,16 @@ public final class GoingBack {
      * @param done phases that were done, or at least begun, on any node
      */
     public static Reversibility after(Plan plan, PlannedHop hop, Collection<Phase> done) {
+        return !hop.wayBack().obstacle().isEmpty() && done.contains(Phase.INSTALL)
+                ? Reversibility.IRREVERSIBLE
+                : ofData(plan, hop, done);
+    }
+
+    /** The same, provided that the old release can be installed. */
+    static Reversibility ofData(Plan plan, PlannedHop hop, Collection<Phase> done) {
+        boolean contracted = done.contains(Phase.CONTRACT) && plan.runsSql(hop);
         boolean touched = done.contains(Phase.START) || done.contains(Phase.MIGRATE) || done.contains(Phase.RESTORE);
-        if (!touched || !dataOutgrown(hop, done)) {
+        if (!contracted && (!touched || !dataOutgrown(hop, done))) {
             return Reversibility.REVERSIBLE;
         }
         return backsUp(plan, hop) && back(hop, Phase.RESTORE) ? Reversibility.WITH_RESTORE : Reversibility.IRREVERSIBLE;

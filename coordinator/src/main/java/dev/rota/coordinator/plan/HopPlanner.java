@@ -6,9 +6,11 @@ import dev.rota.contract.Recipe;
 import dev.rota.contract.Recipe.FullStop;
 import dev.rota.contract.Recipe.GateSettings;
 import dev.rota.contract.Version;
+import dev.rota.coordinator.domain.Binding;
 import dev.rota.coordinator.domain.Citation;
 import dev.rota.coordinator.domain.Evidence;
 import dev.rota.coordinator.domain.FailedVersion;
+import dev.rota.coordinator.domain.FailurePolicy;
 import dev.rota.coordinator.domain.Inventory;
 import dev.rota.coordinator.domain.ManualStep;
 import dev.rota.coordinator.domain.Mode;
@@ -16,6 +18,7 @@ import dev.rota.coordinator.domain.NodeObservation;
 import dev.rota.coordinator.domain.Plan;
 import dev.rota.coordinator.domain.PlannedHop;
 import dev.rota.coordinator.domain.Release;
+import dev.rota.coordinator.domain.SqlStep;
 import dev.rota.coordinator.plan.PlanResult.Planned;
 import dev.rota.coordinator.plan.PlanResult.Refused;
 import java.util.ArrayList;
@@ -23,7 +26,6 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.SortedMap;
-import java.util.TreeMap;
 
 /** Lays the hops of a plan out one behind the other, each with a mode of its own. */
 final class HopPlanner {
@@ -38,7 +40,7 @@ final class HopPlanner {
     private final List<Plan.Batch> batches = new ArrayList<>();
     private final List<Citation> findings = new ArrayList<>();
     private final List<ManualStep> manual = new ArrayList<>();
-    private SortedMap<String, String> assumed = new TreeMap<>();
+    private final List<SqlStep> sqlSteps = new ArrayList<>();
 
     /**
      * Creates it.
@@ -58,6 +60,12 @@ final class HopPlanner {
         Optional<FailedVersion> failed = failed(hops);
         if (failed.isPresent() && request.again().isEmpty()) {
             return rolledBackBefore(failed.get());
+        }
+        if (!rollbackObstacle().isEmpty() && rollsBackAutomatically()) {
+            return new Refused(
+                    "NO_WAY_BACK",
+                    "rollback to " + hops.get(0).from() + " is impossible (" + rollbackObstacle()
+                            + "); fix that, or plan without an automatic rollback (--on-failure, --at-close)");
         }
         Optional<String> noCanary = TurnOrder.refused(in, request.turns(), todo);
         if (noCanary.isPresent()) {
@@ -95,15 +103,7 @@ final class HopPlanner {
                 bounds.minServing(),
                 in.recipe().members().isPresent(),
                 in.recipe().replicas().isPresent(),
-                new Evidence(
-                        findings.stream()
-                                .distinct()
-                                .limit(Evidence.MAX_FINDINGS)
-                                .toList(),
-                        manual,
-                        assumed,
-                        request.overrideNotes(),
-                        again(hops)),
+                evidence(hops),
                 request.policy().with(Overseeing.of(in, request)).with(places.turns(bounds)),
                 Basis.of(
                         in.cluster(),
@@ -113,6 +113,38 @@ final class HopPlanner {
                         in.target().version()),
                 in.now(),
                 in.by()));
+    }
+
+    private Evidence evidence(List<Hop> hops) {
+        ClusterSurvey survey = in.survey();
+        SortedMap<String, String> detected = survey.detected();
+        SortedMap<String, String> assumed = survey.facts(in.assumptions(request));
+        detected.forEach(assumed::remove);
+        boolean allStop = planned.stream().anyMatch(h -> h.mode() == Mode.FULL_STOP);
+        List<String> warnings = new ArrayList<>(survey.conflicts(in.assumptions(request)));
+        warnings.addAll(survey.warnings(allStop ? in.cluster().nodes() : todo));
+        return new Evidence(
+                findings.stream().distinct().limit(Evidence.MAX_FINDINGS).toList(),
+                manual,
+                assumed,
+                request.overrideNotes(),
+                again(hops),
+                detected,
+                warnings,
+                sqlSteps);
+    }
+
+    private String rollbackObstacle() {
+        return in.survey()
+                .rollbackObstacle(todo.stream().map(Inventory.Node::name).toList());
+    }
+
+    private boolean rollsBackAutomatically() {
+        return request.policy().failure().then() != FailurePolicy.Then.HOLD
+                || request.policy()
+                        .binding()
+                        .filter(b -> b.atClose() == Binding.AtClose.ROLLBACK)
+                        .isPresent();
     }
 
     /** The first version on the way that the cluster was rolled back from. */
@@ -137,7 +169,8 @@ final class HopPlanner {
 
     private Optional<Refused> add(Hop hop, Release target) {
         ReadNotes read = ReadNotes.of(in, request, hop, notes);
-        Decision decision = Decision.of(in, request, hop, target, read);
+        SqlSchedule sql = SqlSchedule.of(in, hop, read, notes);
+        Decision decision = Decision.of(in, request, hop, target, read, sql);
         Optional<Refused> refused = refused(decision, hop);
         if (refused.isPresent()) {
             return refused;
@@ -157,14 +190,17 @@ final class HopPlanner {
         List<String> oneByOne = order.stream().flatMap(List::stream).toList();
         FullStop strategy = strategy(in.recipe(), in.cluster().nodes().size());
         Estimates estimates = new Estimates(in.recipe(), in.measured(), gate);
-        List<Plan.Batch> own = soft
+        List<Plan.Batch> work = soft
                 ? Layout.soft(in.recipe(), order, estimates, Layout.What.UPGRADE)
                 : Layout.fullStop(in.recipe(), strategy, oneByOne, estimates, Layout.What.UPGRADE);
+        SqlLayout layout = new SqlLayout(in.recipe(), decision.mode(), sql, work);
+        List<Plan.Batch> own = layout.batches();
+        String obstacle = planned.isEmpty() ? rollbackObstacle() : "";
         int first = batches.size();
-        int effect = ManualSteps.firstEffect(own);
-        manual.addAll(ManualSteps.of(in.recipe(), hop, read, decision.mode(), manual.size(), first, own));
+
+        manual.addAll(ManualSteps.of(in.recipe(), hop, read, decision.mode(), manual.size(), first, layout));
         findings.addAll(read.citations());
-        assumed = read.assumed();
+        sqlSteps.addAll(layout.steps(first));
         places.add(turns, first, own, soft && request.turns().pauseAfterCanary());
         batches.addAll(own);
         planned.add(new PlannedHop(
@@ -177,13 +213,8 @@ final class HopPlanner {
                 hop.scripts(),
                 hop.change() == Change.DOWNGRADE,
                 target.artifact(),
-                Undoing.of(
-                        in.recipe(),
-                        hop,
-                        decision.mode(),
-                        read,
-                        own.stream().skip(effect).findFirst()),
-                WaysBack.of(in, hop, decision.mode(), planned, estimates)));
+                Undoing.of(in.recipe(), hop, decision.mode(), read, own, obstacle),
+                WaysBack.of(in, hop, decision.mode(), planned, estimates, obstacle)));
         return Optional.empty();
     }
 

@@ -4,11 +4,13 @@ import dev.rota.contract.PathRule;
 import dev.rota.contract.PathRule.By;
 import dev.rota.contract.Recipe;
 import dev.rota.contract.Version;
+import dev.rota.coordinator.domain.Release;
 import java.util.Collection;
 import java.util.List;
 import java.util.NavigableSet;
 import java.util.Optional;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 
 /** The releases of a product its recipe or the catalogue knows, in order. What comes before a release is none. */
 final class KnownReleases {
@@ -31,6 +33,14 @@ final class KnownReleases {
         all.addAll(installable);
         all.addAll(this.withdrawn);
         rule.releases().stream().filter(Version::released).forEach(all::add);
+    }
+
+    /** A version as the catalogue writes it, or else the recipe: a product may report its release 26.07 as 26.7.0. */
+    static Version spelling(Version version, Collection<Release> catalogue, Recipe recipe) {
+        return Stream.concat(catalogue.stream().map(Release::version), recipe.path().releases().stream())
+                .filter(version::equals)
+                .findFirst()
+                .orElse(version);
     }
 
     /** Releases between two versions, in ascending order, whichever of the two is older. */

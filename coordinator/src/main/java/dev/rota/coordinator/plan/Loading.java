@@ -21,7 +21,6 @@ import dev.rota.coordinator.plan.PlanResult.Refused;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
-import java.util.TreeMap;
 
 /** What plans have in common that have modules loaded while the product runs, whether they lead on or back. */
 final class Loading {
@@ -107,7 +106,7 @@ final class Loading {
                 gate,
                 bounds,
                 false,
-                new Evidence(List.of(), subject.toCompare(), new TreeMap<>(), "", ""),
+                Evidence.of(subject.toCompare(), List.of()),
                 request.policy().with(oversight()).with(places.turns(bounds)),
                 Basis.modules(subject.reload(), seen)));
     }

@@ -12,6 +12,7 @@ import dev.rota.coordinator.notes.sql.Schema;
 import dev.rota.coordinator.notes.sql.SqlBlock;
 import dev.rota.coordinator.notes.sql.SqlStatement;
 import dev.rota.coordinator.notes.sql.SqlStatement.Effect;
+import dev.rota.coordinator.notes.text.Folding;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -53,11 +54,12 @@ final class ManualSteps {
      *
      * @param before how many steps the hops before have
      * @param first index of the hop's first batch in the plan
-     * @param batches the hop's
+     * @param layout the hop's batches and SQL statements
      */
     static List<ManualStep> of(
-            Recipe recipe, Hop hop, ReadNotes notes, Mode mode, int before, int first, List<Plan.Batch> batches) {
-        boolean statements = !recipe.notes().sqlRunByProduct();
+            Recipe recipe, Hop hop, ReadNotes notes, Mode mode, int before, int first, SqlLayout layout) {
+        List<Plan.Batch> batches = layout.batches();
+        boolean statements = !recipe.notes().sqlRunByProduct() && !layout.placesStatements();
         int start = firstEffect(batches);
         int stopped = mode == Mode.SOFT ? start : Math.max(start, onceStopped(batches));
         int installed = mode == Mode.SOFT ? start : Math.max(stopped, first(batches, Phase.START::equals));
@@ -69,6 +71,7 @@ final class ManualSteps {
                 .filter(m -> m.change().map(hop.change()::equals).orElse(true))
                 .filter(m -> SchemaHazards.mayHold(m.when(), notes.assumed()))
                 .forEach(steps::own);
+        layout.manual().forEach((batch, items) -> steps.leftToOperator(items, first + batch));
         notes.findings().stream()
                 .filter(f -> !f.optional())
                 .filter(f -> statements || f.kind() != Finding.Kind.DATABASE_CHANGE)
@@ -148,17 +151,43 @@ final class ManualSteps {
             boolean early = mode == Mode.SOFT ? s.effect() != Effect.CONTRACT : adds;
             (early ? first : then).add(s);
         }
-        add(f, sql, first, late ? end : start);
-        add(f, sql, then, late || mode == Mode.SOFT ? end : stopped);
+        add(f, sql, first, problems(first), late ? end : start);
+        add(f, sql, then, problems(then), late || mode == Mode.SOFT ? end : stopped);
     }
 
-    private void add(Finding f, SqlBlock sql, List<SqlStatement> statements, int beforeBatch) {
+    private static List<String> problems(List<SqlStatement> statements) {
+        return statements.stream()
+                .flatMap(s ->
+                        s
+                                .problem()
+                                .map(p -> "-- line " + s.firstLine() + " cannot run as it is written: " + p)
+                                .stream())
+                .toList();
+    }
+
+    private void leftToOperator(List<SqlSchedule.Item> items, int beforeBatch) {
+        for (Finding f :
+                items.stream().map(SqlSchedule.Item::finding).distinct().toList()) {
+            List<SqlSchedule.Item> own =
+                    items.stream().filter(i -> i.finding().equals(f)).toList();
+            List<String> reasons = own.stream()
+                    .map(i -> "-- not run by Rota: " + Folding.fold(i.manual().orElseThrow()))
+                    .distinct()
+                    .toList();
+            add(
+                    f,
+                    f.sql().orElseThrow(),
+                    own.stream().map(SqlSchedule.Item::statement).toList(),
+                    reasons,
+                    beforeBatch);
+        }
+    }
+
+    private void add(Finding f, SqlBlock sql, List<SqlStatement> statements, List<String> comments, int beforeBatch) {
         if (statements.isEmpty()) {
             return;
         }
-        List<String> lines = new ArrayList<>();
-        statements.forEach(s -> s.problem()
-                .ifPresent(p -> lines.add("-- line " + s.firstLine() + " cannot run as it is written: " + p)));
+        List<String> lines = new ArrayList<>(comments);
         statements.forEach(s -> (s.text() + ";").lines().forEach(lines::add));
         String schema = sql.schema() == Schema.ANY ? "" : ", " + sql.schema().label() + " schema";
         String database =

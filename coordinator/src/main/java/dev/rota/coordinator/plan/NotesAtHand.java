@@ -1,6 +1,7 @@
 package dev.rota.coordinator.plan;
 
 import dev.rota.contract.Version;
+import dev.rota.coordinator.notes.Finding;
 import dev.rota.coordinator.notes.FoundHop;
 import dev.rota.coordinator.notes.HopFinder;
 import dev.rota.coordinator.notes.NotesReader;
@@ -8,8 +9,11 @@ import dev.rota.coordinator.notes.NotesReading;
 import dev.rota.coordinator.notes.ParsedNotes;
 import dev.rota.coordinator.notes.Phrases;
 import dev.rota.coordinator.notes.language.Assumptions;
+import dev.rota.coordinator.notes.sql.SqlConditions;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 /** The notes of a product, taken apart once for all hops of a plan. */
 final class NotesAtHand {
@@ -43,5 +47,22 @@ final class NotesAtHand {
                                 .filter(from ->
                                         from.contains(release) && !from.low().equals(from.high()))
                                 .isPresent());
+    }
+
+    /** The release in whose notes a finding stands; empty for general documentation. */
+    Optional<Version> releaseOf(Finding f) {
+        return index.stream()
+                .filter(h ->
+                        h.file().equals(f.file()) && h.firstLine() <= f.firstLine() && f.firstLine() <= h.lastLine())
+                .min(Comparator.comparingInt(h -> h.lastLine() - h.firstLine()))
+                .map(h -> h.to().low());
+    }
+
+    /** A condition of an SQL finding that only a person can answer. */
+    Optional<String> openCondition(Finding f) {
+        return notes.documents().stream()
+                .filter(d -> d.source().path().equals(f.file()))
+                .findFirst()
+                .flatMap(d -> f.sql().flatMap(sql -> SqlConditions.unanswered(d, sql)));
     }
 }

@@ -14,6 +14,8 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
 
 /**
  * What a plan is made from.
@@ -42,5 +44,22 @@ public record PlanInputs(
     /** The release of that version in the catalogue. */
     Optional<Release> release(Version version) {
         return releases.stream().filter(r -> r.version().equals(version)).findFirst();
+    }
+
+    /** What the nodes report about their installations. */
+    ClusterSurvey survey() {
+        return new ClusterSurvey(cluster.nodeNames(), observations);
+    }
+
+    /** The assumptions of the cluster's configuration, overridden by those of the request. */
+    SortedMap<String, String> assumptions(PlanRequest request) {
+        SortedMap<String, String> all = new TreeMap<>(cluster.assume());
+        all.putAll(request.assume());
+        return all;
+    }
+
+    /** See {@link KnownReleases#spelling}. */
+    Version spelling(Version version) {
+        return KnownReleases.spelling(version, releases, recipe);
     }
 }

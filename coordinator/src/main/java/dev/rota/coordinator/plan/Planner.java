@@ -55,7 +55,11 @@ public final class Planner {
         if (path instanceof PathResult.Refused refused) {
             return new Refused(refused.code(), refused.sentence());
         }
-        List<Hop> hops = ((PathResult.Found) path).hops();
+        List<Hop> hops = ((PathResult.Found) path)
+                .hops().stream()
+                        .map(h -> new Hop(
+                                in.spelling(h.from()), in.spelling(h.to()), h.change(), h.skipped(), h.migrations()))
+                        .toList();
         if (hops.size() > MAX_HOPS) {
             return new Refused(
                     Paths.PATH_FORBIDDEN,
@@ -122,6 +126,8 @@ public final class Planner {
     }
 
     static Version version(PlanInputs in, Inventory.Node n) {
-        return Objects.requireNonNull(in.observations().get(n.name())).version().orElseThrow();
+        return in.spelling(Objects.requireNonNull(in.observations().get(n.name()))
+                .version()
+                .orElseThrow());
     }
 }

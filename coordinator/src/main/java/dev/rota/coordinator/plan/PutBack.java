@@ -3,6 +3,7 @@ package dev.rota.coordinator.plan;
 import dev.rota.contract.Phase;
 import dev.rota.contract.Recipe.FullStop;
 import dev.rota.coordinator.domain.Evidence;
+import dev.rota.coordinator.domain.Inventory;
 import dev.rota.coordinator.domain.ManualStep;
 import dev.rota.coordinator.domain.Mode;
 import dev.rota.coordinator.domain.Plan;
@@ -18,7 +19,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
-import java.util.TreeMap;
 
 /** What plans that bring a cluster back have in common: their layout, what they may lose, and what they say about it. */
 final class PutBack {
@@ -71,9 +71,12 @@ final class PutBack {
         return Standing.joins(in.recipe()) && in.cluster().nodes().size() > 1;
     }
 
-    /** The strategy of a full stop that puts these back. */
-    FullStop strategy(Set<String> restored) {
-        return canShrink() && (!restored.isEmpty() || in.recipe().fullStop() == FullStop.SHRINK)
+    /** The strategy of a full stop that takes this hop back. */
+    FullStop strategy(TakenBack hop) {
+        return canShrink()
+                        && (hop.restores()
+                                || !hop.detached().isEmpty()
+                                || in.recipe().fullStop() == FullStop.SHRINK)
                 ? FullStop.SHRINK
                 : FullStop.STOP_ALL;
     }
@@ -83,19 +86,25 @@ final class PutBack {
      *
      * @param order in which nodes are taken out; the last one comes up first
      * @param arrived nodes that have the release the hop leads to already
-     * @param same the release stays what it is, and is not installed
+     * @param source of the release to install
      */
-    List<Plan.Batch> layout(Mode mode, List<String> order, Set<String> restored, List<String> arrived, boolean same) {
+    List<Plan.Batch> layout(
+            Mode mode, List<String> order, TakenBack hop, List<String> arrived, BackLayout.Source source) {
         BackLayout layout = new BackLayout(
                 in.recipe(),
                 order,
-                restored,
+                hop.restored().keySet(),
                 estimates(),
-                new BackLayout.LeftOut(Set.copyOf(standing.stopped()), Set.copyOf(arrived), loss.now(), same));
+                new BackLayout.LeftOut(
+                        Set.copyOf(standing.stopped()),
+                        Set.copyOf(arrived),
+                        Set.copyOf(hop.detached()),
+                        loss.now(),
+                        source));
         if (mode == Mode.SOFT) {
             return layout.soft();
         }
-        return strategy(restored) == FullStop.SHRINK ? layout.shrink() : layout.stopAll();
+        return strategy(hop) == FullStop.SHRINK ? layout.shrink() : layout.stopAll();
     }
 
     Estimates estimates() {
@@ -158,6 +167,10 @@ final class PutBack {
                 hops.get(0).from(),
                 hops.get(hops.size() - 1).to());
         basis.putAll(Basis.stopped(standing.stopped()));
+        List<Inventory.Node> stopped = in.cluster().nodes().stream()
+                .filter(n -> batches.stream()
+                        .anyMatch(b -> b.has(Phase.STOP) && b.lane(n.name()).isPresent()))
+                .toList();
         return new Plan(
                 "",
                 in.cluster().name(),
@@ -171,7 +184,7 @@ final class PutBack {
                 bounds.minServing(),
                 in.recipe().members().isPresent(),
                 in.recipe().replicas().isPresent(),
-                new Evidence(List.of(), manual, new TreeMap<>(), "", ""),
+                Evidence.of(manual, in.survey().warnings(stopped)),
                 policy.with(Overseeing.of(in, request)),
                 basis,
                 in.now(),

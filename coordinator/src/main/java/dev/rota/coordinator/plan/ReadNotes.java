@@ -16,6 +16,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /**
  * The notes of one hop, read for a plan.
@@ -28,13 +29,17 @@ record ReadNotes(
 
     /** Reads the notes of the catalogue; nothing is read for the way back. */
     static ReadNotes of(PlanInputs in, PlanRequest request, Hop hop, NotesAtHand notes) {
-        SortedMap<String, String> assumed = new TreeMap<>(in.cluster().assume());
-        assumed.putAll(request.assume());
+        SortedMap<String, String> assumed = in.survey().facts(in.assumptions(request));
         if (hop.to().compareTo(hop.from()) <= 0) {
             return new ReadNotes(
                     new NotesVerdict(NotesVerdict.Outcome.SILENT, List.of()), List.of(), assumed, List.of());
         }
-        NotesReading reading = notes.read(hop, assumed);
+        // These select SQL blocks. As words of prose, "default" and "new" would answer unrelated conditions.
+        SortedMap<String, String> forProse = new TreeMap<>(assumed);
+        Stream.of(FactValues.SCHEMA, FactValues.APPLY_SQL)
+                .filter(key -> !in.assumptions(request).containsKey(key))
+                .forEach(forProse::remove);
+        NotesReading reading = notes.read(hop, forProse);
         List<Version> missing = in.recipe().notes().required() ? missing(in, hop, notes) : List.of();
         return new ReadNotes(reading.verdict(), reading.findings(), assumed, missing);
     }
@@ -56,10 +61,10 @@ record ReadNotes(
         String schema = assumed.getOrDefault("schema", "");
         if (sql.schema() != Schema.ANY
                 && !schema.isEmpty()
-                && !sql.schema().label().equals(schema)) {
+                && !FactValues.matches(FactValues.SCHEMA, sql.schema().label(), schema)) {
             return false;
         }
-        if (storage.equals("sql")) {
+        if (FactValues.of(FactValues.STORAGE, storage).contains("sql")) {
             return true;
         }
         Set<Database> named = Database.named(storage);

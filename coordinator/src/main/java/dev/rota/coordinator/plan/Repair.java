@@ -49,6 +49,7 @@ public final class Repair {
      *
      * @param leftOver what is to be undone
      * @param untouched nodes that were only stopped, by the release they have: nothing of their cluster was installed or migrated since
+     * @param installed the release that rollouts have left on each node, where that is certain
      * @param observations by node; a node without one is not connected
      */
     public record Inputs(
@@ -57,6 +58,7 @@ public final class Repair {
             Collection<Release> releases,
             List<Compensation> leftOver,
             Map<String, Version> untouched,
+            Map<String, Version> installed,
             Map<String, NodeObservation> observations,
             Instant now,
             String by) {}
@@ -118,7 +120,9 @@ public final class Repair {
     }
 
     private Optional<Found> has(String node, NodeObservation o) {
-        return o.version().or(() -> Bringing.installed(in, node, o)).map(v -> new Found(v, o.artifactSha256()));
+        return o.version()
+                .or(() -> Bringing.installed(in, node, o))
+                .map(v -> new Found(KnownReleases.spelling(v, in.releases(), in.recipe()), o.artifactSha256()));
     }
 
     /** One node back into service, if it may be. */

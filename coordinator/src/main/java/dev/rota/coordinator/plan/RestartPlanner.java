@@ -106,7 +106,7 @@ public final class RestartPlanner {
                 gate,
                 bounds,
                 recipe.replicas().isPresent(),
-                new Evidence(List.of(), byHand(batches), new TreeMap<>(), "", ""),
+                Evidence.of(byHand(batches), in.survey().warnings(nodes)),
                 request.policy().with(Overseeing.of(in, request)).with(places.turns(bounds)),
                 new TreeMap<>()));
     }

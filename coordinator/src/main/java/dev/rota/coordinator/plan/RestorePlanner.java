@@ -11,6 +11,7 @@ import dev.rota.coordinator.domain.Reason;
 import dev.rota.coordinator.domain.Release;
 import dev.rota.coordinator.domain.TakenBack;
 import dev.rota.coordinator.domain.WayBack;
+import dev.rota.coordinator.notes.sql.Database;
 import dev.rota.coordinator.plan.PlanResult.Planned;
 import dev.rota.coordinator.plan.PlanResult.Refused;
 import java.util.ArrayList;
@@ -18,7 +19,6 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -84,22 +84,27 @@ public final class RestorePlanner {
                         ? s.version().equals(version)
                         : s.hop().equals(what.backup()))
                 .findFirst();
-        Optional<Release> release = in.release(version);
+
         if (chosen.isEmpty() || !chosen.get().version().equals(version)) {
             return chosen.map(s -> ofAnother(s, version)).orElseGet(() -> new Refused("NO_BACKUP", none(what)));
         }
-        if (release.isEmpty()) {
+        if (!chosen.get().sharedNode().equals(node) && usesSql()) {
             return new Refused(
-                    "RELEASE_MISSING",
-                    in.recipe().name() + " " + version + ", which is installed on " + node
-                            + ", is not in the catalogue: add it ('rota releases add "
-                            + in.recipe().name() + " "
-                            + version + " --file FILE'), then plan again");
+                    "NO_BACKUP",
+                    "backup " + chosen.get().hop() + " of " + node + " has no SQL dump; use 'rota nodes restore "
+                            + chosen.get().sharedNode() + " --backup "
+                            + chosen.get().hop() + "'");
         }
-        PlannedHop hop = hop(chosen.get(), release.get());
+        PlannedHop hop = hop(chosen.get(), version);
         return putBack.refused(List.of(hop), "putting backup " + chosen.get().hop() + " of " + node + " back")
                 .<PlanResult>map(r -> r)
-                .orElseGet(() -> new Planned(putBack.whole(List.of(hop), batches(), List.of(), request.policy())));
+                .orElseGet(() -> new Planned(putBack.whole(List.of(hop), batches(hop), List.of(), request.policy())));
+    }
+
+    private boolean usesSql() {
+        return in.recipe().installation().sql().isPresent()
+                && !Database.named(in.survey().detected().getOrDefault(FactValues.STORAGE, ""))
+                        .isEmpty();
     }
 
     private Optional<Refused> noWay() {
@@ -152,35 +157,38 @@ public final class RestorePlanner {
                 .orElseThrow();
     }
 
-    private PlannedHop hop(Saved s, Release release) {
+    private PlannedHop hop(Saved s, Version version) {
+        Optional<Release.ArtifactRef> artifact = in.release(version).map(Release::artifact);
         SortedMap<String, TakenBack.Backup> restored = new TreeMap<>(Map.of(node, s.backup()));
+        TakenBack takenBack = new TakenBack(s.rollout(), s.hop(), restored);
         return new PlannedHop(
-                s.version(),
-                s.version(),
+                version,
+                version,
                 0,
                 Mode.FULL_STOP,
-                putBack.strategy(restored.keySet()),
+                putBack.strategy(takenBack),
                 List.of(new Reason(
                         Reason.Code.TAKES_BACK,
                         "data is put back on " + node + " from backup " + s.hop() + ", so no node runs meanwhile",
                         true)),
                 List.of(),
                 false,
-                release.artifact(),
+                artifact.orElse(Release.ArtifactRef.NONE),
                 putBack.undo(restored),
-                new WayBack(WaysBack.steps(in.recipe(), putBack.estimates()), Optional.of(release.artifact()), false),
-                Optional.of(new TakenBack(s.rollout(), s.hop(), restored)));
+                new WayBack(WaysBack.steps(in.recipe(), putBack.estimates()), artifact, false),
+                Optional.of(takenBack));
     }
 
     /** The node itself comes up first, unready ones are stopped first. */
-    private List<Plan.Batch> batches() {
+    private List<Plan.Batch> batches(PlannedHop hop) {
         List<String> order = new ArrayList<>(in.cluster().nodes().stream()
                 .map(Inventory.Node::name)
                 .filter(n -> !n.equals(node))
                 .sorted(Comparator.comparing(this::healthy))
                 .toList());
         order.add(node);
-        return putBack.layout(Mode.FULL_STOP, order, Set.of(node), List.of(), true);
+        return putBack.layout(
+                Mode.FULL_STOP, order, hop.takesBack().orElseThrow(), List.of(), BackLayout.Source.INSTALLED);
     }
 
     private boolean healthy(String other) {

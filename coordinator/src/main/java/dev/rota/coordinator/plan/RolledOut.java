@@ -21,6 +21,7 @@ import java.util.SortedMap;
  * @param hops those that were begun and are not taken back yet, in order
  * @param left the release it has left on each node, as far as that is certain
  * @param halfChangedBy the rollout in whose unfinished migration or restore it has found the data
+ * @param departed nodes that began to leave the cluster in a rollout and were not proven to be back
  */
 public record RolledOut(
         String id,
@@ -29,11 +30,25 @@ public record RolledOut(
         Optional<String> later,
         List<Done> hops,
         Map<String, Version> left,
-        Optional<String> halfChangedBy) {
+        Optional<String> halfChangedBy,
+        Set<String> departed) {
     /** Copies the collections. */
     public RolledOut {
         hops = List.copyOf(hops);
         left = Map.copyOf(left);
+        departed = Set.copyOf(departed);
+    }
+
+    /** In a cluster that has all its members. */
+    public RolledOut(
+            String id,
+            Plan plan,
+            Optional<String> state,
+            Optional<String> later,
+            List<Done> hops,
+            Map<String, Version> left,
+            Optional<String> halfChangedBy) {
+        this(id, plan, state, later, hops, left, halfChangedBy, Set.of());
     }
 
     /**

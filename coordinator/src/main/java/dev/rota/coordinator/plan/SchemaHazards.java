@@ -4,30 +4,35 @@ import dev.rota.contract.Recipe.Hazard;
 import dev.rota.contract.Version;
 import dev.rota.coordinator.domain.Reason;
 import dev.rota.coordinator.domain.Reason.Code;
-import dev.rota.coordinator.notes.sql.Database;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.stream.Collectors;
 
 /** The rule that looks for what a release changes under the feet of nodes that still run the one before. */
 final class SchemaHazards {
-    private static final String STORAGE = "storage";
-    private static final String SQL = "sql";
 
     private SchemaHazards() {}
 
-    static Reason look(PlanInputs in, Hop hop, ReadNotes notes) {
+    static Reason look(PlanInputs in, Hop hop, ReadNotes notes, SqlSchedule sql) {
+        SortedMap<String, String> facts = new TreeMap<>(notes.assumed());
+        facts.put(FactValues.APPLY_SQL, sql.complete() ? "yes" : "no");
         Optional<Hazard> hazard = in.recipe().hazards().stream()
                 .filter(h -> between(h.release(), hop))
-                .filter(h -> mayHold(h.when(), notes.assumed()))
+                .filter(h -> mayHold(h.when(), facts))
                 .findFirst();
         return hazard.map(h -> new Reason(
-                        Code.SCHEMA_HAZARD, h.release() + " " + h.why() + condition(h, notes.assumed()), true))
+                        Code.SCHEMA_HAZARD,
+                        h.release() + " " + h.why() + condition(h, facts)
+                                + (h.when().containsKey(FactValues.APPLY_SQL)
+                                        ? sql.shortfall().map(why -> "; " + why).orElse("")
+                                        : ""),
+                        true))
                 .orElseGet(() -> SqlRenames.look(notes)
+                        .or(sql::hazard)
                         .orElseGet(() -> new Reason(
                                 Code.SCHEMA_HAZARD,
                                 "no change is known that nodes of " + hop.from() + " would not survive",
@@ -48,24 +53,7 @@ final class SchemaHazards {
 
     private static boolean mayHold(Map.Entry<String, String> condition, SortedMap<String, String> assumed) {
         String known = assumed.get(condition.getKey());
-        if (known == null || plain(known).equals(plain(condition.getValue()))) {
-            return true;
-        }
-        return condition.getKey().equals(STORAGE)
-                && (condition.getValue().equals(SQL)
-                        ? !Database.named(known).isEmpty()
-                        : known.equals(SQL)
-                                && !Database.named(condition.getValue()).isEmpty());
-    }
-
-    /** Whichever word somebody has for yes and no. */
-    private static String plain(String value) {
-        String word = value.toLowerCase(Locale.ROOT);
-        return switch (word) {
-            case "true", "on" -> "yes";
-            case "false", "off" -> "no";
-            default -> word;
-        };
+        return known == null || FactValues.matches(condition.getKey(), condition.getValue(), known);
     }
 
     private static String condition(Hazard hazard, SortedMap<String, String> assumed) {

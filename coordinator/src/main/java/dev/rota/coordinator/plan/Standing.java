@@ -58,7 +58,7 @@ final class Standing {
 
     /** Of a cluster that is ready. */
     Version version(Inventory.Node n) {
-        return found(n).orElseThrow();
+        return in.spelling(found(n).orElseThrow());
     }
 
     /** A node as a plan writes it down. */

@@ -19,12 +19,20 @@ final class Undoing {
 
     private Undoing() {}
 
-    /** For a hop that begins to change something with this batch. */
-    static List<Undo> of(Recipe recipe, Hop hop, Mode mode, ReadNotes notes, Optional<Batch> firstEffect) {
+    /** For a hop with these batches; {@code obstacle} is why its old release cannot be installed again, or empty. */
+    static List<Undo> of(Recipe recipe, Hop hop, Mode mode, ReadNotes notes, List<Batch> batches, String obstacle) {
         boolean kept = WaysBack.keepsData(recipe, hop);
         Undoing u = new Undoing();
-        firstEffect.ifPresent(
-                b -> u.can("everything, until '" + b.title() + "' begins: an abort before leaves all as it was"));
+        batches.stream()
+                .skip(ManualSteps.firstEffect(batches))
+                .findFirst()
+                .ifPresent(b ->
+                        u.can("everything, until '" + b.title() + "' begins: an abort before leaves all as it was"));
+        if (!obstacle.isEmpty()) {
+            u.cannot("the release: rollback to " + hop.from() + " is impossible once " + hop.to() + " is installed ("
+                    + obstacle + ")");
+            return List.copyOf(u.found);
+        }
         u.turn(recipe, hop, mode, kept);
         if (recipe.phases().containsKey(Phase.BACKUP)) {
             u.can(
@@ -36,7 +44,11 @@ final class Undoing {
         } else {
             u.cannot("nothing is backed up: the recipe of " + recipe.name() + " has no backup");
         }
-        if (recipe.downgradeAllowed()) {
+        if (batches.stream().anyMatch(b -> b.has(Phase.CONTRACT))) {
+            u.cannot("the contract SQL: " + hop.from()
+                    + " may not run on the database afterwards, so a rollback needs a full stop"
+                    + " and the backup, and loses what was written since");
+        } else if (recipe.downgradeAllowed()) {
             u.can("the release: " + recipe.name() + " may go back to " + hop.from() + " with --allow-downgrade");
         } else if (kept) {
             u.can("the release: " + hop.from() + " goes on with the data as it is then, by a plan with --rollback-of");

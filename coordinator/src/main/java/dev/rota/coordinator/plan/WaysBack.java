@@ -16,7 +16,8 @@ final class WaysBack {
     private WaysBack() {}
 
     /** Of a hop that comes after these. Where nodes share their data and take turns, old ones run on what new ones write all the time. */
-    static WayBack of(PlanInputs in, Hop hop, Mode mode, List<PlannedHop> before, Estimates estimates) {
+    static WayBack of(
+            PlanInputs in, Hop hop, Mode mode, List<PlannedHop> before, Estimates estimates, String obstacle) {
         Recipe recipe = in.recipe();
         Optional<Release.ArtifactRef> artifact = before.isEmpty()
                 ? in.release(hop.from()).map(Release::artifact)
@@ -27,7 +28,8 @@ final class WaysBack {
                         .filter(s -> !kept || s.phase() != Phase.RESTORE)
                         .toList(),
                 artifact,
-                kept || recipe.downgradeAllowed() || (recipe.dataShared() && mode == Mode.SOFT));
+                kept || recipe.downgradeAllowed() || (recipe.dataShared() && mode == Mode.SOFT),
+                obstacle);
     }
 
     /** Whether all the hop runs is the script for hops within a series, which leaves the data as it is. */

@@ -25,6 +25,9 @@ final class Compensations {
      */
     static RolloutState takenOver(RolloutState fresh, List<Compensation> leftOver) {
         RolloutState s = fresh.withCompensations(leftOver);
+        for (String node : s.plan().hops().get(0).detached()) {
+            s = s.with(s.facts().after(Phase.LEAVE, node, false));
+        }
         if (!s.plan().repair()) {
             return s;
         }

@@ -4,6 +4,7 @@ import dev.rota.contract.Phase;
 import dev.rota.contract.Version;
 import dev.rota.coordinator.domain.Compensation;
 import dev.rota.coordinator.domain.ManualStep;
+import dev.rota.coordinator.domain.Mode;
 import dev.rota.coordinator.domain.PlannedHop;
 import dev.rota.coordinator.domain.Reload;
 import dev.rota.coordinator.domain.Reversibility;
@@ -24,11 +25,12 @@ import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** What a rollout has done to its cluster, read from its history. */
 public final class Deeds {
-    static final List<Phase> CHANGES_DATA = List.of(Phase.MIGRATE, Phase.RESTORE);
+    static final List<Phase> CHANGES_DATA = List.of(Phase.MIGRATE, Phase.RESTORE, Phase.CONTRACT);
 
     private final RolloutState state;
 
@@ -56,7 +58,11 @@ public final class Deeds {
                                 .takeWhile(done -> !takenBack.contains(done.id()))
                                 .toList(),
                 left(succession.attempts().stream().reduce(state, (a, b) -> b)),
-                succession.halfChangedBy());
+                succession.halfChangedBy(),
+                all.clusterFacts().leftOver(state.plan().cluster()).stream()
+                        .filter(c -> c.phase() == Phase.LEAVE)
+                        .map(Compensation::node)
+                        .collect(Collectors.toSet()));
     }
 
     /** Whether it has begun to migrate or restore in the hop it has got to. */
@@ -147,6 +153,16 @@ public final class Deeds {
         return left;
     }
 
+    /** What the cluster's last rollout has {@link #left}. Repairs and full-stop rollbacks may only guess the release of a stopped node. */
+    public static SortedMap<String, Version> installed(CoordinatorState all, String cluster) {
+        return all.inOrder().stream()
+                .filter(r -> r.plan().cluster().equals(cluster) && !r.plan().repair())
+                .reduce((a, b) -> b)
+                .filter(r -> r.plan().takesBack().isEmpty() || r.plan().mode() == Mode.SOFT)
+                .map(Deeds::left)
+                .orElseGet(TreeMap::new);
+    }
+
     private static Version before(RolloutState state, PlannedHop hop, String node) {
         return hop.firstBatch() == 0 ? state.plan().member(node).version() : hop.from();
     }
@@ -162,7 +178,14 @@ public final class Deeds {
             for (RolledOut.Done done : new Deeds(r).hops()) {
                 TakenBack.Backup backup = done.backups().get(node);
                 if (backup != null && !(halfChanged && done.hop().firstBatch() == 0)) {
-                    saved.add(0, new Saved(r.id(), done.id(), done.hop().from(), backup));
+                    saved.add(
+                            0,
+                            new Saved(
+                                    r.id(),
+                                    done.id(),
+                                    done.hop().from(),
+                                    backup,
+                                    r.plan().sharedBackupNode(done.hop()).orElse(node)));
                 }
             }
         }
@@ -198,6 +221,10 @@ public final class Deeds {
         }
         Deeds deeds = new Deeds(state);
         String from = state.plan().from().text();
+        if (!state.plan().rollbackObstacle().isEmpty() && fromHere(state) == Reversibility.IRREVERSIBLE) {
+            return "not possible: " + from + " cannot be installed again ("
+                    + state.plan().rollbackObstacle() + ")";
+        }
         Optional<TakenBack> restores = state.plan().restores();
         if (restores.isPresent()) {
             String node = restores.get().restored().firstKey();

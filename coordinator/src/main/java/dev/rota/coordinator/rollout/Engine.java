@@ -166,9 +166,11 @@ public final class Engine {
             return s.with(node, w.thenGate(GatePurpose.VERIFY, now));
         }
         boolean backup = !r.facts().getOrDefault("backup.sha256", "").isEmpty();
-        if (w.phase() == Phase.BACKUP && !backup && comes(s, node, Phase.JOIN)) {
-            String sentence =
-                    "the backup of " + node + " has no digest, and without a verified one it may not join again";
+        if (w.phase() == Phase.BACKUP
+                && !backup
+                && (comes(s, node, Phase.JOIN) || s.plan().runsSql(s.hop()))) {
+            String sentence = "the backup of " + node + " has no digest, and without a verified one "
+                    + (comes(s, node, Phase.JOIN) ? "it may not join again" : "no SQL may run");
             Held held = new Held("BACKUP_UNVERIFIED", node, w.phase(), sentence, List.of(), now);
             return Failures.failed(s, node, w.stuck(), held, false, now);
         }
@@ -447,6 +449,15 @@ public final class Engine {
     private static Settled rollback(RolloutState state, Event.Controlled e, boolean all) {
         if (!(state.status() instanceof Held h)) {
             return refuse(state, "rolled back");
+        }
+        if (all
+                && !state.hop().wayBack().obstacle().isEmpty()
+                && !state.facts().upgraded().isEmpty()) {
+            return Settled.rejected(
+                    state,
+                    "NO_WAY_BACK",
+                    "the upgraded nodes cannot be rolled back: "
+                            + state.hop().wayBack().obstacle());
         }
         RolloutState s = state.with(h.goesOn()).closing("");
         for (Map.Entry<String, Stuck> stuck : state.stuck().entrySet()) {

@@ -133,7 +133,7 @@ final class Health {
         }
         boolean stays = back || hop.from().equals(hop.to());
         String artifact = stays ? state.artifactBefore(node) : hop.artifact().sha256();
-        if (!own.artifactSha256().equals(artifact) && !(stays && artifact.isEmpty())) {
+        if (!own.artifactSha256().equals(artifact) && !((stays || hop.usesLocalRelease()) && artifact.isEmpty())) {
             String has = own.artifactSha256().isEmpty() ? "an unknown artifact" : shortDigest(own.artifactSha256());
             add(Code.ARTIFACT_WRONG, node + " runs from " + has + ", " + shortDigest(artifact) + " is expected");
         }

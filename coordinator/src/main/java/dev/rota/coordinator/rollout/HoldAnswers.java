@@ -31,7 +31,9 @@ final class HoldAnswers {
         if (back) {
             answers.add(new Answer(
                     "rollback", backwards(s, stuck) + andTheOthers(s, false), "rota rollouts rollback " + id));
-            if (!othersToGoBack(s).isEmpty() && !alreadyAll(s)) {
+            if (!othersToGoBack(s).isEmpty()
+                    && !alreadyAll(s)
+                    && s.hop().wayBack().obstacle().isEmpty()) {
                 answers.add(new Answer(
                         "rollback-all",
                         backTo(s, stuck) + andTheOthers(s, true),

@@ -166,7 +166,7 @@ public final class SafetyRules {
             why = "without its gate";
         } else if (!facts.left().contains(n)) {
             why = "although it did not leave in this rollout; its data would be wiped";
-        } else if (!facts.backedUp().contains(n)) {
+        } else if (!facts.backedUp().contains(n) && !before.hop().detached().contains(n)) {
             why = "without a verified backup of this rollout";
         } else if (peer.equals(n) || !facts.serving(peer)) {
             why = "towards '" + peer + "', which is not another serving node";

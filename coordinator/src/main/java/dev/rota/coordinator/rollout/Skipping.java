@@ -10,7 +10,8 @@ import java.util.Set;
 
 /**
  * What may be left out of a rollout. A step of a turn never may: only the whole turn, before it has changed anything, and what has no
- * bearing on safety. An undrain that was done by hand needs no skip: its retry finds it done.
+ * bearing on safety. An undrain that was done by hand needs no skip: its retry finds it done. Skipping a failed SQL step says
+ * that the operator has run its statements, like confirming a manual step.
  */
 final class Skipping {
     private static final Set<Phase> WITHOUT_BEARING = EnumSet.of(Phase.ANNOUNCE, Phase.CLEANUP);
@@ -22,8 +23,11 @@ final class Skipping {
         if (s.back().containsKey(node)) {
             return Optional.of(node + " goes back, and nothing of that may be left out");
         }
-        if (withoutBearing(s, node, stuck)) {
+        if (stepOnly(s, node, stuck)) {
             return Optional.empty();
+        }
+        if (s.plan().runsSql(s.hop())) {
+            return Optional.of("the hop changes the shared database, so no node may stay behind");
         }
         if (s.hop().mode() != Mode.SOFT) {
             return Optional.of("in a full stop no node may stay behind");
@@ -39,18 +43,23 @@ final class Skipping {
                         + s.hop().from() + ": a cluster holds at most two versions");
     }
 
-    private static boolean withoutBearing(RolloutState s, String node, Stuck stuck) {
-        return WITHOUT_BEARING.contains(stuck.phase()) || Outstanding.undoes(s, node, stuck.step());
+    private static boolean stepOnly(RolloutState s, String node, Stuck stuck) {
+        return WITHOUT_BEARING.contains(stuck.phase())
+                || stuck.phase().runsSql()
+                || Outstanding.undoes(s, node, stuck.step());
     }
 
     /** Goes on without. */
     static RolloutState skip(RolloutState s, String node, Stuck stuck, String by, Instant now) {
-        boolean turn = !withoutBearing(s, node, stuck);
+        boolean turn = !stepOnly(s, node, stuck);
         return s.with(new Skip(node, stuck.phase(), turn, by, now)).with(node, turn ? stuck.leaveOut() : stuck.skip());
     }
 
     /** What is left out, for an operator. */
     static String effect(RolloutState s, String node, Stuck stuck) {
+        if (stuck.phase().runsSql()) {
+            return "continue; only after you have run the remaining statements of this step yourself";
+        }
         if (Outstanding.undoes(s, node, stuck.step())) {
             return "go on without; what " + stuck.phase().label() + " did on " + node
                     + " stays on record, and 'rota doctor' shows it";

@@ -88,6 +88,13 @@ final class WayBackFrom {
         if (undoesSomething()) {
             return Optional.of(node + " has had its turn: what is undone now was done before it");
         }
+        if (!state.plan().evidence().statements(state.batch()).isEmpty()) {
+            return Optional.of("SQL statements are not undone by rolling back a node");
+        }
+        if (!hop.wayBack().obstacle().isEmpty() && begun(Phase.INSTALL)) {
+            return Optional.of(
+                    hop.from() + " cannot be installed again (" + hop.wayBack().obstacle() + ")");
+        }
         if (hop.mode() != Mode.SOFT) {
             return Optional.of("in a full stop no node goes back by itself");
         }

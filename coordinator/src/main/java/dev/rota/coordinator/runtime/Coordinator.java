@@ -131,7 +131,7 @@ public final class Coordinator implements AgentEvents, AutoCloseable {
         this.reads = new Reads(journal, members);
         this.inquiries = new Inquiries(links, loop, replica::term);
         this.looks = new Looks(links, loop, this::post);
-        this.drift = new DriftWatch(inventory, this::node);
+        this.drift = new DriftWatch(inventory, this::node, recipes);
         this.admissions = new Admissions(this, loop, changes::propose);
         this.silentAgents = new SilentAgents(this);
         eachTick(silentAgents::look);

@@ -193,6 +193,9 @@ final class Dispatcher {
     /** Lets the agents fetch what the first hop of a plan will need; what does not arrive is fetched by the rollout. */
     void announce(Plan plan) {
         PlannedHop hop = plan.hops().get(0);
+        if (hop.usesLocalRelease()) {
+            return;
+        }
         Prefetch prefetch = Prefetch.newBuilder()
                 .setTerm(term)
                 .setArtifact(StepCodec.artifact(hop.artifact()))
@@ -236,6 +239,7 @@ final class Dispatcher {
                 .setTimeoutMs((int) Math.min(Integer.MAX_VALUE, step.within().toMillis()))
                 .setBack(step.back())
                 .setUndo(step.undo())
+                .addAllSql(plan.evidence().statements(rollout.batch()))
                 .setModules(plan.reload().isPresent());
         Optional<Release.ArtifactRef> artifact = plan.reload().isPresent()
                 ? plan.reload().flatMap(Reload::artifact)
@@ -271,6 +275,9 @@ final class Dispatcher {
         v.put(Values.RELEASE_PREVIOUS, (step.back() ? hop.to() : hop.from()).text());
         v.put(Values.HOP_MIGRATIONS, String.join(" ", hop.migrations()));
         v.put(Values.HOP_BACKUP, backup(plan, hop));
+        v.put(
+                Values.BACKUP_SHARED,
+                plan.sharedBackupNode(hop).equals(Optional.of(step.key().node())) ? "yes" : "");
         v.put(Values.ROLLOUT_ID, rollout.id());
         v.put(Values.HOP_ID, hopId(rollout) + (step.back() ? ".back" : ""));
         return v;

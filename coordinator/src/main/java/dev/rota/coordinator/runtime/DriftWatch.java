@@ -1,5 +1,6 @@
 package dev.rota.coordinator.runtime;
 
+import dev.rota.contract.Recipes;
 import dev.rota.coordinator.domain.Inventory;
 import dev.rota.coordinator.domain.Membership;
 import dev.rota.coordinator.domain.NodeObservation;
@@ -29,11 +30,13 @@ final class DriftWatch {
     static final Duration PAUSE = Duration.ofSeconds(10);
 
     private final Inventory inventory;
+    private final Recipes recipes;
     private final Function<String, LiveNode> live;
     private final Map<String, Sighting> doubted = new HashMap<>();
     private Instant next = Instant.MIN;
 
-    DriftWatch(Inventory inventory, Function<String, LiveNode> live) {
+    DriftWatch(Inventory inventory, Function<String, LiveNode> live, Recipes recipes) {
+        this.recipes = recipes;
         this.inventory = inventory;
         this.live = live;
     }
@@ -94,7 +97,7 @@ final class DriftWatch {
         if (recorded == null || o.isEmpty() || !o.get().at().isAfter(recorded.at())) {
             return;
         }
-        List<String> drift = Drift.of(recorded, o.get(), live.apply(node).recipeDigest(), down);
+        List<String> drift = Drift.of(recorded, o.get(), comparedDigest(live.apply(node), recipes), down);
         if (drift.equals(recorded.drift())) {
             doubted.remove(node);
             return;
@@ -108,6 +111,14 @@ final class DriftWatch {
         }
     }
 
+    /** A built-in recipe changes when Rota is upgraded, which is no drift of the node: then there is nothing to compare. */
+    private static String comparedDigest(LiveNode node, Recipes recipes) {
+        boolean builtIn = recipes.find(node.recipe())
+                .filter(r -> Recipes.isBuiltIn(r) && r.digest().equals(node.recipeDigest()))
+                .isPresent();
+        return builtIn ? "" : node.recipeDigest();
+    }
+
     private Optional<NodeObservation> seen(String node) {
         LiveNode n = live.apply(node);
         return n.connected() ? n.observation() : Optional.empty();
@@ -117,14 +128,15 @@ final class DriftWatch {
             CoordinatorState s,
             Inventory.Cluster cluster,
             Map<String, NodeObservation> view,
-            Function<String, LiveNode> live) {
+            Function<String, LiveNode> live,
+            Recipes recipes) {
         SortedMap<String, List<String>> all = new TreeMap<>();
         Set<String> down = down(cluster, live);
         for (String n : cluster.nodeNames()) {
             RecordedNode recorded = s.clusterFacts().recorded().get(n);
             NodeObservation o = view.get(n);
             if (recorded != null && o != null) {
-                all.put(n, Drift.of(recorded, o, live.apply(n).recipeDigest(), down));
+                all.put(n, Drift.of(recorded, o, comparedDigest(live.apply(n), recipes), down));
             }
         }
         return all;
@@ -145,7 +157,8 @@ final class DriftWatch {
             CoordinatorState s,
             Inventory.Cluster cluster,
             Map<String, NodeObservation> view,
-            Function<String, LiveNode> live) {
-        return Drift.refusal(cluster.name(), drift(s, cluster, view, live));
+            Function<String, LiveNode> live,
+            Recipes recipes) {
+        return Drift.refusal(cluster.name(), drift(s, cluster, view, live, recipes));
     }
 }

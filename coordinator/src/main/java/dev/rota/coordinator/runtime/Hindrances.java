@@ -106,7 +106,7 @@ public final class Hindrances {
 
     /** The nodes are what was recorded. */
     void noDrift(Inventory.Cluster cluster, Map<String, NodeObservation> view) throws Refusal {
-        Optional<String> why = DriftWatch.refusal(state(), cluster, view, coordinator::node);
+        Optional<String> why = DriftWatch.refusal(state(), cluster, view, coordinator::node, coordinator.recipes());
         if (why.isPresent()) {
             throw new Refusal(Kind.REFUSED, Drift.CODE, why.get());
         }
@@ -193,7 +193,9 @@ public final class Hindrances {
         }
         if (!plan.staysAsItIs()) {
             for (PlannedHop hop : plan.hops()) {
-                notWithdrawn(state().release(plan.product(), hop.to()).orElseThrow());
+                if (!hop.usesLocalRelease()) {
+                    notWithdrawn(state().release(plan.product(), hop.to()).orElseThrow());
+                }
             }
         }
     }

@@ -22,6 +22,9 @@ final class Looks {
     /** A node that has not answered by then counts as silent in the round. */
     static final Duration ANSWER_TIMEOUT = Duration.ofSeconds(12);
 
+    /** A survey runs more commands, but must end before the command line's default time-out of 30 seconds. */
+    private static final Duration SURVEY_TIMEOUT = Duration.ofSeconds(25);
+
     private final AgentLinks links;
     private final ScheduledExecutorService loop;
     private final Executor later;
@@ -53,9 +56,9 @@ final class Looks {
         }
     }
 
-    /** Asks the nodes what is asked before a plan is made: also which of them leads the others. */
+    /** Asks the nodes what is asked before a plan is made: also which of them leads the others, and how they are installed. */
     void survey(Collection<String> nodes, Consumer<SortedMap<String, NodeObservation>> done) {
-        start(nodes, Observe.newBuilder().setMaster(true), done);
+        start(nodes, Observe.newBuilder().setMaster(true).setSurvey(true), done);
     }
 
     /** Asks the nodes; {@code done} gets the answers of those that answered in time, on the loop's thread. */
@@ -69,7 +72,8 @@ final class Looks {
         CoordinatorMessage ask = CoordinatorMessage.newBuilder()
                 .setObserve(what.setRequestId(id))
                 .build();
-        ScheduledFuture<?> timeout = loop.schedule(() -> finish(id), ANSWER_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS);
+        Duration limit = what.getSurvey() ? SURVEY_TIMEOUT : ANSWER_TIMEOUT;
+        ScheduledFuture<?> timeout = loop.schedule(() -> finish(id), limit.toMillis(), TimeUnit.MILLISECONDS);
         Round round = new Round(nodes, done, timeout);
         open.put(id, round);
         boolean last = nodes.isEmpty();

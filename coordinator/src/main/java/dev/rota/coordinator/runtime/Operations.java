@@ -22,7 +22,6 @@ import dev.rota.coordinator.plan.Planner;
 import dev.rota.coordinator.plan.RestorePlanner;
 import dev.rota.coordinator.plan.RestorePlanner.Restoring;
 import dev.rota.coordinator.plan.RolledOut;
-import dev.rota.coordinator.plan.Saved;
 import dev.rota.coordinator.port.CheckAnswer;
 import dev.rota.coordinator.port.ClusterChecks;
 import dev.rota.coordinator.port.JournalException;
@@ -96,7 +95,16 @@ public final class Operations {
         return plan(requestId, request, by, new Planning() {
             @Override
             public Release target(Inventory.Cluster cluster) throws Refusal {
-                return release(cluster.recipe(), taken(cluster).plan().from());
+                taken(cluster);
+                return NO_TARGET;
+            }
+
+            @Override
+            public Refusal refusal(PlanResult.Refused no) throws Refusal {
+                Plan past = rollout(rolloutRef).plan();
+                boolean unknown = no.code().equals("RELEASE_MISSING")
+                        && state().release(past.product(), past.from()).isEmpty();
+                return unknown ? new Refusal(Kind.NOT_FOUND, "NO_RELEASE", no.sentence()) : Refusal.of(no);
             }
 
             @Override
@@ -130,14 +138,11 @@ public final class Operations {
             @Override
             public Release target(Inventory.Cluster cluster) throws Refusal {
                 Restoring what = restoring(cluster);
-                Optional<Version> version = what.saved().stream()
-                        .filter(s -> backup.isEmpty() || s.hop().equals(backup))
-                        .map(Saved::version)
-                        .findFirst();
-                if (version.isEmpty()) {
+                if (what.saved().stream()
+                        .noneMatch(s -> backup.isEmpty() || s.hop().equals(backup))) {
                     throw new Refusal(Kind.REFUSED, "NO_BACKUP", RestorePlanner.none(what));
                 }
-                return release(cluster.recipe(), version.get());
+                return NO_TARGET;
             }
 
             @Override
@@ -200,7 +205,7 @@ public final class Operations {
                                         outlook),
                                 request);
                         coordinator.post(
-                                () -> attempt(answer, last -> planned(requestId, request, result, view, last)));
+                                () -> attempt(answer, last -> planned(requestId, request, kind, result, view, last)));
                     } catch (RuntimeException e) {
                         answer.completeExceptionally(e);
                     }
@@ -225,12 +230,13 @@ public final class Operations {
     private void planned(
             String requestId,
             PlanRequest request,
+            Planning kind,
             PlanResult result,
             Map<String, NodeObservation> view,
             CompletableFuture<Plan> answer)
             throws Refusal, JournalException {
         if (result instanceof PlanResult.Refused no) {
-            throw Refusal.of(no);
+            throw kind.refusal(no);
         }
         Inventory.Cluster cluster = cluster(request.cluster());
         Plan plan = PlanCodec.address(bindings.bound(((PlanResult.Planned) result).plan(), cluster));

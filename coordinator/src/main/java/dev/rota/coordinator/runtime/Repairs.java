@@ -112,6 +112,7 @@ public final class Repairs {
                 coordinator.state().releasesOf(cluster.recipe()),
                 chosen,
                 Deeds.untouched(coordinator.state(), chosen),
+                Deeds.installed(coordinator.state(), cluster.name()),
                 view,
                 coordinator.clock().now(),
                 by));

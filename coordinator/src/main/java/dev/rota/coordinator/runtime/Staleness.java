@@ -6,6 +6,7 @@ import dev.rota.coordinator.domain.Plan;
 import dev.rota.coordinator.domain.PlannedHop;
 import dev.rota.coordinator.domain.Release;
 import dev.rota.coordinator.plan.Basis;
+import dev.rota.coordinator.plan.ClusterSurvey;
 import dev.rota.coordinator.plan.RolledOut;
 import dev.rota.coordinator.port.ClusterChecks;
 import dev.rota.coordinator.rollout.CoordinatorState;
@@ -101,7 +102,10 @@ final class Staleness {
                             ? Stream.of("the agent of node " + m.node() + " does not answer")
                             : node(plan, m, o).stream();
                 })
-                .findFirst();
+                .findFirst()
+                .or(() -> new ClusterSurvey(
+                                plan.members().stream().map(Plan.Member::node).toList(), view)
+                        .changeSince(plan));
     }
 
     private static Optional<String> node(Plan plan, Plan.Member m, NodeObservation o) {
@@ -123,6 +127,7 @@ final class Staleness {
         return plan.staysAsItIs()
                 ? Optional.empty()
                 : hops.stream()
+                        .filter(h -> !h.usesLocalRelease())
                         .filter(h -> state().release(plan.product(), h.to())
                                 .map(Release::artifact)
                                 .filter(h.artifact()::equals)

@@ -23,7 +23,6 @@ import dev.rota.coordinator.rollout.Measured.What;
 import dev.rota.coordinator.rollout.RolloutState;
 import dev.rota.coordinator.runtime.Refusal.Kind;
 import dev.rota.wire.agent.v1.ModuleList;
-import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -36,17 +35,6 @@ import java.util.function.BiFunction;
 public final class StayingPlans {
     /** What an archive of modules is called on the nodes. */
     private static final String ARCHIVE = "modules.tar.gz";
-
-    /** They lead to no release. */
-    private static final Release NONE = new Release(
-            "",
-            Version.parse("0"),
-            new ArtifactRef("", 0, ""),
-            Optional.empty(),
-            "",
-            Optional.empty(),
-            Instant.EPOCH,
-            "");
 
     private final Coordinator coordinator;
     private final Operations operations;
@@ -198,7 +186,7 @@ public final class StayingPlans {
 
         @Override
         public Release target(Inventory.Cluster cluster) {
-            return NONE;
+            return NO_TARGET;
         }
 
         @Override

@@ -24,6 +24,8 @@ import dev.rota.coordinator.domain.Sight;
 import dev.rota.coordinator.domain.StepKey;
 import dev.rota.coordinator.domain.StepReport;
 import dev.rota.coordinator.domain.StepReport.Outcome;
+import dev.rota.coordinator.domain.Survey;
+import dev.rota.coordinator.fixture.Installations;
 import dev.rota.coordinator.fixture.PlanRequests;
 import dev.rota.coordinator.fixture.Plans;
 import dev.rota.coordinator.fixture.Situation;
@@ -138,6 +140,14 @@ class EntryCodecTest {
                 new Entry.Announced(
                         "q15", "chat", "it waits for n2", AT, Optional.of(new Entry.SilentAgent("chat-1", "n2"))));
         all.put("coordinator-removed", new Entry.CoordinatorDeclared("q10", "rota-1", ""));
+        Survey survey = new Survey(Installations.FACTS, List.of("2 rooms"), "", "the old packages are gone", List.of());
+        all.put(
+                "plan-surveyed",
+                new Entry.PlanMade(
+                        "q2",
+                        Installations.withSql(Installations.ADD, Installations.TIGHTEN)
+                                .surveyed(survey)
+                                .plan()));
         all.putAll(CalendarSamples.entries());
         all.put("plan-bound", new Entry.PlanMade("q2", CalendarSamples.bound(fixed(shop.plan()))));
         Script script = new Script("night", "5".repeat(64), "", "sunday", List.of(tell()));
@@ -305,7 +315,7 @@ class EntryCodecTest {
 
     /** These bytes are in journals already: a later version adds a file of its own and must still read this one. */
     @ParameterizedTest
-    @ValueSource(ints = {1, 2, 3, 4, 5})
+    @ValueSource(ints = {1, 2, 3, 4, 5, 6})
     void eachFormatIsWrittenAndReadAsEver(int format) throws IOException {
         Map<String, Entry> values = new LinkedHashMap<>();
         for (Map.Entry<String, byte[]> e : golden(format).entrySet()) {
@@ -327,7 +337,7 @@ class EntryCodecTest {
     }
 
     @ParameterizedTest
-    @ValueSource(ints = {1, 2, 3, 4, 5})
+    @ValueSource(ints = {1, 2, 3, 4, 5, 6})
     void fieldsOfALaterVersionArePassedOver(int format) throws IOException {
         for (Map.Entry<String, byte[]> e : golden(format).entrySet()) {
             byte[] later = LaterVersion.of(EntryRecord.parseFrom(e.getValue())).toByteArray();
@@ -338,10 +348,10 @@ class EntryCodecTest {
 
     @Test
     void whatThisVersionCannotReadStopsIt() {
-        byte[] newer = EntryRecord.newBuilder().setFormat(6).build().toByteArray();
+        byte[] newer = EntryRecord.newBuilder().setFormat(7).build().toByteArray();
         assertThatThrownBy(() -> EntryCodec.decode(newer))
                 .isInstanceOf(IllegalArgumentException.class)
-                .hasMessage("journal entry of format 6, this version reads up to 5");
+                .hasMessage("journal entry of format 7, this version reads up to 6");
         byte[] nothing = EntryRecord.newBuilder().setFormat(1).build().toByteArray();
         assertThatThrownBy(() -> EntryCodec.decode(nothing))
                 .isInstanceOf(IllegalArgumentException.class)

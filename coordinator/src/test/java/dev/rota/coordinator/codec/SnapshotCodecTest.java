@@ -185,10 +185,10 @@ class SnapshotCodecTest {
 
     @Test
     void aLaterFormatIsRefusedByItsNumber() {
-        byte[] later = SnapshotRecord.newBuilder().setFormat(6).build().toByteArray();
+        byte[] later = SnapshotRecord.newBuilder().setFormat(7).build().toByteArray();
         assertThatThrownBy(() -> SnapshotCodec.decode(later))
                 .isInstanceOf(IllegalArgumentException.class)
-                .hasMessage("snapshot of format 6, this version reads up to 5");
+                .hasMessage("snapshot of format 7, this version reads up to 6");
         assertThatThrownBy(() -> SnapshotCodec.decode(new byte[0]))
                 .isInstanceOf(IllegalArgumentException.class)
                 .hasMessage("snapshot of format 0, this version reads up to 5");

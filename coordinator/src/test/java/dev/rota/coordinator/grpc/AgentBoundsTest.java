@@ -47,6 +47,12 @@ class AgentBoundsTest {
 
         assertRefused(AgentMessage.newBuilder().setObservation(many), "observation.replicas has 1001 entries");
         assertRefused(
+                observation(Observation.newBuilder().putFacts("storage", "x".repeat(256))),
+                "observation.facts has 256");
+        assertRefused(
+                observation(Observation.newBuilder().addAllWarnings(Collections.nCopies(21, "w"))),
+                "observation.warnings has 21 entries");
+        assertRefused(
                 observation(Observation.newBuilder().addAllMembers(Collections.nCopies(257, "m"))),
                 "observation.members has 257 entries");
         assertRefused(

@@ -180,6 +180,7 @@ class PatchPlannerTest {
                 List.of(),
                 List.of(left),
                 Map.of(),
+                Map.of(),
                 s.situation().inputs().observations(),
                 Situation.T0,
                 "ann"));

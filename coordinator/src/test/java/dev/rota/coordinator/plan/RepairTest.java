@@ -24,6 +24,7 @@ import dev.rota.coordinator.rollout.NodeState;
 import dev.rota.coordinator.rollout.RolloutState;
 import dev.rota.coordinator.rollout.RolloutStatus.Succeeded;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -86,6 +87,7 @@ class RepairTest {
                 s.inputs().releases(),
                 state.clusterFacts().leftOver("chat"),
                 Deeds.untouched(state, state.clusterFacts().leftOver("chat")),
+                Map.of(),
                 view,
                 Situation.T0,
                 "ann"));

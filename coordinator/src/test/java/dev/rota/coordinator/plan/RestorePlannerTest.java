@@ -46,7 +46,7 @@ class RestorePlannerTest {
 
     private static Saved saved(String rollout, String version, Instant at) {
         return new Saved(
-                rollout, rollout + ".1", Version.parse(version), new TakenBack.Backup("5".repeat(64), at, 100));
+                rollout, rollout + ".1", Version.parse(version), new TakenBack.Backup("5".repeat(64), at, 100), "n1");
     }
 
     private static Situation joining() {

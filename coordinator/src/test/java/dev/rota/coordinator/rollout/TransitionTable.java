@@ -619,6 +619,7 @@ public final class TransitionTable {
                         in.releases(),
                         List.of(stopped),
                         Map.of(),
+                        Map.of(),
                         in.observations(),
                         Situation.T0,
                         "ann"))

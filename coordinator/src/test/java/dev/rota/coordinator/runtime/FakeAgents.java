@@ -41,6 +41,7 @@ final class FakeAgents implements AgentLinks {
 
     private final Set<String> connected = ConcurrentHashMap.newKeySet();
     private Function<RunStep, StepOutcome> outcome = s -> StepOutcome.STEP_OUTCOME_DONE;
+    private Observation survey = Observation.getDefaultInstance();
     private volatile Coordinator coordinator;
 
     FakeAgents(String artifact, String recipeDigest, Coordinator coordinator, String version, List<String> nodes) {
@@ -54,6 +55,11 @@ final class FakeAgents implements AgentLinks {
     /** From now on steps end as this says; {@code UNSPECIFIED}: no answer at all. */
     synchronized void answer(Function<RunStep, StepOutcome> with) {
         outcome = with;
+    }
+
+    /** From now on the agents add these fields when they are asked for a survey. */
+    synchronized void survey(Observation fields) {
+        survey = fields;
     }
 
     void connectAll(Coordinator to) {
@@ -114,7 +120,12 @@ final class FakeAgents implements AgentLinks {
             return false;
         }
         if (m.hasObserve()) {
-            coordinator.observation(node, observe(node, m.getObserve().getRequestId()));
+            Observation seen = observe(node, m.getObserve().getRequestId());
+            coordinator.observation(
+                    node,
+                    m.getObserve().getSurvey()
+                            ? seen.toBuilder().mergeFrom(survey).build()
+                            : seen);
         } else if (m.hasListModules()) {
             coordinator.modules(node, modules(node, m.getListModules()));
         } else if (m.hasRunStep()) {
@@ -186,7 +197,7 @@ final class FakeAgents implements AgentLinks {
         }
         if (end == StepOutcome.STEP_OUTCOME_DONE) {
             if (!s.getModules()) {
-                effect(node, s.getId().getPhase());
+                effect(node, s);
             } else {
                 module(node, s);
             }
@@ -226,10 +237,10 @@ final class FakeAgents implements AgentLinks {
         return id.getNode() + "." + id.getPhase() + "." + id.getAttempt();
     }
 
-    private void effect(String node, String phase) {
-        switch (phase) {
+    private void effect(String node, RunStep step) {
+        switch (step.getId().getPhase()) {
             case "leave" -> members.remove(node);
-            case "install" -> versions.put(node, "2.0");
+            case "install" -> versions.put(node, step.getValuesOrThrow("release.version"));
             case "join" -> members.add(node);
             default -> {}
         }

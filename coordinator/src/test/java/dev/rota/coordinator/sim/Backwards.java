@@ -52,7 +52,7 @@ final class Backwards {
     static Scenario restore(String... names) {
         Situation now = Situation.of("shop", "23.04", "23.04", names).recipeText(t -> t + RESTORE);
         Saved saved = new Saved(
-                "r0", "r0.1", Version.parse("23.04"), new TakenBack.Backup("5".repeat(64), Situation.T0, 100));
+                "r0", "r0.1", Version.parse("23.04"), new TakenBack.Backup("5".repeat(64), Situation.T0, 100), "n1");
         PlanResult result = RestorePlanner.plan(
                 now.inputs(),
                 now.request(),

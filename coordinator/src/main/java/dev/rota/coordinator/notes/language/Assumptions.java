@@ -1,5 +1,6 @@
 package dev.rota.coordinator.notes.language;
 
+import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
@@ -143,6 +144,14 @@ public record Assumptions(Map<String, String> values) {
     }
 
     private static Truth by(String key, String value, List<String> words) {
+        if (key.equals("storage") && value.contains(",")) {
+            // A condition that holds for only some of the backends must neither lift a ban nor grant a permission.
+            List<Truth> each = Arrays.stream(value.split(",", -1))
+                    .map(backend -> by(key, backend.strip(), words))
+                    .distinct()
+                    .toList();
+            return each.size() == 1 ? each.get(0) : Truth.UNKNOWN;
+        }
         boolean about = List.of(key.split("[._-]")).stream().allMatch(k -> mentions(words, k));
         if (YES.contains(value) || NO.contains(value)) {
             return !about ? Truth.UNKNOWN : YES.contains(value) ? Truth.HOLDS : Truth.FAILS;

@@ -305,14 +305,14 @@ final class SqlChecks {
         return Optional.ofNullable(a ? an : b ? bn : c ? cn : d ? dn : e ? en : null);
     }
 
-    private static String word(List<String> words, int i) {
+    static String word(List<String> words, int i) {
         return i >= 0 && i < words.size() ? words.get(i) : "";
     }
 
     private static final int MAX_WORDS = 4_000;
 
     /** The words outside of quotes and comments. */
-    private static List<String> words(String text) {
+    static List<String> words(String text) {
         List<String> words = new ArrayList<>();
         StringBuilder word = new StringBuilder();
         char quote = 0;
