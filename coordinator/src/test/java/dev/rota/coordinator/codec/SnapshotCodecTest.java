@@ -191,7 +191,7 @@ class SnapshotCodecTest {
                 .hasMessage("snapshot of format 7, this version reads up to 6");
         assertThatThrownBy(() -> SnapshotCodec.decode(new byte[0]))
                 .isInstanceOf(IllegalArgumentException.class)
-                .hasMessage("snapshot of format 0, this version reads up to 5");
+                .hasMessage("snapshot of format 0, this version reads up to 6");
     }
 
     @Test

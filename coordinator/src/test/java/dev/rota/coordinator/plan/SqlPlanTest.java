@@ -169,6 +169,27 @@ class SqlPlanTest {
                 });
     }
 
+    @ParameterizedTest
+    @CsvSource({
+        "23.10,24.02,yes,no,SOFT",
+        "23.10,24.02,yes,yes,FULL_STOP",
+        "23.10,24.02,no,no,FULL_STOP",
+        "24.12,25.03,yes,no,FULL_STOP",
+        "26.2.0,26.03,yes,no,SOFT",
+        "26.2.0,26.03,no,yes,FULL_STOP",
+        "23.01,24.12,yes,no,FULL_STOP"
+    })
+    void ejabberdIsSoftOnlyWhereRotaAloneChangesTheSchema(
+            String from, String to, String apply, String auto, Mode mode) {
+        Plan plan = Situation.of("ejabberd", from, to, "n1", "n2")
+                .note(to + "/upgrade.md", section("PostgreSQL", ADD, TIGHTEN))
+                .surveyed(facts(
+                        Map.of("storage", "postgresql", "schema", "default", "apply_sql", apply, "auto_schema", auto)))
+                .plan();
+        assertThat(plan.mode()).isEqualTo(mode);
+        assertThat(statements(plan)).hasSize(apply.equals("yes") ? 2 : 0);
+    }
+
     @Test
     void notesWithoutStatementsDoNotLiftTheHazard() {
         assertThat(withNote("Nothing special.\n").mode(Mode.SOFT).refused().sentence())
