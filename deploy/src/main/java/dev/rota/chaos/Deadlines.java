@@ -10,7 +10,7 @@ import java.util.regex.Pattern;
 final class Deadlines {
     private static final Duration PHASE_AT_MOST = Duration.ofSeconds(35);
     private static final Duration ACTION_AT_MOST = Duration.ofSeconds(20);
-    private static final Pattern WITHIN = Pattern.compile("^( +)within: (\\d+)(s|m)$");
+    private static final Pattern WITHIN = Pattern.compile("^( +)within: (\\d+)(s|m|h)$");
     /** Deadlines of phases stand less deep than those of actions. */
     private static final int PHASE_DEPTH = 4;
 
@@ -27,8 +27,7 @@ final class Deadlines {
     }
 
     private static String shorten(Matcher found) {
-        long number = Long.parseLong(found.group(2));
-        Duration within = found.group(3).equals("m") ? Duration.ofMinutes(number) : Duration.ofSeconds(number);
+        Duration within = Duration.parse("PT" + found.group(2) + found.group(3));
         Duration most = found.group(1).length() == PHASE_DEPTH ? PHASE_AT_MOST : ACTION_AT_MOST;
         Duration kept = within.compareTo(most) < 0 ? within : most;
         return found.group(1) + "within: " + kept.toSeconds() + "s";

@@ -42,6 +42,8 @@ final class ProductHazards {
                         "join-that-wipes",
                         "the node that is to join has accounts of its own, which joining would erase")
                 .at("join", "n1", BEGIN, rig -> {
+                    Rig.wipe(rig.node("n1"));
+                    rig.start(rig.node("n1"));
                     for (int i = 0; i < STRAYS; i++) {
                         String account =
                                 "{\"user\":\"stray%d\",\"host\":\"localhost\",\"password\":\"secret\"}".formatted(i);
@@ -51,7 +53,7 @@ final class ProductHazards {
                     }
                 })
                 .held("STEP_FAILED", "n1", "join", "join of n1", "passwd")
-                .shows("nothing that joining would wipe")
+                .shows("joining would erase")
                 .remedy("nobody needs these accounts: stop n1 and empty its database", rig -> {
                     Nodes.kill(rig.node("n1"));
                     Rig.wipe(rig.node("n1"));
@@ -60,13 +62,20 @@ final class ProductHazards {
     }
 
     private static Hazard emptyNodeInService() {
-        return Hazard.named("empty-node-in-service", "the balancer has forgotten that the node is out of service")
-                .at("start", "n1", BEGIN, rig -> rig.product().balancer().order("ready", rig.node("n1")))
-                .held("STEP_FAILED", "n1", "start", "start of n1", "MAINT")
-                .shows("the balancer sends no clients to a node that comes up empty")
-                .remedy(
-                        "take n1 out of the balancer again",
-                        rig -> rig.product().balancer().order("maint", rig.node("n1")))
+        return Hazard.named(
+                        "empty-node-in-service",
+                        "the balancer has forgotten that the node is out of service, and the join fails")
+                .at("join", "n1", BEGIN, rig -> {
+                    rig.product().balancer().order("ready", rig.node("n1"));
+                    rig.lies().tell(rig.node("n1"), "foreground", "echo out of memory; exit 1");
+                })
+                .held("STEP_FAILED", "n1", "join", "join of n1", "out of memory")
+                .remedy("remove the cause; n1 has accepted no client meanwhile", rig -> {
+                    if (Nodes.runs(rig.node("n1"))) {
+                        throw new IOException("n1 runs without the cluster's data");
+                    }
+                    rig.lies().tellTruth(rig.nodes().all());
+                })
                 .build();
     }
 
@@ -104,7 +113,7 @@ final class ProductHazards {
     private static Hazard lastStoppedFirstStarted() {
         return Hazard.named("last-stopped-first-started", "in a full stop the node that has the data does not start")
                 .plan("--mode", "full-stop")
-                .before(rig -> StepHazards.breakConfiguration(rig, "n3"))
+                .at("start", "n3", BEGIN, rig -> StepHazards.breakConfiguration(rig, "n3"))
                 .held("STEP_FAILED", "n3", "start", "start of n3")
                 .shows("no_such_option")
                 .serversDie(0)
@@ -120,40 +129,32 @@ final class ProductHazards {
     }
 
     private static Hazard zombie() {
-        return Hazard.named("zombie", "a join that failed has left a machine that runs without ejabberd")
-                .at("join", "n1", BEGIN, rig -> {
-                    Node node = rig.node("n1");
-                    rig.nodes()
-                            .ask(
-                                    node,
-                                    "join_cluster",
-                                    "{\"node\":\"" + rig.node("n2").member() + "\"}");
-                })
-                .held("STEP_FAILED", "n1", "join", "join of n1", "23.04")
-                .remedy("kill n1, remove it on n2, empty its database", rig -> {
+        return Hazard.named("zombie", "a join over HTTP has left a VM that runs without ejabberd")
+                .at(
+                        "join",
+                        "n1",
+                        END,
+                        rig -> rig.nodes()
+                                .ask(
+                                        rig.node("n1"),
+                                        "join_cluster",
+                                        "{\"node\":\"" + rig.node("n2").member() + "\"}"))
+                .held("STEP_FAILED", "n1", "verify", "verify of n1", "ejabberd is not started")
+                .remedy("kill n1 and start it", rig -> {
                     Nodes.kill(rig.node("n1"));
-                    rig.command(rig.node("n2"), "leave_cluster", rig.node("n1").member());
-                    Rig.wipe(rig.node("n1"));
+                    rig.start(rig.node("n1"));
                 })
                 .build();
     }
 
     private static Hazard falseExitCodes() {
         return Hazard.named(
-                        "false-exit-codes",
-                        "leave_cluster does nothing and ends with 0; join_cluster succeeds and ends with 3")
-                .before(rig -> {
-                    for (Node node : rig.nodes().all()) {
-                        rig.lies().tell(node, "leave_cluster", "exit 0");
-                    }
-                })
-                .held("STEP_FAILED", "n1", "leave", "leave of n1", "members")
-                .remedy("have the true ejabberdctl called", rig -> {
-                    rig.lies().tellTruth(rig.nodes().all());
-                    for (Node node : rig.nodes().all()) {
-                        rig.lies().tell(node, "join_cluster", "\"$real\" \"$@\"; exit 3");
-                    }
-                })
+                        "false-exit-codes", "the join does nothing and ends with 0; then it succeeds and ends with 3")
+                .at("join", "n1", BEGIN, rig -> rig.lies().tell(rig.node("n1"), "foreground", "exit 0"))
+                .held("STEP_FAILED", "n1", "join", "join of n1", "did not answer")
+                .remedy(
+                        "have the true ejabberdctl called",
+                        rig -> rig.lies().tell(rig.node("n1"), "foreground", "\"$real\" \"$@\"; exit 3"))
                 .build();
     }
 
@@ -184,13 +185,13 @@ final class ProductHazards {
 
     private static Hazard wrongCookie() {
         return Hazard.named("wrong-cookie", "the node's cookie file is not the one it runs with")
-                .before(rig -> {
+                .at("check", "n2", BEGIN, rig -> {
                     Path cookie = cookie(rig);
                     String right = Files.readString(cookie);
                     Files.writeString(rig.directory().resolve("cookie"), right);
                     write(cookie, "another");
                 })
-                .held("STEP_FAILED", "n2", "check", "check of n2", "ended with exit code 3")
+                .held("STEP_FAILED", "n2", "check", "check of n2", "connection was refused")
                 .shows("cookie")
                 .remedy(
                         "put the cookie of n2 back",

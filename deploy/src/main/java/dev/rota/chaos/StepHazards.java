@@ -51,7 +51,7 @@ final class StepHazards {
 
     private static Hazard startFails() {
         return Hazard.named("start-fails", "a configuration the node does not start with")
-                .before(rig -> breakConfiguration(rig, "n2"))
+                .at("start", "n2", BEGIN, rig -> breakConfiguration(rig, "n2"))
                 .held("STEP_FAILED", "n2", "start", "start of n2")
                 .shows("no_such_option")
                 .remedy("correct ejabberd.yml of n2", rig -> mendConfiguration(rig, "n2"))
@@ -59,11 +59,11 @@ final class StepHazards {
     }
 
     private static Hazard joinHangs() {
-        return Hazard.named("join-hangs", "join_cluster does not come back")
-                .before(rig -> rig.lies().tell(rig.node("n1"), "join_cluster", "sleep 600"))
-                .held("STEP_TIMED_OUT", "n1", "join", "join of n1", "join_cluster", "deadline")
+        return Hazard.named("join-hangs", "the join does not come back")
+                .at("join", "n1", BEGIN, rig -> rig.lies().tell(rig.node("n1"), "foreground", "sleep 600"))
+                .held("STEP_TIMED_OUT", "n1", "join", "join of n1", "deadline")
                 .remedy(
-                        "end what keeps join_cluster from going on",
+                        "end what keeps the join from going on",
                         rig -> rig.lies().tellTruth(rig.nodes().all()))
                 .build();
     }
@@ -83,11 +83,11 @@ final class StepHazards {
     }
 
     private static Hazard joinHangsAndGoesBack() {
-        return Hazard.named("join-hangs-back", "join_cluster does not come back, and the operator takes the node back")
-                .before(rig -> rig.lies().tell(rig.node("n1"), "join_cluster", "sleep 600"))
-                .held("STEP_TIMED_OUT", "n1", "join", "join of n1", "join_cluster", "deadline")
+        return Hazard.named("join-hangs-back", "the join does not come back, and the operator takes the node back")
+                .at("join", "n1", BEGIN, rig -> rig.lies().tell(rig.node("n1"), "foreground", "sleep 600"))
+                .held("STEP_TIMED_OUT", "n1", "join", "join of n1", "deadline")
                 .remedy(
-                        "end what keeps join_cluster from going on",
+                        "end what keeps the join from going on",
                         rig -> rig.lies().tellTruth(rig.nodes().all()))
                 .ending(Hazard.Ending.ROLLBACK)
                 .build();
@@ -96,7 +96,7 @@ final class StepHazards {
     private static Hazard killedAfterJoin() {
         return Hazard.named("killed-after-join", "kill -9 of the node right after it has joined")
                 .at("join", "n1", END, rig -> Nodes.kill(rig.node("n1")))
-                .held("STEP_FAILED", "n1", "verify", "verify of n1", "23.04")
+                .held("STEP_FAILED", "n1", "verify", "verify of n1", "is not running")
                 .remedy("ejabberdctl start on n1", rig -> rig.start(rig.node("n1")))
                 .build();
     }
@@ -146,7 +146,7 @@ final class StepHazards {
     private static Hazard artifactOfAnotherVersion() {
         return Hazard.named("wrong-artifact-version", "another release's artifact was added under the target's number")
                 .before(rig -> rig.exchange(rig.product().installedVersion()))
-                .held("STEP_FAILED", Hazard.ANY, "check", "check of n", "holds not this but ejabberd 23.01")
+                .held("STEP_FAILED", Hazard.ANY, "check", "check of n", "contains ejabberd 23.01")
                 .remedy("", rig -> {})
                 .ending(Hazard.Ending.ABORT_AND_REPLACE)
                 .build();

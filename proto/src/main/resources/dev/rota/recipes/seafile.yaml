@@ -101,6 +101,7 @@ parameters:
   balancer_authorization: {default: "", about: "Authorization header for that page, such as 'Basic cm90YTpzZWNyZXQ='."}
   balancer_backend: {default: seafile, about: haproxy's backend with the frontend nodes.}
   balancer_server: {default: "${node.name}", about: The node's name in it.}
+discover: {run: [sh, "${script.units}", "${top}", "${web}"], each: '^(?<name>\w+)=(?<value>.*)$'}
 user: "${user}"
 member: "${node.name}"
 members: none
@@ -352,6 +353,7 @@ rollback:
         run: [echo, "the data of the backup are back; once the server runs, ${top}/seafile-server-latest/seaf-fsck.sh tells whether every library is whole. Professional edition: build the search index anew, unless pro-data was in the backup (search_index)"]
       - remove: {paths: ["${top}/rota/restored"]}
 scripts:
+  units: !include seafile/units.sh
   needs: |
     # sh needs TOP CONF DATABASES FROM TO WEB-CONFIG PACKAGE: what the upgrade scripts and the new release refuse to do without
     top=$1 conf=$2 databases=$3 from=$4 to=$5 web_config=$6 package=$7

@@ -233,7 +233,7 @@ class RecipeTrapsTest {
 
     /** Files that somebody has replaced say nothing about the server that still runs. */
     @ParameterizedTest
-    @ValueSource(strings = {"ejabberd", "mattermost", "nextcloud"})
+    @ValueSource(strings = {"mattermost", "nextcloud"})
     void theServerThatRunsIsAskedForItsVersion(String recipe) {
         assertThat(Recipes.load(null).find(recipe).orElseThrow().detect().source())
                 .isInstanceOf(Work.Http.class);

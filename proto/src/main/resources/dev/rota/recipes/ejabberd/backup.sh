@@ -12,7 +12,12 @@ free_kb() { df -Pk "$1" | awk 'NR == 2 { print $4 }'; }
 
 # Copies a file or a tree below another directory, following links; a link that leads nowhere holds no data.
 copy() {
-  find -L "$1" ! -type l ! -type s ! -type p -print0 >"$directory/list"
+  {
+    # The parents keep their owners and modes too, so that the tree can be copied over a root directory.
+    parent=$1
+    while [ "$parent" != . ]; do parent=${parent%/*} && printf '%s\0' "$parent"; done
+    find -L "$1" ! -type l ! -type s ! -type p -print0
+  } | sort --zero-terminated >"$directory/list"
   tar --create --file "$directory/files.tar" --dereference --hard-dereference --no-recursion --null --files-from "$directory/list"
   tar --extract --file "$directory/files.tar" --preserve-permissions --directory "$2"
 }
@@ -52,7 +57,7 @@ case $1 in
       if [ -n "$ROTA_UNIT" ]; then unit_property FragmentPath,DropInPaths | tr ' ' '\n' | grep -v '/rota-maintenance.conf$' || true; fi
     } | while IFS= read -r file; do
       if [ -r "$file" ]; then
-        copy ".$(realpath --no-symlinks "$file")" "$directory/node/files"
+        copy ".$(realpath "$(dirname "$file")")/$(basename "$file")" "$directory/node/files"
       elif [ -n "$file" ]; then
         echo "not in the backup, because the agent cannot read it: $file"
       fi

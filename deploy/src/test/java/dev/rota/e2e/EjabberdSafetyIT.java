@@ -1,0 +1,101 @@
+package dev.rota.e2e;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.rota.demo.Unavailable;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.Map;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Debian's ejabberd under systemd: what would lose data or leave nodes down is secured or refused before a node is drained. */
+class EjabberdSafetyIT {
+    private final PackagedCluster cluster;
+    private final EjabberdOperator operator;
+
+    EjabberdSafetyIT(@TempDir Path directory) throws IOException, InterruptedException {
+        cluster = PackagedCluster.boot(directory, PackagedCluster.EJABBERD_23_01, 2);
+        operator = new EjabberdOperator(cluster);
+    }
+
+    @AfterEach
+    void close() {
+        cluster.close();
+    }
+
+    @Test
+    void aNodeLeavesOnlyWhenAllItsRowsAreOnAnother() throws IOException, InterruptedException, Unavailable {
+        for (String node : cluster.product().nodes()) {
+            cluster.sh(node, "sed -i 's/^modules:/&\\n  mod_mam: {default: never}/' /etc/ejabberd/ejabberd.yml");
+        }
+        cluster.start(Map.of());
+        operator.seed();
+        cluster.ejabberdctl("n1", "create_room", "lobby", "conference.localhost", "localhost");
+        assertThat(cluster.rota("restart", "chat", "--dry-run").orThrow("planning"))
+                .contains("1 temporary chat room", "lobby@conference.localhost");
+        assertThat(operator.erlang("n1", "mnesia:del_table_copy(offline_msg, ejabberd@n2)"))
+                .isEqualTo("{atomic,ok}");
+        archiveLocally("n1", 1, 20);
+        archiveLocally("n2", 1, 16);
+        // A table that grows all the time must hold nothing up.
+        operator.erlang("n2", """
+                spawn(fun() -> [begin mnesia:dirty_write({motd_users, {integer_to_binary(N), <<"localhost">>}, []}), timer:sleep(3) end
+                  || N <- lists:seq(1, 30000)] end)""");
+
+        operator.assertHeld(
+                operator.run("restart", "chat"),
+                "drain",
+                "REPLICAS_DIFFER",
+                "archive_msg: n1 has 20 rows, n2 has 16 rows");
+        archiveLocally("n2", 21, 24);
+        operator.assertHeld(operator.answer("retry"), "drain", "archive_msg: 4 row(s) of ejabberd@n1 are missing");
+        archiveLocally("n1", 1, 24);
+        archiveLocally("n2", 1, 24);
+        operator.answer("retry").orThrow("the restart");
+
+        operator.assertIntact("23.01");
+        for (String node : cluster.product().nodes()) {
+            assertThat(operator.erlang(node, "dets:info(archive_msg, size)")).isEqualTo("24");
+        }
+    }
+
+    /** Writes past Mnesia's replication, as a node does that is cut off. */
+    private void archiveLocally(String node, int first, int last) throws IOException, InterruptedException {
+        assertThat(operator.erlang(node, """
+                dets:insert(archive_msg, [{archive_msg, {<<"alice">>, <<"localhost">>}, integer_to_binary(N), {0, 0, N}, undefined, undefined,
+                  {xmlel, <<"message">>, [], []}, <<>>, chat} || N <- lists:seq(%d, %d)])""".formatted(first, last))).isEqualTo("ok");
+    }
+
+    @Test
+    void checkRefusesWhatWouldFailAfterTheStop() throws IOException, InterruptedException, Unavailable {
+        cluster.start(Map.of());
+        cluster.addReleases();
+        String vm = operator.erlang("n2", "os:getpid()");
+
+        operator.reconfigure("n2", Map.of("spool", "/var/tmp"));
+        operator.assertHeld(
+                operator.run("plan", "chat", "--to", "24.12"),
+                "check",
+                "the parameter spool is /var/tmp, but the node uses /var/lib/ejabberd");
+        operator.reconfigure("n2", Map.of());
+
+        operator.contribute("n2", "mod_muc_log:get_url(room)");
+        operator.assertHeld(operator.answer("retry"), "check", "mod_local calls mod_muc_log:get_url/1");
+        operator.contribute("n2", "ejabberd_option:hosts()");
+
+        cluster.sh("n2", "echo 'no_such_option: true' >> /etc/ejabberd/ejabberd.yml");
+        operator.assertHeld(operator.answer("retry"), "check", "ejabberd 24.12", "no_such_option");
+        cluster.sh("n2", "sed -i /no_such_option/d /etc/ejabberd/ejabberd.yml");
+
+        operator.reconfigure("n2", Map.of("ctl", "/usr/sbin/ejabberdctl", "layout", "tree"));
+        cluster.sh(
+                "n2",
+                "mkdir -p /opt/ejabberd/releases; dpkg -x /srv/ejabberd-24.12/ejabberd_*.deb /opt/ejabberd/releases/24.12");
+        operator.assertHeld(
+                operator.answer("retry"), "check", "started by /usr/sbin/ejabberdctl, which does not follow it");
+
+        assertThat(operator.erlang("n2", "os:getpid()")).isEqualTo(vm);
+    }
+}
