@@ -69,7 +69,7 @@ class SystemdHostsIT {
         }
     }
 
-    private static SystemdHosts up(Path directory) throws IOException, InterruptedException {
+    static SystemdHosts up(Path directory) throws IOException, InterruptedException {
         SystemdHosts hosts = new SystemdHosts(
                 new Site(REPOSITORY, directory, 1, new Ports(), new Processes(directory)), List.of("a"));
         try {
