@@ -30,6 +30,13 @@ require_program() {
   command -v "$1" >/dev/null || fail "$label needs the program $1: install the package $2. $opt_out"
 }
 
+# Finds the program on the agent's PATH, which as_user replaces with the node's.
+run_client() {
+  executable=$(command -v "$1")
+  shift
+  as_user "$executable" "$@"
+}
+
 # query SQL: sets $rows, or fails with the client's message.
 query() {
   rows=$(printf '%s\n' "$1" | "${type}_sql" 2>"$errors") || fail "cannot query $label: $(cat "$errors")"
@@ -55,11 +62,11 @@ postgresql_connect() {
   PATH=/usr/lib/postgresql/$major/bin:/usr/pgsql-$major/bin:$PATH
 }
 
-postgresql_sql() { as_user psql -X -w -q -A -t -v ON_ERROR_STOP=1 -v VERBOSITY=verbose -v SHOW_CONTEXT=never; }
+postgresql_sql() { run_client psql -X -w -q -A -t -v ON_ERROR_STOP=1 -v VERBOSITY=verbose -v SHOW_CONTEXT=never; }
 
 postgresql_export() {
   query "SELECT string_agg(quote_ident(s), '|') FROM unnest(current_schemas(false)) s"
-  as_user pg_dump -w --format=custom --lock-wait-timeout=30s --schema="$rows" "$@" >"$partial" 2>"$errors" ||
+  run_client pg_dump -w --format=custom --lock-wait-timeout=30s --schema="$rows" "$@" >"$partial" 2>"$errors" ||
     fail "cannot dump $label: $(cat "$errors"). $opt_out"
 }
 
@@ -113,7 +120,10 @@ postgresql_restore() {
 postgresql_execute() {
   literal="convert_from(decode('$(hex "$statement")', 'hex'), 'UTF8')"
   if matches '^((CREATE|DROP) (UNIQUE )?INDEX CONCURRENTLY|VACUUM)'; then # not possible in a transaction
-    printf '%s\n' "$mark_started; SELECT $literal \\gexec" "$mark_done;" | postgresql_sql
+    printf '%s\n' "$mark_started; SELECT $literal \\gexec" "$mark_done;" | postgresql_sql && return
+    # A name conflict comes before any change. Other failures leave an invalid index, which must not count as built.
+    if failed_with ' 42(P07|704): '; then echo "$unmark AND NOT EXISTS (SELECT FROM pg_index WHERE NOT indisvalid);" | postgresql_sql; fi
+    return 1
   else
     echo "BEGIN; SET LOCAL lock_timeout = '${lock_seconds}s'; $mark_started;
       DO \$\$ BEGIN EXECUTE $literal; END \$\$; $mark_done; COMMIT;" | postgresql_sql
@@ -146,7 +156,7 @@ mysql_run() {
     oracle-verify) set -- --ssl-mode=VERIFY_IDENTITY --ssl-ca="$authority" "$@" ;;
   esac
   if [ "$tls" != off ] && [ -n "$certificate" ]; then set -- --ssl-cert="$certificate" --ssl-key="$certificate" "$@"; fi
-  as_user "$program" --no-defaults --user="$login" --default-character-set=utf8mb4 --max-allowed-packet=1G "$@"
+  run_client "$program" --no-defaults --user="$login" --default-character-set=utf8mb4 --max-allowed-packet=1G "$@"
 }
 
 mysql_sql() {
@@ -202,7 +212,7 @@ mysql_execute() {
 
 sqlite_connect() { require_program sqlite3 "sqlite3 (RPM: sqlite)"; }
 
-sqlite_run() { as_user sqlite3 -init /dev/null -batch -bail -cmd ".timeout ${lock_seconds}000" "$@"; }
+sqlite_run() { run_client sqlite3 -init /dev/null -batch -bail -cmd ".timeout ${lock_seconds}000" "$@"; }
 
 sqlite_sql() { as_user ls "$database" >/dev/null && sqlite_run "$database"; } # sqlite3 would create a missing file
 
@@ -378,14 +388,15 @@ apply_statements() {
 
 # Connection settings: one line per database, its id followed by base64 fields.
 
-field() { printf '%s\n' "$connection" | cut -d : -f "$1" | base64 -d; }
+setting() { printf '%s\n' "$connection" | cut -d : -f "$1" | base64 -d; }
 
 for_each_database() {
   while read -r connection; do
     [ -n "$connection" ] || continue
     id=${connection%%:*} type=${connection%%-*}
-    database=$(field 2) server=$(field 3) port=$(field 4) login=$(field 5) tls=$(field 7) authority=$(field 8) certificate=$(field 9)
-    password=$(field 6 && echo .) # the dot protects a final newline
+    database=$(setting 2) server=$(setting 3) port=$(setting 4) login=$(setting 5)
+    tls=$(setting 7) authority=$(setting 8) certificate=$(setting 9)
+    password=$(setting 6 && echo .) # the dot protects a final newline
     password=${password%.}
     label="the $type database $database${server:+ at $server}"
     dump=$directory/$id.dump

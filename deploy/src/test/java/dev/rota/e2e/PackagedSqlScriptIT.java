@@ -1,0 +1,295 @@
+package dev.rota.e2e;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.rota.demo.Processes;
+import dev.rota.e2e.SqlNode.Database;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Nested;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The ejabberd recipe's {@code database.sh} against real ejabberd, PostgreSQL, MariaDB and SQLite. */
+class PackagedSqlScriptIT {
+    private static final String INCREMENT = "UPDATE counter SET n = n + 1";
+
+    private static void assertFails(Processes.Outcome outcome, String... message) {
+        assertThat(outcome.output()).contains(message).doesNotContain("s3cret");
+        assertThat(outcome.exit()).isOne();
+    }
+
+    @TestInstance(TestInstance.Lifecycle.PER_CLASS)
+    abstract static class AnyDatabase {
+        private final String image;
+        private final Database database;
+        SqlNode node;
+
+        AnyDatabase(String image, Database database) {
+            this.image = image;
+            this.database = database;
+        }
+
+        @BeforeAll
+        void start(@TempDir Path directory) throws IOException, InterruptedException {
+            node = new SqlNode(directory, image, database);
+            node.start();
+        }
+
+        @BeforeEach
+        void reset() throws IOException, InterruptedException {
+            node.sh("""
+                    systemctl start ejabberd
+                    rm -rf /srv/dump
+                    for name in chat other; do
+                        sql $name <<< 'DROP TABLE IF EXISTS rota_applied; DROP TABLE IF EXISTS counter;
+                            CREATE TABLE counter (n int); INSERT INTO counter VALUES (0)'
+                    done
+                    """);
+        }
+
+        @AfterAll
+        void stop() {
+            if (node != null) {
+                node.close();
+            }
+        }
+
+        List<String> counters() throws IOException, InterruptedException {
+            return node.sh("for name in chat other; do sql $name <<< 'SELECT n FROM counter'; done")
+                    .lines()
+                    .toList();
+        }
+
+        @Test
+        void reportsItsStorageAndKeepsTheSettingsPrivate() throws IOException, InterruptedException {
+            assertThat(node.sh("database facts").lines())
+                    .containsExactly(
+                            "storage=mnesia," + database.label(), "schema=default", "auto_schema=yes", "apply_sql=yes");
+            assertThat(node.sh("database health; database check; stat -c %a /srv/state/sql*"))
+                    .isEqualTo("600");
+        }
+
+        @Test
+        void restoresExactlyWhatWasDumpedEvenWithoutTheAgentsState() throws IOException, InterruptedException {
+            node.sh("ejabberdctl register alice localhost secret; database dump /srv/dump yes");
+            assertFails(node.run("database restore /srv/dump"), "stop ejabberd");
+            node.sh("ejabberdctl unregister alice localhost; systemctl stop ejabberd");
+            node.apply(
+                            "hop",
+                            INCREMENT,
+                            "ALTER TABLE counter ADD m int",
+                            "CREATE TABLE added (n int)",
+                            "CREATE VIEW v AS SELECT n FROM counter")
+                    .orThrow("apply on a stopped node");
+
+            node.sh("database restore /srv/dump; rm -r /srv/state; database restore /srv/dump");
+
+            assertThat(counters()).containsExactly("0", "0");
+            for (String gone : List.of("m FROM counter", "* FROM added", "* FROM v", "* FROM rota_applied")) {
+                assertThat(node.run("sql chat <<< \"SELECT $1\"", gone).exit())
+                        .as(gone)
+                        .isNotZero();
+            }
+            node.sh("systemctl start ejabberd; ejabberdctl register bob localhost secret");
+            assertThat(node.sh("ejabberdctl registered_users localhost").lines())
+                    .containsExactly("alice", "bob");
+        }
+
+        @Test
+        void aMissingOrDamagedDumpChangesNoDatabase() throws IOException, InterruptedException {
+            assertFails(node.run("database restorable /srv/dump"), "has no dump");
+            node.sh("database dump /srv/dump yes; truncate -s -100 $(ls /srv/dump/*.dump | tail -n 1)");
+            node.apply("hop", INCREMENT).orThrow("apply");
+
+            assertFails(node.run("database restore /srv/dump"), "is damaged");
+            assertThat(counters()).containsExactly("1", "1");
+        }
+
+        @Test
+        void dumpsOnlyWhatThisNodeIsResponsibleFor() throws IOException, InterruptedException {
+            assertThat(
+                            node.sh(
+                                    "export ROTA_SQL_BACKUP=no; database dump /srv/dump yes; test ! -e /srv/dump; database facts"))
+                    .contains("warning=sql_backup is off");
+            assertThat(node.sh("database dump /srv/dump ''; database restorable /srv/dump ''")
+                            .lines())
+                    .hasSize(database == Database.SQLITE ? 2 : 0);
+        }
+
+        @Test
+        void appliesEachStatementOncePerDatabaseAndKey() throws IOException, InterruptedException {
+            assertFails(node.apply("hop", INCREMENT, "UPDATE missing SET n = 1"), "0002.sql", "failed on");
+            assertFails(node.run("database apply /srv/sql hop"), "already applied 0001.sql", "failed on");
+            node.apply("hop", INCREMENT, "-- it's a comment\nUPDATE counter SET n = n * 10; ")
+                    .orThrow("retry");
+            assertThat(counters()).containsExactly("10", "10");
+
+            node.apply("next", INCREMENT, INCREMENT).orThrow("another hop");
+            assertFails(node.run("ROTA_APPLY_SQL=no database apply /srv/sql third"), "apply_sql");
+            assertThat(counters()).containsExactly("12", "12");
+        }
+
+        @Test
+        void skipsAStatementOnlyIfItsSingleEffectIsThere() throws IOException, InterruptedException {
+            String[] statements = {
+                "ALTER TABLE counter ADD COLUMN m decimal(5, 2)",
+                "CREATE INDEX i_counter ON counter (n, m)",
+                "CREATE TABLE counter (n int)",
+                "ALTER TABLE counter DROP COLUMN absent",
+                "DROP TABLE absent"
+            };
+            node.apply("aborted", statements).orThrow("apply");
+
+            assertThat(node.apply("again", statements).orThrow("apply").lines())
+                    .filteredOn(line -> line.contains(": skipped "))
+                    .hasSize(10);
+            assertFails(node.apply("again", "ALTER TABLE counter ADD COLUMN m int, ADD COLUMN k int"), "failed on");
+        }
+
+        @Test
+        void clientCommandsAreNotRun() throws IOException, InterruptedException {
+            for (String command : List.of(
+                    "\\! touch /tmp/ran",
+                    "system touch /tmp/ran",
+                    ".shell touch /tmp/ran",
+                    "SELECT writefile('/tmp/ran', '')")) {
+                assertFails(node.apply("hop", INCREMENT, command), "nothing was applied");
+                assertFails(node.apply("hop", INCREMENT + ";\n" + command + "\n"), "0001.sql");
+            }
+            assertThat(node.sh("ls /tmp").lines()).doesNotContain("ran");
+            assertThat(counters()).containsExactly("0", "0");
+        }
+
+        @Test
+        void aStatementThatWaitsForALockGivesWayAndTriesAgain() throws IOException, InterruptedException {
+            node.apply("hop", INCREMENT).orThrow("apply");
+            node.statements("ALTER TABLE counter ADD m int DEFAULT 7");
+
+            assertThat(node.sh("""
+                    coproc sql chat
+                    echo 'BEGIN; SELECT n FROM counter;' >&${COPROC[1]}
+                    read -r <&${COPROC[0]}
+                    while read -r line; do
+                        echo "$line"
+                        [[ $line != *'waiting for a lock'* ]] || echo 'COMMIT;' >&${COPROC[1]}
+                    done < <(database apply /srv/sql hop)
+                    """)).contains("waiting for a lock");
+            assertThat(node.sql("chat", "SELECT m FROM counter")).isEqualTo("7");
+        }
+    }
+
+    @Nested
+    class Postgresql extends AnyDatabase {
+        Postgresql() {
+            super(PackagedCluster.EJABBERD_23_01, Database.POSTGRESQL);
+        }
+
+        @Test
+        void aRestoreThatFailsHalfwayChangesNothing() throws IOException, InterruptedException {
+            node.sh("database dump /srv/dump yes; systemctl stop ejabberd");
+            node.apply("hop", INCREMENT).orThrow("apply");
+            node.sh("for f in /srv/dump/*.dump; do truncate -s -100 $f; sha256sum $f | cut -c 1-64 > $f.sha256; done");
+
+            assertFails(node.run("database restore /srv/dump"), "cannot restore");
+            assertThat(counters()).containsExactly("1", "1");
+        }
+
+        @Test
+        void aTableOfAnotherOwnerIsReportedBeforeAnythingStops() throws IOException, InterruptedException {
+            node.sh(
+                    "database dump /srv/dump yes; runuser -u postgres -- psql chat -c 'ALTER TABLE counter OWNER TO postgres'");
+
+            assertThat(node.sh("database facts")).contains("apply_sql=no", "a rollback cannot restore");
+            assertFails(node.run("database restorable /srv/dump"), "does not own public.counter");
+        }
+
+        @Test
+        void buildsAnIndexConcurrently() throws IOException, InterruptedException {
+            for (String key : List.of("aborted", "again")) {
+                node.apply(key, "CREATE INDEX CONCURRENTLY i_counter ON counter (n)")
+                        .orThrow("apply");
+            }
+            assertThat(node.sql("chat", "SELECT indisvalid FROM pg_index WHERE indrelid = 'counter'::regclass"))
+                    .isEqualTo("t");
+        }
+    }
+
+    @Nested
+    class PostgresqlWithEjabberd2607 extends AnyDatabase {
+        PostgresqlWithEjabberd2607() {
+            super(PackagedCluster.EJABBERD_26_07, Database.POSTGRESQL);
+        }
+
+        @Test
+        void followsTheSocketAndSchemaOptions() throws IOException, InterruptedException {
+            assertThat(node.sh("""
+                    cd /etc/ejabberd
+                    trap 'systemctl stop ejabberd; cat ejabberd.yml.saved > ejabberd.yml' EXIT
+                    sed -i.saved ejabberd.yml -e '/^sql_ssl/c sql_server: "unix:/run/postgresql/.s.PGSQL.5432"' \\
+                        -e '1a update_sql_schema: false' -e '1a sql_schema_multihost: true'
+                    systemctl restart ejabberd
+                    database facts
+                    database dump /srv/dump yes
+                    """))
+                    .contains("schema=new", "auto_schema=no", "dumped the postgresql database chat at unix:");
+        }
+    }
+
+    @Nested
+    class MariaDb extends AnyDatabase {
+        MariaDb() {
+            super(PackagedCluster.EJABBERD_23_01, Database.MYSQL);
+        }
+
+        @Test
+        void anInterruptedStatementIsNotRepeated() throws IOException, InterruptedException {
+            node.statements("UPDATE counter SET n = 1 + SLEEP(60)");
+            assertFails(node.run("""
+                    database apply /srv/sql hop &
+                    until id=$(sql <<< "SELECT id FROM information_schema.processlist WHERE state = 'User sleep'" | grep .); do
+                        kill -0 $!
+                    done
+                    sql <<< "KILL $id"
+                    wait $!
+                    """), "outcome is unknown");
+
+            assertFails(node.run("database apply /srv/sql hop"), "outcome is unknown", "DELETE FROM rota_applied");
+        }
+
+        @Test
+        void aRestoreCanBeRepeatedAfterItDroppedTheDatabase() throws IOException, InterruptedException {
+            node.sh(
+                    "database dump /srv/dump yes; systemctl stop ejabberd; sql <<< 'DROP DATABASE chat'; database restore /srv/dump");
+
+            assertThat(counters()).containsExactly("0", "0");
+        }
+
+        @Test
+        void aTriggerThatTheUserCannotRecreateRefusesTheRestore() throws IOException, InterruptedException {
+            node.sql("chat", "CREATE TRIGGER by_root BEFORE INSERT ON counter FOR EACH ROW SET NEW.n = 1");
+            node.sh("database dump /srv/dump yes");
+
+            assertFails(node.run("database restorable /srv/dump"), "Access denied");
+        }
+    }
+
+    @Nested
+    class Sqlite extends AnyDatabase {
+        Sqlite() {
+            super(PackagedCluster.EJABBERD_23_01, Database.SQLITE);
+        }
+
+        @Test
+        void aMissingClientNamesItsPackage() throws IOException, InterruptedException {
+            assertFails(
+                    node.run("mv /usr/bin/sqlite3 /srv; trap 'mv /srv/sqlite3 /usr/bin' EXIT; database check"),
+                    "install the package sqlite3");
+        }
+    }
+}
