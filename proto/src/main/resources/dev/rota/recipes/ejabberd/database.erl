@@ -6,7 +6,7 @@ Type = fun(Host) -> case Option(sql_type, Host) of pgsql -> postgresql; Other ->
 %% and session tables use one without a db_type.
 Backends = fun(Host) ->
     [Method || Method <- Option(auth_method, Host), lists:member(Method, [mnesia, sql, ldap])]
-        ++ [Backend || {_, #{db_type := Backend}} <- Option(modules, Host)]
+        ++ [Backend || {_, #{db_type := Backend}, _} <- Option(modules, Host)]
         ++ [Option(oauth_db_type, global) || Host =:= ejabberd_config:get_myname()]
         ++ [sql || ejabberd_sql_sup:is_started(Host)]
 end,
@@ -62,9 +62,10 @@ case Command of
             [H || {_, H} <- Databases, Type(H) =:= postgresql],
             <<"SELECT 1 FROM pg_tables WHERE schemaname = ANY (current_schemas(false)) AND NOT pg_has_role(tableowner, 'USAGE')">>,
             1500)],
+        SeparateFiles = lists:member(sqlite, Types) andalso length(mnesia:system_info(db_nodes)) > 1,
         Obstacles = ["the database type is not supported" || Unsupported =/= []]
             ++ ["the virtual hosts use different database types" || length(Types) > 1]
-            ++ ["each node has its own SQLite file" || Types =:= [sqlite], length(mnesia:system_info(db_nodes)) > 1]
+            ++ ["each node has its own SQLite file" || SeparateFiles]
             ++ ["the database user does not own all tables" || NotOwned =/= []],
         Applies = Apply =:= "yes" andalso Obstacles =:= [],
         Say("storage=~s", [lists:join(",", lists:map(fun erlang:atom_to_list/1, Storage))]),
@@ -75,6 +76,7 @@ case Command of
         Say("apply_sql=~s", [YesNo(Applies)]),
         [Say("warning=apply_sql is ignored: ~s", [Obstacle]) || Apply =:= "yes", Obstacle <- Obstacles],
         [Say("warning=Rota cannot back up or restore the ~s database; back it up before the rollout", [T]) || T <- Unsupported],
+        [Say("warning=each node has its own SQLite file; all are backed up, but a rollback restores only one node's", []) || SeparateFiles],
         [Say("warning=sql_backup is off: Rota neither backs up nor restores the SQL database", []) || Backup =:= "no", Types =/= []],
         [Say("warning=the PostgreSQL user of ~ts does not own all tables, so a rollback cannot restore the dump", [Host])
          || Backup =/= "no", Host <- NotOwned];
