@@ -184,8 +184,28 @@ class PackagedSqlScriptIT {
         }
     }
 
+    abstract static class AnyServer extends AnyDatabase {
+        AnyServer(String image, Database database) {
+            super(image, database);
+        }
+
+        @Test
+        void verifiesTheServersCertificateIfEjabberdIsToldTo() throws IOException, InterruptedException {
+            String check = """
+                    cd /etc/ejabberd
+                    trap 'cat ejabberd.yml.saved > ejabberd.yml; ejabberdctl reload_config' EXIT
+                    sed -i.saved ejabberd.yml -e '1a sql_ssl_verify: true' -e "1a sql_ssl_cafile: /srv/$1.crt"
+                    ejabberdctl reload_config
+                    database check
+                    """;
+
+            node.sh(check, "server");
+            assertFails(node.run(check, "unrelated"), "cannot query", "certificate");
+        }
+    }
+
     @Nested
-    class Postgresql extends AnyDatabase {
+    class Postgresql extends AnyServer {
         Postgresql() {
             super(PackagedCluster.EJABBERD_23_01, Database.POSTGRESQL);
         }
@@ -242,7 +262,7 @@ class PackagedSqlScriptIT {
     }
 
     @Nested
-    class MariaDb extends AnyDatabase {
+    class MariaDb extends AnyServer {
         MariaDb() {
             super(PackagedCluster.EJABBERD_23_01, Database.MYSQL);
         }

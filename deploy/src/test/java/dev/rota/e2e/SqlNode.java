@@ -36,16 +36,17 @@ final class SqlNode implements AutoCloseable {
                 """
                 runuser -u postgres -- psql -v ON_ERROR_STOP=1 -v "password=$1" <<< "CREATE USER ejabberd PASSWORD :'password';
                     CREATE DATABASE chat OWNER ejabberd ENCODING UTF8 TEMPLATE template0; CREATE DATABASE other OWNER ejabberd"
+                cat /srv/server.pem | tee /etc/ssl/{private,certs}/ssl-cert-snakeoil.* > /dev/null
+                systemctl restart 'postgresql@*'
                 runuser -u postgres -- psql chat -c 'CREATE EXTENSION pg_stat_statements'
                 for name in chat other; do sql $name < /usr/share/ejabberd/sql/pg.sql; done
                 """),
         MYSQL(
-                "mariadb-server ssl-cert erlang-p1-mysql",
+                "mariadb-server erlang-p1-mysql",
                 "sql_type: mysql\n" + SERVER,
                 "mariadb -nNB --default-character-set=utf8mb4 $1",
                 """
-                cat /etc/ssl/{private,certs}/ssl-cert-snakeoil.* > /etc/mysql/server.pem
-                printf '[mysqld]\\nssl_cert=/etc/mysql/server.pem\\n' > /etc/mysql/conf.d/tls.cnf
+                printf '[mysqld]\\nssl_cert=/srv/server.pem\\n' > /etc/mysql/conf.d/tls.cnf
                 systemctl restart mariadb
                 sql <<< "SET sql_mode = NO_BACKSLASH_ESCAPES; CREATE USER ejabberd@localhost IDENTIFIED BY '${1//\\'/\\'\\'}'"
                 for name in chat other; do
@@ -90,6 +91,12 @@ final class SqlNode implements AutoCloseable {
 
     void start() throws IOException, InterruptedException {
         cluster.hosts().install(HOST, database.packages.split(" ", -1));
+        sh("""
+                for name in server unrelated; do
+                    openssl req -x509 -nodes -subj /CN=localhost -keyout /srv/key -out /srv/$name.crt
+                    cat /srv/key /srv/$name.crt > /srv/$name.pem
+                done
+                """);
         sh(database.setup, PASSWORD);
         cluster.hosts().write(HOST, "/etc/ejabberd/ejabberd.yml", CONFIGURATION + database.configuration);
         cluster.product().startNodes();
