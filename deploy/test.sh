@@ -146,7 +146,7 @@ packaged() {
   figure "$report" lostWrites 0
   figure "$report" refusedLogins 0
 }
-if packaged check full-stop --to 24.12; then
+if packaged check full-stop --to 24.12 --nodes 2; then
   figure "$report" mode '"full-stop"'
 fi
 for storage in mnesia postgresql; do
