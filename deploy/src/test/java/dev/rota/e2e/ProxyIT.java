@@ -45,6 +45,7 @@ class ProxyIT {
     private final Ports ports = new Ports();
     private final int haproxy = ports.next();
     private final int nginx = ports.next();
+    private final int statistics = ports.next();
     private final int socket = ports.next();
     private final ExecutorService threads = Executors.newCachedThreadPool();
     private final List<Backend> backends = new ArrayList<>();
@@ -117,6 +118,11 @@ class ProxyIT {
                 frontend web
                   bind 127.0.0.1:HAPROXY
                   default_backend web
+                listen statistics
+                  bind 127.0.0.1:STATISTICS
+                  stats uri /stats
+                  stats auth rota:secret
+                  stats admin if { path /stats }
                 backend web
                   http-request return status 503 content-type text/html file DIR/maintenance.html if { be_name,map(DIR/maintenance.map) -m found }
                   server n1 127.0.0.1:FIRST check inter 100ms
@@ -194,6 +200,7 @@ class ProxyIT {
                 directory.resolve(name),
                 text.replace("DIR", directory.toString())
                         .replace("PROGRAM", String.join(", ", program))
+                        .replace("STATISTICS", String.valueOf(statistics))
                         .replace("SOCKET", String.valueOf(socket))
                         .replace("HAPROXY", String.valueOf(haproxy))
                         .replace("NGINX", String.valueOf(nginx))
@@ -269,6 +276,36 @@ class ProxyIT {
         assertThat(directory.resolve("servers.conf"))
                 .hasContent("server 127.0.0.1:%d max_fails=0;\nserver 127.0.0.1:%d weight=1 max_fails=0;\n"
                         .formatted(first.port, backends.get(1).port));
+    }
+
+    @Test
+    void theStatisticsPageChangesAndChecksAServer() throws IOException, InterruptedException {
+        String secret = "Basic cm90YTpzZWNyZXQ=";
+        assertThat(onStatisticsPage("stats", "Basic d3Jvbmc=", "drain"))
+                .contains("401", "check 'authorization'")
+                .doesNotContain("d3Jvbmc");
+        assertThat(onStatisticsPage("stats", "Basic\\nd3Jvbmc=", "drain"))
+                .contains("one line")
+                .doesNotContain("d3Jvbmc");
+        assertThat(onStatisticsPage("stats-read-only", secret, "drain")).contains("needs 'stats admin'");
+        assertThat(onStatisticsPage("stats", secret, "drain", "maintenance", "check"))
+                .contains("is MAINT, not UP")
+                .doesNotContain(secret);
+        assertThat(onStatisticsPage("stats", secret, "ready", "check")).startsWith("exit 0");
+    }
+
+    private String onStatisticsPage(String path, String authorization, String... states)
+            throws IOException, InterruptedException {
+        StringBuilder recipe = new StringBuilder(Files.readString(directory.resolve("proxies.yaml"))
+                .replaceFirst("(?s)phases:.*", "phases:\n  check:\n    do:\n"));
+        for (String state : states) {
+            recipe.append(
+                    "      - {within: 2s, proxy: {haproxy: 'http://127.0.0.1:STATISTICS/%s', authorization: \"%s\", backend: web, server: n1, do: %s}}\n"
+                            .formatted(path, authorization, state));
+        }
+        write("proxies.yaml", recipe.toString());
+        Processes.Outcome outcome = attempt("check");
+        return "exit " + outcome.exit() + "\n" + outcome.output();
     }
 
     @Test

@@ -33,8 +33,17 @@ simulate() { apt-get -qq -s -o quiet=1 --no-install-recommends --no-auto-remove 
 
 print_changes() { sed -nE 's/^Inst ([^ ]+) (\[[^]]*\] )?\(([^ ]+) .*/rota: \1 \3/p; s/^(Remv|Purg) ([^ ]+).*/rota: \2/p'; }
 
+# An unfinished package would fail the installation, and its rollback, while the node is down.
+require_settled() {
+    local unfinished
+    await_lock
+    unfinished=$(statuses | awk '$NF ~ /^(half-|unpacked)/ { printf " %s", $1 }')
+    [ -z "$unfinished" ] || fail "packages are only partly installed:$unfinished; repair them first, as with 'dpkg --configure -a'"
+}
+
 op_resolve_offline() {
     local plan
+    require_settled
     plan=$(simulate "${offline[@]}" "$@") || fail "$plan"
     print_changes <<< "$plan"
 }
@@ -56,6 +65,7 @@ fallback_suites() {
 # apt takes dependencies from a low-priority suite only if that suite is the target release.
 op_resolve() {
     local plan other suite resolved=yes
+    require_settled
     plan=$(simulate "$@") || resolved=no
     for suite in $(fallback_suites "$@"); do
         [[ $resolved == no || $plan == *$'\nRemv '* ]] || break

@@ -64,7 +64,7 @@ save_settings() {
     [ ! -d "$state/saved" ] || return 0
     rm -rf "$state/saving"
     mkdir "$state/saving"
-    echo "$units" | sed '/^$/d' > "$state/saving/units"
+    unit_states > "$state/saving/units"
     save_package_settings "$state/saving"
     sync -f "$state"
     mv "$state/saving" "$state/saved"
@@ -78,15 +78,25 @@ restore_settings() {
     mv "$state/saved" "$state/saving"
 }
 
-# A script that clears its environment escapes the guard.
-require_still_stopped() {
+# After a crash, the boot may have started a unit that was stopped for the installation.
+stop_restarted_units() {
+    local unit
+    for unit in $(started_units); do systemctl stop "$unit"; done
+}
+
+started_units() {
     local unit active
     while read -r unit _ active; do
-        if [[ $active =~ ^(inactive|failed)$ && $(systemctl is-active "$unit") =~ ^(active|activating)$ ]]; then
-            systemctl stop "$unit"
-            fail "a maintainer script started $unit; it has been stopped again"
-        fi
-    done <<< "$units"
+        if [[ $active =~ ^(inactive|failed)$ && $(systemctl is-active "$unit") =~ ^(active|activating)$ ]]; then echo "$unit"; fi
+    done < "$state/saved/units"
+}
+
+# A script that clears its environment escapes the guard.
+require_still_stopped() {
+    local started
+    started=$(started_units)
+    stop_restarted_units
+    [ -z "$started" ] || fail "a maintainer script started $started; it has been stopped again"
 }
 
 # op_install STATE NAMES REMOVALS OPTIONAL_REMOVALS AUTOMATIC FILE...
@@ -99,12 +109,12 @@ op_install() {
     read -ra optional <<< "$4"
     read -ra automatic <<< "$5"
     await_lock
-    units=$(unit_states)
     save_settings
+    stop_restarted_units
     trap restore_settings EXIT
     install_files "${@:6}"
+    require_still_stopped
     trap - EXIT
     restore_settings
-    require_still_stopped
     rm -r "$state"
 }

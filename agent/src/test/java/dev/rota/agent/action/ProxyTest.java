@@ -71,6 +71,14 @@ class ProxyTest {
     }
 
     @Test
+    void anIdleServerThatIsStillInServiceIsNotDrained() {
+        answer(command -> statistics(command, "0", "UP"));
+
+        assertThatThrownBy(() -> tell(ProxyState.DRAIN, Duration.ofMillis(100)))
+                .hasMessageContaining("is UP, not DRAIN");
+    }
+
+    @Test
     void aServerWithoutSessionsIsDrained() throws ActionFailure, IOException, InterruptedException {
         answer(command -> statistics(command, "0", "DRAIN"));
 

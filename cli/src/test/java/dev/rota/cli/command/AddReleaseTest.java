@@ -10,9 +10,11 @@ import dev.rota.wire.operator.v1.NotesHeader;
 import dev.rota.wire.operator.v1.ReleaseHeader;
 import io.grpc.Status;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
+import java.util.List;
 import java.util.Locale;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -78,6 +80,52 @@ class AddReleaseTest {
         usage("releases add p 2 --file " + empty, empty + " is empty");
         usage("releases add p 2 --file " + directory, "is not a regular file");
         usage("releases add p 2", "--file");
+    }
+
+    @Test
+    void repositoryPackagesAreSentAsABundle() {
+        assertThat(rota.line("releases add p 2 --package p=1:2-3~bpo12+1 --package q=4")
+                        .exitCode())
+                .isZero();
+        assertThat(rota.operator.request(ReleaseHeader.class).getFileName()).isEqualTo("p-2.rota-bundle");
+    }
+
+    @Test
+    void theOrderOfFilesDoesNotChangeABundle() throws IOException {
+        var x64 = ReleaseBundle.Input.parse(file("p-linux-x86_64.run", "#!x64"));
+        var arm = ReleaseBundle.Input.parse("aarch64=" + file("p.run", "#!arm"));
+
+        ReleaseBundle.ofFiles(List.of(x64, arm)).write(directory.resolve("one"));
+        ReleaseBundle.ofFiles(List.of(arm, x64)).write(directory.resolve("two"));
+
+        assertThat(directory.resolve("one"))
+                .hasSameBinaryContentAs(directory.resolve("two"))
+                .content(StandardCharsets.ISO_8859_1)
+                .contains(
+                        "rota-bundle 1\nfile amd64 amd64-p-linux-x86_64.run\nfile arm64 arm64-p.run\n",
+                        "#!x64",
+                        "#!arm");
+    }
+
+    @Test
+    void anAmbiguousReleaseIsRefused() throws IOException {
+        String deb = " --file " + file("p.deb", "!<arch>\ndebian-binary");
+        String installer = " --file " + file("p-x64.run", "#!");
+
+        usage("releases add p 2" + deb + installer, "one format");
+        usage("releases add p 2" + deb + deb, "two files are called p.deb");
+        usage("releases add p 2" + installer + installer, "second file for amd64");
+        usage("releases add p 2" + installer + " --file " + file("p.run", "#!"), "cannot tell the architecture");
+        usage("releases add p 2 --file i386=/bin/true", "is built for");
+        usage("releases add p 2 --package p=2" + deb, "mutually exclusive");
+        usage("releases add p 2 --package p", "NAME=VERSION");
+        usage("releases add p 2 --package p*=2", "not a package name");
+        usage("releases add p 2 --package p=latest", "not a package version");
+        usage("releases add p 2 --package p=2 --sha256 " + DIGEST, "--sha256 applies to");
+    }
+
+    private String file(String name, String content) throws IOException {
+        return Files.writeString(directory.resolve(name), content).toString();
     }
 
     @Test

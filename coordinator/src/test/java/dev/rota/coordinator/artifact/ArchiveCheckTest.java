@@ -16,7 +16,11 @@ import org.junit.jupiter.api.Test;
 
 class ArchiveCheckTest {
     private static Optional<String> problem(byte[] bytes) throws IOException {
-        return ArchiveCheck.problem(new Content() {
+        return ArchiveCheck.problem(content(bytes));
+    }
+
+    static Content content(byte[] bytes) {
+        return new Content() {
             @Override
             public long sizeBytes() {
                 return bytes.length;
@@ -31,7 +35,7 @@ class ArchiveCheckTest {
 
             @Override
             public void close() {}
-        });
+        };
     }
 
     /** A tar of two files and one that is longer than its header says when {@code size} is more than it holds. */
