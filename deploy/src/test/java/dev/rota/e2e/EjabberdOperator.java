@@ -18,7 +18,7 @@ record EjabberdOperator(PackagedCluster cluster) {
     /** Evaluates an Erlang expression on a node, without Rota, and returns the result. */
     String erlang(String node, String expression) throws IOException, InterruptedException {
         return cluster.sh(node, """
-                printf 'io:format("~0p", [begin %s end]).' "$1" | runuser -u ejabberd -- \\
+                printf 'io:format("~0p", [begin %s end]).\\n' "$1" | runuser -u ejabberd -- \\
                   /usr/lib/erlang/erts-*/bin/erl_call -sname "ejabberd@$HOSTNAME" -R -e -fetch_stdout -no_result_term
                 """, expression);
     }
