@@ -46,6 +46,7 @@ parameters:
   user: {default: "", about: The system user that ejabberd runs as.}
   open_files: {default: "", about: Limit of open files for a node without a unit.}
   ctl: {default: "${root}/current/bin/ejabberdctl", about: The node's own ejabberdctl.}
+  wrapper: {default: "no", about: "yes: ctl is a wrapper that changes to ejabberd's user itself."}
   config: {default: "${root}/conf", about: Directory of ejabberdctl.cfg.}
   config_file: {default: "${config}/ejabberd.yml", about: The main configuration file.}
   spool: {default: "${root}/database", about: Directory of the Mnesia database.}
@@ -77,6 +78,7 @@ environment:
   ROTA_USER: "${user}"
   ROTA_OPEN_FILES: "${open_files}"
   ROTA_CTL: "${ctl}"
+  ROTA_WRAPPER: "${wrapper}"
   ROTA_CONFIG: "${config}"
   ROTA_CONFIG_FILE: "${config_file}"
   ROTA_SPOOL: "${spool}"

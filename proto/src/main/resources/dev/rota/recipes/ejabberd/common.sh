@@ -10,6 +10,18 @@ fail() {
   exit 1
 }
 
+# yes_or_no PARAMETER VALUE: sets $choice.
+yes_or_no() {
+  case $2 in
+    [Yy]es | YES | [Tt]rue | TRUE | on) choice=yes ;;
+    [Nn]o | NO | [Ff]alse | FALSE | off) choice=no ;;
+    *) fail "the parameter $1 must be yes or no, not $2" ;;
+  esac
+}
+yes_or_no apply_sql "${ROTA_APPLY_SQL:-no}" && ROTA_APPLY_SQL=$choice
+yes_or_no sql_backup "${ROTA_SQL_BACKUP:-yes}" && ROTA_SQL_BACKUP=$choice
+yes_or_no validate "${ROTA_VALIDATE:-yes}" && ROTA_VALIDATE=$choice
+
 # Replaces a file atomically and durably with standard input.
 store() {
   cat >"$1.$$" && sync "$1.$$" && mv -f "$1.$$" "$1" && sync "${1%/*}"
@@ -30,8 +42,9 @@ as_user() (
     done <"$environment"
   fi
   set -- env "$@"
-  if [ "$agent_user" = root ] && [ "${ROTA_USER:-root}" != root ]; then
-    set -- setpriv --reuid "$ROTA_USER" --regid "$(id -g "$ROTA_USER")" --init-groups -- "$@"
+  user=${ROTA_USER:-${undiscovered_user:-root}}
+  if [ "$agent_user" = root ] && [ "$user" != root ]; then
+    set -- setpriv --reuid "$user" --regid "$(id -g "$user")" --init-groups -- "$@"
   fi
   ${launcher:-} "$@"
 )
@@ -64,7 +77,7 @@ shell_quote() { printf "'%s'" "$(printf '%s' "$1" | sed "s/'/'\\\\''/g")"; }
 ctl() (
   script=$(command -v "$(ctl_path)") || fail "ejabberdctl not found at $ROTA_CTL; set the parameter ctl"
   set -- --config-dir "$ROTA_CONFIG" --config "$ROTA_CONFIG_FILE" --node "$ROTA_NODE" --spool "$ROTA_SPOOL" "$@"
-  if grep -qs '^INSTALLUSER=' "$script"; then
+  if [ "${ROTA_WRAPPER:-no}" = no ]; then
     as_user "$script" "$@"
   elif [ -z "${ROTA_PROGRAM:-}" ]; then
     ${launcher:-} "$script" "$@"
@@ -79,11 +92,23 @@ ctl() (
   fi
 )
 
+vm_user() { uid=$(awk '/^Uid:/ { print $2 }' "/proc/$1/status") && { id -un "$uid" || echo "$uid"; }; } 2>/dev/null
+
+# Any user can start a process that looks like ejabberd, and the agent runs the programs that such a process names.
+trusted() {
+  owner=$(vm_user "$1") || return 1
+  if [ -n "$ROTA_USER" ]; then
+    [ "$owner" = "$ROTA_USER" ] || [ "$owner" = "$agent_user" ]
+  else
+    { echo "ejabberd$newline$agent_user"; stat -L -c %U "${ROTA_SPOOL:-${ROTA_ROOT:-/opt/ejabberd}/database}" 2>/dev/null; } | grep -qxF "$owner"
+  fi
+}
+
 # The process ids of all ejabberd VMs, except those in containers.
 all_vms() {
   grep -lsxzF -e -mnesia /proc/[0-9]*/cmdline | while IFS=/ read -r _ _ pid _; do
     if grep -qs '^beam' "/proc/$pid/comm" && grep -qsxzF ejabberd "/proc/$pid/cmdline" &&
-      ! grep -qs '^NSpid:.*[0-9][[:space:]][0-9]' "/proc/$pid/status"; then echo "$pid"; fi
+      ! grep -qs '^NSpid:.*[0-9][[:space:]][0-9]' "/proc/$pid/status" && trusted "$pid"; then echo "$pid"; fi
   done
 }
 
@@ -141,6 +166,7 @@ through_ctl() (
 # evaluate FILE [Name=value]...: on the running node. erl_call is much faster, but knows neither TLS, IPv6 nor -setcookie.
 evaluate() (
   pid=$(vm_pid) || fail "ejabberd is not running as $ROTA_NODE"
+  [ -n "$ROTA_USER" ] || undiscovered_user=$(vm_user "$pid")
   text=$(program "$@")
   call=$(vm_argument "$pid" -bindir)/erl_call
   case $ROTA_NODE in *.*) set -- -name "$ROTA_NODE" ;; *) set -- -sname "$ROTA_NODE" ;; esac
@@ -164,8 +190,8 @@ evaluate_installed() (
 
 status() { evaluate "$ROTA_STATUS_ERL" "Command=$1" "C2s=$ROTA_C2S"; }
 
-# field NAME TEXT: the values of the lines NAME=VALUE.
-field() { printf '%s\n' "$2" | sed -n "s/^$1=//p"; }
+# field NAME TEXT: the value of the first line NAME=VALUE.
+field() { printf '%s\n' "$2" | sed -n "/^$1=/{s///p;q}"; }
 
 # release_directory PREFIX VERSION: the directory PREFIX + VERSION, however the version is spelled in its name.
 release_directory() (

@@ -5,15 +5,9 @@ set -eu
 . "$ROTA_COMMON"
 root=${ROTA_ROOT:-/opt/ejabberd}
 
-# Any user can start a process that looks like ejabberd; it must not decide what a root agent does.
-trusted() {
-  uid=$(stat -c %u "/proc/$1" 2>/dev/null) || return 1
-  [ "$uid" -lt 1000 ] || { id -u; id -u "${ROTA_USER:-ejabberd}" || true; stat -L -c %u "${ROTA_SPOOL:-$root/database}"; } 2>/dev/null | grep -qx "$uid"
-}
-
 find_vm() {
-  found=$(for pid in $(if [ -n "$ROTA_NODE" ]; then vm_pid; else all_vms; fi); do if trusted "$pid"; then echo "$pid"; fi; done)
-  [ -n "$found" ] || fail "no running ejabberd found${ROTA_NODE:+ with the name $ROTA_NODE}; start it, or set the parameter user if it runs under a login account"
+  found=$(if [ -n "$ROTA_NODE" ]; then vm_pid; else all_vms; fi) || true
+  [ -n "$found" ] || fail "no running ejabberd found${ROTA_NODE:+ with the name $ROTA_NODE}; start it, or set the parameter user if it does not run as ${ROTA_USER:-ejabberd}"
   for pid in $found; do
     if [ "$pid" = "$found" ] || [ "$(vm_argument "$pid" dir)" = "${ROTA_SPOOL:-$root/database}" ]; then echo "$pid" && return; fi
   done
@@ -37,7 +31,9 @@ owning_package() {
 } 2>/dev/null
 
 vm=$(find_vm)
-ROTA_USER=$(stat -c %U "/proc/$vm")
+ROTA_USER=$(vm_user "$vm")
+# Only a program that the operator has configured may run as the agent.
+if [ -n "$ROTA_CTL" ] && ! grep -qs '^INSTALLUSER=' "$ROTA_CTL"; then : "${ROTA_WRAPPER:=yes}"; fi
 variables=$(tr '\0' '\n' 2>/dev/null <"/proc/$vm/environ") || variables=HOME=$(vm_argument "$vm" -home)
 environment=$(mktemp "$ROTA_STATE/environment.XXXXXX")
 trap 'rm -f "$environment"' EXIT
@@ -76,5 +72,6 @@ if [ "$layout" = installer ]; then
   sh "$ROTA_INSTALLER" adopt "${code%%/lib/*}"
 fi
 cmp -s "$environment" "$ROTA_STATE/environment" || store "$ROTA_STATE/environment" <"$environment"
-printf '%s\n' "$node" "layout=$layout" "package=$package" "unit=$(find_unit)" "user=$ROTA_USER" "config=$ROTA_CONFIG" \
+printf '%s\n' "$node" | grep -E '^(erlang_node|spool|config_file|log)='
+printf '%s\n' "wrapper=${ROTA_WRAPPER:-no}" "layout=$layout" "package=$package" "unit=$(find_unit)" "user=$ROTA_USER" "config=$ROTA_CONFIG" \
   "open_files=$(awk '/^Max open files/ { print $4 }' "/proc/$vm/limits")"

@@ -42,7 +42,7 @@ case $command in
       [ "${file##*/}" = "$name.beam" ] || fail "$file is not the file of the module $name"
       # What was there before the first try is what the node goes back to.
       if [ ! -e "$kept/$name.before" ]; then
-        if [ -e "$file" ]; then replace "$file" "$kept/$name.beam"; fi
+        if [ -e "$file" ]; then as_user cat "$file" >"$kept/$name.beam"; sync "$kept/$name.beam"; fi
         printf '%s\n%s\n' "$file" "$loaded" >"$kept/$name.part" && mv "$kept/$name.part" "$kept/$name.before" || exit 1
       fi
       if [ -e "$beams/$name.beam" ]; then replace "$beams/$name.beam" "$file"; fi

@@ -17,7 +17,7 @@ check_parameters() {
   done
   [ -f "$ROTA_CONFIG/ejabberdctl.cfg" ] || same_file "$ROTA_CONFIG" "${ROTA_CONFIG_FILE%/*}" ||
     fail "the parameter config is $ROTA_CONFIG, but the node uses $ROTA_CONFIG_FILE; correct or remove it"
-  [ "$ROTA_USER" = "$(stat -c %U "/proc/$vm")" ] || fail "ejabberd does not run as the user $ROTA_USER"
+  [ "$ROTA_USER" = "$(vm_user "$vm")" ] || fail "ejabberd does not run as the user $ROTA_USER"
   output=$(ctl status 2>&1) || fail "ejabberdctl cannot reach $ROTA_NODE; check the cookie: $(printf '%s\n' "$output" | head -n 2)"
   found=$(ctl_code)
   same_file "$found" "$code/ebin/ejabberd.beam" || fail "$(ctl_path) would start $found, but the node runs from $code"

@@ -84,7 +84,7 @@ case Command of
     "check" -> RefuseLocal();
     "drain" ->
         %% Mnesia changes its schema only while all nodes run, so this node could not join again.
-        Eventually(10000, fun() -> Stopped() =:= [] end) orelse
+        Remaining =:= [] orelse Eventually(10000, fun() -> Stopped() =:= [] end) orelse
             Fail("~s is in the Mnesia schema but does not run; start it, or remove it with ejabberdctl leave_cluster", [hd(Stopped())]),
         Secure();
     "leave" -> Secure();
