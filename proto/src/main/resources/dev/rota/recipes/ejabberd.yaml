@@ -136,6 +136,10 @@ phases:
           - {free: "${spool}", at_least: 200MB}
         every: 500ms
         within: 20s
+      # A rollback to a release outside the catalogue has no phase stage.
+      - when: {layout: package, artifact.file: ""}
+        package: {do: stage, name: "${package}", to: "${state.dir}/staged"}
+        unless: [{run: [test, "${release.previous}", "=", "${release.version}"]}]
       - title: the release can start on this installation
         run: [sh, "${script.preflight}", "${release.version}", "${release.previous}"]
       - title: the node accepts clients and can leave without losing a table
