@@ -100,7 +100,9 @@ final class Holds {
         all.put("step-failed", why(soft().untilWorking("n2", Phase.START).answer("n2", brokenStart())));
         all.put(
                 "agent-silent",
-                why(soft().untilWorking("n2", Phase.JOIN).wait(LONG).tick()));
+                why(soft().untilWorking("n2", Phase.JOIN)
+                        .wait(Duration.ofHours(1))
+                        .tick()));
         all.put("artifact-wrong", gate(soft(), "n2", Phase.VERIFY, "n2", o -> Observations.runs(o, "23.04", OTHER)));
         all.put("version-wrong", gate(soft(), "n2", Phase.VERIFY, "n2", o -> Observations.runs(o, "23.01", OTHER)));
         all.put(

@@ -95,6 +95,9 @@ final class Undoing {
         if (!recipe.rollback().containsKey(Phase.RESTORE)) {
             return "it is put back by hand, since the recipe does not say how";
         }
+        if (Standing.joins(recipe)) {
+            return "a plan with --rollback-of restores it if needed; a node that goes back alone gets its data from its peers";
+        }
         return recipe.dataShared()
                 ? "the cluster gets it from a plan with --rollback-of; a node that goes back alone keeps the data all share"
                 : "a node that goes back gets it, and so does the cluster from a plan with --rollback-of";

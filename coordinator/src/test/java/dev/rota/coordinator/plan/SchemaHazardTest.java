@@ -39,7 +39,10 @@ class SchemaHazardTest {
         assertThat(decisive(mnesia).sentence()).endsWith("in Mnesia (storage=mnesia)");
 
         for (String sql : new String[] {"sql", "mysql", "postgresql"}) {
-            assertThat(noted("23.10", "24.02").assume("storage", sql).plan().mode())
+            Plan plan = noted("23.10", "24.02").assume("storage", sql).plan();
+            assertThat(plan.mode()).as(sql).isEqualTo(Mode.FULL_STOP);
+            assertThat(decisive(plan).sentence()).doesNotContain("Mnesia").contains("auto_schema=yes");
+            assertThat(noted("17.03", "17.04").assume("storage", sql).plan().mode())
                     .as(sql)
                     .isEqualTo(Mode.SOFT);
         }
