@@ -27,7 +27,12 @@ publish() {
     printf '[test]\nname=test\nbaseurl=file:///srv/repository\ngpgcheck=0\n' > /etc/yum.repos.d/test.repo
 }
 
-install_first_release() { dnf -qy install shop-1.0; }
+install_first_release() {
+    # Debian enables the plugin that copies every package to a local repository.
+    printf '[main]\nenabled=false\n' > /etc/dnf/plugins/local.conf
+    dnf -qy install shop-1.0
+}
+
 install_file() { rpm -U --oldpackage "$@"; }
 hold() { dnf -q versionlock add "$1"; }
 held() { dnf -q versionlock list | sed 's/0://; s/\.\*$//'; }
