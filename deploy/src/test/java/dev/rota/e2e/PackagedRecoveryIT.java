@@ -2,6 +2,7 @@ package dev.rota.e2e;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.rota.demo.Json;
 import dev.rota.demo.Unavailable;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -36,7 +37,9 @@ class PackagedRecoveryIT {
 
     /** Restarts the cluster, and cuts the power of n1 when a script succeeds there. */
     private void restartWithCrash(String moment) throws IOException, InterruptedException {
-        cluster.rota("restart", "chat", "--stable", "0s", "--apply").orThrow("rota restart");
+        String plan = cluster.rota("restart", "chat", "--stable", "0s", "--output", "json")
+                .orThrow("rota restart");
+        cluster.rota("apply", Json.text(Json.parse(plan), "id")).orThrow("rota apply");
         operator.awaitOn("n1", moment);
         cluster.sh("n1", "systemctl disable rota-agent");
         cluster.hosts().crash("n1");
