@@ -16,7 +16,7 @@ build() {
 }
 
 dpkg-deb --raw-extract /srv/mirror/bookworm/ejabberd_*.deb 23.10
-# 23.10 introduced the option update_sql_schema, which 23.01 would reject.
+# 23.10 introduced the option update_sql_schema, which 23.01 would reject. The module is outside the package so that a staged copy finds it.
 cat > schema_option.erl <<'END'
 -module(schema_option).
 -export([options/0, opt_type/1, globals/0]).
@@ -24,9 +24,9 @@ options() -> [{update_sql_schema, false}].
 opt_type(update_sql_schema) -> econf:bool().
 globals() -> [update_sql_schema].
 END
-mkdir 23.10/usr/share/ejabberd/options
-erlc -o 23.10/usr/share/ejabberd/options schema_option.erl
-find 23.10 -name ejabberd.app -exec sed -i 's|{env, *\[|&{external_beams, "/usr/share/ejabberd/options"}, |' {} +
+mkdir /shared/options
+erlc -o /shared/options schema_option.erl
+find 23.10 -name ejabberd.app -exec sed -i 's|{env, *\[|&{external_beams, "/shared/options"}, |' {} +
 build 23.10
 ln -s /shared/23.10 /srv/mirror/relabelled
 index relabelled relabelled
