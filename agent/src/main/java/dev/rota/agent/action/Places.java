@@ -25,6 +25,11 @@ public record Places(Path data) {
         return data.resolve("stale-modules");
     }
 
+    /** What recipes keep between steps: a directory for each. */
+    public Path state() {
+        return data.resolve("state");
+    }
+
     /** Fetched artifacts. */
     public Path artifacts() {
         return data.resolve("artifacts");

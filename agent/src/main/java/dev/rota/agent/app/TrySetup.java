@@ -104,6 +104,13 @@ record TrySetup(Recipe recipe, Optional<Path> config, Map<String, String> given)
         if (real) {
             Durable.directories(data, DataLock.MODE);
             Durable.directories(own, DataLock.MODE);
+            // What the recipe has saved about the node also holds in a trial.
+            Path state = new Places(data).state();
+            Path link = new Places(own).state();
+            Durable.directories(state, DataLock.MODE);
+            if (!Files.exists(link)) {
+                Files.createSymbolicLink(link, own.relativize(state));
+            }
         }
         return own;
     }

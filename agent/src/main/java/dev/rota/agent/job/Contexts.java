@@ -76,7 +76,7 @@ public record Contexts(
     }
 
     private Path state() {
-        return places.data().resolve("state").resolve(recipe.name());
+        return places.state().resolve(recipe.name());
     }
 
     private Map<String, String> withFiles(Map<String, String> parameterValues) {
