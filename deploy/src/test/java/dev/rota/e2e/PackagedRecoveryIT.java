@@ -149,7 +149,7 @@ class PackagedRecoveryIT {
         operator.assertIntact("23.01");
     }
 
-    /** erl_call finds neither the port nor the cookie then. */
+    /** n2 is reached through erl_call, and n1 through ejabberdctl. */
     @Test
     void aNodeWithoutEpmdAndCookieFileIsRestarted() throws IOException, InterruptedException, Unavailable {
         for (String node : cluster.product().nodes()) {
@@ -157,6 +157,7 @@ class PackagedRecoveryIT {
                     node,
                     "echo ERL_DIST_PORT=5210 >> /etc/default/ejabberd; echo '-setcookie other' > /etc/ejabberd/vm.args");
         }
+        cluster.sh("n1", "rm /usr/lib/erlang/erts-*/bin/erl_call");
         cluster.start(Map.of());
         cluster.ejabberdctl("n1", "register", "alice", "localhost", "secret");
 

@@ -163,13 +163,18 @@ through_ctl() (
   ctl "$1" </dev/null 2>&1
 )
 
-# evaluate FILE [Name=value]...: on the running node. erl_call is much faster, but knows neither TLS, IPv6 nor -setcookie.
+# evaluate FILE [Name=value]...: on the running node. erl_call is much faster, but knows neither TLS nor IPv6.
 evaluate() (
   pid=$(vm_pid) || fail "ejabberd is not running as $ROTA_NODE"
   [ -n "$ROTA_USER" ] || undiscovered_user=$(vm_user "$pid")
   text=$(program "$@")
   call=$(vm_argument "$pid" -bindir)/erl_call
   case $ROTA_NODE in *.*) set -- -name "$ROTA_NODE" ;; *) set -- -sname "$ROTA_NODE" ;; esac
+  port=$(vm_argument "$pid" -erl_epmd_port)
+  [ -z "$port" ] || set -- -address "${ROTA_NODE#*@}:$port"
+  # Such a cookie is in the VM's own arguments already, so this reveals nothing.
+  cookie=$(vm_argument "$pid" -setcookie)
+  [ -z "$cookie" ] || set -- "$@" -c "$cookie"
   output=$(printf '%s\n' "$text" | as_user "$call" "$@" -R -e -fetch_stdout -no_result_term 2>&1) || true
   case $output in *rota:begin*) ;; *) output=$(through_ctl status "$ROTA_NODE" "$text") || true ;; esac
   answer "$output"
