@@ -6,6 +6,7 @@ import dev.rota.demo.Json;
 import dev.rota.demo.Unavailable;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -44,7 +45,7 @@ class PackagedRecoveryIT {
         cluster.sh("n1", "systemctl disable rota-agent");
         cluster.hosts().crash("n1");
         cluster.hosts().boot("n1");
-        assertThat(cluster.sh("n1", "systemctl start ejabberd; systemctl show -P ActiveState ejabberd"))
+        assertThat(cluster.sh("n1", "systemctl start ejabberd 2> /dev/null || systemctl show -P ActiveState ejabberd"))
                 .as("a node without the cluster's data must not start")
                 .isEqualTo("inactive");
         cluster.sh("n1", "systemctl start rota-agent");
@@ -109,6 +110,31 @@ class PackagedRecoveryIT {
 
         operator.run("plan", "chat", "--rollback-of", operator.rolloutId(), "--accept-loss")
                 .orThrow("the rollback");
+
+        operator.assertIntact("23.01");
+    }
+
+    @Test
+    void theDoctorsCommandsBringBackANodeAfterAnAbort() throws IOException, InterruptedException, Unavailable {
+        start();
+        // The configuration breaks when n1 leaves, which is after the check.
+        operator.erlang(
+                "n1", "ejabberd_hooks:add(ejabberd_stopping, fun() -> file:write_file(\"broken\", \"\") end, 1)");
+        cluster.sh(
+                "n1",
+                "echo '[ ! -e /var/lib/ejabberd/broken ] || EJABBERD_CONFIG_PATH=/dev/null' >> /etc/default/ejabberd");
+        operator.assertHeld(operator.run("restart", "chat"), "start", "rejects");
+        assertThat(operator.answer("abort").exit()).isEqualTo(ENDED_BADLY);
+        cluster.sh("n1", "rm /var/lib/ejabberd/broken");
+        assertThat(cluster.hosts().run("n1", "systemctl start ejabberd").exit()).isNotZero();
+        String advice =
+                "rota-agent try ejabberd --config FILE --set release.version=23.01 --set peer.member=ejabberd@n2 --yes --phase ";
+        assertThat(cluster.rota("doctor", "chat").output()).contains(advice);
+
+        for (String phase : List.of("start", "join")) {
+            cluster.sh("n1", advice.replace("FILE", "/etc/rota/agent.yaml") + phase);
+        }
+        cluster.rota("doctor", "chat", "--fix").orThrow("rota doctor");
 
         operator.assertIntact("23.01");
     }

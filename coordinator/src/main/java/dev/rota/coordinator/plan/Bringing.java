@@ -29,7 +29,7 @@ final class Bringing {
             return left
                     ? Optional.of(
                             "rule 4: " + node + " is outside the cluster and does not run: start the product, have it"
-                                    + " join through a node that serves, then again")
+                                    + " join through a node that serves, then again" + joinCommands(in, node, o, out))
                     : startObstacle(in, node, out, o);
         }
         if (left && !seesAll(in, o)) {
@@ -41,6 +41,22 @@ final class Bringing {
                 ? Optional.empty()
                 : Optional.of(
                         "rule 5: " + node + " does not serve (" + o.unhealthyReason() + "): repair it, then again");
+    }
+
+    /** The recipe may have kept the product from starting, so its own phases are the reliable way. */
+    private static String joinCommands(Inputs in, String node, NodeObservation o, List<Compensation> out) {
+        String command = "'rota-agent try " + in.recipe().name() + " --config FILE --set release.version="
+                + installed(in, node, o).map(Version::text).orElse("VERSION");
+        String manual = in.observations().values().stream()
+                .filter(NodeObservation::healthy)
+                .map(NodeObservation::member)
+                .sorted()
+                .findFirst()
+                .map(peer -> ". On " + node + ", run " + command + " --set peer.member=" + peer
+                        + " --yes --phase start', then the same with '--phase join'")
+                .orElse("");
+        return manual + ". After a full-stop upgrade, use 'rota plan "
+                + in.cluster().name() + " --rollback-of " + out.get(0).rollout() + "' instead";
     }
 
     static String gone(Inputs in, String node) {

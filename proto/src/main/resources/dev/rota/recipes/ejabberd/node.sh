@@ -17,8 +17,9 @@ add_fence() {
   if [ ! -f "$fence" ]; then
     (umask 022 && mkdir -p "${fence%/*}" && store "$fence") <<EOF
 # Rota has taken this node out of service, and removes this file when it starts the node. See: rota why, rota doctor
+# Remove it yourself, and run systemctl daemon-reload, only if the node has not left its cluster.
 [Unit]
-ConditionPathExists=!$fence
+AssertPathExists=!$fence
 EOF
   fi
   unit_property DropInPaths | grep -qF "$fence" || systemctl daemon-reload
