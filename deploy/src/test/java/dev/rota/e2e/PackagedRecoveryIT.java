@@ -1,11 +1,13 @@
 package dev.rota.e2e;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import dev.rota.demo.Json;
 import dev.rota.demo.Unavailable;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
@@ -129,12 +131,14 @@ class PackagedRecoveryIT {
         assertThat(cluster.hosts().run("n1", "systemctl start ejabberd").exit()).isNotZero();
         String advice =
                 "rota-agent try ejabberd --config FILE --set release.version=23.01 --set peer.member=ejabberd@n2 --yes --phase ";
-        assertThat(cluster.rota("doctor", "chat").output()).contains(advice);
+        await().atMost(Duration.ofMinutes(1))
+                .untilAsserted(() ->
+                        assertThat(cluster.rota("doctor", "chat").output()).contains(advice));
 
         for (String phase : List.of("start", "join")) {
             cluster.sh("n1", advice.replace("FILE", "/etc/rota/agent.yaml") + phase);
         }
-        cluster.rota("doctor", "chat", "--fix").orThrow("rota doctor");
+        cluster.rota("doctor", "chat", "--fix", "--wait").orThrow("rota doctor");
 
         operator.assertIntact("23.01");
     }

@@ -89,6 +89,13 @@ class EjabberdRecipeTest {
     }
 
     @Test
+    void aMistypedSwitchIsAnErrorAndNotANo() throws IOException, InterruptedException {
+        assertThat(call("yes_or_no", "apply_sql", "true")).isEqualTo("0");
+        assertThat(call("yes_or_no", "apply_sql", "yse"))
+                .isEqualTo("error: the parameter apply_sql must be yes or no, not yse\n1");
+    }
+
+    @Test
     void logLinesAreNoPartOfAnAnswer() throws IOException, InterruptedException {
         assertThat(call("answer", "rota:begin\nejabberd@n9\nrota:say ejabberd@n1\nrota:done"))
                 .isEqualTo("ejabberd@n1\n0");

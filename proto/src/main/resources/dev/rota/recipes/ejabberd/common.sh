@@ -21,6 +21,10 @@ yes_or_no() {
 yes_or_no apply_sql "${ROTA_APPLY_SQL:-no}" && ROTA_APPLY_SQL=$choice
 yes_or_no sql_backup "${ROTA_SQL_BACKUP:-yes}" && ROTA_SQL_BACKUP=$choice
 yes_or_no validate "${ROTA_VALIDATE:-yes}" && ROTA_VALIDATE=$choice
+case ${ROTA_LAYOUT:-tree} in
+  package | installer | tree | other) ;;
+  *) fail "the parameter layout must be package, installer, tree or other, not $ROTA_LAYOUT" ;;
+esac
 
 # Replaces a file atomically and durably with standard input.
 store() {
