@@ -62,7 +62,20 @@ class RecentViewsTest {
     @ParameterizedTest
     @EnumSource(
             value = Phase.class,
-            names = {"DRAIN", "LEAVE", "STOP", "INSTALL", "MIGRATE", "RESTORE", "RELOAD", "START", "JOIN", "VERIFY"})
+            names = {
+                "DRAIN",
+                "LEAVE",
+                "STOP",
+                "INSTALL",
+                "MIGRATE",
+                "RESTORE",
+                "RELOAD",
+                "START",
+                "JOIN",
+                "VERIFY",
+                "EXPAND",
+                "CONTRACT"
+            })
     void aStepThatChangesWhatWasSeenMakesItWorthNothing(Phase phase) {
         verified();
         recent.done("chat-1", phase);
@@ -73,7 +86,20 @@ class RecentViewsTest {
     @EnumSource(
             value = Phase.class,
             mode = Mode.EXCLUDE,
-            names = {"DRAIN", "LEAVE", "STOP", "INSTALL", "MIGRATE", "RESTORE", "RELOAD", "START", "JOIN", "VERIFY"})
+            names = {
+                "DRAIN",
+                "LEAVE",
+                "STOP",
+                "INSTALL",
+                "MIGRATE",
+                "RESTORE",
+                "RELOAD",
+                "START",
+                "JOIN",
+                "VERIFY",
+                "EXPAND",
+                "CONTRACT"
+            })
     void aStepThatDoesNotLeavesItAsItIs(Phase phase) {
         verified();
         recent.done("chat-1", phase);
