@@ -3,6 +3,7 @@ package dev.rota.load.xmpp;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.rota.load.Endpoints;
 import java.io.EOFException;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -30,7 +31,8 @@ class StanzaStreamTest {
     void connect() throws IOException {
         listener = new ServerSocket(0, 1, InetAddress.getLoopbackAddress());
         stream = StanzaStream.connect(
-                new InetSocketAddress(InetAddress.getLoopbackAddress(), listener.getLocalPort()), "localhost");
+                Endpoints.of(new InetSocketAddress(InetAddress.getLoopbackAddress(), listener.getLocalPort())),
+                "localhost");
         server = listener.accept();
         write(HEADER);
         assertThat(stream.open().name()).isEqualTo("features");
