@@ -70,8 +70,7 @@ final class AddReleaseCommand extends RemoteCommand {
     String sha256 = "";
 
     @ArgGroup
-    @Nullable
-    Judgement judgement;
+    @Nullable Judgement judgement;
 
     @Option(
             names = "--reason",
@@ -88,8 +87,7 @@ final class AddReleaseCommand extends RemoteCommand {
     String follows = "";
 
     @Option(names = "--date", paramLabel = "YYYY-MM-DD", description = "The day the release came out.")
-    @Nullable
-    LocalDate date;
+    @Nullable LocalDate date;
 
     @Option(
             names = "--notes",

@@ -32,8 +32,7 @@ final class ArtifactSource {
             names = "--url",
             paramLabel = "URL",
             description = "The artifact's http or https address; it is fetched and verified here. Needs --sha256.")
-    @Nullable
-    String url;
+    @Nullable String url;
 
     private @Nullable ReleaseBundle bundle;
 
