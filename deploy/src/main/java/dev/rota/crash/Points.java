@@ -1,5 +1,6 @@
 package dev.rota.crash;
 
+import dev.rota.demo.RecipeSource;
 import dev.rota.demo.Until;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -70,9 +71,9 @@ public final class Points {
         if (!script.toFile().setExecutable(true)) {
             throw new IOException("cannot make " + script + " executable");
         }
-        Path builtIn = repository.resolve("proto/src/main/resources/dev/rota/recipes/" + product + ".yaml");
+        String builtIn = RecipeSource.read(repository, product);
         Files.createDirectories(recipes());
-        Files.writeString(recipes().resolve(product + ".yaml"), recipe(change.apply(Files.readString(builtIn))));
+        Files.writeString(recipes().resolve(product + ".yaml"), recipe(change.apply(builtIn)));
     }
 
     /** Directory with the changed recipe. */

@@ -31,8 +31,7 @@ final class Damage {
     /** Writes the recipe of a product whose modules are beams. */
     Damage(Path repository, Path directory, String product) throws IOException {
         this.directory = Files.createDirectories(directory.resolve("damage"));
-        String recipe =
-                Files.readString(repository.resolve("proto/src/main/resources/dev/rota/recipes/" + product + ".yaml"));
+        String recipe = RecipeSource.read(repository, product);
         Matcher load = LOAD.matcher(recipe);
         if (!load.find()) {
             throw new IOException("the recipe " + product + " has no phase that loads modules");

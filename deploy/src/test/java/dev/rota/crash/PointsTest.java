@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.rota.contract.Phase;
 import dev.rota.contract.Recipe;
 import dev.rota.contract.RecipeLoader;
+import dev.rota.contract.Recipes;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -22,9 +23,9 @@ class PointsTest {
         Points points = new Points(REPOSITORY, directory, product, place, text -> text);
         Path file = points.recipes().resolve(product + ".yaml");
         Recipe with = RecipeLoader.load(Files.readString(file), file.toString());
-        Path builtIn = REPOSITORY.resolve("proto/src/main/resources/dev/rota/recipes/" + product + ".yaml");
-        Recipe without = RecipeLoader.load(Files.readString(builtIn), builtIn.toString());
+        Recipe without = Recipes.load(null).find(product).orElseThrow();
 
+        assertThat(with.scripts()).isEqualTo(without.scripts());
         assertThat(with.phases().keySet()).isEqualTo(without.phases().keySet());
         for (Phase phase : with.phases().keySet()) {
             assertThat(with.phase(phase, false).orElseThrow().actions())
