@@ -30,7 +30,9 @@ class PackagedDnfIT extends PackageActionContract {
     @Test
     void aRepositoryThatRequiresSignaturesIsObeyed() throws IOException, InterruptedException {
         sh("sed -i s/gpgcheck=0/gpgcheck=1/ /etc/yum.repos.d/test.repo");
+        assertThat(failure("step stage 1.0 2.0 shop=2.0")).contains("gpgkey").doesNotContain("password");
 
+        sh("echo gpgkey=file:///dev/null >> /etc/yum.repos.d/test.repo");
         assertThat(failure("step stage 1.0 2.0 shop=2.0")).contains("GPG check FAILED");
     }
 }

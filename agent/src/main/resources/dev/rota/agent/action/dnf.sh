@@ -45,7 +45,8 @@ op_available() { run_dnf -q repoquery --arch "$native,noarch" --qf 'rota: %{evr}
 op_resolve() {
     local plan
     translate "$@"
-    plan=$(run_dnf --assumeno --best --allowerasing install "${specs[@]}" 2>&1) || [[ $plan == *'Transaction Summary'* ]] || fail "$plan"
+    plan=$(run_dnf --assumeno --best --allowerasing install "${specs[@]}" 2>&1) || [[ $plan == *'Transaction Summary'* ]] ||
+        fail "${plan%%Problem repository:*}" # what follows is the repository's whole configuration, with its passwords
     awk "$awk_library"'
         /^[^ ]/ { section = /^(Installing|Upgrading|Downgrading).*:$/ ? "install" : /^Removing.*:$/ ? "remove" : ""; n = 0; next }
         section == "" { next }
@@ -118,11 +119,14 @@ restore_package_settings() {
 
 # rpm reports success when %post fails, so its output is checked as well.
 install_files() {
-    local upgrade=(rpm --upgrade --verbose --oldpackage --replacepkgs)
+    local name upgrade=(rpm --upgrade --verbose --oldpackage --replacepkgs)
     # rpm removes obsoleted packages itself.
     if [ ${#removals[@]} != 0 ] && ! "${upgrade[@]}" --test "$@" &> /dev/null; then guarded rpm --erase --nodeps "${removals[@]/:/.}"; fi
     guarded "${upgrade[@]}" "$@" 2>&1 | tee "$state/log"
     if grep -qE '%post(trans)?\(.*scriptlet failed' "$state/log"; then exit 1; fi
+    for name in "${removals[@]}"; do
+        if rpm --query --quiet "${name/:/.}"; then optional+=("$name"); fi
+    done
     if [ ${#optional[@]} != 0 ] && rpm --erase --test "${optional[@]/:/.}"; then guarded rpm --erase "${optional[@]/:/.}"; fi
     [ ${#automatic[@]} = 0 ] || run_dnf -q --disablerepo='*' mark remove "${automatic[@]/:/.}"
 }
