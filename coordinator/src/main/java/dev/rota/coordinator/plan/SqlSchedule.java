@@ -176,7 +176,7 @@ final class SqlSchedule {
                         : Optional.empty());
     }
 
-    /** Statements are sent one by one, so a block that sets up a session or a transaction must be run as a whole by a person. */
+    /** Statements are sent one by one, so a block that sets up a session or a transaction must be run manually, as a whole. */
     private static Optional<String> blockProblem(Finding f, Hop hop, NotesAtHand notes) {
         if (notes.releaseOf(f).filter(v -> SchemaHazards.between(v, hop)).isEmpty()) {
             return Optional.of("it is not in the notes of a release of this hop");

@@ -40,7 +40,7 @@ interface Planning {
     /** Makes the plan on another thread; what it needs of the state is taken now, after the nodes were looked at. */
     BiFunction<PlanInputs, PlanRequest, PlanResult> planner() throws Refusal;
 
-    /** What the operator is told when the planner refuses. */
+    /** The error to report when the planner refuses. */
     default Refusal refusal(PlanResult.Refused no) throws Refusal {
         return Refusal.of(no);
     }

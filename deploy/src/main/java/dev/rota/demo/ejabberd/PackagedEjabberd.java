@@ -24,7 +24,7 @@ import java.util.Optional;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/** An ejabberd cluster installed from packages on systemd hosts. The agents are told nothing about its layout or storage. */
+/** An ejabberd cluster installed from packages on systemd hosts. The agents discover its layout and storage. */
 public final class PackagedEjabberd implements Product, Reloadable {
     private static final String REPACKAGED = "23.04";
 

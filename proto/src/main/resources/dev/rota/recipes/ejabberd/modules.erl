@@ -165,7 +165,7 @@ Before = fun(M) ->
     end
 end,
 
-%% On the way back only what is not as it was; otherwise all whose file is another one than what runs.
+%% A rollback loads only the modules that the reload changed; a reload loads all whose file differs from the running code.
 Outdated = fun(M) ->
     File = Hex(Digest(Place(M))),
     case {Command, Before(M), Hex(Running(M))} of
