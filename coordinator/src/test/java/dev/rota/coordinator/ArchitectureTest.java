@@ -60,6 +60,8 @@ class ArchitectureTest {
                             "java.util.function",
                             "java.util.stream",
                             "java.time",
+                            "org.pcollections",
+                            "com.google.common.collect",
                             "org.jspecify.annotations"))
                     .or(resideInAnyPackage(PARSING))
                     .or(resideInAPackage("org.dmfs..")));
