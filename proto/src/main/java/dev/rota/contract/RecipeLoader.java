@@ -7,13 +7,15 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.CharacterCodingException;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.AccessDeniedException;
 import java.nio.file.Files;
+import java.nio.file.InvalidPathException;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 
 /** Loads recipes; a recipe that is loaded keeps every rule of {@code deploy/doc/recipes.md}. */
 public final class RecipeLoader {
-    private static final int MAX_BYTES = 1024 * 1024;
+    static final int MAX_BYTES = 1024 * 1024;
 
     private RecipeLoader() {}
 
@@ -24,36 +26,74 @@ public final class RecipeLoader {
      * @throws ConfigException listing every problem with file, line and column
      */
     public static Recipe load(String text, String sourceName) {
+        return load(text, sourceName, path -> {
+            throw new IOException("this recipe was not read from a directory");
+        });
+    }
+
+    static Recipe load(String text, String sourceName, ScriptReader.Directory directory) {
         YamlNode root = YamlDocument.parse(text, sourceName);
-        Recipe recipe = new RecipeReader(root).read(Digest.sha256(text.getBytes(StandardCharsets.UTF_8)), sourceName);
+        Recipe recipe = new RecipeReader(root).read(text, sourceName, directory);
         root.problems().throwIfAny();
         return recipe;
     }
 
     /**
-     * Loads a recipe from a UTF-8 file of at most 1 MB.
+     * Loads a recipe from a UTF-8 file and the script files it names, at most 1 MB together. The digest covers all of them.
      *
      * @throws ConfigException listing every problem, also when the file cannot be read
      */
     public static Recipe load(Path file) {
-        return load(text(file), file.toString());
+        return load(text(file), file.toString(), path -> script(file, path));
     }
 
     /** The text of such a file. */
     static String text(Path file) {
-        String at = file + ":1:1";
         try {
-            if (Files.size(file) > MAX_BYTES) {
-                throw new ConfigException(at, "the file is larger than 1 MB");
-            }
-            ByteBuffer bytes = ByteBuffer.wrap(Files.readAllBytes(file));
-            return StandardCharsets.UTF_8.newDecoder().decode(bytes).toString();
-        } catch (CharacterCodingException e) {
-            throw new ConfigException(at, "the file is not UTF-8 text", e);
-        } catch (NoSuchFileException e) {
-            throw new ConfigException(at, "there is no such file", e);
+            return read(file);
         } catch (IOException e) {
-            throw new ConfigException(at, "the file cannot be read: " + e, e);
+            throw new ConfigException(file + ":1:1", String.valueOf(e.getMessage()), e);
         }
+    }
+
+    private static String script(Path recipe, String path) throws IOException {
+        Path relative;
+        try {
+            relative = Path.of(path).normalize();
+        } catch (InvalidPathException e) {
+            throw new IOException("not a valid path: " + e.getReason(), e);
+        }
+        if (relative.isAbsolute() || relative.startsWith("..")) {
+            throw new IOException("the path must be relative and stay inside the recipe's directory");
+        }
+        Path file = recipe.resolveSibling(relative);
+        if (Files.exists(file)) {
+            Path target = file.toRealPath();
+            if (!target.startsWith(recipe.resolveSibling(".").toRealPath())) {
+                throw new IOException("a link leads out of the recipe's directory, to " + target);
+            }
+            if (!Files.isRegularFile(target)) {
+                throw new IOException("this is not a regular file");
+            }
+        }
+        return read(file);
+    }
+
+    private static String read(Path file) throws IOException {
+        try {
+            if (Files.size(file) <= MAX_BYTES) {
+                ByteBuffer bytes = ByteBuffer.wrap(Files.readAllBytes(file));
+                return StandardCharsets.UTF_8.newDecoder().decode(bytes).toString();
+            }
+        } catch (CharacterCodingException e) {
+            throw new IOException("the file is not UTF-8 text", e);
+        } catch (NoSuchFileException e) {
+            throw new IOException("there is no such file", e);
+        } catch (AccessDeniedException e) {
+            throw new IOException("the file cannot be read by this user", e);
+        } catch (IOException e) {
+            throw new IOException("the file cannot be read: " + e, e);
+        }
+        throw new IOException("the file is larger than 1 MB");
     }
 }

@@ -2,6 +2,7 @@ package dev.rota.contract;
 
 import dev.rota.contract.yaml.YamlMap;
 import dev.rota.contract.yaml.YamlNode;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -50,7 +51,7 @@ final class RecipeReader {
     }
 
     /** The recipe as far as it could be read; it must not be used when there are problems. */
-    Recipe read(String digest, String source) {
+    Recipe read(String text, String source, ScriptReader.Directory directory) {
         root.allowOnly(
                 "format",
                 "recipe",
@@ -91,9 +92,14 @@ final class RecipeReader {
                 version.get("series").map(n -> n.integer(1, MAX_SERIES)).orElse(DEFAULT_SERIES);
         boolean membersKnown = root.get("members").filter(node -> !isNone(node)).isPresent();
         QueryReader queries = new QueryReader(templates);
+        Map<String, String> texts = scripts.map(map -> ScriptReader.read(map, directory)).orElse(Map.of());
+        byte[] whole = ScriptReader.inline(text, root, texts).getBytes(StandardCharsets.UTF_8);
+        if (whole.length > RecipeLoader.MAX_BYTES) {
+            scripts.ifPresent(map -> map.problem("the recipe and its scripts together are larger than 1 MB"));
+        }
         Recipe recipe = new Recipe(
                 name(),
-                digest,
+                Digest.sha256(whole),
                 source,
                 root.get("about").map(YamlNode::string).orElse(""),
                 clustered,
@@ -128,7 +134,7 @@ final class RecipeReader {
                         .orElse(Map.of()),
                 new Recipe.Watching(between()),
                 root.get("modules").map(new ModulesReader(templates, membersKnown)::read),
-                root.get("scripts").map(ScriptReader::read).orElse(Map.of()),
+                texts,
                 new Recipe.Installation(
                         root.get("discover").map(n -> queries.each(n, "name", "value")),
                         root.get("survey").map(n -> queries.each(n, "name", "value")),

@@ -1,18 +1,20 @@
 package dev.rota.contract;
 
 import dev.rota.contract.yaml.ConfigException;
+import dev.rota.contract.yaml.YamlDocument;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -23,11 +25,16 @@ public final class Recipes {
 
     private static final List<String> BUILT_IN =
             List.of("appcircle", "ejabberd", "mattermost", "nextcloud", "sample", "seafile", SYSTEM);
-    private static final Pattern INCLUDE = Pattern.compile("!include (\\S+)$", Pattern.MULTILINE);
+
+    /** Resource directories with the built-in recipes of earlier releases, newest first. Their files never change. */
+    private static final List<String> RELEASED = List.of("released/1/");
+
+    private static final String RESOURCES = "/dev/rota/recipes/";
     private static final String SUFFIX = ".yaml";
     private static final String BUILT_IN_SOURCE = "built-in ";
 
     private final Map<String, Recipe> byName;
+    private final Map<String, List<Recipe>> revisions = new ConcurrentHashMap<>();
 
     private Recipes(Map<String, Recipe> byName) {
         this.byName = byName;
@@ -42,7 +49,7 @@ public final class Recipes {
      */
     public static Recipes load(@Nullable Path directory) {
         Map<String, Recipe> byName = new TreeMap<>();
-        BUILT_IN.forEach(name -> byName.put(name, builtIn(name)));
+        BUILT_IN.forEach(name -> byName.put(name, builtIn("", name)));
         List<ConfigException> broken = new ArrayList<>();
         for (Path file : directory == null ? List.<Path>of() : files(directory)) {
             try {
@@ -63,6 +70,36 @@ public final class Recipes {
         return Optional.ofNullable(byName.get(name));
     }
 
+    /** The revision of a recipe with that digest, if it is one of its {@link #revisions}. */
+    public Optional<Recipe> find(String name, String digest) {
+        Predicate<Recipe> wanted = recipe -> recipe.digest().equals(digest);
+        return find(name).filter(wanted).or(() -> revisions(name).stream().filter(wanted).findFirst());
+    }
+
+    /**
+     * The recipe of that name, then the different revisions that earlier releases of Rota shipped, newest first. An operator's recipe has
+     * no earlier revisions, even if it replaces a built-in one.
+     */
+    public List<Recipe> revisions(String name) {
+        return find(name)
+                .map(current -> revisions.computeIfAbsent(name, unused -> loadRevisions(current)))
+                .orElse(List.of());
+    }
+
+    private static List<Recipe> loadRevisions(Recipe current) {
+        if (!isBuiltIn(current)) {
+            return List.of(current);
+        }
+        Map<String, Recipe> byDigest = new LinkedHashMap<>(Map.of(current.digest(), current));
+        for (String release : RELEASED) {
+            if (Recipes.class.getResource(RESOURCES + release + current.name() + SUFFIX) != null) {
+                Recipe earlier = builtIn(release, current.name());
+                byDigest.putIfAbsent(earlier.digest(), earlier);
+            }
+        }
+        return List.copyOf(byDigest.values());
+    }
+
     /** The recipe {@link #SYSTEM}. */
     public Recipe system() {
         return find(SYSTEM).orElseThrow(() -> new IllegalStateException("there is no recipe " + SYSTEM));
@@ -78,9 +115,12 @@ public final class Recipes {
         return List.copyOf(byName.values());
     }
 
-    /** The file of a recipe as it is written, with its comments. */
+    /** The text of a recipe with its comments and its script files inlined. A copy of it is a complete recipe with the same digest. */
     public static String text(Recipe recipe) {
-        return isBuiltIn(recipe) ? builtInText(recipe.name()) : RecipeLoader.text(Path.of(recipe.source()));
+        String written = isBuiltIn(recipe)
+                ? resource(recipe.source().substring(BUILT_IN_SOURCE.length()))
+                : RecipeLoader.text(Path.of(recipe.source()));
+        return ScriptReader.inline(written, YamlDocument.parse(written, recipe.source()).map(), recipe.scripts());
     }
 
     /**
@@ -92,19 +132,13 @@ public final class Recipes {
         return resource("new.txt").replace("NAME", name);
     }
 
-    private static Recipe builtIn(String name) {
-        return RecipeLoader.load(builtInText(name), BUILT_IN_SOURCE + name + SUFFIX);
-    }
-
-    /** Inlines the script files, so that the digest covers them and a copy of the text is a complete recipe. */
-    private static String builtInText(String name) {
-        return INCLUDE.matcher(resource(name + SUFFIX))
-                .replaceAll(file -> Matcher.quoteReplacement(
-                        "|\n" + resource(file.group(1)).stripTrailing().replaceAll("(?m)^(?=.)", "    ")));
+    private static Recipe builtIn(String directory, String name) {
+        String file = directory + name + SUFFIX;
+        return RecipeLoader.load(resource(file), BUILT_IN_SOURCE + file, path -> resource(directory + path));
     }
 
     private static String resource(String name) {
-        String resource = "/dev/rota/recipes/" + name;
+        String resource = RESOURCES + name;
         try (InputStream in = Recipes.class.getResourceAsStream(resource)) {
             if (in == null) {
                 throw new IllegalStateException(resource + " is missing from this installation");

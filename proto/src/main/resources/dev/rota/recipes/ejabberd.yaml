@@ -366,20 +366,20 @@ modules:
         - title: what ran before runs again
           run: [sh, "${script.modules}", prove-back, "${reloads}/${rollout.id}", "${module.names}", ""]
 scripts:
-  common: !include ejabberd/common.sh
-  prelude-erl: !include ejabberd/prelude.erl
-  discover: !include ejabberd/discover.sh
-  node: !include ejabberd/node.sh
-  status-erl: !include ejabberd/status.erl
-  tables-erl: !include ejabberd/tables.erl
-  cluster-erl: !include ejabberd/cluster.erl
-  clients-erl: !include ejabberd/clients.erl
-  preflight: !include ejabberd/preflight.sh
-  preflight-erl: !include ejabberd/preflight.erl
-  installer: !include ejabberd/installer.sh
-  backup: !include ejabberd/backup.sh
-  backup-erl: !include ejabberd/backup.erl
-  database: !include ejabberd/database.sh
-  database-erl: !include ejabberd/database.erl
-  modules: !include ejabberd/modules.sh
-  modules-erl: !include ejabberd/modules.erl
+  common: {file: ejabberd/common.sh}
+  prelude-erl: {file: ejabberd/prelude.erl}
+  discover: {file: ejabberd/discover.sh}
+  node: {file: ejabberd/node.sh}
+  status-erl: {file: ejabberd/status.erl}
+  tables-erl: {file: ejabberd/tables.erl}
+  cluster-erl: {file: ejabberd/cluster.erl}
+  clients-erl: {file: ejabberd/clients.erl}
+  preflight: {file: ejabberd/preflight.sh}
+  preflight-erl: {file: ejabberd/preflight.erl}
+  installer: {file: ejabberd/installer.sh}
+  backup: {file: ejabberd/backup.sh}
+  backup-erl: {file: ejabberd/backup.erl}
+  database: {file: ejabberd/database.sh}
+  database-erl: {file: ejabberd/database.erl}
+  modules: {file: ejabberd/modules.sh}
+  modules-erl: {file: ejabberd/modules.erl}

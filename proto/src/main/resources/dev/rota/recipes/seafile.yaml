@@ -353,7 +353,7 @@ rollback:
         run: [echo, "the data of the backup are back; once the server runs, ${top}/seafile-server-latest/seaf-fsck.sh tells whether every library is whole. Professional edition: build the search index anew, unless pro-data was in the backup (search_index)"]
       - remove: {paths: ["${top}/rota/restored"]}
 scripts:
-  units: !include seafile/units.sh
+  units: {file: seafile/units.sh}
   needs: |
     # sh needs TOP CONF DATABASES FROM TO WEB-CONFIG PACKAGE: what the upgrade scripts and the new release refuse to do without
     top=$1 conf=$2 databases=$3 from=$4 to=$5 web_config=$6 package=$7

@@ -1,0 +1,163 @@
+format: 1
+recipe: sample
+about: The replicated key-value store that comes with Rota, for demonstrations and tests.
+version:
+  detect: {http: {get: "${url}/version"}, capture: '"version":"(?<version>[0-9.]+)"'}
+path:
+  rule: consecutive-for-soft            # neighbours in this list speak a common protocol, others do not
+  releases: ["1.0", "1.1", "1.2", "2.0"]
+full_stop: {strategy: stop-all}
+parameters:
+  root:     {default: /opt/sample, about: "The node's directory: releases, current, node.properties, data."}
+  address:  {default: "127.0.0.1:7800", about: Host and port the node listens on.}
+  url:      {default: "http://${address}", about: The same as an address.}
+  balancer: {default: "http://127.0.0.1:7799", about: Admin address of the load balancer in front of the cluster.}
+  ctl:      {default: "${root}/current/bin/samplectl", about: "The product's command line."}
+  pid:      {default: "${root}/run/sample.pid", about: "File with the process id of the node's process."}
+members:   {http: {get: "${url}/members"}, each: '^(?<member>\S+)$'}
+replicas:  {http: {get: "${url}/replicas"}, each: '^(?<name>\S+) (?<value>\d+)$'}
+health:
+  - http: {get: "${url}/ready"}
+installed: "${root}/current"
+phases:
+  stage:
+    do:
+      - fetch: artifact
+      - unpack: {from: "${artifact.file}", to: "${root}/releases/${release.version}"}
+  check:
+    within: 30s
+    do:
+      - title: room for another release
+        wait: true
+        until: [{free: "${root}", at_least: 50MB}]
+        within: 1s
+      - title: the node finds itself fit
+        run: ["${ctl}", "${root}", check]
+  backup:
+    within: 1m
+    do:
+      - title: write all entries to a file
+        run: ["${ctl}", "${root}", backup, "${backup.dir}/entries.dump", "${hop.id}/${node.name}/backup"]
+        unless: [{file: "${backup.dir}/entries.dump"}]
+      - title: the file can be read
+        run: ["${ctl}", "${root}", check-backup, "${backup.dir}/entries.dump"]
+      - archive: {paths: ["${backup.dir}/entries.dump", "${root}/node.properties"], to: "${backup.dir}/backup.tar.gz"}
+  drain:
+    within: 30s
+    do:
+      - title: take the node out of the balancer
+        http: {post: "${balancer}/drain?${node.member}"}
+        unless: [{http: {get: "${balancer}/backends", expect: ['^${node.member} drained 0$']}}]
+        until:  [{http: {get: "${balancer}/backends", expect: ['^${node.member} drained 0$']}}]
+  leave:
+    on: peer
+    within: 1m
+    do:
+      - title: leave the cluster, which erases the node's data
+        run: ["${ctl}", "${root}", leave, "${node.member}", "${hop.id}/${node.name}/leave"]
+        unless: [{members: {lacks: "${node.member}"}}]
+        until:  [{members: {lacks: "${node.member}"}}]
+  stop:
+    within: 30s
+    do:
+      - service: {stop: "${pid}"}
+        unless: [{process: {pid: "${pid}", runs: false}}, {tcp: "${address}", open: false}]
+        until:  [{process: {pid: "${pid}", runs: false}}, {tcp: "${address}", open: false}]
+  install:
+    within: 30s
+    do:
+      - link: {path: "${root}/current", to: "${root}/releases/${release.version}"}
+  start:
+    within: 30s
+    do:
+      - title: end what is left of an earlier try
+        service: {stop: "${pid}"}
+        unless: [{version: "${release.version}"}]
+      - service: {start: ["${root}/current/bin/sampled", "${root}"], pid: "${pid}", log: "${root}/log/sample.log", dir: "${root}"}
+        unless: [{process: {pid: "${pid}", runs: true}}, {version: "${release.version}"}]
+        until:  [{process: {pid: "${pid}", runs: true}}, {version: "${release.version}"}]
+        within: 20s
+  join:
+    within: 1m
+    do:
+      - title: join the cluster and copy everything from the peer
+        run: ["${ctl}", "${root}", join, "${peer.member}", "${hop.id}/${node.name}/join"]
+        unless: [{members: {has: "${peer.member}"}}]
+        until:  [{members: {has: "${peer.member}"}}, {http: {get: "${url}/ready"}}]
+  verify:
+    within: 30s
+    do:
+      - title: the new release answers
+        wait: true
+        until: [{version: "${release.version}"}]
+  undrain:
+    within: 30s
+    do:
+      - title: put the node back into the balancer
+        http: {post: "${balancer}/undrain?${node.member}"}
+        unless: [{http: {get: "${balancer}/backends", expect: ['^${node.member} up ']}}]
+        until:  [{http: {get: "${balancer}/backends", expect: ['^${node.member} up ']}}]
+  cleanup:
+    within: 1m
+    do:
+      - remove: {paths: ["${root}/releases"], keep: 3}
+rollback:
+  restore:
+    within: 1m
+    estimate: 1s
+    do:
+      - title: unpack the backup
+        restore: {from: "${backup.dir}/backup.tar.gz", to: "${root}/restored"}
+      - title: put its entries in the place of all that is there
+        run: ["${ctl}", "${root}", restore, "${root}/restored/entries.dump", "${hop.id}/${node.name}/restore"]
+      - title: remove the unpacked backup
+        remove: {paths: ["${root}/restored"]}
+modules:
+  list:
+    http: {post: "${url}/admin/modules/list", body: "names=${module.names}\nartifact=${artifact.file}"}
+    each: '^module (?<name>\S+) loaded=(?<loaded>\w*) installed=(?<installed>\w*) offered=(?<offered>\w*) change=(?<change>\w+) ?(?<detail>.*)$'
+  phases:
+    stage:
+      within: 1m
+      do:
+        - fetch: artifact
+    check:
+      within: 30s
+      do:
+        - title: the modules can be loaded
+          http: {post: "${url}/admin/modules/check", body: "names=${module.names}\nartifact=${artifact.file}"}
+    install:
+      within: 30s
+      do:
+        - title: put the new files in place and keep the old ones
+          http: {post: "${url}/admin/modules/install", body: "names=${module.names}\nartifact=${artifact.file}\nkept=${root}/reloads/${rollout.id}"}
+    reload:
+      within: 30s
+      do:
+        - title: load them, all or none
+          http: {post: "${url}/admin/modules/load", body: "names=${module.names}"}
+    verify:
+      within: 30s
+      do:
+        - title: what runs is what the files hold
+          http: {post: "${url}/admin/modules/prove", body: "names=${module.names}\nartifact=${artifact.file}"}
+    cleanup:
+      within: 30s
+      do:
+        - remove: {paths: ["${root}/reloads"], keep: 3}
+  rollback:
+    install:
+      within: 30s
+      do:
+        - title: put the old files back
+          http: {post: "${url}/admin/modules/restore", body: "names=${module.names}\nkept=${root}/reloads/${rollout.id}"}
+    reload:
+      within: 30s
+      do:
+        - title: load what ran before
+          http: {post: "${url}/admin/modules/load-back", body: "names=${module.names}\nkept=${root}/reloads/${rollout.id}"}
+    verify:
+      within: 30s
+      do:
+        - title: what runs is what the files hold
+          http: {post: "${url}/admin/modules/prove", body: "names=${module.names}"}
