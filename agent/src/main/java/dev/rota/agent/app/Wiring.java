@@ -11,6 +11,8 @@ import dev.rota.agent.job.Subjects;
 import dev.rota.contract.Recipe;
 import java.io.IOException;
 import java.time.Clock;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.SynchronousQueue;
@@ -80,7 +82,11 @@ final class Wiring {
 
     /** Contexts for what is about the product, and for what is about the operating system. */
     static Subjects subjects(Settings settings, ArtifactSource source) throws IOException {
-        return new Subjects(contexts(settings, source), Optional.of(contexts(settings, settings.system(), source)));
+        List<Contexts> earlier = new ArrayList<>();
+        for (Settings.Handling revision : settings.earlier()) {
+            earlier.add(contexts(settings, revision, source));
+        }
+        return new Subjects(contexts(settings, source), Optional.of(contexts(settings, settings.system(), source)), earlier);
     }
 
     private static Contexts contexts(Settings settings, Settings.Handling handling, ArtifactSource source)

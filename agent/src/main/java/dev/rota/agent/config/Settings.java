@@ -18,6 +18,7 @@ import java.util.TreeMap;
  * @param parameters the recipe's parameters with their values
  * @param configured those of them that the file sets
  * @param system how the host's packages are updated, with the values of that recipe's parameters
+ * @param earlier earlier revisions of both recipes that accept the configured parameters, with those parameters
  * @param keepBackups of so many hops the backups are kept, at least 1
  */
 public record Settings(
@@ -29,6 +30,7 @@ public record Settings(
         Map<String, String> parameters,
         Map<String, String> configured,
         Handling system,
+        List<Handling> earlier,
         Limits limits,
         int keepBackups) {
     /** A recipe with the values of its parameters. */

@@ -118,6 +118,10 @@ public final class SettingsLoader {
         recipe.filter(r -> parameters.keySet().containsAll(r.parameters().keySet()))
                 .ifPresent(r -> checks.user(map.at("recipe"), Settings.user(r, node, parameters), problems));
         throwAll(problems, others);
+        List<Handling> earlier = earlier(recipes.orElseThrow(), recipe.orElseThrow().name(), node, configured("parameters", map));
+        if (!recipe.orElseThrow().name().equals(Recipes.SYSTEM)) {
+            earlier.addAll(earlier(recipes.orElseThrow(), Recipes.SYSTEM, node, configured("system", map)));
+        }
         return new Settings(
                 node,
                 coordinators,
@@ -127,8 +131,23 @@ public final class SettingsLoader {
                 parameters,
                 configured("parameters", map),
                 system.orElseThrow(),
+                List.copyOf(earlier),
                 limits,
                 keepBackups);
+    }
+
+    /** A revision that would ignore a configured parameter, or miss a required one, was not written for this installation. */
+    private static List<Handling> earlier(Recipes recipes, String name, String node, Map<String, String> configured) {
+        List<Recipe> revisions = recipes.revisions(name);
+        List<Handling> usable = new ArrayList<>();
+        for (Recipe revision : revisions.stream().skip(1).toList()) {
+            Problems problems = new Problems();
+            var unused = Parameters.resolve(revision, node, configured, parameter -> parameter, problems);
+            if (problems.isEmpty()) {
+                usable.add(new Handling(revision, configured));
+            }
+        }
+        return usable;
     }
 
     private static void throwAll(Problems problems, List<ConfigException> others) {

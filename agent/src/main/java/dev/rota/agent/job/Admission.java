@@ -7,6 +7,7 @@ import dev.rota.agent.file.Space;
 import dev.rota.agent.step.Code;
 import dev.rota.agent.step.Verdict;
 import dev.rota.contract.Recipe;
+import dev.rota.contract.Recipes;
 import dev.rota.contract.Values;
 import dev.rota.contract.Work;
 import dev.rota.wire.agent.v1.RunStep;
@@ -35,7 +36,11 @@ final class Admission {
                     Code.RECIPE_MISMATCH,
                     "the coordinator means recipe " + order.getRecipe() + " with digest " + order.getRecipeDigest()
                             + "; this agent has " + recipe.name() + " with " + recipe.digest() + " from "
-                            + recipe.source());
+                            + recipe.source()
+                            + (Recipes.isBuiltIn(recipe)
+                                    ? "; it runs the revision of an earlier release only if its configuration sets"
+                                            + " every parameter that revision requires, and none added since"
+                                    : ""));
         }
         Optional<Recipe.PhaseSpec> found = Contexts.phase(recipe, id, order);
         if (found.isEmpty()) {

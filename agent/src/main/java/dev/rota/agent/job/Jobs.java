@@ -90,11 +90,7 @@ public final class Jobs implements AutoCloseable {
         this.stale = new StaleModules(contexts.places());
         this.moduleSteps = new ModuleSteps(stale);
         this.modules = new ModuleLists(subjects, actions, prefetcher, stale);
-        contexts.writeFiles();
-        if (subjects.system().isPresent()) {
-            subjects.system().get().writeFiles();
-        }
-        ScriptFiles.retain(subjects.recipes(), contexts.places());
+        subjects.writeFiles();
     }
 
     /** Goes on with every step that an earlier agent process left unfinished. */
@@ -165,7 +161,7 @@ public final class Jobs implements AutoCloseable {
             directory.result().ifPresent(listener::ended);
             return Optional.empty();
         }
-        Optional<Verdict> refusal = new Admission(subjects.of(order.getRecipe())).refusal(id, order);
+        Optional<Verdict> refusal = new Admission(subjects.of(order.getRecipe(), order.getRecipeDigest())).refusal(id, order);
         if (refusal.isEmpty()) {
             refusal = underWay(id);
         }
@@ -245,7 +241,7 @@ public final class Jobs implements AutoCloseable {
 
     private JobState.Finished carryOut(JobId id, JobDirectory directory, RunStep order)
             throws IOException, InterruptedException {
-        Contexts about = subjects.of(order.getRecipe());
+        Contexts about = subjects.of(order.getRecipe(), order.getRecipeDigest());
         Recipe recipe = about.recipe();
         Optional<Recipe.PhaseSpec> found = Contexts.phase(recipe, id, order);
         if (found.isEmpty() || !order.getRecipeDigest().equals(recipe.digest())) {
@@ -318,6 +314,11 @@ public final class Jobs implements AutoCloseable {
             return Optional.of(
                     Verdict.failed(Code.IO_ERROR, String.valueOf(e.getMessage()), "write the release to the disk", ""));
         }
+    }
+
+    /** The recipes that steps may name. */
+    public Subjects subjects() {
+        return subjects;
     }
 
     /** What can be loaded again while the product runs. */

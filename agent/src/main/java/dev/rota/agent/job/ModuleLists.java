@@ -54,7 +54,7 @@ public final class ModuleLists {
 
     /** Asks the product; the answer has the code of what went wrong, if anything did. Takes three minutes at most, and as long for each that waits. */
     public ModuleList list(ListModules request) throws InterruptedException {
-        Contexts contexts = subjects.of(request.getRecipe());
+        Contexts contexts = subjects.of(request.getRecipe(), request.getRecipeDigest());
         if (!request.getRecipe().isEmpty()
                 && !(contexts.recipe().name().equals(request.getRecipe())
                         && contexts.recipe().digest().equals(request.getRecipeDigest()))) {

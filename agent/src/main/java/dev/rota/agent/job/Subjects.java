@@ -1,6 +1,6 @@
 package dev.rota.agent.job;
 
-import dev.rota.contract.Recipe;
+import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -9,16 +9,21 @@ import java.util.stream.Stream;
  * What steps of this node may be about, each with a recipe of its own.
  *
  * @param system the packages of the operating system; absent: this agent leaves them alone
+ * @param earlier earlier revisions of both recipes
  */
-public record Subjects(Contexts product, Optional<Contexts> system) {
+public record Subjects(Contexts product, Optional<Contexts> system, List<Contexts> earlier) {
     /** The product alone. */
     public static Subjects of(Contexts product) {
-        return new Subjects(product, Optional.empty());
+        return new Subjects(product, Optional.empty(), List.of());
     }
 
-    /** What the recipe of that name is about: the product, unless it is the system's. */
-    Contexts of(String recipe) {
-        return system.filter(s -> s.recipe().name().equals(recipe)).orElse(product);
+    /** The revision with that digest. Without one, the newest: of the system's recipe if that is named, else of the product's. */
+    public Contexts of(String recipe, String digest) {
+        return earlier.stream()
+                .filter(c -> c.recipe().name().equals(recipe) && c.recipe().digest().equals(digest))
+                .findFirst()
+                .or(() -> system.filter(s -> s.recipe().name().equals(recipe)))
+                .orElse(product);
     }
 
     /** Whether that is about the operating system and not about the product. */
@@ -27,10 +32,21 @@ public record Subjects(Contexts product, Optional<Contexts> system) {
                 && !product.recipe().name().equals(recipe);
     }
 
-    List<Recipe> recipes() {
-        return Stream.concat(Stream.of(product), system.stream())
-                .map(Contexts::recipe)
-                .distinct()
-                .toList();
+    /** The digests of all revisions that this agent can run. */
+    public List<String> digests() {
+        return all().stream().map(c -> c.recipe().digest()).distinct().toList();
+    }
+
+    /** Writes the scripts of all revisions and removes any others. */
+    void writeFiles() throws IOException {
+        for (Contexts revision : all()) {
+            revision.writeFiles();
+        }
+        ScriptFiles.retain(all().stream().map(Contexts::recipe).toList(), product.places());
+    }
+
+    /** The newest come last, so their users own the state directories. */
+    private List<Contexts> all() {
+        return Stream.concat(earlier.stream(), Stream.concat(Stream.of(product), system.stream())).toList();
     }
 }

@@ -183,6 +183,7 @@ public final class CoordinatorLink implements JobListener, AutoCloseable {
                 .setBootId(identity.bootId())
                 .setInstance(identity.instance());
         if (jobs != null) {
+            hello.addAllRecipeRevisions(jobs.subjects().digests());
             hello.addAllOpenSteps(jobs.open());
         }
         return AgentMessage.newBuilder().setHello(hello).build();
@@ -249,13 +250,15 @@ public final class CoordinatorLink implements JobListener, AutoCloseable {
             case RUN_STEP -> steps.run(message.getRunStep());
             case PREFETCH -> steps.prefetch(message.getPrefetch());
             case RESULT_ACK -> steps.acknowledge(message.getResultAck().getId());
-            case OBSERVE ->
+            case OBSERVE -> {
+                looks.use(steps.subjects().of(identity.recipe(), message.getObserve().getRecipeDigest()));
                 looks.request(
                         message.getObserve().getRequestId(),
                         new Observations.Questions(
                                 message.getObserve().getReplicas(),
                                 message.getObserve().getMaster(),
                                 message.getObserve().getSurvey()));
+            }
             case LIST_BACKUPS -> {
                 long requestId = message.getListBackups().getRequestId();
                 list(() -> AgentMessage.newBuilder()

@@ -32,13 +32,13 @@ final class Observations {
     private static final int MAX_WAITING = 64;
     private static final int MAX_STALE = 100;
 
-    private final Contexts contexts;
     private final StaleModules stale;
     private final ExecutorService pool;
     private final Executor linkThread;
     private final Consumer<Observation> send;
     private final Clock clock;
     private final Map<Questions, Lane> lanes = new HashMap<>();
+    private Contexts revision;
 
     Observations(
             Contexts contexts,
@@ -47,7 +47,7 @@ final class Observations {
             Executor linkThread,
             Consumer<Observation> send,
             Clock clock) {
-        this.contexts = contexts;
+        this.revision = contexts;
         this.stale = stale;
         this.pool = pool;
         this.linkThread = linkThread;
@@ -58,6 +58,11 @@ final class Observations {
     /** What to ask beside the usual. */
     record Questions(boolean replicas, boolean master, boolean survey) {
         static final Questions NONE = new Questions(false, false, false);
+    }
+
+    /** Sets the revision of the recipe for all observations that begin after this call. */
+    void use(Contexts contexts) {
+        revision = contexts;
     }
 
     /** Asks for a look that begins after this call; 0 for one nobody asked for. */
@@ -87,9 +92,10 @@ final class Observations {
             looking = true;
             List<Long> served = List.copyOf(waiting);
             waiting.clear();
+            Contexts contexts = revision;
             pool.execute(() -> {
                 try {
-                    Observation seen = observe(also);
+                    Observation seen = observe(contexts, also);
                     linkThread.execute(() -> answer(served, seen));
                 } catch (InterruptedException e) {
                     Thread.currentThread().interrupt();
@@ -116,7 +122,7 @@ final class Observations {
         }
     }
 
-    private Observation observe(Questions also) throws InterruptedException, ExecutionException {
+    private Observation observe(Contexts contexts, Questions also) throws InterruptedException, ExecutionException {
         Optional<String> undiscovered = contexts.discover(also.survey());
         Context context = contexts.observation();
         Optional<Future<Survey>> pending =

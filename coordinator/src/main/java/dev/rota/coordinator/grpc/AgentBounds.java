@@ -54,6 +54,8 @@ final class AgentBounds {
         text("hello.agent_version", hello.getAgentVersion(), WORD);
         text("hello.recipe", hello.getRecipe(), WORD);
         text("hello.recipe_digest", hello.getRecipeDigest(), WORD);
+        count("hello.recipe_revisions", hello.getRecipeRevisionsCount(), 64);
+        hello.getRecipeRevisionsList().forEach(digest -> text("hello.recipe_revisions", digest, WORD));
         text("hello.boot_id", hello.getBootId(), WORD);
         text("hello.instance", hello.getInstance(), WORD);
         count("hello.open_steps", hello.getOpenStepsCount(), 64);

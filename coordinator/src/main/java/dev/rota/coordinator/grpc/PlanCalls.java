@@ -88,10 +88,11 @@ final class PlanCalls {
     /** With the limits that hold for it, and when it would be carried out. */
     dev.rota.wire.operator.v1.Plan view(Plan plan, boolean dryRun) {
         Optional<Inventory.Cluster> cluster = coordinator.inventory().cluster(plan.cluster());
-        Optional<Recipe> recipe = cluster.map(coordinator::recipe);
+        Optional<Recipe> recipe = coordinator.revisions().of(plan);
         SortedMap<Phase, Took> took = cluster.map(c -> Measured.times(coordinator.state(), c, Measured.What.of(plan)))
                 .orElseGet(TreeMap::new);
         var b = PlanViews.plan(plan, dryRun).toBuilder().addAllLimits(LimitViews.of(plan, recipe, took, heartbeat));
+        b.addAllWarnings(coordinator.revisions().warnings(plan));
         if (plan.policy().binding().isPresent()) {
             BindingViews.binding(plan, forecasts.of(plan)).ifPresent(b::setBinding);
         }

@@ -183,8 +183,7 @@ final class StatusViews {
                         .addAllMembers(o.members().orElse(List.of()))
                         .setDiskFreeBytes(o.diskFreeBytes())
                         .addAllProblems(o.problems()));
-        if (live.connected()
-                && !live.recipeDigest().equals(coordinator.recipe(c).digest())) {
+        if (!coordinator.revisions().sharesRevision(c, n.name())) {
             b.addProblems("its recipe " + live.recipe() + " differs from the coordinator's");
         }
         facts().leftOver(c.name()).stream()

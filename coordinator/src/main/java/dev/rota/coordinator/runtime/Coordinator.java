@@ -59,6 +59,7 @@ public final class Coordinator implements AgentEvents, AutoCloseable {
     private final Journal journal;
     private final Inventory inventory;
     private final Recipes recipes;
+    private final ClusterRecipes revisions;
     private final Clock clock;
     private final StepLogs logs;
     private final Replica replica;
@@ -130,7 +131,11 @@ public final class Coordinator implements AgentEvents, AutoCloseable {
         this.members.inventory(addresses.own(), InventoryDigest.of(inventory));
         this.reads = new Reads(journal, members);
         this.inquiries = new Inquiries(links, loop, replica::term);
-        this.looks = new Looks(links, loop, this::post);
+        this.revisions = new ClusterRecipes(recipes, this::node);
+        this.looks = new Looks(links, loop, this::post, node -> inventory
+                .clusterOf(node)
+                .map(c -> revisions.observedWith(c, replica.state().active(c.name()).map(RolloutState::plan)))
+                .orElse(""));
         this.drift = new DriftWatch(inventory, this::node, recipes);
         this.admissions = new Admissions(this, loop, changes::propose);
         this.silentAgents = new SilentAgents(this);
@@ -150,7 +155,7 @@ public final class Coordinator implements AgentEvents, AutoCloseable {
                 clock,
                 changes::propose,
                 this::reconcileAll,
-                recipes.system().digest());
+                node -> revisions.system(List.of(node)).digest());
     }
 
     /** Replays the journal and goes to work. */
@@ -219,8 +224,12 @@ public final class Coordinator implements AgentEvents, AutoCloseable {
 
     /** The recipe of a cluster; the configuration guarantees that there is one. */
     public Recipe recipe(Inventory.Cluster cluster) {
-        return recipes.find(cluster.recipe())
-                .orElseThrow(() -> new IllegalStateException("no recipe " + cluster.recipe()));
+        return revisions.product(cluster);
+    }
+
+    /** Chooses among the revisions of recipes. */
+    public ClusterRecipes revisions() {
+        return revisions;
     }
 
     /** All recipes. */

@@ -40,6 +40,7 @@ import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.ScheduledFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BiConsumer;
+import java.util.function.UnaryOperator;
 
 /**
  * Carries out what committed rollouts ask for, and goes on doing so until they no longer ask: steps are sent again to an agent
@@ -64,7 +65,7 @@ final class Dispatcher {
     private final Clock clock;
     private final BiConsumer<String, Event> propose;
     private final Runnable goOn;
-    private final String systemDigest;
+    private final UnaryOperator<String> systemDigest;
     private final Set<Sent> sent = new HashSet<>();
     private final Map<Effect.Look, Gate> gates = new LinkedHashMap<>();
     private final RecentViews recent = new RecentViews();
@@ -76,7 +77,7 @@ final class Dispatcher {
      *
      * @param propose has an event of a rollout committed if it changes the rollout
      * @param goOn has all rollouts reconciled: agents may be ordered to do something that were not before
-     * @param systemDigest of the recipe of operating systems, for plans that do not name one
+     * @param systemDigest gives the digest of the system recipe to use on a node, for plans that do not name one
      */
     Dispatcher(
             AgentLinks links,
@@ -88,7 +89,7 @@ final class Dispatcher {
             Clock clock,
             BiConsumer<String, Event> propose,
             Runnable goOn,
-            String systemDigest) {
+            UnaryOperator<String> systemDigest) {
         this.systemDigest = systemDigest;
         this.links = links;
         this.assurance = assurance;
@@ -234,7 +235,7 @@ final class Dispatcher {
                 .setTerm(term)
                 .setRecipe(system ? Recipes.SYSTEM : plan.product())
                 .setRecipeDigest(
-                        system ? plan.patch().map(Patch::recipeDigest).orElse(systemDigest) : plan.recipeDigest())
+                        system ? plan.patch().map(Patch::recipeDigest).orElseGet(() -> systemDigest.apply(step.executor())) : plan.recipeDigest())
                 .putAllValues(values(rollout, step))
                 .setTimeoutMs((int) Math.min(Integer.MAX_VALUE, step.within().toMillis()))
                 .setBack(step.back())

@@ -20,6 +20,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Compares what agents report by themselves with what is recorded, and has recorded what has changed: a cluster that is seen whole for
@@ -113,9 +114,8 @@ final class DriftWatch {
 
     /** A built-in recipe changes when Rota is upgraded, which is no drift of the node: then there is nothing to compare. */
     private static String comparedDigest(LiveNode node, Recipes recipes) {
-        boolean builtIn = recipes.find(node.recipe())
-                .filter(r -> Recipes.isBuiltIn(r) && r.digest().equals(node.recipeDigest()))
-                .isPresent();
+        boolean builtIn = Stream.concat(Stream.of(node.recipeDigest()), node.recipeRevisions().stream())
+                .anyMatch(digest -> recipes.find(node.recipe(), digest).filter(Recipes::isBuiltIn).isPresent());
         return builtIn ? "" : node.recipeDigest();
     }
 

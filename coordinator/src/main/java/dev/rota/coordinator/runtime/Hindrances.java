@@ -1,5 +1,7 @@
 package dev.rota.coordinator.runtime;
 
+import dev.rota.contract.Recipe;
+import dev.rota.contract.Recipes;
 import dev.rota.coordinator.domain.Admission;
 import dev.rota.coordinator.domain.Inventory;
 import dev.rota.coordinator.domain.NodeObservation;
@@ -156,21 +158,21 @@ public final class Hindrances {
 
     /** The coordinator and the agents have the recipe with that digest. */
     void recipesMatch(Inventory.Cluster cluster, String digest) throws Refusal {
-        if (!coordinator.recipe(cluster).digest().equals(digest)) {
+        Optional<Recipe> revision = coordinator.recipes().find(cluster.recipe(), digest);
+        if (revision.isEmpty()) {
             throw new Refusal(
                     Kind.REFUSED,
                     Admission.STALE_PLAN,
                     "the coordinator's recipe " + cluster.recipe() + " has changed since; make a new plan");
         }
-        for (String node : cluster.nodeNames()) {
-            LiveNode live = coordinator.node(node);
-            if (live.connected() && !live.recipeDigest().equals(digest)) {
-                throw new Refusal(
-                        Kind.REFUSED,
-                        "RECIPE_DIFFERS",
-                        "the agent of " + node + " has another recipe " + cluster.recipe()
-                                + " than the coordinator; install the same file on both");
-            }
+        Optional<String> node = coordinator.revisions().lacking(revision.get(), cluster.nodeNames());
+        if (node.isPresent()) {
+            throw new Refusal(
+                    Kind.REFUSED,
+                    "RECIPE_DIFFERS",
+                    "the agent of " + node.get() + " has another recipe " + cluster.recipe()
+                            + " than the coordinator; install the same file on both"
+                            + (Recipes.isBuiltIn(revision.get()) ? ", or the same release of Rota" : ""));
         }
     }
 

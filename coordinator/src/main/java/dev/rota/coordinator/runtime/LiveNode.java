@@ -10,6 +10,7 @@ import java.util.Optional;
  *
  * @param lastSeen the last message of any kind
  * @param recipeDigest of the recipe the agent would run
+ * @param recipeRevisions digests of all recipe revisions it can run; empty if it does not report them
  * @param staleModules modules whose files were changed while the code of before may still run
  */
 public record LiveNode(
@@ -18,30 +19,32 @@ public record LiveNode(
         String agentVersion,
         String recipe,
         String recipeDigest,
+        List<String> recipeRevisions,
         Optional<NodeObservation> observation,
         List<String> staleModules) {
-    /** Copies the list. */
+    /** Copies the lists. */
     public LiveNode {
+        recipeRevisions = List.copyOf(recipeRevisions);
         staleModules = List.copyOf(staleModules);
     }
 
     static LiveNode unknown() {
-        return new LiveNode(false, Optional.empty(), "", "", "", Optional.empty(), List.of());
+        return new LiveNode(false, Optional.empty(), "", "", "", List.of(), Optional.empty(), List.of());
     }
 
-    LiveNode connected(String version, String newRecipe, String digest, Instant now) {
-        return new LiveNode(true, Optional.of(now), version, newRecipe, digest, observation, staleModules);
+    LiveNode connected(String version, String newRecipe, String digest, List<String> revisions, Instant now) {
+        return new LiveNode(true, Optional.of(now), version, newRecipe, digest, revisions, observation, staleModules);
     }
 
     LiveNode disconnected() {
-        return new LiveNode(false, lastSeen, agentVersion, recipe, recipeDigest, observation, staleModules);
+        return new LiveNode(false, lastSeen, agentVersion, recipe, recipeDigest, recipeRevisions, observation, staleModules);
     }
 
     LiveNode seen(Instant now) {
-        return new LiveNode(connected, Optional.of(now), agentVersion, recipe, recipeDigest, observation, staleModules);
+        return new LiveNode(connected, Optional.of(now), agentVersion, recipe, recipeDigest, recipeRevisions, observation, staleModules);
     }
 
     LiveNode observed(NodeObservation o, List<String> stale) {
-        return new LiveNode(connected, Optional.of(o.at()), agentVersion, recipe, recipeDigest, Optional.of(o), stale);
+        return new LiveNode(connected, Optional.of(o.at()), agentVersion, recipe, recipeDigest, recipeRevisions, Optional.of(o), stale);
     }
 }

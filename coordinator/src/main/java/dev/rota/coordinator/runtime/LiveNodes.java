@@ -55,7 +55,7 @@ final class LiveNodes {
         nodes.compute(
                 node,
                 (k, old) -> (old == null ? LiveNode.unknown() : old)
-                        .connected(hello.getAgentVersion(), hello.getRecipe(), hello.getRecipeDigest(), now));
+                        .connected(hello.getAgentVersion(), hello.getRecipe(), hello.getRecipeDigest(), hello.getRecipeRevisionsList(), now));
     }
 
     void disconnected(String node) {

@@ -16,6 +16,7 @@ import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.ScheduledFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import java.util.function.UnaryOperator;
 
 /** Rounds of fresh observations of several nodes. Used by the loop's thread, but for the answers: only the last of a round needs it. */
 final class Looks {
@@ -28,11 +29,13 @@ final class Looks {
     private final AgentLinks links;
     private final ScheduledExecutorService loop;
     private final Executor later;
+    private final UnaryOperator<String> revision;
     private final Map<Long, Round> open = new ConcurrentHashMap<>();
     private long lastRequest;
 
-    /** {@code later} has the loop do something, from any thread. */
-    Looks(AgentLinks links, ScheduledExecutorService loop, Executor later) {
+    /** {@code later} has the loop do something, from any thread; {@code revision} gives the recipe digest for a node's cluster. */
+    Looks(AgentLinks links, ScheduledExecutorService loop, Executor later, UnaryOperator<String> revision) {
+        this.revision = revision;
         this.links = links;
         this.loop = loop;
         this.later = later;
@@ -69,6 +72,7 @@ final class Looks {
     private void start(
             Collection<String> nodes, Observe.Builder what, Consumer<SortedMap<String, NodeObservation>> done) {
         long id = ++lastRequest;
+        nodes.stream().findFirst().map(revision).ifPresent(what::setRecipeDigest);
         CoordinatorMessage ask = CoordinatorMessage.newBuilder()
                 .setObserve(what.setRequestId(id))
                 .build();

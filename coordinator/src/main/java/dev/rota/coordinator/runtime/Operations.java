@@ -178,7 +178,8 @@ public final class Operations {
             }
             Release target = kind.target(cluster);
             look(cluster, answer, (view, probeSays) -> {
-                hindrances.recipesMatch(cluster, coordinator.recipe(cluster).digest());
+                var recipe = coordinator.recipe(cluster);
+                hindrances.recipesMatch(cluster, recipe.digest());
                 Collection<Release> releases = state().releasesOf(cluster.recipe());
                 String notesDigest = Basis.notes(state().notes(cluster.recipe()));
                 var measured = Measured.phases(state(), cluster, kind.measured());
@@ -192,7 +193,7 @@ public final class Operations {
                         PlanResult result = planner.apply(
                                 new PlanInputs(
                                         cluster,
-                                        coordinator.recipe(cluster),
+                                        recipe,
                                         target,
                                         releases,
                                         kind.readsNotes() ? notes.apply(cluster.recipe()) : List.of(),

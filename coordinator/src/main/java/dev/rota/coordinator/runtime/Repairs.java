@@ -18,6 +18,7 @@ import dev.rota.coordinator.rollout.RolloutState;
 import dev.rota.coordinator.runtime.Refusal.Kind;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -104,8 +105,12 @@ public final class Repairs {
     /** What would be undone and what not, from what is known of the nodes. */
     Repair.Result plan(
             Inventory.Cluster cluster, List<Compensation> chosen, Map<String, NodeObservation> view, String by) {
-        Recipe recipe = PatchPlanner.merged(
-                coordinator.recipe(cluster), coordinator.recipes().system());
+        Optional<Plan> cause = chosen.stream()
+                .max(Comparator.comparing(Compensation::since))
+                .flatMap(latest -> coordinator.state().rollout(latest.rollout()))
+                .map(RolloutState::plan);
+        ClusterRecipes revisions = coordinator.revisions();
+        Recipe recipe = PatchPlanner.merged(revisions.forRepair(cluster, cause), revisions.system(cluster.nodeNames()));
         return Repair.plan(new Repair.Inputs(
                 cluster,
                 recipe,

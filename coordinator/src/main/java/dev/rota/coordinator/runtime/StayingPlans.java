@@ -82,7 +82,7 @@ public final class StayingPlans {
         if (!coordinator.leader()) {
             throw coordinator.members().notLeader();
         }
-        Recipe system = coordinator.recipes().system();
+        Recipe system = coordinator.revisions().system(cluster.nodeNames());
         return coordinator
                 .inquiries()
                 .packages(cluster.nodeNames(), system)

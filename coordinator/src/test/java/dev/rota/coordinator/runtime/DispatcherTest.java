@@ -51,14 +51,14 @@ class DispatcherTest {
         return new Dispatcher(
                 links,
                 new Assurance(() -> CompletableFuture.completedFuture(null), Runnable::run),
-                new Looks(links, loop, loop),
+                new Looks(links, loop, loop, node -> ""),
                 new Prober(checks, c -> ClusterChecks.none(), loop, clock, (r, e) -> true, (r, e) -> false),
                 new Blockers(checks, c -> ClusterChecks.none(), clock),
                 loop,
                 clock,
                 (rollout, event) -> {},
                 () -> {},
-                "");
+                node -> "");
     }
 
     @AfterEach

@@ -6,6 +6,7 @@ import dev.rota.contract.Recipes;
 import dev.rota.coordinator.fixture.Drive;
 import dev.rota.coordinator.fixture.Situation;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
@@ -23,7 +24,7 @@ class DriftWatchTest {
     }
 
     private static Optional<String> drift(Drive d, String digest, Recipes recipes) {
-        LiveNode agent = LiveNode.unknown().connected("1", "sample", digest, d.now());
+        LiveNode agent = LiveNode.unknown().connected("1", "sample", digest, List.of(), d.now());
         return DriftWatch.refusal(d.state(), d.state().inventory().clusters().get(0), d.view(), n -> agent, recipes);
     }
 }

@@ -48,7 +48,7 @@ class GateLooksTest {
     private final List<Consumer<CheckAnswer>> alerts = new ArrayList<>();
     private final Drive drive = Watched.drive(desk, oversight(ALERTS.plan()));
     private Instant now = Situation.T0.plus(Duration.ofDays(1));
-    private final Looks looks = new Looks(links(), loop, Runnable::run);
+    private final Looks looks = new Looks(links(), loop, Runnable::run, node -> "");
     private final Dispatcher dispatcher = dispatcher();
     private long rounds;
 
@@ -92,7 +92,7 @@ class GateLooksTest {
                 clock,
                 (rollout, event) -> seen.add((Event.Looked) event),
                 () -> {},
-                "");
+                node -> "");
     }
 
     @AfterEach
