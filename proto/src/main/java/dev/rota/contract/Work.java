@@ -13,6 +13,43 @@ public sealed interface Work {
     /** The kind and its main argument, for messages ("unpack ${artifact.file}"). */
     String describe();
 
+    /** Returns this work with every template replaced. */
+    Work expand(Substitution values);
+
+    /** Calls the visitor's method for this kind of work. */
+    <R> R accept(Visitor<R> visitor);
+
+    /** Exhaustive dispatch: a new kind of work does not compile until every visitor handles it. */
+    interface Visitor<R> {
+        R visit(Run work);
+
+        R visit(Fetch work);
+
+        R visit(Unpack work);
+
+        R visit(Packages work);
+
+        R visit(Link work);
+
+        R visit(Copy work);
+
+        R visit(Archive work);
+
+        R visit(Restore work);
+
+        R visit(Remove work);
+
+        R visit(Service work);
+
+        R visit(Haproxy work);
+
+        R visit(Nginx work);
+
+        R visit(Http work);
+
+        R visit(Wait work);
+    }
+
     /**
      * Runs a command without a shell. Standard input is {@code stdin} or closed.
      *
@@ -52,6 +89,16 @@ public sealed interface Work {
         public String describe() {
             return "run " + command.get(0);
         }
+
+        @Override
+        public Run expand(Substitution values) {
+            return new Run(values.texts(command), values.texts(environment), values.text(directory), values.text(stdin), exit, values.patterns(expect), values.patterns(reject), values.text(log));
+        }
+
+        @Override
+        public <R> R accept(Visitor<R> visitor) {
+            return visitor.visit(this);
+        }
     }
 
     /** Fetches the release's artifact from the coordinator: resumable, size and SHA-256 checked, kept as {@code ${artifact.file}}. */
@@ -65,6 +112,16 @@ public sealed interface Work {
         public String describe() {
             return "fetch artifact";
         }
+
+        @Override
+        public Fetch expand(Substitution values) {
+            return this;
+        }
+
+        @Override
+        public <R> R accept(Visitor<R> visitor) {
+            return visitor.visit(this);
+        }
     }
 
     /** Unpacks an archive (tar, tar.gz, zip) into a directory that appears all at once; leaves the artifact's digest in {@code .rota-artifact}. */
@@ -77,6 +134,16 @@ public sealed interface Work {
         @Override
         public String describe() {
             return "unpack " + from;
+        }
+
+        @Override
+        public Unpack expand(Substitution values) {
+            return new Unpack(values.text(from), values.text(to));
+        }
+
+        @Override
+        public <R> R accept(Visitor<R> visitor) {
+            return visitor.visit(this);
         }
     }
 
@@ -104,6 +171,16 @@ public sealed interface Work {
         public String describe() {
             return operation.name().toLowerCase(Locale.ROOT) + " package " + name;
         }
+
+        @Override
+        public Packages expand(Substitution values) {
+            return new Packages(operation, values.text(name), values.text(to), keep);
+        }
+
+        @Override
+        public <R> R accept(Visitor<R> visitor) {
+            return visitor.visit(this);
+        }
     }
 
     /** Points a symbolic link at a target, atomically; the old target is kept as {@code <link>.previous}. */
@@ -117,6 +194,16 @@ public sealed interface Work {
         public String describe() {
             return "link " + link;
         }
+
+        @Override
+        public Link expand(Substitution values) {
+            return new Link(values.text(link), values.text(target));
+        }
+
+        @Override
+        public <R> R accept(Visitor<R> visitor) {
+            return visitor.visit(this);
+        }
     }
 
     /** Copies a file or a directory tree; the target appears all at once. */
@@ -129,6 +216,16 @@ public sealed interface Work {
         @Override
         public String describe() {
             return "copy " + from;
+        }
+
+        @Override
+        public Copy expand(Substitution values) {
+            return new Copy(values.text(from), values.text(to));
+        }
+
+        @Override
+        public <R> R accept(Visitor<R> visitor) {
+            return visitor.visit(this);
         }
     }
 
@@ -146,6 +243,16 @@ public sealed interface Work {
         public String describe() {
             return "archive " + String.join(", ", paths);
         }
+
+        @Override
+        public Archive expand(Substitution values) {
+            return new Archive(values.texts(paths), values.text(to));
+        }
+
+        @Override
+        public <R> R accept(Visitor<R> visitor) {
+            return visitor.visit(this);
+        }
     }
 
     /** Puts back what {@link Archive} saved, after checking its digest. */
@@ -159,6 +266,16 @@ public sealed interface Work {
         public String describe() {
             return "restore " + from;
         }
+
+        @Override
+        public Restore expand(Substitution values) {
+            return new Restore(values.text(from), values.text(to));
+        }
+
+        @Override
+        public <R> R accept(Visitor<R> visitor) {
+            return visitor.visit(this);
+        }
     }
 
     /** Removes files or directories; {@code keep} newest entries of a directory stay when it is above zero. */
@@ -171,6 +288,16 @@ public sealed interface Work {
         @Override
         public String describe() {
             return "remove " + String.join(", ", paths);
+        }
+
+        @Override
+        public Remove expand(Substitution values) {
+            return new Remove(values.texts(paths), keep);
+        }
+
+        @Override
+        public <R> R accept(Visitor<R> visitor) {
+            return visitor.visit(this);
         }
     }
 
@@ -205,6 +332,16 @@ public sealed interface Work {
         @Override
         public String describe() {
             return verb.name().toLowerCase(Locale.ROOT) + " " + (unit.isEmpty() ? pidFile.orElse("") : unit);
+        }
+
+        @Override
+        public Service expand(Substitution values) {
+            return new Service(values.text(unit), verb, values.texts(command), values.text(pidFile), values.text(log), values.text(directory));
+        }
+
+        @Override
+        public <R> R accept(Visitor<R> visitor) {
+            return visitor.visit(this);
         }
     }
 
@@ -251,6 +388,16 @@ public sealed interface Work {
             return "haproxy: " + state.label() + " " + backend
                     + server.map(name -> "/" + name).orElse("");
         }
+
+        @Override
+        public Haproxy expand(Substitution values) {
+            return new Haproxy(values.text(socket), values.text(backend), values.text(server), values.text(page), state, values.text(authorization));
+        }
+
+        @Override
+        public <R> R accept(Visitor<R> visitor) {
+            return visitor.visit(this);
+        }
     }
 
     /**
@@ -270,6 +417,16 @@ public sealed interface Work {
         @Override
         public String describe() {
             return "nginx: " + state.label() + " " + server.orElse(file);
+        }
+
+        @Override
+        public Nginx expand(Substitution values) {
+            return new Nginx(values.text(file), values.text(server), values.text(page), values.texts(program), state);
+        }
+
+        @Override
+        public <R> R accept(Visitor<R> visitor) {
+            return visitor.visit(this);
         }
     }
 
@@ -292,6 +449,16 @@ public sealed interface Work {
         public String describe() {
             return "http " + method + " " + url;
         }
+
+        @Override
+        public Http expand(Substitution values) {
+            return new Http(method, values.text(url), values.text(body), values.texts(headers), status, values.patterns(expect), values.patterns(reject));
+        }
+
+        @Override
+        public <R> R accept(Visitor<R> visitor) {
+            return visitor.visit(this);
+        }
     }
 
     /** Does nothing but ask its {@code until}. */
@@ -304,6 +471,16 @@ public sealed interface Work {
         @Override
         public String describe() {
             return "wait";
+        }
+
+        @Override
+        public Wait expand(Substitution values) {
+            return this;
+        }
+
+        @Override
+        public <R> R accept(Visitor<R> visitor) {
+            return visitor.visit(this);
         }
     }
 }

@@ -2,6 +2,7 @@ package dev.rota.agent.action;
 
 import dev.rota.contract.Work;
 import java.io.IOException;
+import java.util.List;
 
 /** Carries out one kind of work. Safe to repeat. */
 interface Action<W extends Work> {
@@ -32,5 +33,10 @@ interface Action<W extends Work> {
     /** The newest of what the product itself wrote; asked for when the work failed or its proof has not come. */
     default String evidence(W work) throws IOException {
         return "";
+    }
+
+    /** Describes expanded work for a dry run: a summary line, then details. Never includes credentials. */
+    default List<String> preview(W work) {
+        return List.of(work.describe());
     }
 }

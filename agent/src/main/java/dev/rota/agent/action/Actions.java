@@ -5,43 +5,17 @@ import dev.rota.contract.Recipe;
 import dev.rota.contract.Values;
 import dev.rota.contract.Work;
 import java.io.IOException;
-import java.util.LinkedHashMap;
-import java.util.Map;
+import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 
 /** Finds the class for each kind of work. */
 public final class Actions {
     private static final String ARTIFACT_FILE = "${" + Values.ARTIFACT_FILE + "}";
 
-    private final Map<Class<? extends Work>, Action<?>> byKind = new LinkedHashMap<>();
-    private final FetchAction fetch;
-    private final UnpackAction unpack;
-
-    /** All kinds. */
-    public Actions() {
-        register(Work.Run.class, new RunAction());
-        VerifiedFiles verified = new VerifiedFiles();
-        fetch = new FetchAction(verified);
-        unpack = new UnpackAction(verified);
-        register(Work.Fetch.class, fetch);
-        register(Work.Unpack.class, unpack);
-        register(Work.Packages.class, new PackageAction(fetch));
-        register(Work.Link.class, new LinkAction());
-        register(Work.Copy.class, new CopyAction());
-        register(Work.Archive.class, new ArchiveAction());
-        register(Work.Restore.class, new RestoreAction());
-        register(Work.Remove.class, new RemoveAction());
-        register(Work.Service.class, new ServiceAction());
-        register(Work.Haproxy.class, new HaproxyAction());
-        register(Work.Nginx.class, new NginxAction());
-        register(Work.Http.class, new HttpAction());
-        register(Work.Wait.class, new WaitAction());
-    }
-
-    private <W extends Work> void register(Class<W> kind, Action<W> action) {
-        byKind.put(kind, action);
-    }
+    private final VerifiedFiles verified = new VerifiedFiles();
+    private final FetchAction fetch = new FetchAction(verified);
+    private final UnpackAction unpack = new UnpackAction(verified);
+    private final Dispatch dispatch = new Dispatch();
 
     /** Does the work, see {@link Action#perform}. */
     public Done perform(Work work, Task task) throws ActionFailure, IOException, InterruptedException {
@@ -87,17 +61,86 @@ public final class Actions {
         }
     }
 
-    Set<Class<? extends Work>> kinds() {
-        return byKind.keySet();
+    /** Describes expanded work for a dry run, see {@link Action#preview}. */
+    List<String> preview(Work work) {
+        return action(work).preview(work);
     }
 
-    /** Safe: {@link #register} ties the class of the work to its action. */
+    /** Safe: the return types in {@link Dispatch} tie each kind of work to its action. */
     @SuppressWarnings("unchecked")
     private <W extends Work> Action<W> action(W work) {
-        Action<?> action = byKind.get(work.getClass());
-        if (action == null) {
-            throw new IllegalStateException("no action for " + work.kind());
+        return (Action<W>) work.accept(dispatch);
+    }
+
+    private final class Dispatch implements Work.Visitor<Action<?>> {
+        @Override
+        public Action<Work.Run> visit(Work.Run work) {
+            return new RunAction();
         }
-        return (Action<W>) action;
+
+        @Override
+        public Action<Work.Fetch> visit(Work.Fetch work) {
+            return fetch;
+        }
+
+        @Override
+        public Action<Work.Unpack> visit(Work.Unpack work) {
+            return unpack;
+        }
+
+        @Override
+        public Action<Work.Packages> visit(Work.Packages work) {
+            return new PackageAction(fetch);
+        }
+
+        @Override
+        public Action<Work.Link> visit(Work.Link work) {
+            return new LinkAction();
+        }
+
+        @Override
+        public Action<Work.Copy> visit(Work.Copy work) {
+            return new CopyAction();
+        }
+
+        @Override
+        public Action<Work.Archive> visit(Work.Archive work) {
+            return new ArchiveAction();
+        }
+
+        @Override
+        public Action<Work.Restore> visit(Work.Restore work) {
+            return new RestoreAction();
+        }
+
+        @Override
+        public Action<Work.Remove> visit(Work.Remove work) {
+            return new RemoveAction();
+        }
+
+        @Override
+        public Action<Work.Service> visit(Work.Service work) {
+            return new ServiceAction();
+        }
+
+        @Override
+        public Action<Work.Haproxy> visit(Work.Haproxy work) {
+            return new HaproxyAction();
+        }
+
+        @Override
+        public Action<Work.Nginx> visit(Work.Nginx work) {
+            return new NginxAction();
+        }
+
+        @Override
+        public Action<Work.Http> visit(Work.Http work) {
+            return new HttpAction();
+        }
+
+        @Override
+        public Action<Work.Wait> visit(Work.Wait work) {
+            return new WaitAction();
+        }
     }
 }

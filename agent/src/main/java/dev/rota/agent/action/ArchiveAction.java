@@ -52,6 +52,11 @@ final class ArchiveAction implements Action<Work.Archive> {
         }
     }
 
+    @Override
+    public List<String> preview(Work.Archive work) {
+        return List.of("archive " + String.join(" ", work.paths()), "to " + work.to());
+    }
+
     /** A parameter may name what another one names too. */
     static Set<String> distinct(List<String> paths) {
         return paths.stream()

@@ -9,6 +9,7 @@ import dev.rota.contract.Work;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 
 /** Copies a file or a tree beside its target and puts it in place by renaming; what was there is replaced as a whole. */
 final class CopyAction implements Action<Work.Copy> {
@@ -43,5 +44,10 @@ final class CopyAction implements Action<Work.Copy> {
             Trees.delete(fresh);
         }
         return Done.at(task.context().clock().instant());
+    }
+
+    @Override
+    public List<String> preview(Work.Copy work) {
+        return List.of("copy " + work.from(), "to " + work.to());
     }
 }

@@ -41,6 +41,11 @@ final class HaproxyAction implements Action<Work.Haproxy> {
         return new Done(now, Duration.between(begun, now).toMillis(), Map.of(), "");
     }
 
+    @Override
+    public List<String> preview(Work.Haproxy work) {
+        return List.of(work.describe(), "through " + HaproxyStatisticsPage.redacted(work.socket()));
+    }
+
     /** A backend that is in the map shows its page. */
     private static void page(Work.Haproxy work, String map, HaproxySocket socket) throws ActionFailure, IOException {
         boolean wanted = work.state() == ProxyState.MAINTENANCE;

@@ -6,6 +6,8 @@ import java.io.IOException;
 import java.net.ConnectException;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
@@ -31,6 +33,19 @@ final class HttpAction implements Action<Work.Http> {
         }
         Instant now = task.context().clock().instant();
         return new Done(now, Duration.between(begun, now).toMillis(), Map.of(), answer.body());
+    }
+
+    @Override
+    public List<String> preview(Work.Http work) {
+        List<String> lines = new ArrayList<>(List.of("http " + work.method() + " " + work.url()));
+        // a header may hold a password, which belongs on no screen
+        work.headers().keySet().forEach(name -> lines.add("with header " + name));
+        work.body().ifPresent(body -> lines.add("sends " + WorkText.quoted(body)));
+        if (!work.status().isEmpty()) {
+            lines.add("good answers: " + WorkText.numbers(work.status()));
+        }
+        lines.addAll(WorkText.answers(work.expect(), work.reject()));
+        return lines;
     }
 
     private static HttpClient.Answer answer(Work.Http work, Task task, String what)

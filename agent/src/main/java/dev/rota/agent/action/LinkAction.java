@@ -9,6 +9,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
@@ -39,6 +40,11 @@ final class LinkAction implements Action<Work.Link> {
             }
         }
         return Done.at(task.context().clock().instant());
+    }
+
+    @Override
+    public List<String> preview(Work.Link work) {
+        return List.of("link " + work.link(), "to " + work.target());
     }
 
     /** An installer or a bare binary is not unpacked, so its digest is recorded when its directory becomes the installed one. */

@@ -73,6 +73,11 @@ final class NginxAction implements Action<Work.Nginx> {
         return new Done(end, Duration.between(begun, end).toMillis(), Map.of(), "");
     }
 
+    @Override
+    public List<String> preview(Work.Nginx work) {
+        return List.of(work.describe(), "by " + work.file() + ", then " + WorkText.command(work.program()) + " -t and -s reload");
+    }
+
     private static void replace(Path file, String text) throws IOException {
         Path fresh = Trees.beside(file);
         Durable.write(fresh, text);

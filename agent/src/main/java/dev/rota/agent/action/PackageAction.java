@@ -35,6 +35,11 @@ final class PackageAction implements Action<Work.Packages> {
         };
     }
 
+    @Override
+    public List<String> preview(Work.Packages work) {
+        return work.to().map(to -> List.of(work.describe(), "extract to " + to)).orElse(List.of(work.describe()));
+    }
+
     static void requireRoot() throws ActionFailure {
         if (!RunAs.agentIsRoot()) {
             throw new ActionFailure(Code.NOT_STARTED, "the agent must run as root to install packages");

@@ -13,6 +13,7 @@ public final class Preview {
     private static final Duration LOOK = Duration.ofSeconds(12);
 
     private final Context context;
+    private final Actions actions = new Actions();
     private final Conditions conditions;
     private final Set<String> unknown;
 
@@ -34,7 +35,7 @@ public final class Preview {
         for (Recipe.Action action : phase.actions()) {
             lines.add(number + ". " + context.values().text(action.title()) + "  (within "
                     + Units.format(action.within()) + ")");
-            List<String> work = WorkText.lines(context.values().work(action.work()));
+            List<String> work = actions.preview(context.values().work(action.work()));
             work.forEach(line -> add(lines, line.equals(work.get(0)) ? "   " : "     ", line));
             unless(action.unless(), lines);
             for (Condition condition : action.until()) {
@@ -70,7 +71,7 @@ public final class Preview {
     }
 
     private boolean isUnknown(Condition condition) {
-        return unknown.stream().anyMatch(name -> condition.toString().contains("${" + name + "}"));
+        return unknown.stream().anyMatch(name -> Expansion.uses(condition, name));
     }
 
     private String text(Condition condition) {

@@ -42,6 +42,12 @@ final class RemoveAction implements Action<Work.Remove> {
         return Done.at(task.context().clock().instant(), Map.of("remove.count", Integer.toString(removed)));
     }
 
+    @Override
+    public List<String> preview(Work.Remove work) {
+        String paths = "remove " + String.join(" ", work.paths());
+        return work.keep() == 0 ? List.of(paths) : List.of(paths, "the newest " + work.keep() + " entries stay");
+    }
+
     private static int removeOld(Path directory, int keep) throws IOException {
         if (!Files.isDirectory(directory)) {
             return 0;

@@ -49,6 +49,11 @@ final class RestoreAction implements Action<Work.Restore> {
         return Done.at(task.context().clock().instant());
     }
 
+    @Override
+    public List<String> preview(Work.Restore work) {
+        return List.of("restore " + work.from(), "to " + work.to());
+    }
+
     /** What was out of others' sight where it was saved stays so, but the recipe's commands get at it. */
     private static void makeRoom(Path to, RunAs user) throws IOException {
         if (Files.isDirectory(to)) {

@@ -4,6 +4,7 @@ import dev.rota.agent.exec.CommandLine;
 import dev.rota.agent.step.Code;
 import dev.rota.contract.Work;
 import java.io.IOException;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -23,6 +24,19 @@ final class RunAction implements Action<Work.Run> {
                     ended.output());
         }
         return new Done(ended.at(), ended.spentMs(), Map.of(), ended.output());
+    }
+
+    @Override
+    public List<String> preview(Work.Run work) {
+        List<String> lines = new ArrayList<>(List.of("run " + WorkText.command(work.command())));
+        lines.addAll(WorkText.variables("with", work.environment()));
+        work.directory().ifPresent(directory -> lines.add("in " + directory));
+        work.stdin().ifPresent(text -> lines.add("reads " + WorkText.quoted(text)));
+        if (!work.exit().equals(List.of(0))) {
+            lines.add(work.exit().isEmpty() ? "any exit code is good" : "good exit codes: " + WorkText.numbers(work.exit()));
+        }
+        lines.addAll(WorkText.answers(work.expect(), work.reject()));
+        return lines;
     }
 
     @Override

@@ -32,6 +32,18 @@ final class ServiceAction implements Action<Work.Service> {
     }
 
     @Override
+    public List<String> preview(Work.Service work) {
+        String verb = String.valueOf(work.verb()).toLowerCase(Locale.ROOT);
+        if (!work.unit().isEmpty()) {
+            return List.of("run systemctl " + verb + " -- " + work.unit());
+        }
+        String file = "process id file " + work.pidFile().orElse("");
+        return work.command().isEmpty()
+                ? List.of("end the process of " + work.pidFile().orElse("") + " with TERM, near the deadline with KILL")
+                : List.of("start " + WorkText.command(work.command()), file);
+    }
+
+    @Override
     public boolean leavesTraces() {
         return true;
     }

@@ -13,6 +13,7 @@ import java.nio.file.AtomicMoveNotSupportedException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.ReentrantLock;
@@ -51,6 +52,11 @@ final class UnpackAction implements Action<Work.Unpack> {
             preparing.unlock();
         }
         return Done.at(task.context().clock().instant());
+    }
+
+    @Override
+    public List<String> preview(Work.Unpack work) {
+        return List.of("unpack " + work.from(), "to " + work.to());
     }
 
     private static void requireArchive(Path from, Context context) throws ActionFailure, IOException {

@@ -211,11 +211,6 @@ class ConditionsTest {
         for (Condition condition : one) {
             assertThat(bench.ask(condition).found()).isNotEmpty();
         }
-        assertThat(new Actions().kinds())
-                .containsExactlyInAnyOrderElementsOf(
-                        List.<Class<?>>copyOf(Arrays.asList(Work.class.getPermittedSubclasses())).stream()
-                                .<Class<? extends Work>>map(c -> c.asSubclass(Work.class))
-                                .toList());
     }
 
     @Test
