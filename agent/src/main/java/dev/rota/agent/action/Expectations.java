@@ -1,8 +1,11 @@
 package dev.rota.agent.action;
 
+import dev.rota.agent.step.Code;
+import dev.rota.contract.Work;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 
 /** Looks for what an answer must and must not contain. */
 final class Expectations {
@@ -36,5 +39,22 @@ final class Expectations {
     static String excerpt(String answer) {
         String line = answer.strip().replaceAll("\\s*\\R\\s*", " | ");
         return line.length() <= 300 ? line : "..." + line.substring(line.length() - 297);
+    }
+
+    /** Why the result of a command is not the expected one. */
+    record Mismatch(Code code, String text) {}
+
+    /** Judges exit code and output of a command, also for conditions and queries. */
+    static Optional<Mismatch> mismatch(Work.Run work, int exit, String output) {
+        List<Integer> accepted = work.exit();
+        if (!accepted.isEmpty() && !accepted.contains(exit)) {
+            String expected = accepted.stream().map(String::valueOf).collect(Collectors.joining(" or "));
+            String said = output.isBlank() ? "" : ": " + excerpt(output);
+            return Optional.of(
+                    new Mismatch(Code.EXIT_STATUS, "ended with exit code " + exit + ", not " + expected + said));
+        }
+        return broken(output, work.expect(), work.reject())
+                .map(text -> new Mismatch(
+                        Code.UNEXPECTED_OUTPUT, "ended, but its output " + text + ": " + excerpt(output)));
     }
 }

@@ -141,7 +141,7 @@ public final class Product {
             }
             return new Asked(
                     result.output(),
-                    RunAction.refusal(run, result.exit(), result.output()).map(r -> name + r.text()));
+                    Expectations.mismatch(run, result.exit(), result.output()).map(r -> name + r.text()));
         } catch (IOException e) {
             return new Asked("", Optional.of(name + "cannot be started: " + e.getMessage()));
         }
