@@ -4,18 +4,18 @@ import dev.rota.cli.view.ExplanationView;
 import dev.rota.cli.view.layout.Page;
 import dev.rota.contract.Phase;
 import dev.rota.coordinator.domain.Calendar;
+import dev.rota.coordinator.domain.Canaries;
 import dev.rota.coordinator.domain.FailurePolicy;
 import dev.rota.coordinator.domain.FailurePolicy.Then;
 import dev.rota.coordinator.domain.Mode;
 import dev.rota.coordinator.domain.NodeObservation;
-import dev.rota.coordinator.domain.Policy;
+import dev.rota.coordinator.domain.RolloutOptions;
 import dev.rota.coordinator.domain.StepReport;
 import dev.rota.coordinator.domain.StepReport.Outcome;
 import dev.rota.coordinator.fixture.Drive;
 import dev.rota.coordinator.fixture.Plans;
 import dev.rota.coordinator.fixture.Situation;
 import dev.rota.coordinator.grpc.RolloutViews;
-import dev.rota.coordinator.plan.TurnRequest;
 import dev.rota.coordinator.rollout.Event.Control;
 import dev.rota.coordinator.rollout.NodeState;
 import dev.rota.coordinator.rollout.Observations;
@@ -134,7 +134,7 @@ final class Holds {
         all.put("mixed-too-long", screen(paused.rollout(), paused.now().plus(Duration.ofHours(25))));
         all.put(
                 "paused-after-canary",
-                why(Drive.of(chat().turns(new TurnRequest(0, 0, 1, List.of(), true)))
+                why(Drive.of(chat().canaries(new Canaries(1, List.of(), true)))
                         .until(r -> r.status() instanceof RolloutStatus.Paused)));
         all.put("side-by-side", why(beside(Phase.LEAVE).only("n2", n -> n instanceof NodeState.Ready)));
         all.put(
@@ -201,7 +201,7 @@ final class Holds {
     }
 
     private static Drive policy(FailurePolicy policy) {
-        return Drive.of(chat(), Plans.withPolicy(chat().plan(), new Policy(policy)));
+        return Drive.of(chat(), Plans.withPolicy(chat().plan(), RolloutOptions.DEFAULT.with(policy)));
     }
 
     private static String unfit(String code, String message) {

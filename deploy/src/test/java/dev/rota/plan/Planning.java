@@ -16,10 +16,11 @@ import dev.rota.coordinator.grpc.PlanViews;
 import dev.rota.coordinator.notes.text.Note;
 import dev.rota.coordinator.notes.text.Source;
 import dev.rota.coordinator.plan.Basis;
+import dev.rota.coordinator.plan.OperationRequest;
 import dev.rota.coordinator.plan.Outlook;
 import dev.rota.coordinator.plan.PlanInputs;
 import dev.rota.coordinator.plan.PlanResult;
-import dev.rota.coordinator.plan.Planner;
+import dev.rota.coordinator.plan.UpgradePlanner;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -94,20 +95,16 @@ final class Planning {
 
     /** What the command prints. */
     String to(String version) {
-        Version to = Version.parse(version);
+        var upgrade = new OperationRequest.Upgrade(Version.parse(version), allowDowngrade, new TreeMap<>(assume), "", "");
         Inventory.Cluster cluster = new Inventory.Cluster(
                 "prod",
                 recipe.name(),
                 nodes.stream().map(n -> new Inventory.Node(n, "")).toList());
         Map<String, NodeObservation> seen = nodes.stream().collect(Collectors.toMap(Function.identity(), this::seen));
-        PlanResult result = Planner.plan(
+        PlanResult result = UpgradePlanner.plan(
                 new PlanInputs(
                         cluster,
                         recipe,
-                        releases.stream()
-                                .filter(r -> r.version().equals(to))
-                                .findFirst()
-                                .orElseThrow(),
                         releases,
                         notes,
                         Basis.notes(refs),
@@ -117,10 +114,7 @@ final class Planning {
                         NOW,
                         "ops",
                         Outlook.none()),
-                PlanRequests.of("prod", version)
-                        .allowDowngrade(allowDowngrade)
-                        .assume(assume)
-                        .request());
+                PlanRequests.of("prod", upgrade).request(), upgrade);
         return result instanceof PlanResult.Planned p
                 ? stable(PlanView.text(PlanViews.plan(PlanCodec.address(p.plan()), false), PAGE, false))
                 : refused((PlanResult.Refused) result);

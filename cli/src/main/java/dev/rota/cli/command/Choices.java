@@ -1,5 +1,6 @@
 package dev.rota.cli.command;
 
+import dev.rota.contract.OperationKind;
 import java.util.Arrays;
 import java.util.Iterator;
 import java.util.List;
@@ -42,16 +43,6 @@ final class Choices {
         CANARY
     }
 
-    /** What a plan may do. */
-    enum Operation {
-        UPGRADE,
-        ROLLBACK,
-        RESTORE,
-        RESTART,
-        RELOAD,
-        PATCH
-    }
-
     /** Whether a host is started anew when its packages are installed. */
     enum Reboot {
         WHEN_NEEDED,
@@ -74,11 +65,16 @@ final class Choices {
         HOLD
     }
 
-    /** Completion candidates of {@link Operation}. */
+    /** The operations that a window or freeze can name. */
+    static OperationKind[] schedulable() {
+        return Arrays.stream(OperationKind.values()).filter(OperationKind::schedulable).toArray(OperationKind[]::new);
+    }
+
+    /** Completion candidates of {@link #schedulable}. */
     static final class Operations implements Iterable<String> {
         @Override
         public Iterator<String> iterator() {
-            return words(Operation.values()).iterator();
+            return words(schedulable()).iterator();
         }
     }
 

@@ -1,11 +1,13 @@
 package dev.rota.cli.command;
 
 import dev.rota.cli.exit.CommandFailure;
+import dev.rota.contract.OperationKind;
 import dev.rota.contract.yaml.YamlMap;
 import dev.rota.contract.yaml.YamlNode;
 import dev.rota.wire.operator.v1.CreatePlanRequest;
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -23,7 +25,7 @@ import picocli.CommandLine.ParameterException;
  */
 final class OperationReader {
     /** What can be done to a cluster, in the words of scripts. */
-    static final List<String> OPERATIONS = List.of("patch", "reload", "restart", "upgrade");
+    static final List<String> OPERATIONS = Arrays.stream(OperationKind.values()).filter(OperationKind::scriptable).map(OperationKind::label).sorted().toList();
 
     /** Options that are about this one call, about all of the script, or only for a person to decide. */
     private static final Set<String> NOT_IN_SCRIPTS = Set.of(
@@ -51,14 +53,14 @@ final class OperationReader {
     }
 
     /** What a plan is to be asked for; problems are recorded with the file. */
-    CreatePlanRequest read(String operation, YamlNode node) {
+    CreatePlanRequest read(OperationKind operation, YamlNode node) {
         YamlMap map = node.map();
         CommandLine command = command(operation);
         Map<String, OptionSpec> options = command.getCommandSpec().optionsMap();
-        boolean reload = operation.equals("reload");
+        boolean reload = operation == OperationKind.RELOAD;
         map.allowOnly(keys(operation));
         String cluster = map.require("cluster").word();
-        if (operation.equals("upgrade")) {
+        if (operation == OperationKind.UPGRADE) {
             map.require("to").word();
         }
         List<String> arguments = new ArrayList<>();
@@ -83,10 +85,10 @@ final class OperationReader {
     }
 
     /** The keys an operation may have. */
-    String[] keys(String operation) {
+    String[] keys(OperationKind operation) {
         return Stream.of(
                         Stream.of("cluster"),
-                        operation.equals("reload") ? Stream.of("from") : Stream.<String>empty(),
+                        operation == OperationKind.RELOAD ? Stream.of("from") : Stream.<String>empty(),
                         command(operation).getCommandSpec().options().stream()
                                 .map(option -> option.longestName().substring(2))
                                 .filter(key -> !NOT_IN_SCRIPTS.contains(key))
@@ -95,13 +97,14 @@ final class OperationReader {
                 .toArray(String[]::new);
     }
 
-    private CommandLine command(String operation) {
+    private CommandLine command(OperationKind operation) {
         CommandLine command = new CommandLine(
                 switch (operation) {
-                    case "upgrade" -> new PlanCommand(context);
-                    case "restart" -> new RestartCommand(context);
-                    case "patch" -> new PatchCommand(context);
-                    default -> new ReloadCommand(context);
+                    case UPGRADE -> new PlanCommand(context);
+                    case RESTART -> new RestartCommand(context);
+                    case PATCH -> new PatchCommand(context);
+                    case RELOAD -> new ReloadCommand(context);
+                    case ROLLBACK, RESTORE, REPAIR -> throw new IllegalArgumentException("a script cannot run a " + operation.label());
                 });
         command.getCommandSpec().parser().collectErrors(true);
         return Rota.withConverters(command);

@@ -6,6 +6,7 @@ import dev.rota.cli.command.Choices.Mode;
 import dev.rota.cli.command.Choices.OnFailure;
 import dev.rota.cli.command.Choices.Output;
 import dev.rota.cli.exit.ExitCode;
+import dev.rota.contract.OperationKind;
 import java.time.Duration;
 import java.time.LocalDate;
 import java.time.ZoneId;
@@ -119,7 +120,7 @@ public final class Rota {
                 .registerConverter(Mode.class, Choices.converter(Mode.values()))
                 .registerConverter(OnFailure.class, Choices.converter(OnFailure.values()))
                 .registerConverter(Choices.Pause.class, Choices.converter(Choices.Pause.values()))
-                .registerConverter(Choices.Operation.class, Choices.converter(Choices.Operation.values()))
+                .registerConverter(OperationKind.class, Choices.converter(Choices.schedulable()))
                 .registerConverter(Choices.Reboot.class, Choices.converter(Choices.Reboot.values()))
                 .registerConverter(Choices.AtClose.class, Choices.converter(Choices.AtClose.values()))
                 .registerConverter(ZoneId.class, Zones::read)

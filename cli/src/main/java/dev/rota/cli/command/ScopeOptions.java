@@ -1,6 +1,7 @@
 package dev.rota.cli.command;
 
 import dev.rota.cli.command.Choices.Mode;
+import dev.rota.contract.OperationKind;
 import dev.rota.wire.operator.v1.Scope;
 import java.util.List;
 import picocli.CommandLine.Option;
@@ -20,7 +21,7 @@ final class ScopeOptions {
             split = ",",
             completionCandidates = Choices.Operations.class,
             description = "Only for these: upgrade, rollback, restore, restart, reload, patch. Default: all.")
-    List<Choices.Operation> operations = List.of();
+    List<OperationKind> operations = List.of();
 
     @Option(
             names = "--mode",

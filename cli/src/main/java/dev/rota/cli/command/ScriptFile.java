@@ -2,6 +2,7 @@ package dev.rota.cli.command;
 
 import dev.rota.cli.exit.CommandFailure;
 import dev.rota.cli.exit.ExitCode;
+import dev.rota.contract.OperationKind;
 import dev.rota.contract.yaml.ConfigException;
 import dev.rota.contract.yaml.Problems;
 import dev.rota.contract.yaml.YamlDocument;
@@ -107,7 +108,7 @@ record ScriptFile(Script script, List<ScriptProblem> problems, Set<Integer> unre
             case "manual" -> step.setManual(value.word());
             case "wait" ->
                 step.setWaitMs(value.duration(Duration.ofSeconds(1), LONGEST).toMillis());
-            default -> step.setOperation(operations.read(task, value));
+            default -> step.setOperation(operations.read(OperationKind.of(task).orElseThrow(), value));
         }
         return step.build();
     }

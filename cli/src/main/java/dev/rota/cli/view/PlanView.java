@@ -8,6 +8,7 @@ import dev.rota.cli.view.layout.Text;
 import dev.rota.cli.view.layout.Tone;
 import dev.rota.cli.view.layout.Units;
 import dev.rota.cli.view.layout.Words;
+import dev.rota.contract.OperationKind;
 import dev.rota.wire.operator.v1.Batch;
 import dev.rota.wire.operator.v1.Citation;
 import dev.rota.wire.operator.v1.FailurePolicy;
@@ -189,7 +190,7 @@ public final class PlanView {
 
     /** Whether the nodes keep the release they have, and their data. */
     static boolean staysAsItIs(String operation) {
-        return List.of("restart", "reload", "patch").contains(operation);
+        return OperationKind.of(operation).filter(OperationKind::keepsReleaseAndData).isPresent();
     }
 
     private static boolean goesBack(Plan plan) {

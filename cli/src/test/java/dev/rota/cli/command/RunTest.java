@@ -6,6 +6,7 @@ import dev.rota.cli.Golden;
 import dev.rota.cli.RunSamples;
 import dev.rota.cli.command.Harness.Result;
 import dev.rota.cli.command.console.Terminal;
+import dev.rota.contract.OperationKind;
 import dev.rota.wire.operator.v1.ControlRunRequest;
 import dev.rota.wire.operator.v1.CreatePlanRequest;
 import dev.rota.wire.operator.v1.FailurePolicy;
@@ -294,7 +295,7 @@ class RunTest {
         for (String operation : OperationReader.OPERATIONS) {
             keys.append(operation)
                     .append(": ")
-                    .append(String.join(", ", operations.keys(operation)))
+                    .append(String.join(", ", operations.keys(OperationKind.of(operation).orElseThrow())))
                     .append('\n');
         }
         Golden.check("run-keys", keys.toString());

@@ -4,7 +4,6 @@ import dev.rota.contract.Phase;
 import dev.rota.coordinator.domain.Admission;
 import dev.rota.coordinator.domain.Calendar;
 import dev.rota.coordinator.domain.Plan;
-import dev.rota.coordinator.domain.Policy;
 import dev.rota.coordinator.domain.Sight;
 import dev.rota.coordinator.rollout.CoordinatorState;
 import dev.rota.coordinator.rollout.Entry;
@@ -176,7 +175,7 @@ final class Formats {
     }
 
     private static boolean needsGoingBack(Plan plan) {
-        return !plan.policy().equals(Policy.DEFAULT)
+        return PlanCodec.encode(plan).hasPolicy()
                 || plan.hops().stream().anyMatch(h -> h.takesBack().isPresent())
                 || plan.batches().stream()
                         .flatMap(b -> b.lanes().stream())

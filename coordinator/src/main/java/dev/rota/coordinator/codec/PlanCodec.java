@@ -9,7 +9,6 @@ import dev.rota.contract.Version;
 import dev.rota.coordinator.domain.Evidence;
 import dev.rota.coordinator.domain.Plan;
 import dev.rota.coordinator.domain.PlannedHop;
-import dev.rota.coordinator.domain.Policy;
 import dev.rota.coordinator.domain.Release.ArtifactRef;
 import dev.rota.coordinator.domain.WayBack;
 import dev.rota.wire.journal.v1.ArtifactRecord;
@@ -33,7 +32,7 @@ import java.util.Optional;
 public final class PlanCodec {
     private PlanCodec() {}
 
-    /** The plan under its content address: SHA-256 of its deterministic journal form without the id. */
+    /** A new plan under its content address: SHA-256 of its deterministic journal form without the id. Stored ids are never recomputed. */
     public static Plan address(Plan plan) {
         return plan.withId(digest(encode(plan.withId(""))));
     }
@@ -59,8 +58,6 @@ public final class PlanCodec {
                 .setGateStableMs(p.gate().stable().toMillis())
                 .setGateRetryMs(p.gate().retry().toMillis())
                 .setGateEveryMs(p.gate().every().toMillis())
-                .setMaxUnavailable(p.maxUnavailable())
-                .setMinServing(p.minServing())
                 .setDowngrade(first.downgrade())
                 .setMembersCompared(p.membersCompared())
                 .setReplicasCompared(p.replicasCompared())
@@ -75,15 +72,11 @@ public final class PlanCodec {
         if (!p.evidence().equals(Evidence.none())) {
             b.setEvidence(EvidenceCodec.encode(p.evidence()));
         }
-        if (!p.policy().equals(Policy.DEFAULT)) {
-            b.setPolicy(PolicyCodec.encode(p.policy()));
-        }
+        OptionsCodec.write(p, b);
         if (!first.wayBack().equals(WayBack.NONE)) {
             b.setWayBack(HopCodec.encode(first.wayBack()));
         }
         first.takesBack().ifPresent(t -> b.setTakesBack(HopCodec.encode(t)));
-        first.reload().ifPresent(r -> b.setReload(ReloadCodec.encode(r)));
-        first.patch().ifPresent(patch -> b.setPatch(ReloadCodec.encode(patch)));
         p.path().forEach(v -> b.addPath(v.text()));
         p.members()
                 .forEach(m -> b.addMembers(MemberRecord.newBuilder()
@@ -93,7 +86,7 @@ public final class PlanCodec {
                         .setVersion(m.version().text())
                         .setArtifactSha256(m.artifactSha256())));
         p.batches().forEach(batch -> b.addBatches(encode(batch)));
-        return b.build();
+        return OperationCodec.write(p, b).build();
     }
 
     private static BatchRecord encode(Plan.Batch batch) {
@@ -131,12 +124,12 @@ public final class PlanCodec {
     }
 
     static Plan decode(PlanRecord r) {
-        return new Plan(
-                r.getId(),
+        List<PlannedHop> hops = hops(r);
+        return new Plan(r.getId(), OperationCodec.read(r, hops.get(0)),
                 r.getCluster(),
                 r.getProduct(),
                 r.getRecipeDigest(),
-                hops(r),
+                hops,
                 r.getMembersList().stream()
                         .map(m -> new Plan.Member(
                                 m.getNode(),
@@ -151,12 +144,11 @@ public final class PlanCodec {
                         Duration.ofMillis(r.getGateStableMs()),
                         Duration.ofMillis(r.getGateRetryMs()),
                         Duration.ofMillis(r.getGateEveryMs())),
-                r.getMaxUnavailable(),
-                r.getMinServing(),
+                OptionsCodec.decode(r.getPolicy().getTurns()),
                 r.getMembersCompared(),
                 r.getReplicasCompared(),
                 EvidenceCodec.decode(r.getEvidence()),
-                PolicyCodec.decode(r.getPolicy()),
+                OptionsCodec.decode(r),
                 ObservationCodec.sorted(r.getBasisMap()),
                 Times.instant(r.getCreatedAtUs()),
                 r.getCreatedBy());
@@ -179,9 +171,7 @@ public final class PlanCodec {
                 decode(r.getArtifact()),
                 r.getUndoList().stream().map(EvidenceCodec::decode).toList(),
                 HopCodec.decode(r.getWayBack()),
-                r.hasTakesBack() ? Optional.of(HopCodec.decode(r.getTakesBack())) : Optional.empty(),
-                r.hasReload() ? Optional.of(ReloadCodec.decode(r.getReload())) : Optional.empty(),
-                r.hasPatch() ? Optional.of(ReloadCodec.decode(r.getPatch())) : Optional.empty()));
+                r.hasTakesBack() ? Optional.of(HopCodec.decode(r.getTakesBack())) : Optional.empty()));
         hops.addAll(later);
         return hops;
     }

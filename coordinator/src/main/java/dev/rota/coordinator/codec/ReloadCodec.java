@@ -11,6 +11,7 @@ import dev.rota.wire.journal.v1.PatchRecord;
 import dev.rota.wire.journal.v1.ReloadRecord;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -18,6 +19,13 @@ import java.util.TreeMap;
 /** Modules and packages: as agents list them, and as a plan changes them, to and from the journal. */
 public final class ReloadCodec {
     private ReloadCodec() {}
+
+    /** The agents' lists, by node. */
+    public static SortedMap<String, ModulesSeen> fromWire(Map<String, ModuleList> lists) {
+        SortedMap<String, ModulesSeen> seen = new TreeMap<>();
+        lists.forEach((node, list) -> seen.put(node, fromWire(list)));
+        return seen;
+    }
 
     /** What an agent says about the modules of its node. */
     public static ModulesSeen fromWire(ModuleList list) {
@@ -65,10 +73,10 @@ public final class ReloadCodec {
         return nodes;
     }
 
-    static Reload decode(ReloadRecord r) {
+    static Reload decode(ReloadRecord r, Optional<String> rollbackOf) {
         return new Reload(
                 decode(r.getNodesList()),
-                r.hasArtifact() ? Optional.of(PlanCodec.decode(r.getArtifact())) : Optional.empty());
+                r.hasArtifact() ? Optional.of(PlanCodec.decode(r.getArtifact())) : Optional.empty(), rollbackOf);
     }
 
     static Patch decode(PatchRecord r) {

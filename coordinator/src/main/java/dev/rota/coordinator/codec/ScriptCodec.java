@@ -1,22 +1,13 @@
 package dev.rota.coordinator.codec;
 
-import dev.rota.contract.Version;
-import dev.rota.coordinator.domain.Mode;
-import dev.rota.coordinator.plan.PatchPlanner;
-import dev.rota.coordinator.plan.PlanRequest;
-import dev.rota.coordinator.plan.TurnRequest;
 import dev.rota.coordinator.script.Question;
 import dev.rota.coordinator.script.Script;
 import dev.rota.coordinator.script.Task;
-import dev.rota.wire.journal.v1.OperationRecord;
-import dev.rota.wire.journal.v1.PatchChoiceRecord;
-import dev.rota.wire.journal.v1.PlanRequestRecord;
 import dev.rota.wire.journal.v1.QuestionRecord;
 import dev.rota.wire.journal.v1.ScriptRecord;
 import dev.rota.wire.journal.v1.ScriptStepRecord;
 import java.time.Duration;
 import java.util.Optional;
-import java.util.TreeMap;
 
 /** Scripts to and from the journal, and what tells them apart. */
 public final class ScriptCodec {
@@ -51,17 +42,7 @@ public final class ScriptCodec {
                 ScriptStepRecord.newBuilder().setTitle(s.title()).setGoesOn(s.goesOn());
         s.onlyIf().ifPresent(q -> b.setOnlyIf(encode(q)));
         if (s.task() instanceof Task.Operation o) {
-            b.setOperation(OperationRecord.newBuilder()
-                    .setKind(o.kind().label())
-                    .setRequest(encode(o.request()))
-                    .addAllModules(o.modules())
-                    .setRelease(o.release().map(Version::text).orElse("")));
-            if (o.kind() == Task.Kind.PATCH) {
-                b.getOperationBuilder()
-                        .setPatch(PatchChoiceRecord.newBuilder()
-                                .setReboot(o.patch().reboot().label())
-                                .setSecurityOnly(o.patch().securityOnly()));
-            }
+            b.setOperation(OperationCodec.encode(o.request()));
         } else if (s.task() instanceof Task.Manual m) {
             b.setManual(m.text());
         } else if (s.task() instanceof Task.Check c) {
@@ -76,19 +57,7 @@ public final class ScriptCodec {
 
     private static Script.Step decode(ScriptStepRecord r) {
         Task task = switch (r.getTaskCase()) {
-            case OPERATION -> {
-                OperationRecord o = r.getOperation();
-                yield new Task.Operation(
-                        Task.Kind.of(o.getKind()).orElseThrow(() -> PlanCodec.unknown("operation", o.getKind())),
-                        decode(o.getRequest()),
-                        o.getModulesList(),
-                        o.getRelease().isEmpty() ? Optional.empty() : Optional.of(Version.parse(o.getRelease())),
-                        o.hasPatch()
-                                ? new PatchPlanner.Choice(
-                                        ReloadCodec.reboot(o.getPatch().getReboot()),
-                                        o.getPatch().getSecurityOnly())
-                                : PatchPlanner.Choice.PLAIN);
-            }
+            case OPERATION -> new Task.Operation(OperationCodec.decode(r.getOperation()));
             case MANUAL -> new Task.Manual(r.getManual());
             case CHECK -> new Task.Check(decode(r.getCheck()));
             case ANNOUNCEMENT -> new Task.Announcement(r.getAnnouncement());
@@ -118,57 +87,5 @@ public final class ScriptCodec {
         return r.getUrl().isEmpty()
                 ? new Question.Command(r.getCommand(), within)
                 : new Question.Http(r.getUrl(), r.getStatusList(), r.getContains(), within);
-    }
-
-    private static PlanRequestRecord encode(PlanRequest q) {
-        PlanRequestRecord.Builder b = PlanRequestRecord.newBuilder()
-                .setCluster(q.cluster())
-                .setTo(q.to().text())
-                .setMode(q.mode().map(Mode::label).orElse(""))
-                .setMaxUnavailable(q.maxUnavailable())
-                .setMinServing(q.minServing())
-                .setAllowDowngrade(q.allowDowngrade())
-                .putAllAssume(q.assume())
-                .setPolicy(PolicyCodec.encode(q.policy()))
-                .setAgain(q.again())
-                .setMaxUnavailablePercent(q.turns().maxUnavailablePercent())
-                .setMinServingPercent(q.turns().minServingPercent())
-                .setCanaryCount(q.turns().canaryCount())
-                .addAllCanaries(q.turns().canaries())
-                .setPauseAfterCanary(q.turns().pauseAfterCanary());
-        q.gateWait().ifPresent(d -> b.setGateWaitMs(d.toMillis()));
-        q.gateStable().ifPresent(d -> b.setGateStableMs(d.toMillis()));
-        q.gateRetry().ifPresent(d -> b.setGateRetryMs(d.toMillis()));
-        q.gateEvery().ifPresent(d -> b.setGateEveryMs(d.toMillis()));
-        return b.build();
-    }
-
-    private static PlanRequest decode(PlanRequestRecord r) {
-        return new PlanRequest(
-                r.getCluster(),
-                Version.parse(r.getTo()),
-                r.getMode().isEmpty() ? Optional.empty() : Optional.of(HopCodec.mode(r.getMode())),
-                gate(r.hasGateWaitMs(), r.getGateWaitMs()),
-                gate(r.hasGateStableMs(), r.getGateStableMs()),
-                gate(r.hasGateRetryMs(), r.getGateRetryMs()),
-                gate(r.hasGateEveryMs(), r.getGateEveryMs()),
-                r.getMaxUnavailable(),
-                r.getMinServing(),
-                r.getAllowDowngrade(),
-                new TreeMap<>(r.getAssumeMap()),
-                "",
-                false,
-                PolicyCodec.decode(r.getPolicy()),
-                r.getAgain(),
-                new TurnRequest(
-                        r.getMaxUnavailablePercent(),
-                        r.getMinServingPercent(),
-                        r.getCanaryCount(),
-                        r.getCanariesList(),
-                        r.getPauseAfterCanary()));
-    }
-
-    private static Optional<Duration> gate(boolean given, long ms) {
-        return given ? Optional.of(Duration.ofMillis(ms)) : Optional.empty();
     }
 }

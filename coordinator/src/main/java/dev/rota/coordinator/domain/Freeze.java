@@ -25,7 +25,7 @@ public record Freeze(
      * Whether it stops that plan. What takes something back is only stopped where its operation is named; a repair has none, and never is.
      */
     public boolean stops(Plan plan) {
-        return scope.covers(plan) && !plan.repair() && (!scope.operations().isEmpty() || !plan.takesSomethingBack());
+        return scope.covers(plan) && plan.operation().kind().schedulable() && (!scope.operations().isEmpty() || !plan.operation().recovers());
     }
 
     /** Whether it is in force then. */

@@ -1,5 +1,6 @@
 package dev.rota.coordinator.domain;
 
+import dev.rota.contract.OperationKind;
 import dev.rota.contract.Phase;
 import java.util.Arrays;
 import java.util.Collections;
@@ -13,13 +14,13 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 
 /**
- * The packages of operating systems that a hop updates while the product is stopped; the product's release stays what it is.
+ * Updates operating system packages while the product is stopped. The product's release does not change.
  *
  * @param packages by node, each by name, with versions instead of digests; a node without one is at most started anew
  * @param recipeDigest of the recipe that says how
  */
 public record Patch(
-        SortedMap<String, List<Reload.Change>> packages, Reboot reboot, boolean securityOnly, String recipeDigest) {
+        SortedMap<String, List<Reload.Change>> packages, Reboot reboot, boolean securityOnly, String recipeDigest) implements Operation {
     /** Phases that the recipe of the operating system carries out in place of the product's. */
     public static final Set<Phase> PHASES = Collections.unmodifiableSet(EnumSet.of(Phase.STAGE, Phase.INSTALL));
 
@@ -52,5 +53,10 @@ public record Patch(
         return packages.getOrDefault(node, List.of()).stream()
                 .map(c -> c.name() + "=" + c.after())
                 .collect(Collectors.joining(" "));
+    }
+
+    @Override
+    public OperationKind kind() {
+        return OperationKind.PATCH;
     }
 }

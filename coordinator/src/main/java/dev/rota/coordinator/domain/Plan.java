@@ -26,11 +26,12 @@ import java.util.stream.IntStream;
  * @param membersCompared the product lists its members, and the lists are compared before leave and in the health gate
  * @param replicasCompared the product's replicas are compared before a node leaves
  * @param evidence what the release notes had to say
- * @param policy what to do beyond the batches
+ * @param options the request's options, completed by the planner
  * @param basis what else it was made from, by what it is called: digests that must be the same when it is applied
  */
 public record Plan(
         String id,
+        Operation operation,
         String cluster,
         String product,
         String recipeDigest,
@@ -38,12 +39,11 @@ public record Plan(
         List<Member> members,
         List<Batch> batches,
         GateSettings gate,
-        int maxUnavailable,
-        int minServing,
+        Turns turns,
         boolean membersCompared,
         boolean replicasCompared,
         Evidence evidence,
-        Policy policy,
+        RolloutOptions options,
         SortedMap<String, String> basis,
         Instant createdAt,
         String createdBy) {
@@ -64,27 +64,14 @@ public record Plan(
         basis = Collections.unmodifiableSortedMap(new TreeMap<>(basis));
     }
 
-    /** What kind of run it is: {@code upgrade}, {@code rollback}, {@code restore}, {@code restart}, {@code reload} or {@code patch}. */
-    public String operation() {
-        if (patch().isPresent()) {
-            return "patch";
-        }
-        if (reload().isPresent()) {
-            return "reload";
-        }
-        return restarts()
-                ? "restart"
-                : restores().isPresent() ? "restore" : takesBack().isPresent() ? "rollback" : "upgrade";
-    }
-
     /** The modules it has loaded again while the product runs, if that is what it does. */
     public Optional<Reload> reload() {
-        return hops.get(0).reload();
+        return operation instanceof Reload r ? Optional.of(r) : Optional.empty();
     }
 
     /** The packages of the operating systems it updates while the product is stopped, if that is what it does. */
     public Optional<Patch> patch() {
-        return hops.get(0).patch();
+        return operation instanceof Patch p ? Optional.of(p) : Optional.empty();
     }
 
     /**
@@ -97,36 +84,17 @@ public record Plan(
 
     /** Whether it restarts the nodes with the release they have, with or without updates of their operating systems. */
     public boolean restarts() {
-        return gives(Reason.Code.RESTART);
+        return operation.restartsInPlace();
     }
 
     /** Whether every node has the release and the data afterwards that it had before, whatever becomes of it. */
     public boolean staysAsItIs() {
-        return repair() || restarts() || reload().isPresent();
-    }
-
-    private boolean gives(Reason.Code code) {
-        return hops.stream().allMatch(h -> h.reasons().stream().anyMatch(r -> r.code() == code));
+        return operation.keepsReleaseAndData();
     }
 
     /** The rollout it takes back, if it is a rollback. */
     public Optional<String> takesBack() {
-        return restores().isPresent()
-                ? Optional.empty()
-                : hops.get(0).takesBack().map(TakenBack::rollout);
-    }
-
-    /** The backup it puts back, if that is all it does: the release stays what it is. */
-    public Optional<TakenBack> restores() {
-        return hops.get(0)
-                .takesBack()
-                .filter(t -> reload().isEmpty()
-                        && hops.get(0).from().equals(hops.get(0).to()));
-    }
-
-    /** Whether it only undoes what was done before: a rollback, a restore, a repair. */
-    public boolean takesSomethingBack() {
-        return repair() || hops.get(0).takesBack().isPresent();
+        return operation.rollbackOf();
     }
 
     /** The version the nodes to be upgraded run. */
@@ -141,7 +109,7 @@ public record Plan(
 
     /** Whether it only undoes what earlier rollouts left over: it installs nothing. */
     public boolean repair() {
-        return gives(Reason.Code.LEFT_OVER);
+        return operation.onlyCompensates();
     }
 
     /** Soft only if every hop is. */
@@ -295,7 +263,7 @@ public record Plan(
 
     /** What watches over the rollout beside its agents. */
     public Oversight oversight() {
-        return policy.oversight();
+        return options.oversight();
     }
 
     /** The member of a node. */
@@ -310,46 +278,31 @@ public record Plan(
 
     /** This plan under its content address. */
     public Plan withId(String newId) {
-        return new Plan(
-                newId,
-                cluster,
-                product,
-                recipeDigest,
-                hops,
-                members,
-                batches,
-                gate,
-                maxUnavailable,
-                minServing,
-                membersCompared,
-                replicasCompared,
-                evidence,
-                policy,
-                basis,
-                createdAt,
-                createdBy);
+        return copy(newId, options);
     }
 
-    /** The same with another policy; its address is to be made anew. */
-    public Plan with(Policy other) {
-        return new Plan(
-                "",
-                cluster,
-                product,
-                recipeDigest,
-                hops,
-                members,
-                batches,
-                gate,
-                maxUnavailable,
-                minServing,
-                membersCompared,
-                replicasCompared,
-                evidence,
-                other,
-                basis,
-                createdAt,
-                createdBy);
+    /** With other options, and so without a content address. */
+    public Plan with(RolloutOptions other) {
+        return copy("", other);
+    }
+
+    private Plan copy(String newId, RolloutOptions newOptions) {
+        return new Plan(newId, operation, cluster, product, recipeDigest, hops, members, batches, gate, turns, membersCompared, replicasCompared, evidence, newOptions, basis, createdAt, createdBy);
+    }
+
+    /** Same as {@link #options}. */
+    public RolloutOptions policy() {
+        return options;
+    }
+
+    /** Most nodes that may be out of service at once in soft mode. */
+    public int maxUnavailable() {
+        return options.maxUnavailable().atMost(members.size());
+    }
+
+    /** Fewest nodes that must serve in soft mode. */
+    public int minServing() {
+        return options.minServing().atLeast(members.size());
     }
 
     /** How many steps all batches have together. */

@@ -19,8 +19,6 @@ import java.util.Optional;
  * @param undo what can be taken back, and what cannot
  * @param wayBack how a node's turn is taken back
  * @param takesBack the hop of an earlier rollout that this one takes back, if it is not one that leads on
- * @param reload the modules it has loaded again, if that is all it does
- * @param patch the packages of the operating systems it updates, if that is what it does
  */
 public record PlannedHop(
         Version from,
@@ -34,9 +32,7 @@ public record PlannedHop(
         Release.ArtifactRef artifact,
         List<Undo> undo,
         WayBack wayBack,
-        Optional<TakenBack> takesBack,
-        Optional<Reload> reload,
-        Optional<Patch> patch) {
+        Optional<TakenBack> takesBack) {
     /** Copies the lists. */
     public PlannedHop {
         reasons = List.copyOf(reasons);
@@ -72,40 +68,11 @@ public record PlannedHop(
                 Optional.empty());
     }
 
-    /** A hop that brings a release, or a backup. */
-    public PlannedHop(
-            Version from,
-            Version to,
-            int firstBatch,
-            Mode mode,
-            FullStop strategy,
-            List<Reason> reasons,
-            List<String> migrations,
-            boolean downgrade,
-            Release.ArtifactRef artifact,
-            List<Undo> undo,
-            WayBack wayBack,
-            Optional<TakenBack> takesBack) {
-        this(
-                from,
-                to,
-                firstBatch,
-                mode,
-                strategy,
-                reasons,
-                migrations,
-                downgrade,
-                artifact,
-                undo,
-                wayBack,
-                takesBack,
-                Optional.empty(),
-                Optional.empty());
-    }
+    
 
     /** Whether it is a rollback or restore to a release that the nodes have on disk and the catalogue lacks. */
     public boolean usesLocalRelease() {
-        return takesBack.isPresent() && reload.isEmpty() && artifact.equals(Release.ArtifactRef.NONE);
+        return takesBack.filter(t -> t.restores() || !from.equals(to)).isPresent() && artifact.equals(Release.ArtifactRef.NONE);
     }
 
     /** Nodes that are outside the cluster when it begins; see {@link TakenBack#detached}. */
@@ -127,27 +94,6 @@ public record PlannedHop(
                 last.artifact,
                 undo,
                 last.wayBack,
-                takesBack,
-                reload,
-                patch);
-    }
-
-    /** The same, which updates packages besides. */
-    public PlannedHop with(Patch packages) {
-        return new PlannedHop(
-                from,
-                to,
-                firstBatch,
-                mode,
-                strategy,
-                reasons,
-                migrations,
-                downgrade,
-                artifact,
-                undo,
-                wayBack,
-                takesBack,
-                reload,
-                Optional.of(packages));
+                takesBack);
     }
 }

@@ -1,5 +1,6 @@
 package dev.rota.coordinator.domain;
 
+import dev.rota.contract.OperationKind;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
@@ -8,12 +9,13 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 
 /**
- * The modules a hop has loaded again while the product runs; the release stays what it is.
+ * Reloads modules while the product runs. The release does not change.
  *
  * @param changes by node, each by name; a node without one is not touched
  * @param artifact the archive they come from; empty: the files that are installed
+ * @param rollbackOf the earlier reload that it reverts
  */
-public record Reload(SortedMap<String, List<Change>> changes, Optional<Release.ArtifactRef> artifact) {
+public record Reload(SortedMap<String, List<Change>> changes, Optional<Release.ArtifactRef> artifact, Optional<String> rollbackOf) implements Operation {
     /** Copies the collections. */
     public Reload {
         SortedMap<String, List<Change>> all = new TreeMap<>();
@@ -47,5 +49,10 @@ public record Reload(SortedMap<String, List<Change>> changes, Optional<Release.A
     /** The names of a node's modules, separated by spaces. */
     public String namesOf(String node) {
         return of(node).stream().map(Change::name).collect(Collectors.joining(" "));
+    }
+
+    @Override
+    public OperationKind kind() {
+        return OperationKind.RELOAD;
     }
 }

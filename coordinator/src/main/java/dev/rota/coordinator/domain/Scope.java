@@ -10,7 +10,7 @@ import java.util.TreeSet;
  * Which plans a window or a freeze is about. What is empty does not choose.
  *
  * @param clusters by name
- * @param operations as {@link Plan#operation} names them
+ * @param operations as {@link Operation#label} names them
  * @param modes soft, full stop
  */
 public record Scope(SortedSet<String> clusters, SortedSet<String> operations, Set<Mode> modes) {
@@ -26,7 +26,7 @@ public record Scope(SortedSet<String> clusters, SortedSet<String> operations, Se
 
     /** Whether it is about that plan. */
     public boolean covers(Plan plan) {
-        return covers(plan.cluster(), plan.operation(), plan.mode());
+        return covers(plan.cluster(), plan.operation().label(), plan.mode());
     }
 
     /** Whether it is about such a plan. */

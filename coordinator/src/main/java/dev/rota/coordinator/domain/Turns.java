@@ -8,12 +8,10 @@ import java.util.Optional;
  *
  * @param order why nodes stand where they stand, in the order of their turns; empty where all is by the configuration
  * @param pausesBefore batches before which the rollout pauses by itself
- * @param maxUnavailableAsked how the operator wrote the bound, such as {@code 30%}; empty where it was a number
- * @param minServingAsked likewise
  */
-public record Turns(List<Place> order, List<Integer> pausesBefore, String maxUnavailableAsked, String minServingAsked) {
+public record Turns(List<Place> order, List<Integer> pausesBefore) {
     /** One after the other as the configuration has them. */
-    public static final Turns PLAIN = new Turns(List.of(), List.of(), "", "");
+    public static final Turns PLAIN = new Turns(List.of(), List.of());
 
     /** Copies the lists. */
     public Turns {

@@ -3,6 +3,7 @@ package dev.rota.coordinator.grpc;
 import static dev.rota.coordinator.grpc.Requests.usage;
 
 import com.google.protobuf.Timestamp;
+import dev.rota.contract.OperationKind;
 import dev.rota.coordinator.domain.Freeze;
 import dev.rota.coordinator.domain.Inventory;
 import dev.rota.coordinator.domain.Mode;
@@ -15,6 +16,7 @@ import java.time.LocalDateTime;
 import java.time.format.DateTimeParseException;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
@@ -37,8 +39,7 @@ final class CalendarRequests {
     /** Nobody plans further ahead, and a mistyped year is seen. */
     private static final Duration MAX_AWAY = Duration.ofDays(3653);
 
-    private static final Set<String> OPERATIONS =
-            new TreeSet<>(Set.of("upgrade", "rollback", "restore", "restart", "reload", "patch"));
+    private static final List<String> OPERATIONS = Arrays.stream(OperationKind.values()).filter(OperationKind::schedulable).map(OperationKind::label).sorted().toList();
     private static final Pattern NAME = Pattern.compile("[A-Za-z0-9][A-Za-z0-9._-]{0," + (MAX_NAME - 1) + "}");
 
     private final Inventory inventory;

@@ -10,7 +10,7 @@ import dev.rota.coordinator.domain.FailurePolicy;
 import dev.rota.coordinator.domain.Lengths;
 import dev.rota.coordinator.domain.Mode;
 import dev.rota.coordinator.domain.Plan;
-import dev.rota.coordinator.domain.Policy;
+import dev.rota.coordinator.domain.RolloutOptions;
 import dev.rota.coordinator.plan.Allowance;
 import dev.rota.coordinator.plan.Longest;
 import dev.rota.coordinator.rollout.Engine;
@@ -71,13 +71,13 @@ public final class LimitViews {
         }
         add(
                 "nodes out of service",
-                number(plan.maxUnavailable(), plan.policy().turns().maxUnavailableAsked()),
-                asked(plan.maxUnavailable(), plan.policy().turns().maxUnavailableAsked()),
+                number(plan.maxUnavailable(), plan.options().maxUnavailable().percentText()),
+                asked(plan.maxUnavailable(), plan.options().maxUnavailable().percentText()),
                 "no other node is taken out");
         add(
                 "nodes serving, at least",
-                number(plan.minServing(), plan.policy().turns().minServingAsked()),
-                asked(plan.minServing(), plan.policy().turns().minServingAsked()),
+                number(plan.minServing(), plan.options().minServing().percentText()),
+                asked(plan.minServing(), plan.options().minServing().percentText()),
                 "no other node is taken out");
     }
 
@@ -216,7 +216,7 @@ public final class LimitViews {
         time(
                 "two versions side by side",
                 mixed,
-                mixed.equals(Policy.DEFAULT_MIXED_LIMIT) ? BUILT_IN : OPTION,
+                mixed.equals(RolloutOptions.DEFAULT_MIXED_LIMIT) ? BUILT_IN : OPTION,
                 "an alarm: MIXED_TOO_LONG in status, why and rollouts show");
         add("a person's answer to a hold or pause", "none", "", "it waits; nothing is done to a node meanwhile");
     }

@@ -3,7 +3,6 @@ package dev.rota.coordinator.grpc;
 import dev.rota.contract.Recipe;
 import dev.rota.contract.yaml.Units;
 import dev.rota.coordinator.codec.Times;
-import dev.rota.coordinator.domain.Budget;
 import dev.rota.coordinator.domain.Known;
 import dev.rota.coordinator.domain.Mode;
 import dev.rota.coordinator.domain.Oversight;
@@ -14,11 +13,9 @@ import dev.rota.coordinator.rollout.Blocked;
 import dev.rota.coordinator.rollout.ProbeLog;
 import dev.rota.coordinator.rollout.RolloutState;
 import dev.rota.coordinator.rollout.RolloutStatus;
-import dev.rota.coordinator.runtime.Refusal;
 import dev.rota.wire.operator.v1.AlreadyBroken;
 import dev.rota.wire.operator.v1.BatchAvailability;
 import dev.rota.wire.operator.v1.Blocker;
-import dev.rota.wire.operator.v1.CreatePlanRequest;
 import dev.rota.wire.operator.v1.Limit;
 import dev.rota.wire.operator.v1.Probe;
 import dev.rota.wire.operator.v1.ProbeReport;
@@ -28,40 +25,13 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** What watches over a rollout beside its agents: what an operator asks for, checked, and what it has seen. */
+/** A rollout's external monitoring and its findings, as operators see them. */
 final class Oversights {
-    private static final Duration LONGEST = Duration.ofHours(24);
 
     /** What is committed of a probe may be that old while the rollout goes on. */
     private static final Duration UNCOMMITTED = Duration.ofMinutes(1);
 
     private Oversights() {}
-
-    static Oversight of(CreatePlanRequest q) throws Refusal {
-        return new Oversight(
-                Optional.empty(),
-                new Budget(
-                        time("downtime-budget", q.hasDowntimeBudgetMs(), q.getDowntimeBudgetMs()),
-                        q.hasFailedProbesBudget()
-                                ? Optional.of(Integer.toUnsignedLong(q.getFailedProbesBudget()))
-                                : Optional.empty()),
-                List.of(),
-                time("blocked-limit", q.hasBlockedLimitMs(), q.getBlockedLimitMs())
-                        .orElse(Oversight.BLOCKED_LIMIT),
-                time("between-stable", q.hasBetweenStableMs(), q.getBetweenStableMs()),
-                List.of());
-    }
-
-    private static Optional<Duration> time(String name, boolean given, int ms) throws Refusal {
-        if (!given) {
-            return Optional.empty();
-        }
-        Duration time = Duration.ofMillis(Integer.toUnsignedLong(ms));
-        if (time.compareTo(LONGEST) > 0) {
-            throw Requests.usage("--" + name + " is at most 24 hours");
-        }
-        return Optional.of(time);
-    }
 
     static dev.rota.wire.operator.v1.Oversight wire(Oversight o) {
         var b = dev.rota.wire.operator.v1.Oversight.newBuilder()

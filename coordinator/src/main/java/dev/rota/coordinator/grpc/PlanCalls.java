@@ -7,7 +7,6 @@ import dev.rota.contract.Phase;
 import dev.rota.contract.Recipe;
 import dev.rota.coordinator.domain.Inventory;
 import dev.rota.coordinator.domain.Plan;
-import dev.rota.coordinator.plan.Loss;
 import dev.rota.coordinator.plan.PlanRequest;
 import dev.rota.coordinator.rollout.Measured;
 import dev.rota.coordinator.rollout.Measured.Took;
@@ -22,12 +21,10 @@ import java.time.Duration;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.concurrent.CompletableFuture;
 
 /** The part of the operators' service that is about plans. */
 final class PlanCalls {
     private final Coordinator coordinator;
-    private final Operations operations;
     private final ModuleCalls modules;
     private final Forecasts forecasts;
     private final Duration heartbeat;
@@ -39,7 +36,7 @@ final class PlanCalls {
             Forecasts forecasts,
             Duration heartbeat) {
         this.coordinator = coordinator;
-        this.operations = operations;
+        
         this.modules = modules;
         this.forecasts = forecasts;
         this.heartbeat = heartbeat;
@@ -54,7 +51,7 @@ final class PlanCalls {
                 Callers.requireOperator(Role.ADMIN);
             }
             PlanRequest request = PlanRequests.read(q);
-            Answers.later(to, plan(q, request, by), plan -> view(plan, q.getDryRun()));
+            Answers.later(to, modules.plan(q, request, by), plan -> view(plan, q.getDryRun()));
         });
     }
 
@@ -69,20 +66,6 @@ final class PlanCalls {
                 .orElseThrow(() -> new Refusal(
                         Refusal.Kind.NOT_FOUND, "NO_NODE", "there is no node '" + q.getRestoreNode() + "'"));
         return q.toBuilder().setCluster(cluster.name()).build();
-    }
-
-    private CompletableFuture<Plan> plan(CreatePlanRequest q, PlanRequest request, String by) throws Refusal {
-        Optional<CompletableFuture<Plan>> staying = modules.plan(q, request, by);
-        if (staying.isPresent()) {
-            return staying.get();
-        }
-        Loss loss = new Loss(q.getAcceptLoss(), q.getNoBackup());
-        if (!q.getRollbackOf().isEmpty()) {
-            return operations.planBack(q.getRequestId(), request, q.getRollbackOf(), loss, by);
-        }
-        return q.getRestoreNode().isEmpty()
-                ? operations.plan(q.getRequestId(), request, by)
-                : operations.planRestore(q.getRequestId(), request, q.getRestoreNode(), q.getRestoreBackup(), loss, by);
     }
 
     /** With the limits that hold for it, and when it would be carried out. */

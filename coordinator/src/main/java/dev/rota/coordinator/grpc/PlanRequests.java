@@ -3,12 +3,19 @@ package dev.rota.coordinator.grpc;
 import static dev.rota.coordinator.grpc.Requests.usage;
 import static dev.rota.coordinator.grpc.Requests.version;
 
+import dev.rota.contract.OperationKind;
 import dev.rota.contract.Version;
-import dev.rota.coordinator.domain.Mode;
+import dev.rota.coordinator.domain.Patch;
+import dev.rota.coordinator.plan.Loss;
+import dev.rota.coordinator.plan.OperationRequest;
 import dev.rota.coordinator.plan.PlanRequest;
 import dev.rota.coordinator.runtime.Refusal;
 import dev.rota.wire.operator.v1.CreatePlanRequest;
-import java.time.Duration;
+import dev.rota.wire.operator.v1.ModuleChoice;
+import dev.rota.wire.operator.v1.PatchChoice;
+import java.util.Arrays;
+import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
@@ -17,56 +24,55 @@ import java.util.stream.Stream;
 
 /** Plans as operators ask for them, checked. */
 final class PlanRequests {
-    private static final Duration MAX_GATE = Duration.ofDays(1);
     private static final int MAX_ASSUMPTIONS = 50;
-    private static final int MAX_OVERRIDE = 500;
+    private static final int MAX_REASON = 500;
+    private static final int MAX_NAMES = 200;
+    private static final int MAX_NAME = 255;
 
     private PlanRequests() {}
 
     /** The request of a plan. */
     static PlanRequest read(CreatePlanRequest q) throws Refusal {
-        Optional<Mode> mode = Mode.of(q.getMode());
-        if (!q.getMode().isEmpty() && mode.isEmpty()) {
-            throw usage("mode is soft or full-stop, not '" + q.getMode() + "'");
-        }
-        return new PlanRequest(
-                q.getCluster(),
-                to(q),
-                mode,
-                gate("wait", q.hasGateWaitMs(), q.getGateWaitMs(), 0),
-                gate("stable", q.hasGateStableMs(), q.getGateStableMs(), 0),
-                gate("retry", q.hasGateRetryMs(), q.getGateRetryMs(), 0),
-                gate("every", q.hasGateEveryMs(), q.getGateEveryMs(), 10),
-                atLeastOne("max-unavailable", q.getMaxUnavailable()),
-                atLeastOne("min-serving", q.getMinServing()),
-                q.getAllowDowngrade(),
-                assumptions(q.getAssumeMap()),
-                override(q.getOverrideNotes()),
-                q.getDryRun(),
-                Policies.of(q),
-                Policies.again(q.getAgain()),
-                TurnRequests.of(q));
+        return new PlanRequest(q.getCluster(), operation(q), Policies.of(q), q.getDryRun());
     }
 
-    /** A plan that takes a rollout back leads to where that began, and all others but an upgrade nowhere, whatever this says. */
-    private static Version to(CreatePlanRequest q) throws Refusal {
-        long others = Stream.of(
-                        !q.getRollbackOf().isEmpty(),
-                        !q.getRestoreNode().isEmpty(),
-                        q.getRestart(),
-                        q.hasReload(),
-                        q.hasPatch())
-                .filter(asked -> asked)
-                .count();
-        if (others == 0) {
-            return version(q.getTo());
+    /** The operations whose fields are set; a valid request has one. */
+    static List<OperationKind> kinds(CreatePlanRequest q) {
+        List<OperationKind> set = Arrays.stream(OperationKind.values()).filter(k -> requests(q, k)).toList();
+        return set.isEmpty() ? List.of(OperationKind.UPGRADE) : set;
+    }
+
+    private static boolean requests(CreatePlanRequest q, OperationKind kind) {
+        return switch (kind) {
+            case UPGRADE -> !q.getTo().isEmpty();
+            case ROLLBACK -> !q.getRollbackOf().isEmpty();
+            case RESTORE -> !q.getRestoreNode().isEmpty();
+            case RESTART -> q.getRestart();
+            case RELOAD -> q.hasReload();
+            case PATCH -> q.hasPatch();
+            case REPAIR -> false;
+        };
+    }
+
+    private static OperationRequest operation(CreatePlanRequest q) throws Refusal {
+        List<OperationKind> kinds = kinds(q);
+        if (kinds.size() > 1) {
+            throw usage("a plan leads to a version, takes a rollout back, puts a backup of a node back, restarts the nodes,"
+                    + " updates their operating systems, or has modules loaded again: one of these");
         }
-        if (others > 1 || !q.getTo().isEmpty()) {
-            throw usage(
-                    "a plan leads to a version, takes a rollout back, puts a backup of a node back, restarts the nodes,"
-                            + " updates their operating systems, or has modules loaded again: one of these");
-        }
-        return Version.parse("0");
+        SortedMap<String, String> assume = assumptions(q.getAssumeMap());
+        String override = reason(q.getOverrideNotes(), "the notes are overridden");
+        String again = reason(q.getAgain(), "a version that was rolled back is tried again");
+        Loss loss = new Loss(q.getAcceptLoss(), q.getNoBackup());
+        return switch (kinds.get(0)) {
+            case UPGRADE -> new OperationRequest.Upgrade(version(q.getTo()), q.getAllowDowngrade(), assume, override, again);
+            case ROLLBACK -> new OperationRequest.Rollback(q.getRollbackOf(), loss);
+            case RESTORE -> new OperationRequest.Restore(q.getRestoreNode(), q.getRestoreBackup(), loss);
+            case RESTART -> new OperationRequest.Restart();
+            case RELOAD -> reload(q.getReload());
+            case PATCH -> patch(q.getPatch());
+            case REPAIR -> throw new IllegalStateException("no field requests a repair");
+        };
     }
 
     private static SortedMap<String, String> assumptions(Map<String, String> given) throws Refusal {
@@ -82,28 +88,40 @@ final class PlanRequests {
         return new TreeMap<>(given);
     }
 
-    private static String override(String why) throws Refusal {
-        if (why.length() > MAX_OVERRIDE || (why.isBlank() && !why.isEmpty())) {
-            throw usage("say in 1 to " + MAX_OVERRIDE + " characters why the notes are overridden");
+    private static String reason(String why, String subject) throws Refusal {
+        if (why.length() > MAX_REASON || (why.isBlank() && !why.isEmpty())) {
+            throw usage("say in 1 to " + MAX_REASON + " characters why " + subject);
         }
         return why.strip();
     }
 
-    private static Optional<Duration> gate(String name, boolean given, int ms, int least) throws Refusal {
-        if (!given) {
-            return Optional.empty();
+    private static OperationRequest.Patch patch(PatchChoice c) throws Refusal {
+        if (c.getReboot().isEmpty()) {
+            return new OperationRequest.Patch(Patch.Reboot.WHEN_NEEDED, c.getSecurityOnly());
         }
-        long value = Integer.toUnsignedLong(ms);
-        if (value < least || value > MAX_GATE.toMillis()) {
-            throw usage("the gate's " + name + " is " + value + " ms; it must be from " + least + " ms to 24 h");
-        }
-        return Optional.of(Duration.ofMillis(value));
+        Patch.Reboot reboot = Patch.Reboot.of(c.getReboot())
+                .orElseThrow(() ->
+                        usage("a host is started anew when-needed, always or never, not '" + c.getReboot() + "'"));
+        return new OperationRequest.Patch(reboot, c.getSecurityOnly());
     }
 
-    private static int atLeastOne(String name, int value) throws Refusal {
-        if (value < 0 || value > 10_000) {
-            throw usage(name + " must be from 1 to 10000");
+    private static OperationRequest.Reload reload(ModuleChoice c) throws Refusal {
+        if (c.getNamesCount() > MAX_NAMES || new HashSet<>(c.getNamesList()).size() < c.getNamesCount()) {
+            throw usage("up to " + MAX_NAMES + " modules can be named, each once");
         }
-        return Math.max(1, value);
+        for (String name : c.getNamesList()) {
+            if (name.isBlank() || name.length() > MAX_NAME || name.chars().anyMatch(Character::isWhitespace)) {
+                throw usage("'" + name + "' is no name of a module: 1 to " + MAX_NAME + " characters without spaces");
+            }
+        }
+        if (Stream.of(c.getArtifact(), c.getRelease(), c.getRollout())
+                        .filter(from -> !from.isEmpty())
+                        .count()
+                > 1) {
+            throw usage("modules come from files that were sent, a release or an earlier reload: one of these");
+        }
+        Optional<Version> release =
+                c.getRelease().isEmpty() ? Optional.empty() : Optional.of(Requests.version(c.getRelease()));
+        return new OperationRequest.Reload(c.getNamesList(), c.getArtifact(), release, c.getRollout());
     }
 }

@@ -3,8 +3,10 @@ package dev.rota.coordinator.grpc;
 import dev.rota.contract.Phase;
 import dev.rota.coordinator.codec.Times;
 import dev.rota.coordinator.domain.Citation;
+import dev.rota.coordinator.domain.FailurePolicy;
 import dev.rota.coordinator.domain.ManualStep;
 import dev.rota.coordinator.domain.Mode;
+import dev.rota.coordinator.domain.Operation;
 import dev.rota.coordinator.domain.Plan;
 import dev.rota.coordinator.domain.PlannedHop;
 import dev.rota.coordinator.domain.Reason;
@@ -44,22 +46,22 @@ public final class PlanViews {
                 .setRecipeDigest(p.recipeDigest())
                 .setDryRun(dryRun)
                 .setEstimateMs(estimate(p.batches()))
-                .setFailure(Policies.wire(p.policy().failure()))
+                .setFailure(failure(p.policy().failure()))
                 .setAgain(p.evidence().again())
                 .putAllBasis(p.basis())
-                .setOperation(p.operation())
+                .setOperation(p.operation().label())
                 .setRollbackOf(rollbackOf(p))
                 .setRestores(restores(p))
                 .setOversight(Oversights.wire(p.oversight()))
-                .addAllPausesBefore(p.policy().turns().pausesBefore())
-                .setMaxUnavailableAsked(p.policy().turns().maxUnavailableAsked())
-                .setMinServingAsked(p.policy().turns().minServingAsked())
+                .addAllPausesBefore(p.turns().pausesBefore())
+                .setMaxUnavailableAsked(p.options().maxUnavailable().percentText())
+                .setMinServingAsked(p.options().minServing().percentText())
                 .setGate(Gate.newBuilder()
                         .setWaitMs((int) p.gate().initial().toMillis())
                         .setStableMs((int) p.gate().stable().toMillis())
                         .setRetryMs((int) p.gate().retry().toMillis())
                         .setEveryMs((int) p.gate().every().toMillis()));
-        p.policy().turns().order().forEach(place -> b.addOrder(place(place)));
+        p.turns().order().forEach(place -> b.addOrder(place(place)));
         p.reload().ifPresent(r -> {
             r.artifact().ifPresent(a -> b.setModulesSha256(a.sha256()));
             r.changes().forEach((node, changes) -> changes.forEach(c -> b.addModules(module(node, c))));
@@ -221,9 +223,7 @@ public final class PlanViews {
 
     /** The backup a plan puts back, as its hop and the node; empty when that is not what it does. */
     static String restores(Plan p) {
-        return p.restores()
-                .map(t -> t.hopId() + " of " + t.restored().firstKey())
-                .orElse("");
+        return p.operation() instanceof Operation.Restore r ? r.backup() + " of " + r.node() : "";
     }
 
     private static Batch.Builder batch(Plan.Batch batch) {
@@ -235,5 +235,13 @@ public final class PlanViews {
                                 l.steps().stream().map(Plan.PlannedStep::title).toList())
                         .setEstimateMs(estimate(l).map(Duration::toMillis).orElse(0L))));
         return b;
+    }
+
+    private static dev.rota.wire.operator.v1.FailurePolicy failure(FailurePolicy p) {
+        return dev.rota.wire.operator.v1.FailurePolicy.newBuilder()
+                .setRetries(p.retries())
+                .setBackoffMs((int) p.backoff().toMillis())
+                .setThen(p.then().label())
+                .build();
     }
 }

@@ -54,7 +54,7 @@ public final class RolloutViews {
                 .setHeldMs(time.heldMs())
                 .setOverheadMs(time.overheadMs())
                 .setRevision(s.revision())
-                .setOperation(p.operation())
+                .setOperation(p.operation().label())
                 .setRollbackOf(PlanViews.rollbackOf(p))
                 .setRestores(PlanViews.restores(p))
                 .setReversibility(Deeds.fromHere(s).label())

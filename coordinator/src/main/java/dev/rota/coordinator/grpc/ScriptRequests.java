@@ -2,14 +2,12 @@ package dev.rota.coordinator.grpc;
 
 import static dev.rota.coordinator.grpc.Requests.usage;
 
+import dev.rota.contract.OperationKind;
 import dev.rota.contract.yaml.Units;
-import dev.rota.coordinator.domain.Binding;
-import dev.rota.coordinator.domain.Policy;
 import dev.rota.coordinator.plan.PlanRequest;
 import dev.rota.coordinator.port.Check;
 import dev.rota.coordinator.runtime.Refusal;
 import dev.rota.coordinator.runtime.Scripts.Problem;
-import dev.rota.coordinator.runtime.StayingPlans.Wish;
 import dev.rota.coordinator.script.Question;
 import dev.rota.coordinator.script.Script;
 import dev.rota.coordinator.script.Task;
@@ -95,7 +93,7 @@ record ScriptRequests(
     /** The key of a step that says what it does. */
     private static String key(ScriptStep s) {
         return switch (s.getTaskCase()) {
-            case OPERATION -> kind(s.getOperation()).label();
+            case OPERATION -> PlanRequests.kinds(s.getOperation()).get(0).label();
             case MANUAL -> "manual";
             case CHECK -> "check";
             case ANNOUNCE -> "announce";
@@ -137,19 +135,11 @@ record ScriptRequests(
         };
     }
 
-    private static Task.Kind kind(CreatePlanRequest q) {
-        if (q.hasPatch()) {
-            return Task.Kind.PATCH;
-        }
-        return q.getRestart() ? Task.Kind.RESTART : q.hasReload() ? Task.Kind.RELOAD : Task.Kind.UPGRADE;
-    }
-
     private static Task operation(CreatePlanRequest binding, CreatePlanRequest q) throws Refusal {
         if (q.getDryRun()
                 || !q.getRequestId().isEmpty()
                 || !q.getOverrideNotes().isEmpty()
-                || !q.getRollbackOf().isEmpty()
-                || !q.getRestoreNode().isEmpty()
+                || !PlanRequests.kinds(q).stream().allMatch(OperationKind::scriptable)
                 || !q.getInWindow().isEmpty()
                 || !q.getAtClose().isEmpty()) {
             throw usage(
@@ -161,23 +151,12 @@ record ScriptRequests(
                 .setAtClose(binding.getAtClose())
                 .build());
         ModuleChoice modules = q.getReload();
-        if (!modules.getArtifact().isEmpty()) {
+        if (!modules.getArtifact().isEmpty() || !modules.getRollout().isEmpty()) {
             throw usage(
                     "a script takes modules from a release of the catalogue, or as they are installed: files that are"
                             + " sent are not kept for it");
         }
-        Wish wish = ModuleCalls.wish(modules);
-        return new Task.Operation(
-                kind(q), lasting(request), wish.names(), wish.release(), ModuleCalls.patch(q.getPatch()));
-    }
-
-    /** Without what was measured until now: the plan is made later, and the script stays the same. */
-    private static PlanRequest lasting(PlanRequest r) {
-        Policy policy = r.policy();
-        return policy.binding().isEmpty()
-                ? r
-                : r.with(policy.with(new Binding(
-                        policy.binding().get().window(), policy.binding().get().atClose(), new TreeMap<>())));
+        return new Task.Operation(request);
     }
 
     private static Question question(ScriptCheck q) throws Refusal {

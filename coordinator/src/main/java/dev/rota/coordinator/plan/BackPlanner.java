@@ -6,6 +6,7 @@ import dev.rota.coordinator.domain.Inventory;
 import dev.rota.coordinator.domain.ManualStep;
 import dev.rota.coordinator.domain.Mode;
 import dev.rota.coordinator.domain.NodeObservation;
+import dev.rota.coordinator.domain.Operation;
 import dev.rota.coordinator.domain.Plan;
 import dev.rota.coordinator.domain.PlannedHop;
 import dev.rota.coordinator.domain.Reason;
@@ -51,7 +52,7 @@ public final class BackPlanner {
         Optional<PlannedHop> last =
                 past.hops().stream().map(RolledOut.Done::hop).reduce((a, b) -> b);
         this.shrunk = last.filter(
-                        h -> h.mode() == Mode.FULL_STOP || request.mode().equals(Optional.of(Mode.FULL_STOP)))
+                        h -> h.mode() == Mode.FULL_STOP || request.options().mode().equals(Optional.of(Mode.FULL_STOP)))
                 .flatMap(h -> ShrunkCluster.of(in, past.departed()));
         Map<String, Version> installed = new TreeMap<>(past.left());
         if (shrunk.isPresent()) {
@@ -62,7 +63,7 @@ public final class BackPlanner {
         }
         this.standing = new Standing(in, installed);
         this.putBack = new PutBack(in, request, standing, loss);
-        this.bounds = Bounds.of(request, in.cluster().nodes().size());
+        this.bounds = Bounds.of(request.options(), in.cluster().nodes().size());
     }
 
     /**
@@ -106,8 +107,7 @@ public final class BackPlanner {
                         "no node runs what rollout " + past.id() + " has brought; there is nothing to take back")
                 : putBack.refused(planned, "taking rollout " + past.id() + " back")
                         .<PlanResult>map(r -> r)
-                        .orElseGet(() -> new Planned(putBack.whole(
-                                planned, batches, manual, request.policy().with(places.turns(bounds)))));
+                        .orElseGet(() -> new Planned(putBack.whole(new Operation.Rollback(past.id()), planned, batches, manual, places.turns())));
     }
 
     /** A node that was not started after an installation had begun may have half of each release, whichever its files name. */
@@ -143,7 +143,7 @@ public final class BackPlanner {
     }
 
     private Optional<Refused> noCanaries() {
-        return request.turns().hasCanaries()
+        return request.options().canaries().any()
                 ? Optional.of(new Refused(
                         "CANARY", "a plan that takes a rollout back has no canaries: plan it without --canary"))
                 : Optional.empty();
@@ -174,27 +174,17 @@ public final class BackPlanner {
         if (notEnded.isPresent()) {
             return notEnded;
         }
-        if (past.plan().restores().isPresent()) {
-            return Optional.of(new Refused(
-                    "RESTORED",
-                    "rollout " + past.id() + " has put a backup back; what was there before is in its own backup:"
-                            + " 'rota nodes restore NODE --backup " + past.id() + ".1'"));
-        }
-        if (past.plan().repair()) {
-            return Optional.of(new Refused(
-                    "NOTHING_TO_TAKE_BACK",
-                    "rollout " + past.id() + " has installed nothing: it has undone what earlier rollouts left over"));
-        }
-        if (past.plan().staysAsItIs()) {
-            return Optional.of(new Refused(
-                    "NOTHING_TO_TAKE_BACK",
-                    "rollout " + past.id() + " has left every node with the release it had"
-                            + (past.plan().reload().isPresent()
-                                    ? ": 'rota reload " + in.cluster().name()
-                                            + " --from' loads the module files of before again"
-                                    : ", and only restarted it")));
-        }
-        return halfChanged().or(() -> tooOld(past, in.cluster()));
+        return switch (past.plan().operation().kind()) {
+            case UPGRADE, ROLLBACK -> halfChanged().or(() -> tooOld(past, in.cluster()));
+            case RESTORE -> Optional.of(new Refused("RESTORED", "rollout " + past.id() + " has put a backup back; what was there before is in its own backup:" + " 'rota nodes restore NODE --backup " + past.id() + ".1'"));
+            case REPAIR -> nothingToRollBack("has installed nothing: it has undone what earlier rollouts left over");
+            case RESTART, PATCH -> nothingToRollBack("has left every node with the release it had, and only restarted it");
+            case RELOAD -> nothingToRollBack("has left every node with the release it had: 'rota reload " + in.cluster().name() + " --from' loads the module files of before again");
+        };
+    }
+
+    private Optional<Refused> nothingToRollBack(String why) {
+        return Optional.of(new Refused("NOTHING_TO_TAKE_BACK", "rollout " + past.id() + " " + why));
     }
 
     private Optional<Refused> halfChanged() {
@@ -255,7 +245,7 @@ public final class BackPlanner {
             return Optional.of(new Refused("NO_WAY_BACK", noWay(hop)));
         }
         Decided decided = decide(hop, way);
-        if (decided.mode() == Mode.FULL_STOP && request.mode().equals(Optional.of(Mode.SOFT))) {
+        if (decided.mode() == Mode.FULL_STOP && request.options().mode().equals(Optional.of(Mode.SOFT))) {
             return Optional.of(new Refused(
                     "SOFT_FORBIDDEN",
                     "going back to " + hop.from() + " softly is not possible: "
@@ -350,7 +340,7 @@ public final class BackPlanner {
 
     private Decided decide(PlannedHop hop, Reversibility way) {
         List<Reason> looked = new ArrayList<>();
-        boolean asked = request.mode().equals(Optional.of(Mode.FULL_STOP));
+        boolean asked = request.options().mode().equals(Optional.of(Mode.FULL_STOP));
         looked.add(new Reason(
                 Code.OPERATOR_CHOICE,
                 asked ? "the operator asked for a full stop" : "the operator did not ask for a full stop",

@@ -1,5 +1,7 @@
 package dev.rota.coordinator.plan;
 
+import dev.rota.coordinator.domain.CountOrPercent;
+import dev.rota.coordinator.domain.RolloutOptions;
 import dev.rota.coordinator.plan.PlanResult.Refused;
 import java.util.Optional;
 
@@ -12,15 +14,11 @@ import java.util.Optional;
  * @param minAsked likewise
  */
 record Bounds(int maxUnavailable, int minServing, String maxAsked, String minAsked) {
-    /** Of a cluster of so many nodes: what may be out is rounded down, to at least one; what must serve is rounded up. */
-    static Bounds of(PlanRequest request, int nodes) {
-        int max = request.turns().maxUnavailablePercent();
-        int min = request.turns().minServingPercent();
-        return new Bounds(
-                max == 0 ? request.maxUnavailable() : Math.max(1, nodes * max / 100),
-                min == 0 ? request.minServing() : (nodes * min + 99) / 100,
-                max == 0 ? "" : max + "%",
-                min == 0 ? "" : min + "%");
+    /** Resolves the options for a cluster of that size. */
+    static Bounds of(RolloutOptions options, int nodes) {
+        CountOrPercent max = options.maxUnavailable();
+        CountOrPercent min = options.minServing();
+        return new Bounds(max.atMost(nodes), min.atLeast(nodes), max.percentText(), min.percentText());
     }
 
     /** As it was asked for, with the number that means. */

@@ -3,6 +3,7 @@ package dev.rota.coordinator.plan;
 import dev.rota.contract.Version;
 import dev.rota.coordinator.domain.Inventory;
 import dev.rota.coordinator.domain.NodeObservation;
+import dev.rota.coordinator.domain.Operation;
 import dev.rota.coordinator.domain.Plan;
 import dev.rota.coordinator.domain.Survey;
 import java.util.ArrayList;
@@ -129,7 +130,7 @@ public final class ClusterSurvey {
 
     private Optional<String> changedRollback(Plan plan, String node, Survey survey) {
         Version installed = plan.member(node).version();
-        boolean upgraded = plan.operation().equals("upgrade") && !plan.repair() && !installed.equals(plan.to());
+        boolean upgraded = plan.operation() instanceof Operation.Upgrade && !installed.equals(plan.to());
         if (upgraded
                 && plan.rollbackObstacle().isEmpty()
                 && !survey.rollbackObstacle().isEmpty()) {

@@ -26,14 +26,14 @@ record Decision(Mode mode, List<Reason> reasons) {
      *
      * @param target the release it leads to
      */
-    static Decision of(PlanInputs in, PlanRequest request, Hop hop, Release target, ReadNotes notes, SqlSchedule sql) {
+    static Decision of(PlanInputs in, PlanRequest request, OperationRequest.Upgrade upgrade, Hop hop, Release target, ReadNotes notes, SqlSchedule sql) {
         List<Reason> looked = new ArrayList<>();
         for (Rule rule : List.<Rule>of(
                 (i, r, h) -> operatorChoice(r),
                 (i, r, h) -> notClustered(i),
                 (i, r, h) -> pathSkips(i, h, target),
                 (i, r, h) -> notesBan(i, h, notes),
-                (i, r, h) -> notesUnclear(i, r, notes),
+                (i, r, h) -> notesUnclear(i, upgrade, notes),
                 (i, r, h) -> SchemaHazards.look(i, h, notes, sql))) {
             Reason reason = rule.look(in, request, hop);
             looked.add(reason);
@@ -83,7 +83,7 @@ record Decision(Mode mode, List<Reason> reasons) {
     }
 
     static Reason operatorChoice(PlanRequest request) {
-        boolean asked = request.mode().equals(Optional.of(Mode.FULL_STOP));
+        boolean asked = request.options().mode().equals(Optional.of(Mode.FULL_STOP));
         return new Reason(
                 Code.OPERATOR_CHOICE,
                 asked ? "the operator asked for a full stop" : "the operator did not ask for a full stop",
@@ -196,7 +196,7 @@ record Decision(Mode mode, List<Reason> reasons) {
                 Code.NOTES_BAN, "release " + first.version() + " forbids a soft upgrade: " + first.reason(), true);
     }
 
-    private static Reason notesUnclear(PlanInputs in, PlanRequest request, ReadNotes notes) {
+    private static Reason notesUnclear(PlanInputs in, OperationRequest.Upgrade request, ReadNotes notes) {
         boolean overridden = !request.overrideNotes().isEmpty();
         String passed = overridden ? "; overridden by " + in.by() + ": " + request.overrideNotes() : "";
         if (notes.verdict().outcome() != Outcome.UNCLEAR && !notes.missing().isEmpty()) {

@@ -1,8 +1,7 @@
 package dev.rota.coordinator.plan;
 
 import dev.rota.contract.Change;
-import dev.rota.contract.Phase;
-import dev.rota.contract.Recipe;
+import dev.rota.contract.OperationKind;
 import dev.rota.contract.Recipe.FullStop;
 import dev.rota.contract.Recipe.GateSettings;
 import dev.rota.contract.Version;
@@ -14,7 +13,7 @@ import dev.rota.coordinator.domain.FailurePolicy;
 import dev.rota.coordinator.domain.Inventory;
 import dev.rota.coordinator.domain.ManualStep;
 import dev.rota.coordinator.domain.Mode;
-import dev.rota.coordinator.domain.NodeObservation;
+import dev.rota.coordinator.domain.Operation;
 import dev.rota.coordinator.domain.Plan;
 import dev.rota.coordinator.domain.PlannedHop;
 import dev.rota.coordinator.domain.Release;
@@ -23,7 +22,6 @@ import dev.rota.coordinator.plan.PlanResult.Planned;
 import dev.rota.coordinator.plan.PlanResult.Refused;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.SortedMap;
 
@@ -31,6 +29,7 @@ import java.util.SortedMap;
 final class HopPlanner {
     private final PlanInputs in;
     private final PlanRequest request;
+    private final OperationRequest.Upgrade upgrade;
     private final List<Inventory.Node> todo;
     private final NotesAtHand notes;
     private final GateSettings gate;
@@ -47,18 +46,19 @@ final class HopPlanner {
      *
      * @param todo the nodes that do not run the target yet; all run the same version
      */
-    HopPlanner(PlanInputs in, PlanRequest request, List<Inventory.Node> todo) {
+    HopPlanner(PlanInputs in, PlanRequest request, OperationRequest.Upgrade upgrade, List<Inventory.Node> todo) {
         this.in = in;
         this.request = request;
+        this.upgrade = upgrade;
         this.todo = todo;
         this.notes = new NotesAtHand(in);
-        this.gate = gate(in.recipe().gate(), request);
-        this.bounds = Bounds.of(request, in.cluster().nodes().size());
+        this.gate = request.options().gate().applyTo(in.recipe().gate());
+        this.bounds = Bounds.of(request.options(), in.cluster().nodes().size());
     }
 
     PlanResult plan(List<Hop> hops) {
         Optional<FailedVersion> failed = failed(hops);
-        if (failed.isPresent() && request.again().isEmpty()) {
+        if (failed.isPresent() && upgrade.again().isEmpty()) {
             return rolledBackBefore(failed.get());
         }
         if (!rollbackObstacle().isEmpty() && rollsBackAutomatically()) {
@@ -67,7 +67,7 @@ final class HopPlanner {
                     "rollback to " + hops.get(0).from() + " is impossible (" + rollbackObstacle()
                             + "); fix that, or plan without an automatic rollback (--on-failure, --at-close)");
         }
-        Optional<String> noCanary = TurnOrder.refused(in, request.turns(), todo);
+        Optional<String> noCanary = TurnOrder.refused(in, request.options().canaries(), todo);
         if (noCanary.isPresent()) {
             return new Refused("CANARY", noCanary.get());
         }
@@ -84,50 +84,29 @@ final class HopPlanner {
                 return refused.get();
             }
         }
-        if (request.turns().hasCanaries() && planned.stream().noneMatch(h -> h.mode() == Mode.SOFT)) {
+        if (request.options().canaries().any() && planned.stream().noneMatch(h -> h.mode() == Mode.SOFT)) {
             return new Refused(
                     "CANARY",
                     "a full stop takes all nodes at once and has no canaries; plan without --canary to see why it is one");
         }
         Version from = planned.get(0).from();
-        return new Planned(new Plan(
-                "",
-                in.cluster().name(),
-                in.recipe().name(),
-                in.recipe().digest(),
-                planned,
-                in.cluster().nodes().stream().map(this::member).toList(),
-                batches,
-                gate,
-                bounds.maxUnavailable(),
-                bounds.minServing(),
-                in.recipe().members().isPresent(),
-                in.recipe().replicas().isPresent(),
-                evidence(hops),
-                request.policy().with(Overseeing.of(in, request)).with(places.turns(bounds)),
-                Basis.of(
-                        in.cluster(),
-                        in.releases(),
-                        in.notesDigest(),
-                        from,
-                        in.target().version()),
-                in.now(),
-                in.by()));
+        Version to = planned.get(planned.size() - 1).to();
+        return new Planned(PlanBuilder.of(in, request, in::member).turns(places.turns()).evidence(evidence(hops)).basis(Basis.of(in.cluster(), in.releases(), in.notesDigest(), from, to)).build(new Operation.Upgrade(), planned, batches));
     }
 
     private Evidence evidence(List<Hop> hops) {
         ClusterSurvey survey = in.survey();
         SortedMap<String, String> detected = survey.detected();
-        SortedMap<String, String> assumed = survey.facts(in.assumptions(request));
+        SortedMap<String, String> assumed = survey.facts(in.assumptions(upgrade));
         detected.forEach(assumed::remove);
         boolean allStop = planned.stream().anyMatch(h -> h.mode() == Mode.FULL_STOP);
-        List<String> warnings = new ArrayList<>(survey.conflicts(in.assumptions(request)));
+        List<String> warnings = new ArrayList<>(survey.conflicts(in.assumptions(upgrade)));
         warnings.addAll(survey.warnings(allStop ? in.cluster().nodes() : todo));
         return new Evidence(
                 findings.stream().distinct().limit(Evidence.MAX_FINDINGS).toList(),
                 manual,
                 assumed,
-                request.overrideNotes(),
+                upgrade.overrideNotes(),
                 again(hops),
                 detected,
                 warnings,
@@ -140,8 +119,8 @@ final class HopPlanner {
     }
 
     private boolean rollsBackAutomatically() {
-        return request.policy().failure().then() != FailurePolicy.Then.HOLD
-                || request.policy()
+        return request.options().failure().then() != FailurePolicy.Then.HOLD
+                || request.options()
                         .binding()
                         .filter(b -> b.atClose() == Binding.AtClose.ROLLBACK)
                         .isPresent();
@@ -159,18 +138,18 @@ final class HopPlanner {
                 "ROLLED_BACK_BEFORE",
                 in.cluster().name() + " was rolled back from " + f.version() + " in rollout " + f.rollout() + " at "
                         + f.at() + ": " + f.why() + "; if that will not happen again, say why: 'rota plan "
-                        + in.cluster().name() + " --to " + request.to() + " --again WHY'");
+                        + in.cluster().name() + " --to " + upgrade.to() + " --again WHY'");
     }
 
     /** A reason nobody needs is not kept. */
     private String again(List<Hop> hops) {
-        return failed(hops).isPresent() ? request.again() : "";
+        return failed(hops).isPresent() ? upgrade.again() : "";
     }
 
     private Optional<Refused> add(Hop hop, Release target) {
-        ReadNotes read = ReadNotes.of(in, request, hop, notes);
+        ReadNotes read = ReadNotes.of(in, upgrade, hop, notes);
         SqlSchedule sql = SqlSchedule.of(in, hop, read, notes);
-        Decision decision = Decision.of(in, request, hop, target, read, sql);
+        Decision decision = Decision.of(in, request, upgrade, hop, target, read, sql);
         Optional<Refused> refused = refused(decision, hop);
         if (refused.isPresent()) {
             return refused;
@@ -181,18 +160,18 @@ final class HopPlanner {
         List<TurnOrder.Turn> turns = soft
                 ? TurnOrder.soft(
                         in,
-                        request.turns(),
+                        request.options().canaries(),
                         nodes,
                         bounds.atOnce(in.cluster().nodes().size()),
-                        migratesOnce(in.recipe()))
+                        Layout.migratesOnce(in.recipe()))
                 : TurnOrder.fullStop(in, nodes);
         List<List<String>> order = turns.stream().map(TurnOrder.Turn::nodes).toList();
         List<String> oneByOne = order.stream().flatMap(List::stream).toList();
-        FullStop strategy = strategy(in.recipe(), in.cluster().nodes().size());
+        FullStop strategy = Layout.strategy(in.recipe(), in.cluster().nodes().size());
         Estimates estimates = new Estimates(in.recipe(), in.measured(), gate);
         List<Plan.Batch> work = soft
-                ? Layout.soft(in.recipe(), order, estimates, Layout.What.UPGRADE)
-                : Layout.fullStop(in.recipe(), strategy, oneByOne, estimates, Layout.What.UPGRADE);
+                ? Layout.soft(in.recipe(), order, estimates, OperationKind.UPGRADE)
+                : Layout.fullStop(in.recipe(), strategy, oneByOne, estimates, OperationKind.UPGRADE);
         SqlLayout layout = new SqlLayout(in.recipe(), decision.mode(), sql, work);
         List<Plan.Batch> own = layout.batches();
         String obstacle = planned.isEmpty() ? rollbackObstacle() : "";
@@ -201,7 +180,7 @@ final class HopPlanner {
         manual.addAll(ManualSteps.of(in.recipe(), hop, read, decision.mode(), manual.size(), first, layout));
         findings.addAll(read.citations());
         sqlSteps.addAll(layout.steps(first));
-        places.add(turns, first, own, soft && request.turns().pauseAfterCanary());
+        places.add(turns, first, own, soft && request.options().canaries().pauseAfter());
         batches.addAll(own);
         planned.add(new PlannedHop(
                 hop.from(),
@@ -220,40 +199,11 @@ final class HopPlanner {
 
     private Optional<Refused> refused(Decision decision, Hop hop) {
         int total = in.cluster().nodes().size();
-        if (decision.mode() == Mode.FULL_STOP && request.mode().equals(Optional.of(Mode.SOFT))) {
+        if (decision.mode() == Mode.FULL_STOP && request.options().mode().equals(Optional.of(Mode.SOFT))) {
             String why = decision.reasons().get(decision.reasons().size() - 1).sentence();
             return Optional.of(
                     new Refused("SOFT_FORBIDDEN", "a soft upgrade to " + hop.to() + " is not possible: " + why));
         }
         return decision.mode() == Mode.SOFT ? bounds.refused(total) : Optional.empty();
-    }
-
-    static boolean migratesOnce(Recipe recipe) {
-        return Optional.ofNullable(recipe.phases().get(Phase.MIGRATE))
-                .map(Recipe.PhaseSpec::once)
-                .orElse(false);
-    }
-
-    static FullStop strategy(Recipe recipe, int nodes) {
-        boolean canShrink =
-                recipe.phases().containsKey(Phase.LEAVE) && recipe.phases().containsKey(Phase.JOIN) && nodes > 1;
-        return recipe.fullStop() == FullStop.SHRINK && canShrink ? FullStop.SHRINK : FullStop.STOP_ALL;
-    }
-
-    static GateSettings gate(GateSettings defaults, PlanRequest r) {
-        return new GateSettings(
-                r.gateWait().orElse(defaults.initial()),
-                r.gateStable().orElse(defaults.stable()),
-                r.gateRetry().orElse(defaults.retry()),
-                r.gateEvery().orElse(defaults.every()));
-    }
-
-    private Plan.Member member(Inventory.Node n) {
-        return member(in, n);
-    }
-
-    static Plan.Member member(PlanInputs in, Inventory.Node n) {
-        NodeObservation seen = Objects.requireNonNull(in.observations().get(n.name()));
-        return new Plan.Member(n.name(), seen.member(), n.zone(), Planner.version(in, n), seen.artifactSha256());
     }
 }

@@ -1,5 +1,6 @@
 package dev.rota.coordinator.plan;
 
+import dev.rota.contract.OperationKind;
 import dev.rota.contract.Phase;
 import dev.rota.contract.Recipe;
 import dev.rota.contract.Recipe.FullStop;
@@ -43,46 +44,22 @@ final class Layout {
     private final Recipe recipe;
     private final List<String> nodes;
     private final Estimates estimates;
-    private final What what;
+    private final OperationKind kind;
     private final List<Batch> batches = new ArrayList<>();
 
-    private Layout(Recipe recipe, List<String> nodes, Estimates estimates, What what) {
+    private Layout(Recipe recipe, List<String> nodes, Estimates estimates, OperationKind kind) {
         this.recipe = recipe;
         this.nodes = nodes;
         this.estimates = estimates;
-        this.what = what;
-    }
-
-    /** What becomes of the nodes. */
-    enum What {
-        UPGRADE("upgrade"),
-        /** They keep the release they have: nothing is installed or removed. */
-        RESTART("restart"),
-        /** They keep the release they have, and the packages of their operating systems are updated. */
-        PATCH("patch");
-
-        private final String verb;
-
-        What(String verb) {
-            this.verb = verb;
-        }
-
-        /** The word for it in commands. */
-        String verb() {
-            return verb;
-        }
-
-        private boolean has(Phase phase) {
-            return this == UPGRADE || !INSTALLS.contains(phase) || (this == PATCH && Patch.PHASES.contains(phase));
-        }
+        this.kind = kind;
     }
 
     /** One turn after the other; the nodes of a turn side by side. */
-    static List<Batch> soft(Recipe recipe, List<List<String>> turns, Estimates estimates, What what) {
-        Layout l = new Layout(recipe, turns.stream().flatMap(List::stream).toList(), estimates, what);
+    static List<Batch> soft(Recipe recipe, List<List<String>> turns, Estimates estimates, OperationKind kind) {
+        Layout l = new Layout(recipe, turns.stream().flatMap(List::stream).toList(), estimates, kind);
         l.prepare();
         for (List<String> turn : turns) {
-            l.some(what.verb + " " + String.join(", ", turn), turn, SOFT_TURN, true);
+            l.some(kind.label() + " " + String.join(", ", turn), turn, SOFT_TURN, true);
         }
         l.undo();
         l.all("clean up", List.of(Phase.CLEANUP), true);
@@ -90,8 +67,8 @@ final class Layout {
     }
 
     /** A full stop by this strategy; who is stopped last is started first. */
-    static List<Batch> fullStop(Recipe recipe, FullStop strategy, List<String> nodes, Estimates estimates, What what) {
-        Layout l = new Layout(recipe, nodes, estimates, what);
+    static List<Batch> fullStop(Recipe recipe, FullStop strategy, List<String> nodes, Estimates estimates, OperationKind kind) {
+        Layout l = new Layout(recipe, nodes, estimates, kind);
         return strategy == FullStop.SHRINK ? l.shrink() : l.stopAll();
     }
 
@@ -129,7 +106,7 @@ final class Layout {
     private List<Batch> shrink() {
         String last = nodes.get(nodes.size() - 1);
         List<String> others = nodes.subList(0, nodes.size() - 1);
-        List<Phase> out = migratesOnce()
+        List<Phase> out = migratesOnce(recipe)
                 ? SHRINK_OUT.stream().filter(p -> p != Phase.MIGRATE).toList()
                 : SHRINK_OUT;
         prepare();
@@ -138,7 +115,7 @@ final class Layout {
             turn("take out " + node, node, out, node.equals(others.get(0)));
         }
         turn("stop " + last, last, SHRINK_STOP, others.isEmpty());
-        turn(what.verb + " " + last, last, SHRINK_LAST, false);
+        turn(kind.label() + " " + last, last, SHRINK_LAST, false);
         for (String node : others) {
             turn("bring back " + node, node, SHRINK_BACK, false);
         }
@@ -166,12 +143,12 @@ final class Layout {
     }
 
     private void migrate(String firstUp) {
-        some("migrate", migratesOnce() ? List.of(firstUp) : nodes, List.of(Phase.MIGRATE), false);
+        some("migrate", migratesOnce(recipe) ? List.of(firstUp) : nodes, List.of(Phase.MIGRATE), false);
     }
 
-    private boolean migratesOnce() {
+    static boolean migratesOnce(Recipe recipe) {
         return Optional.ofNullable(recipe.phases().get(Phase.MIGRATE))
-                .map(PhaseSpec::once)
+                .map(Recipe.PhaseSpec::once)
                 .orElse(false);
     }
 
@@ -213,12 +190,12 @@ final class Layout {
     }
 
     private boolean has(Phase phase) {
-        return recipe.phases().containsKey(phase) && what.has(phase) && (phase != Phase.BACKUP || backsUp());
+        return recipe.phases().containsKey(phase) && runs(phase) && (phase != Phase.BACKUP || backsUp());
     }
 
     /** What keeps its release keeps its data: a backup that is whole only of a stopped product, often of all its users' files, is not made. */
     private boolean backsUp() {
-        return what == What.UPGRADE || !backsUpStopped(recipe);
+        return kind == OperationKind.UPGRADE || !backsUpStopped(recipe);
     }
 
     private PlannedStep step(Phase phase) {
@@ -226,5 +203,21 @@ final class Layout {
         return spec == null
                 ? new PlannedStep(phase, On.SELF, Duration.ZERO, false, estimates.of(phase), false)
                 : new PlannedStep(phase, spec.on(), spec.within(), true, estimates.of(phase), false);
+    }
+
+    /** The strategy of a full stop of that many nodes. */
+    static FullStop strategy(Recipe recipe, int nodes) {
+        boolean canShrink =
+                recipe.phases().containsKey(Phase.LEAVE) && recipe.phases().containsKey(Phase.JOIN) && nodes > 1;
+        return recipe.fullStop() == FullStop.SHRINK && canShrink ? FullStop.SHRINK : FullStop.STOP_ALL;
+    }
+
+    private boolean runs(Phase phase) {
+        return switch (kind) {
+            case UPGRADE -> true;
+            case RESTART -> !INSTALLS.contains(phase);
+            case PATCH -> !INSTALLS.contains(phase) || Patch.PHASES.contains(phase);
+            case ROLLBACK, RESTORE, RELOAD, REPAIR -> throw new IllegalStateException("a " + kind.label() + " has its own layout");
+        };
     }
 }

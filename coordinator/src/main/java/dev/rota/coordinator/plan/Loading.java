@@ -3,6 +3,7 @@ package dev.rota.coordinator.plan;
 import dev.rota.contract.Recipe;
 import dev.rota.contract.Recipe.FullStop;
 import dev.rota.contract.Recipe.GateSettings;
+import dev.rota.coordinator.domain.CountOrPercent;
 import dev.rota.coordinator.domain.Evidence;
 import dev.rota.coordinator.domain.Inventory;
 import dev.rota.coordinator.domain.ManualStep;
@@ -37,7 +38,7 @@ final class Loading {
         this.request = request;
         this.seen = seen;
         this.staying = new Staying(in, request);
-        this.gate = HopPlanner.gate(modules.gate(), request);
+        this.gate = request.options().gate().applyTo(modules.gate());
         this.layout = new ReloadLayout(modules, in.measured(), gate);
     }
 
@@ -94,21 +95,12 @@ final class Loading {
         if (noCanary.isPresent()) {
             return noCanary.get();
         }
-        List<TurnOrder.Turn> turns = TurnOrder.soft(in, request.turns(), nodes, 1, false);
+        List<TurnOrder.Turn> turns = TurnOrder.soft(in, request.options().canaries(), nodes, 1, false);
         List<String> order = turns.stream().map(t -> t.nodes().get(0)).toList();
         List<Batch> batches = subject.takesBack().isPresent() ? layout.backOf(order) : layout.of(order);
-        Bounds bounds = new Bounds(1, 1, "", "");
         Places places = new Places();
-        places.add(turns, 0, batches, request.turns().pauseAfterCanary());
-        return new Planned(staying.plan(
-                hop(subject),
-                batches,
-                gate,
-                bounds,
-                false,
-                Evidence.of(subject.toCompare(), List.of()),
-                request.policy().with(oversight()).with(places.turns(bounds)),
-                Basis.modules(subject.reload(), seen)));
+        places.add(turns, 0, batches, request.options().canaries().pauseAfter());
+        return new Planned(PlanBuilder.of(in, request, in::member).options(request.options().with(oversight()).withBounds(CountOrPercent.ONE, CountOrPercent.ONE)).gate(gate).turns(places.turns()).replicasCompared(false).evidence(Evidence.of(subject.toCompare(), List.of())).basis(Basis.modules(subject.reload(), seen)).build(subject.reload(), List.of(hop(subject)), batches));
     }
 
     /** No node goes out of service, so nothing need settle between two of them unless somebody asks for it. */
@@ -119,7 +111,7 @@ final class Loading {
                 o.budget(),
                 o.blockers(),
                 o.blockedLimit(),
-                request.policy().oversight().between(),
+                request.options().oversight().between(),
                 o.known());
     }
 
@@ -136,8 +128,6 @@ final class Loading {
                 staying.artifact(),
                 subject.undo(),
                 new WayBack(subject.takesBack().isPresent() ? List.of() : layout.back(), Optional.empty(), true),
-                subject.takesBack(),
-                Optional.of(subject.reload()),
-                Optional.empty());
+                subject.takesBack());
     }
 }

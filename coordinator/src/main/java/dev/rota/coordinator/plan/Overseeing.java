@@ -11,7 +11,7 @@ final class Overseeing {
     private Overseeing() {}
 
     static Oversight of(PlanInputs in, PlanRequest request) {
-        Oversight asked = request.policy().oversight();
+        Oversight asked = request.options().oversight();
         Duration between = in.recipe().watching().betweenStable();
         return new Oversight(
                 in.outlook().probe(),
@@ -27,7 +27,7 @@ final class Overseeing {
 
     /** Nothing would measure what a budget limits. */
     static Optional<Refused> refused(PlanInputs in, PlanRequest request) {
-        return request.policy().oversight().budget().unlimited()
+        return request.options().oversight().budget().unlimited()
                         || in.outlook().probe().isPresent()
                 ? Optional.empty()
                 : Optional.of(

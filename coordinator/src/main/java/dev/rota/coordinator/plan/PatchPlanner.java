@@ -39,19 +39,13 @@ public final class PatchPlanner {
     private static final int MAX_PACKAGES = 2_000;
 
     private final PlanInputs in;
-    private final Choice choice;
+    private final OperationRequest.Patch choice;
     private final SortedMap<String, ModulesSeen> seen;
 
-    private PatchPlanner(PlanInputs in, Choice choice, SortedMap<String, ModulesSeen> seen) {
+    private PatchPlanner(PlanInputs in, OperationRequest.Patch choice, SortedMap<String, ModulesSeen> seen) {
         this.in = in;
         this.choice = choice;
         this.seen = seen;
-    }
-
-    /** What an operator wants to be updated. */
-    public record Choice(Reboot reboot, boolean securityOnly) {
-        /** All updates, and a new start where one is needed. */
-        public static final Choice PLAIN = new Choice(Reboot.WHEN_NEEDED, false);
     }
 
     /**
@@ -61,7 +55,7 @@ public final class PatchPlanner {
      * @param seen the packages that could be updated, by node; a node without an answer is missing
      */
     public static PlanResult plan(
-            PlanInputs in, PlanRequest request, Recipe system, Choice choice, SortedMap<String, ModulesSeen> seen) {
+            PlanInputs in, PlanRequest request, Recipe system, OperationRequest.Patch choice, SortedMap<String, ModulesSeen> seen) {
         PatchPlanner planner = new PatchPlanner(in, choice, seen);
         Optional<Refused> refused = Loading.unlisted(in, seen, "packages", "which packages it could update")
                 .or(planner::tooMany);

@@ -50,9 +50,9 @@ final class Places {
         return 0;
     }
 
-    /** The configuration's order and bounds in numbers need no explanation. */
-    Turns turns(Bounds bounds) {
+    /** The configuration's order needs no explanation. */
+    Turns turns() {
         boolean explained = order.stream().anyMatch(p -> p.why() != Turns.Why.CONFIGURATION);
-        return new Turns(explained ? order : List.of(), pauses, bounds.maxAsked(), bounds.minAsked());
+        return new Turns(explained ? order : List.of(), pauses);
     }
 }

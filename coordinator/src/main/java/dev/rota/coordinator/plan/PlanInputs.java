@@ -5,14 +5,18 @@ import dev.rota.contract.Recipe;
 import dev.rota.contract.Version;
 import dev.rota.coordinator.domain.FailedVersion;
 import dev.rota.coordinator.domain.Inventory;
+import dev.rota.coordinator.domain.Membership;
 import dev.rota.coordinator.domain.NodeObservation;
+import dev.rota.coordinator.domain.Plan;
 import dev.rota.coordinator.domain.Release;
 import dev.rota.coordinator.notes.text.Note;
+import dev.rota.coordinator.plan.PlanResult.Refused;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -31,7 +35,6 @@ import java.util.TreeMap;
 public record PlanInputs(
         Inventory.Cluster cluster,
         Recipe recipe,
-        Release target,
         Collection<Release> releases,
         List<Note> notes,
         String notesDigest,
@@ -52,7 +55,7 @@ public record PlanInputs(
     }
 
     /** The assumptions of the cluster's configuration, overridden by those of the request. */
-    SortedMap<String, String> assumptions(PlanRequest request) {
+    SortedMap<String, String> assumptions(OperationRequest.Upgrade request) {
         SortedMap<String, String> all = new TreeMap<>(cluster.assume());
         all.putAll(request.assume());
         return all;
@@ -61,5 +64,45 @@ public record PlanInputs(
     /** See {@link KnownReleases#spelling}. */
     Version spelling(Version version) {
         return KnownReleases.spelling(version, releases, recipe);
+    }
+
+    /** What keeps a cluster from being planned for. */
+    Optional<Refused> notReady() {
+        for (Inventory.Node n : cluster.nodes()) {
+            NodeObservation o = observations.get(n.name());
+            if (o == null) {
+                return Optional.of(new Refused(
+                        "NODE_SILENT",
+                        "the agent of node " + n.name() + " does not answer; start it, then plan again"));
+            }
+            if (o.version().isEmpty()) {
+                String why = o.problems().isEmpty() ? "" : " (" + String.join("; ", o.problems()) + ")";
+                return Optional.of(new Refused(
+                        "VERSION_UNKNOWN",
+                        "the product on node " + n.name() + " does not say its version" + why
+                                + "; start or repair it, then plan again. 'rota doctor "
+                                + cluster.name() + "' shows what an earlier rollout has stopped"));
+            }
+        }
+        List<String> apart = Membership.disagreements(cluster, observations);
+        return apart.isEmpty()
+                ? Optional.empty()
+                : Optional.of(new Refused(
+                        "MEMBERS_DISAGREE",
+                        "the nodes of " + cluster.name() + " do not see each other: " + String.join("; ", apart)
+                                + "; have the product join them again, by its own commands, then plan again"));
+    }
+
+    /** The version that a node of a ready cluster runs. */
+    Version version(Inventory.Node n) {
+        return spelling(Objects.requireNonNull(observations.get(n.name()))
+                .version()
+                .orElseThrow());
+    }
+
+    /** A node of a ready cluster, as a plan records it. */
+    Plan.Member member(Inventory.Node n) {
+        NodeObservation seen = Objects.requireNonNull(observations.get(n.name()));
+        return new Plan.Member(n.name(), seen.member(), n.zone(), version(n), seen.artifactSha256());
     }
 }

@@ -6,10 +6,11 @@ import dev.rota.coordinator.domain.Evidence;
 import dev.rota.coordinator.domain.Inventory;
 import dev.rota.coordinator.domain.ManualStep;
 import dev.rota.coordinator.domain.Mode;
+import dev.rota.coordinator.domain.Operation;
 import dev.rota.coordinator.domain.Plan;
 import dev.rota.coordinator.domain.PlannedHop;
-import dev.rota.coordinator.domain.Policy;
 import dev.rota.coordinator.domain.TakenBack;
+import dev.rota.coordinator.domain.Turns;
 import dev.rota.coordinator.domain.Undo;
 import dev.rota.coordinator.plan.PlanResult.Refused;
 import java.time.Instant;
@@ -109,7 +110,7 @@ final class PutBack {
 
     Estimates estimates() {
         return new Estimates(
-                in.recipe(), in.measured(), HopPlanner.gate(in.recipe().gate(), request));
+                in.recipe(), in.measured(), request.options().gate().applyTo(in.recipe().gate()));
     }
 
     /** What can be taken back after it, and what cannot. */
@@ -158,8 +159,7 @@ final class PutBack {
     }
 
     /** The plan of these hops. */
-    Plan whole(List<PlannedHop> hops, List<Plan.Batch> batches, List<ManualStep> manual, Policy policy) {
-        Bounds bounds = Bounds.of(request, in.cluster().nodes().size());
+    Plan whole(Operation operation, List<PlannedHop> hops, List<Plan.Batch> batches, List<ManualStep> manual, Turns turns) {
         SortedMap<String, String> basis = Basis.of(
                 in.cluster(),
                 in.releases(),
@@ -171,23 +171,6 @@ final class PutBack {
                 .filter(n -> batches.stream()
                         .anyMatch(b -> b.has(Phase.STOP) && b.lane(n.name()).isPresent()))
                 .toList();
-        return new Plan(
-                "",
-                in.cluster().name(),
-                in.recipe().name(),
-                in.recipe().digest(),
-                hops,
-                in.cluster().nodes().stream().map(standing::member).toList(),
-                batches,
-                HopPlanner.gate(in.recipe().gate(), request),
-                bounds.maxUnavailable(),
-                bounds.minServing(),
-                in.recipe().members().isPresent(),
-                in.recipe().replicas().isPresent(),
-                Evidence.of(manual, in.survey().warnings(stopped)),
-                policy.with(Overseeing.of(in, request)),
-                basis,
-                in.now(),
-                in.by());
+        return PlanBuilder.of(in, request, standing::member).turns(turns).evidence(Evidence.of(manual, in.survey().warnings(stopped))).basis(basis).build(operation, hops, batches);
     }
 }

@@ -28,7 +28,7 @@ record ReadNotes(
         NotesVerdict verdict, List<Finding> findings, SortedMap<String, String> assumed, List<Version> missing) {
 
     /** Reads the notes of the catalogue; nothing is read for the way back. */
-    static ReadNotes of(PlanInputs in, PlanRequest request, Hop hop, NotesAtHand notes) {
+    static ReadNotes of(PlanInputs in, OperationRequest.Upgrade request, Hop hop, NotesAtHand notes) {
         SortedMap<String, String> assumed = in.survey().facts(in.assumptions(request));
         if (hop.to().compareTo(hop.from()) <= 0) {
             return new ReadNotes(

@@ -47,7 +47,7 @@ public final class ReloadBackPlanner {
         }
     }
 
-    /** Plans the way back; {@code request} says nothing about where it leads. */
+    /** Plans the rollback. */
     public static PlanResult plan(PlanInputs in, PlanRequest request, Past past) {
         if (in.recipe().modules().isEmpty()) {
             return ReloadPlanner.noModules(in.cluster());
@@ -113,7 +113,7 @@ public final class ReloadBackPlanner {
                     "NOTHING_TO_TAKE_BACK",
                     "no node has a module that rollout " + id + " has loaded; there is nothing to take back");
         }
-        Reload reload = new Reload(changes, Optional.empty());
+        Reload reload = new Reload(changes, Optional.empty(), Optional.of(id));
         return loading.plan(new Loading.Subject(
                 reload,
                 List.of(new Reason(

@@ -75,7 +75,7 @@ public final class ReloadPlanner {
         if (refused.isPresent()) {
             return refused.get();
         }
-        Reload reload = new Reload(selection.changes(), choice.offered());
+        Reload reload = new Reload(selection.changes(), choice.offered(), Optional.empty());
         return loading.plan(new Loading.Subject(
                 reload,
                 reasons(reload, selection),

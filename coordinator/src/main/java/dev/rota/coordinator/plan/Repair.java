@@ -7,19 +7,19 @@ import dev.rota.contract.Recipe.On;
 import dev.rota.contract.Recipe.PhaseSpec;
 import dev.rota.contract.Version;
 import dev.rota.coordinator.domain.Compensation;
-import dev.rota.coordinator.domain.Evidence;
 import dev.rota.coordinator.domain.Inventory;
 import dev.rota.coordinator.domain.Mode;
 import dev.rota.coordinator.domain.NodeObservation;
+import dev.rota.coordinator.domain.Operation;
 import dev.rota.coordinator.domain.Plan;
 import dev.rota.coordinator.domain.Plan.Batch;
 import dev.rota.coordinator.domain.Plan.Lane;
 import dev.rota.coordinator.domain.Plan.PlannedStep;
 import dev.rota.coordinator.domain.PlannedHop;
-import dev.rota.coordinator.domain.Policy;
 import dev.rota.coordinator.domain.Reason;
 import dev.rota.coordinator.domain.Release;
 import dev.rota.coordinator.domain.Release.ArtifactRef;
+import dev.rota.coordinator.domain.RolloutOptions;
 import dev.rota.coordinator.domain.WayBack;
 import java.time.Duration;
 import java.time.Instant;
@@ -30,7 +30,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /** Plans how what rollouts left over is undone: as far as it is safe, node by node, each back into service only through the health gate. */
@@ -226,24 +225,7 @@ public final class Repair {
                 artifact(proven),
                 List.of(),
                 WayBack.NONE);
-        return new Plan(
-                "",
-                in.cluster().name(),
-                in.recipe().name(),
-                in.recipe().digest(),
-                List.of(hop),
-                in.cluster().nodes().stream().map(n -> member(n, proven)).toList(),
-                batches,
-                in.recipe().gate(),
-                1,
-                1,
-                in.recipe().members().isPresent(),
-                in.recipe().replicas().isPresent(),
-                Evidence.none(),
-                Policy.DEFAULT,
-                new TreeMap<>(),
-                in.now(),
-                in.by());
+        return new PlanBuilder(in.cluster(), in.recipe(), n -> member(n, proven), RolloutOptions.DEFAULT, in.now(), in.by()).build(new Operation.Repair(), List.of(hop), batches);
     }
 
     private ArtifactRef artifact(Found proven) {

@@ -9,6 +9,7 @@ import dev.rota.coordinator.domain.Evidence;
 import dev.rota.coordinator.domain.Inventory;
 import dev.rota.coordinator.domain.ManualStep;
 import dev.rota.coordinator.domain.Mode;
+import dev.rota.coordinator.domain.Operation;
 import dev.rota.coordinator.domain.Patch;
 import dev.rota.coordinator.domain.Plan.Batch;
 import dev.rota.coordinator.domain.Plan.PlannedStep;
@@ -26,7 +27,6 @@ import java.util.EnumSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeMap;
 
 /**
  * Makes the plan that restarts every node with the release it has: the turns of an upgrade in which nothing is installed. Total: every
@@ -43,7 +43,7 @@ public final class RestartPlanner {
     private final Optional<Patching> patching;
     private final Recipe recipe;
     private final List<Inventory.Node> nodes;
-    private final Layout.What what;
+    private final Operation operation;
     private final Staying staying;
     private final Bounds bounds;
     private final GateSettings gate;
@@ -55,10 +55,10 @@ public final class RestartPlanner {
         this.patching = patching;
         this.recipe = patching.map(Patching::recipe).orElse(in.recipe());
         this.nodes = patching.map(Patching::nodes).orElse(in.cluster().nodes());
-        this.what = patching.isPresent() ? Layout.What.PATCH : Layout.What.RESTART;
+        this.operation = patching.<Operation>map(Patching::patch).orElseGet(Operation.Restart::new);
         this.staying = new Staying(in, request);
-        this.bounds = Bounds.of(request, in.cluster().nodes().size());
-        this.gate = HopPlanner.gate(recipe.gate(), request);
+        this.bounds = Bounds.of(request.options(), in.cluster().nodes().size());
+        this.gate = request.options().gate().applyTo(recipe.gate());
         this.estimates = new Estimates(recipe, in.measured(), gate);
     }
 
@@ -83,36 +83,28 @@ public final class RestartPlanner {
     }
 
     private PlanResult plan() {
-        boolean stop = request.mode().equals(Optional.of(Mode.FULL_STOP));
+        boolean stop = request.options().mode().equals(Optional.of(Mode.FULL_STOP));
         Optional<Refused> refused =
                 staying.refused().or(() -> staying.canaries(nodes)).or(() -> stop ? noCanaries() : outage());
         if (refused.isPresent()) {
             return refused.get();
         }
-        FullStop strategy = HopPlanner.strategy(recipe, nodes.size());
+        FullStop strategy = Layout.strategy(recipe, nodes.size());
         List<TurnOrder.Turn> turns = stop
                 ? TurnOrder.fullStop(in, nodes)
-                : TurnOrder.soft(in, request.turns(), nodes, bounds.atOnce(nodes.size()), false);
+                : TurnOrder.soft(in, request.options().canaries(), nodes, bounds.atOnce(nodes.size()), false);
         List<List<String>> order = turns.stream().map(TurnOrder.Turn::nodes).toList();
         List<Batch> batches = stop
                 ? Layout.fullStop(
-                        recipe, strategy, order.stream().flatMap(List::stream).toList(), estimates, what)
-                : Layout.soft(recipe, order, estimates, what);
+                        recipe, strategy, order.stream().flatMap(List::stream).toList(), estimates, operation.kind())
+                : Layout.soft(recipe, order, estimates, operation.kind());
         Places places = new Places();
-        places.add(turns, 0, batches, !stop && request.turns().pauseAfterCanary());
-        return new Planned(staying.plan(
-                hop(stop, strategy),
-                batches,
-                gate,
-                bounds,
-                recipe.replicas().isPresent(),
-                Evidence.of(byHand(batches), in.survey().warnings(nodes)),
-                request.policy().with(Overseeing.of(in, request)).with(places.turns(bounds)),
-                new TreeMap<>()));
+        places.add(turns, 0, batches, !stop && request.options().canaries().pauseAfter());
+        return new Planned(PlanBuilder.of(in, request, in::member).turns(places.turns()).evidence(Evidence.of(byHand(batches), in.survey().warnings(nodes))).build(operation, List.of(hop(stop, strategy)), batches));
     }
 
     private Optional<Refused> noCanaries() {
-        return request.turns().hasCanaries()
+        return request.options().canaries().any()
                 ? Optional.of(new Refused(
                         "CANARY", "a full stop takes all nodes at once and has no canaries: plan it without --canary"))
                 : Optional.empty();
@@ -128,7 +120,7 @@ public final class RestartPlanner {
                 : in.recipe().name() + " has no nodes that stand in for each other";
         return Optional.of(new Refused(
                 "OUTAGE",
-                why + ", so a " + what.verb() + " is an outage; if that is meant, say so: 'rota " + what.verb() + " "
+                why + ", so a " + operation.label() + " is an outage; if that is meant, say so: 'rota " + operation.label() + " "
                         + in.cluster().name() + " --mode full-stop'"));
     }
 
@@ -151,7 +143,7 @@ public final class RestartPlanner {
                 .toList();
         Optional<ArtifactRef> known =
                 Optional.of(artifact).filter(a -> !a.fileName().isEmpty());
-        PlannedHop hop = new PlannedHop(
+        return new PlannedHop(
                 version,
                 version,
                 0,
@@ -163,7 +155,6 @@ public final class RestartPlanner {
                 artifact,
                 undo(stop),
                 new WayBack(back, known, true));
-        return patching.map(p -> hop.with(p.patch())).orElse(hop);
     }
 
     /** Before the first node leaves service. */

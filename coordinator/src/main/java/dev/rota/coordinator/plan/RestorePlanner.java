@@ -5,11 +5,13 @@ import dev.rota.contract.Version;
 import dev.rota.coordinator.domain.Inventory;
 import dev.rota.coordinator.domain.Mode;
 import dev.rota.coordinator.domain.NodeObservation;
+import dev.rota.coordinator.domain.Operation;
 import dev.rota.coordinator.domain.Plan;
 import dev.rota.coordinator.domain.PlannedHop;
 import dev.rota.coordinator.domain.Reason;
 import dev.rota.coordinator.domain.Release;
 import dev.rota.coordinator.domain.TakenBack;
+import dev.rota.coordinator.domain.Turns;
 import dev.rota.coordinator.domain.WayBack;
 import dev.rota.coordinator.notes.sql.Database;
 import dev.rota.coordinator.plan.PlanResult.Planned;
@@ -31,7 +33,6 @@ import java.util.stream.Collectors;
  */
 public final class RestorePlanner {
     private final PlanInputs in;
-    private final PlanRequest request;
     private final Restoring what;
     private final String node;
     private final Standing standing;
@@ -39,7 +40,6 @@ public final class RestorePlanner {
 
     private RestorePlanner(PlanInputs in, PlanRequest request, Restoring what, Loss loss) {
         this.in = in;
-        this.request = request;
         this.what = what;
         this.node = what.node();
         this.standing = new Standing(in, what.left());
@@ -98,7 +98,7 @@ public final class RestorePlanner {
         PlannedHop hop = hop(chosen.get(), version);
         return putBack.refused(List.of(hop), "putting backup " + chosen.get().hop() + " of " + node + " back")
                 .<PlanResult>map(r -> r)
-                .orElseGet(() -> new Planned(putBack.whole(List.of(hop), batches(hop), List.of(), request.policy())));
+                .orElseGet(() -> new Planned(putBack.whole(new Operation.Restore(node, chosen.get().hop()), List.of(hop), batches(hop), List.of(), Turns.PLAIN)));
     }
 
     private boolean usesSql() {

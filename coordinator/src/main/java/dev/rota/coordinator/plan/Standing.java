@@ -36,12 +36,12 @@ final class Standing {
     Optional<Refused> notReady() {
         boolean allAnswer = in.observations().keySet().containsAll(in.cluster().nodeNames());
         if (joins(in.recipe()) || !allAnswer || stopped().isEmpty()) {
-            return Planner.notReady(in);
+            return in.notReady();
         }
         return in.cluster().nodes().stream()
                 .filter(n -> found(n).isEmpty())
                 .findFirst()
-                .flatMap(n -> Planner.notReady(in))
+                .flatMap(n -> in.notReady())
                 .map(r -> new Refused(
                         r.code(),
                         r.sentence() + ". Neither its files nor an earlier rollout tell which release is installed"

@@ -2,18 +2,13 @@ package dev.rota.coordinator.plan;
 
 import dev.rota.contract.Recipe.GateSettings;
 import dev.rota.contract.Version;
-import dev.rota.coordinator.domain.Evidence;
 import dev.rota.coordinator.domain.Inventory;
 import dev.rota.coordinator.domain.NodeObservation;
-import dev.rota.coordinator.domain.Plan;
-import dev.rota.coordinator.domain.PlannedHop;
-import dev.rota.coordinator.domain.Policy;
 import dev.rota.coordinator.domain.Release;
 import dev.rota.coordinator.domain.Release.ArtifactRef;
 import dev.rota.coordinator.plan.PlanResult.Refused;
 import java.util.List;
 import java.util.Optional;
-import java.util.SortedMap;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 
@@ -29,12 +24,12 @@ final class Staying {
 
     /** What keeps the cluster from being planned for. */
     Optional<Refused> refused() {
-        return Planner.notReady(in).or(() -> Overseeing.refused(in, request)).or(this::mixed);
+        return in.notReady().or(() -> Overseeing.refused(in, request)).or(this::mixed);
     }
 
     private Optional<Refused> mixed() {
         TreeSet<Version> versions = in.cluster().nodes().stream()
-                .map(n -> Planner.version(in, n))
+                .map(n -> in.version(n))
                 .collect(Collectors.toCollection(TreeSet::new));
         return versions.size() > 1
                 ? Optional.of(new Refused(
@@ -47,12 +42,12 @@ final class Staying {
 
     /** Why the canaries that were asked for cannot be. */
     Optional<Refused> canaries(List<Inventory.Node> nodes) {
-        return TurnOrder.refused(in, request.turns(), nodes).map(why -> new Refused("CANARY", why));
+        return TurnOrder.refused(in, request.options().canaries(), nodes).map(why -> new Refused("CANARY", why));
     }
 
     /** What all nodes run. */
     Version version() {
-        return Planner.version(in, in.cluster().nodes().get(0));
+        return in.version(in.cluster().nodes().get(0));
     }
 
     /** What all nodes run from; without a name where that is no release of the catalogue, without a digest where they differ or it is not known. */
@@ -69,40 +64,5 @@ final class Staying {
     /** How long phases take. */
     Estimates estimates(GateSettings gate) {
         return new Estimates(in.recipe(), in.measured(), gate);
-    }
-
-    /**
-     * The whole plan.
-     *
-     * @param replicas they are compared before a node leaves
-     * @param basis what else must be the same when it is applied
-     */
-    Plan plan(
-            PlannedHop hop,
-            List<Plan.Batch> batches,
-            GateSettings gate,
-            Bounds bounds,
-            boolean replicas,
-            Evidence evidence,
-            Policy policy,
-            SortedMap<String, String> basis) {
-        return new Plan(
-                "",
-                in.cluster().name(),
-                in.recipe().name(),
-                in.recipe().digest(),
-                List.of(hop),
-                in.cluster().nodes().stream().map(n -> HopPlanner.member(in, n)).toList(),
-                batches,
-                gate,
-                bounds.maxUnavailable(),
-                bounds.minServing(),
-                in.recipe().members().isPresent(),
-                replicas,
-                evidence,
-                policy,
-                basis,
-                in.now(),
-                in.by());
     }
 }

@@ -148,7 +148,7 @@ public record Stretch(int first, int end, boolean touches, Duration forward, Dur
     }
 
     private static Duration atMost(Plan plan, PlannedStep s) {
-        return plan.policy()
+        return plan.options()
                 .binding()
                 .map(w -> w.atMost().get(s.phase()))
                 .or(s::estimate)

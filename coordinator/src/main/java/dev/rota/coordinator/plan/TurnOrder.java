@@ -1,5 +1,6 @@
 package dev.rota.coordinator.plan;
 
+import dev.rota.coordinator.domain.Canaries;
 import dev.rota.coordinator.domain.FailureDomains;
 import dev.rota.coordinator.domain.Inventory;
 import dev.rota.coordinator.domain.NodeObservation;
@@ -21,7 +22,7 @@ import java.util.stream.Stream;
  */
 final class TurnOrder {
     private final PlanInputs in;
-    private final TurnRequest request;
+    private final Canaries request;
     private final List<Inventory.Node> nodes;
     private final int atOnce;
     private final boolean firstAlone;
@@ -40,7 +41,7 @@ final class TurnOrder {
         }
     }
 
-    private TurnOrder(PlanInputs in, TurnRequest request, List<Inventory.Node> nodes, int atOnce, boolean firstAlone) {
+    private TurnOrder(PlanInputs in, Canaries request, List<Inventory.Node> nodes, int atOnce, boolean firstAlone) {
         this.in = in;
         this.request = request;
         this.nodes = nodes;
@@ -59,7 +60,7 @@ final class TurnOrder {
      * @param firstAlone what the first node does must be done before any other begins
      */
     static List<Turn> soft(
-            PlanInputs in, TurnRequest request, List<Inventory.Node> nodes, int atOnce, boolean firstAlone) {
+            PlanInputs in, Canaries request, List<Inventory.Node> nodes, int atOnce, boolean firstAlone) {
         TurnOrder o = new TurnOrder(in, request, nodes, atOnce, firstAlone);
         o.unready();
         o.canaries();
@@ -70,7 +71,7 @@ final class TurnOrder {
 
     /** The order in a full stop: who is stopped last is started first. */
     static List<Turn> fullStop(PlanInputs in, List<Inventory.Node> nodes) {
-        TurnOrder o = new TurnOrder(in, TurnRequest.plain(), nodes, 1, false);
+        TurnOrder o = new TurnOrder(in, Canaries.NONE, nodes, 1, false);
         o.unready();
         o.rest().forEach(o::byConfiguration);
         o.masterLast("it leads the others, so it is stopped last and started first");
@@ -95,8 +96,8 @@ final class TurnOrder {
             if (!seen(n).healthy()) {
                 String said = seen(n).unhealthyReason().lines().findFirst().orElse("");
                 String why = "it does not serve" + (said.isEmpty() ? "" : ": " + said);
-                if (request.canaries().contains(n.name())) {
-                    canary(n.name(), request.canaries(), "; " + why);
+                if (request.nodes().contains(n.name())) {
+                    canary(n.name(), request.nodes(), "; " + why);
                 } else {
                     alone(n.name(), Why.UNREADY, why);
                 }
@@ -106,15 +107,15 @@ final class TurnOrder {
 
     private void canaries() {
         List<String> left = left();
-        if (request.canaries().isEmpty()) {
+        if (request.nodes().isEmpty()) {
             List<String> counted = Stream.concat(
                             left.stream().filter(n -> !masters.contains(n)),
                             left.stream().filter(masters::contains))
-                    .limit(request.canaryCount())
+                    .limit(request.count())
                     .toList();
             counted.forEach(c -> canary(c, counted, masters.contains(c) ? "; it leads, but no other is left" : ""));
         } else {
-            List<String> named = request.canaries();
+            List<String> named = request.nodes();
             named.stream()
                     .filter(left::contains)
                     .forEach(c -> canary(
@@ -221,10 +222,10 @@ final class TurnOrder {
     }
 
     /** Why the canaries that were asked for cannot be. */
-    static Optional<String> refused(PlanInputs in, TurnRequest request, List<Inventory.Node> nodes) {
+    static Optional<String> refused(PlanInputs in, Canaries request, List<Inventory.Node> nodes) {
         List<String> todo = nodes.stream().map(Inventory.Node::name).toList();
         List<String> unknown =
-                request.canaries().stream().filter(c -> !todo.contains(c)).toList();
+                request.nodes().stream().filter(c -> !todo.contains(c)).toList();
         if (!unknown.isEmpty()) {
             boolean there = in.cluster().nodeNames().containsAll(unknown);
             return Optional.of("canary " + String.join(", ", unknown)
@@ -233,7 +234,7 @@ final class TurnOrder {
                             : " is no node of " + in.cluster().name()) + "; to be upgraded are "
                     + String.join(", ", todo));
         }
-        int canaries = Math.max(request.canaryCount(), request.canaries().size());
+        int canaries = Math.max(request.count(), request.nodes().size());
         return canaries > 0 && canaries >= todo.size()
                 ? Optional.of("with " + canaries + (canaries == 1 ? " canary" : " canaries")
                         + " no node is left to go after them: " + todo.size()

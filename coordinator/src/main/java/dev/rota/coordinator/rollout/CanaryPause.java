@@ -26,7 +26,7 @@ public record CanaryPause(Instant since, List<String> canaries) {
     public static Optional<CanaryPause> of(RolloutState s) {
         return s.status() instanceof RolloutStatus.Paused p && p.by().equals(RolloutStatus.Paused.BY_PLAN)
                 ? Optional.of(
-                        new CanaryPause(p.at(), s.plan().policy().turns().canaries(hop(s).firstBatch(), s.batch())))
+                        new CanaryPause(p.at(), s.plan().turns().canaries(hop(s).firstBatch(), s.batch())))
                 : Optional.empty();
     }
 

@@ -5,6 +5,7 @@ import dev.rota.contract.Version;
 import dev.rota.coordinator.domain.Compensation;
 import dev.rota.coordinator.domain.ManualStep;
 import dev.rota.coordinator.domain.Mode;
+import dev.rota.coordinator.domain.Operation;
 import dev.rota.coordinator.domain.PlannedHop;
 import dev.rota.coordinator.domain.Reload;
 import dev.rota.coordinator.domain.Reversibility;
@@ -130,7 +131,7 @@ public final class Deeds {
     public static SortedMap<String, Version> left(RolloutState state) {
         SortedMap<String, Version> left = new TreeMap<>();
         state.plan().members().forEach(m -> left.put(m.node(), m.version()));
-        if (state.plan().reload().isPresent()) {
+        if (state.plan().operation().keepsNodesInService()) {
             return left;
         }
         for (StepRecord r : state.history()) {
@@ -211,23 +212,23 @@ public final class Deeds {
 
     /** The same as a sentence for an operator. */
     public static String sentence(RolloutState state) {
-        if (state.plan().reload().isPresent()) {
-            return reload(state);
-        }
-        if (state.plan().staysAsItIs()) {
-            return state.plan().patch().isPresent()
-                    ? "not possible: packages stay at the versions that were installed; the product has the release it had"
-                    : "nothing to go back from: it installs nothing";
-        }
+        return switch (state.plan().operation().kind()) {
+            case UPGRADE, ROLLBACK, RESTORE -> releaseAndData(state);
+            case RELOAD -> reload(state);
+            case PATCH -> "not possible: packages stay at the versions that were installed; the product has the release it had";
+            case RESTART, REPAIR -> "nothing to go back from: it installs nothing";
+        };
+    }
+
+    private static String releaseAndData(RolloutState state) {
         Deeds deeds = new Deeds(state);
         String from = state.plan().from().text();
         if (!state.plan().rollbackObstacle().isEmpty() && fromHere(state) == Reversibility.IRREVERSIBLE) {
             return "not possible: " + from + " cannot be installed again ("
                     + state.plan().rollbackObstacle() + ")";
         }
-        Optional<TakenBack> restores = state.plan().restores();
-        if (restores.isPresent()) {
-            String node = restores.get().restored().firstKey();
+        if (state.plan().operation() instanceof Operation.Restore restore) {
+            String node = restore.node();
             return switch (fromHere(state)) {
                 case REVERSIBLE -> "possible: nothing was put back yet";
                 case WITH_RESTORE ->

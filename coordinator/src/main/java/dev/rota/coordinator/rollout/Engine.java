@@ -271,7 +271,7 @@ public final class Engine {
         Plan.PlannedStep step = Outstanding.step(s, node, g.step()).orElseThrow();
         return switch (g.purpose()) {
             case TAKE_OUT -> {
-                boolean serves = r.plan().reload().isPresent();
+                boolean serves = r.plan().operation().keepsNodesInService();
                 RolloutState out = serves ? r : r.with(r.facts().takenOut(node));
                 yield g.phase() == Phase.LEAVE
                         ? out.with(node, g.thenGate(GatePurpose.LEAVE, now))

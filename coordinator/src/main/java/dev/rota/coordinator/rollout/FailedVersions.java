@@ -2,6 +2,7 @@ package dev.rota.coordinator.rollout;
 
 import dev.rota.contract.Version;
 import dev.rota.coordinator.domain.FailedVersion;
+import dev.rota.coordinator.domain.Operation;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -36,7 +37,7 @@ public final class FailedVersions {
     /** A rollout that ended before anything was taken back tells nothing about the version. */
     private static Optional<FailedVersion> failed(RolloutState r) {
         if (r.status() instanceof RolloutStatus.Succeeded s
-                && r.plan().operation().equals("rollback")) {
+                && r.plan().operation() instanceof Operation.Rollback) {
             return r.plan()
                     .hops()
                     .get(0)

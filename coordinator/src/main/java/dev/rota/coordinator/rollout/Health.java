@@ -76,7 +76,7 @@ final class Health {
     }
 
     private void takeOut() {
-        if (plan.reload().isEmpty()) {
+        if (!plan.operation().keepsNodesInService()) {
             slots();
         }
         ownAnswers();
@@ -151,7 +151,7 @@ final class Health {
      * not keep it from that.
      */
     private boolean cures() {
-        return back || hop.takesBack().isPresent() || plan.repair();
+        return back || plan.operation().recovers();
     }
 
     /** Clients can be expected to get an answer: while all nodes are kept from them, none will before the first one is back. */

@@ -28,7 +28,7 @@ public final class LeftOvers {
                 .filter(c -> Compensation.TAKES_OUT.contains(c.phase()))
                 .filter(c -> plan.members().stream().anyMatch(m -> m.node().equals(c.node())))
                 .toList();
-        boolean takesNoneOut = plan.repair() || plan.reload().isPresent();
+        boolean takesNoneOut = plan.repair() || plan.operation().keepsNodesInService();
         if (out.isEmpty() || takesNoneOut || plan.mode() != Mode.SOFT || takesBack(plan, out)) {
             return Optional.empty();
         }

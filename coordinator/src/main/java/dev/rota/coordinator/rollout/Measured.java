@@ -1,5 +1,6 @@
 package dev.rota.coordinator.rollout;
 
+import dev.rota.contract.OperationKind;
 import dev.rota.contract.Phase;
 import dev.rota.coordinator.domain.Inventory;
 import dev.rota.coordinator.domain.Patch;
@@ -36,7 +37,16 @@ public final class Measured {
 
         /** What a plan does. */
         public static What of(Plan plan) {
-            return plan.reload().isPresent() ? MODULES : plan.patch().isPresent() ? PACKAGES : PRODUCT;
+            return of(plan.operation().kind());
+        }
+
+        /** The measurements that apply to an operation. */
+        public static What of(OperationKind kind) {
+            return switch (kind) {
+                case UPGRADE, ROLLBACK, RESTORE, RESTART, REPAIR -> PRODUCT;
+                case RELOAD -> MODULES;
+                case PATCH -> PACKAGES;
+            };
         }
 
         /** Nodes stop and start alike whatever is installed in between. */

@@ -17,16 +17,14 @@ final class NoticeTexts {
 
     /** What a plan does, as the subject of a sentence. */
     static String does(Plan p) {
-        if (p.repair()) {
-            return "the repair of " + p.cluster();
-        }
-        return switch (p.operation()) {
-            case "reload" -> "the reload of modules of " + p.cluster();
-            case "patch" -> "the update of the operating systems of " + p.cluster();
-            case "restart" -> "the restart of " + p.cluster();
-            case "restore" -> "the restore of a backup in " + p.cluster();
-            case "rollback" -> "the rollback of " + p.cluster() + " to " + p.to();
-            default -> "the upgrade of " + p.cluster() + " to " + p.to();
+        return switch (p.operation().kind()) {
+            case REPAIR -> "the repair of " + p.cluster();
+            case RELOAD -> "the reload of modules of " + p.cluster();
+            case PATCH -> "the update of the operating systems of " + p.cluster();
+            case RESTART -> "the restart of " + p.cluster();
+            case RESTORE -> "the restore of a backup in " + p.cluster();
+            case ROLLBACK -> "the rollback of " + p.cluster() + " to " + p.to();
+            case UPGRADE -> "the upgrade of " + p.cluster() + " to " + p.to();
         };
     }
 

@@ -98,11 +98,11 @@ final class WayBackFrom {
         if (hop.mode() != Mode.SOFT) {
             return Optional.of("in a full stop no node goes back by itself");
         }
-        if (hop.reload().isPresent() && hop.takesBack().isPresent()) {
+        if (state.plan().operation().keepsNodesInService() && hop.takesBack().isPresent()) {
             return Optional.of("it is going back already, to what ran before rollout "
                     + hop.takesBack().get().rollout());
         }
-        if (hop.reload().isPresent() && !loadsBack()) {
+        if (state.plan().operation().keepsNodesInService() && !loadsBack()) {
             return Optional.of(
                     "the recipe does not say how " + node + " loads what it had before again (modules: rollback)");
         }
@@ -161,7 +161,7 @@ final class WayBackFrom {
             return List.of();
         }
         List<PlannedStep> way = new ArrayList<>();
-        if (hop.reload().isPresent()) {
+        if (state.plan().operation().keepsNodesInService()) {
             add(way, true, step(Phase.INSTALL));
             add(way, true, step(Phase.RELOAD));
             add(way, true, step(Phase.VERIFY));
@@ -173,7 +173,7 @@ final class WayBackFrom {
         add(way, restarts && (begun(Phase.START) || !facts.down().contains(node)), step(Phase.STOP));
         add(way, begun(Phase.MIGRATE), own(Phase.MIGRATE));
         // packages of the operating system stay as they are
-        add(way, begun(Phase.INSTALL) && hop.patch().isEmpty(), step(Phase.INSTALL));
+        add(way, begun(Phase.INSTALL) && !state.plan().operation().installsPermanently(), step(Phase.INSTALL));
         add(way, begun(CHANGES_DATA) && !rejoins() && !hop.wayBack().readsNewerData(), own(Phase.RESTORE));
         add(way, restarts, step(Phase.START));
         add(way, begun(Phase.LEAVE), step(Phase.JOIN));

@@ -72,7 +72,7 @@ final class Bindings {
     }
 
     private static String what(Plan plan) {
-        return "this plan (" + plan.operation() + " of " + plan.cluster() + ", "
+        return "this plan (" + plan.operation().label() + " of " + plan.cluster() + ", "
                 + plan.mode().label() + ")";
     }
 
@@ -80,7 +80,7 @@ final class Bindings {
         if (!scope.clusters().isEmpty() && !scope.clusters().contains(plan.cluster())) {
             return list("cluster", scope.clusters());
         }
-        return !scope.operations().isEmpty() && !scope.operations().contains(plan.operation())
+        return !scope.operations().isEmpty() && !scope.operations().contains(plan.operation().label())
                 ? list("operation", scope.operations())
                 : list(
                         "mode",

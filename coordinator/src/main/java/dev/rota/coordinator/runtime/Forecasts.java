@@ -70,7 +70,7 @@ public final class Forecasts {
             throw new Refusal(
                     Kind.REFUSED,
                     NEVER_FITS,
-                    "the " + plan.operation() + " of " + plan.cluster() + " does not fit: " + alarm
+                    "the " + plan.operation().label() + " of " + plan.cluster() + " does not fit: " + alarm
                             + ". 'rota windows preview " + (window.isEmpty() ? "--cluster " + plan.cluster() : window)
                             + "' shows what comes; longer or more openings help, or a shorter health gate"
                             + " (--stable)");

@@ -1,5 +1,6 @@
 package dev.rota.coordinator.runtime;
 
+import dev.rota.coordinator.codec.ReloadCodec;
 import dev.rota.coordinator.domain.Inventory;
 import dev.rota.coordinator.domain.ModuleDigests;
 import dev.rota.coordinator.domain.ModulesSeen;
@@ -109,7 +110,7 @@ public final class ModuleWatch {
     public CompletableFuture<SortedMap<String, ModulesSeen>> ask(Inventory.Cluster c, List<String> names) {
         Instant now = clock.now();
         return inquiries.modules(c.nodeNames(), names, Optional.empty()).thenApply(lists -> {
-            SortedMap<String, ModulesSeen> seen = StayingPlans.seen(lists);
+            SortedMap<String, ModulesSeen> seen = ReloadCodec.fromWire(lists);
             said.put(c.name(), new Said(now, seen));
             return seen;
         });

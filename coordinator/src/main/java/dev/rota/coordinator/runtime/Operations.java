@@ -2,6 +2,7 @@ package dev.rota.coordinator.runtime;
 
 import dev.rota.contract.Version;
 import dev.rota.coordinator.codec.PlanCodec;
+import dev.rota.coordinator.codec.ReloadCodec;
 import dev.rota.coordinator.codec.StepCodec;
 import dev.rota.coordinator.domain.Admission;
 import dev.rota.coordinator.domain.Inventory;
@@ -11,22 +12,16 @@ import dev.rota.coordinator.domain.Plan;
 import dev.rota.coordinator.domain.Release;
 import dev.rota.coordinator.domain.Reload;
 import dev.rota.coordinator.notes.text.Note;
-import dev.rota.coordinator.plan.BackPlanner;
 import dev.rota.coordinator.plan.Basis;
-import dev.rota.coordinator.plan.Loss;
 import dev.rota.coordinator.plan.Outlook;
 import dev.rota.coordinator.plan.PlanInputs;
 import dev.rota.coordinator.plan.PlanRequest;
 import dev.rota.coordinator.plan.PlanResult;
-import dev.rota.coordinator.plan.Planner;
-import dev.rota.coordinator.plan.RestorePlanner;
-import dev.rota.coordinator.plan.RestorePlanner.Restoring;
-import dev.rota.coordinator.plan.RolledOut;
+import dev.rota.coordinator.port.ArtifactStore.StoredArtifact;
 import dev.rota.coordinator.port.CheckAnswer;
 import dev.rota.coordinator.port.ClusterChecks;
 import dev.rota.coordinator.port.JournalException;
 import dev.rota.coordinator.rollout.CoordinatorState;
-import dev.rota.coordinator.rollout.Deeds;
 import dev.rota.coordinator.rollout.Entry;
 import dev.rota.coordinator.rollout.Event;
 import dev.rota.coordinator.rollout.FailedVersions;
@@ -43,7 +38,6 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
-import java.util.function.BiFunction;
 import java.util.function.Function;
 
 /** What operators may ask for. Requests with an id that was granted before are answered as before. May be used by any thread. */
@@ -74,96 +68,11 @@ public final class Operations {
 
     /** Makes a plan from fresh observations; a dry run is neither kept nor hindered by a rollout under way. */
     public CompletableFuture<Plan> plan(String requestId, PlanRequest request, String by) {
-        return plan(requestId, request, by, new Planning() {
-            @Override
-            public Release target(Inventory.Cluster cluster) throws Refusal {
-                Release target = release(cluster.recipe(), request.to());
-                Hindrances.notWithdrawn(target);
-                return target;
-            }
-
-            @Override
-            public BiFunction<PlanInputs, PlanRequest, PlanResult> planner() {
-                return Planner::plan;
-            }
-        });
-    }
-
-    /** Makes the plan that takes an ended rollout of the request's cluster back; where the request leads to is no matter. */
-    public CompletableFuture<Plan> planBack(
-            String requestId, PlanRequest request, String rolloutRef, Loss loss, String by) {
-        return plan(requestId, request, by, new Planning() {
-            @Override
-            public Release target(Inventory.Cluster cluster) throws Refusal {
-                taken(cluster);
-                return NO_TARGET;
-            }
-
-            @Override
-            public Refusal refusal(PlanResult.Refused no) throws Refusal {
-                Plan past = rollout(rolloutRef).plan();
-                boolean unknown = no.code().equals("RELEASE_MISSING")
-                        && state().release(past.product(), past.from()).isEmpty();
-                return unknown ? new Refusal(Kind.NOT_FOUND, "NO_RELEASE", no.sentence()) : Refusal.of(no);
-            }
-
-            @Override
-            public BiFunction<PlanInputs, PlanRequest, PlanResult> planner() throws Refusal {
-                RolledOut past = Deeds.of(state(), taken(cluster(request.cluster())));
-                return (in, r) -> BackPlanner.plan(in, r, past, loss);
-            }
-
-            private RolloutState taken(Inventory.Cluster cluster) throws Refusal {
-                RolloutState s = rollout(rolloutRef);
-                if (!s.plan().cluster().equals(cluster.name())) {
-                    throw new Refusal(
-                            Kind.NOT_FOUND,
-                            "NO_ROLLOUT",
-                            "rollout " + s.id() + " is one of cluster "
-                                    + s.plan().cluster() + ", not of " + cluster.name());
-                }
-                return s;
-            }
-        });
-    }
-
-    /**
-     * Makes the plan that puts a backup of a node back; where the request leads to is no matter.
-     *
-     * @param backup the hop that names it; empty: the newest of the installed release
-     */
-    public CompletableFuture<Plan> planRestore(
-            String requestId, PlanRequest request, String node, String backup, Loss loss, String by) {
-        return plan(requestId, request, by, new Planning() {
-            @Override
-            public Release target(Inventory.Cluster cluster) throws Refusal {
-                Restoring what = restoring(cluster);
-                if (what.saved().stream()
-                        .noneMatch(s -> backup.isEmpty() || s.hop().equals(backup))) {
-                    throw new Refusal(Kind.REFUSED, "NO_BACKUP", RestorePlanner.none(what));
-                }
-                return NO_TARGET;
-            }
-
-            @Override
-            public BiFunction<PlanInputs, PlanRequest, PlanResult> planner() throws Refusal {
-                Restoring what = restoring(cluster(request.cluster()));
-                return (in, r) -> RestorePlanner.plan(in, r, what, loss);
-            }
-
-            private Restoring restoring(Inventory.Cluster cluster) {
-                var left = state().inOrder().stream()
-                        .filter(r -> r.plan().cluster().equals(cluster.name()))
-                        .reduce((a, b) -> b)
-                        .map(Deeds::left)
-                        .orElseGet(TreeMap::new);
-                return new Restoring(node, backup, Deeds.saved(state(), cluster.name(), node), left);
-            }
-        });
+        return plan(requestId, request, by, sha256 -> Optional.empty());
     }
 
     /** Makes a plan of some kind. */
-    CompletableFuture<Plan> plan(String requestId, PlanRequest request, String by, Planning kind) {
+    CompletableFuture<Plan> plan(String requestId, PlanRequest request, String by, Function<String, Optional<StoredArtifact>> artifacts) {
         return onLoop(answer -> {
             Optional<Plan> before = Optional.ofNullable(state().requests().get(requestId))
                     .map(id -> state().plans().get(id));
@@ -172,11 +81,23 @@ public final class Operations {
                 return;
             }
             Inventory.Cluster cluster = cluster(request.cluster());
-            Bindings.known(state().calendar(), request.policy().binding());
+            Bindings.known(state().calendar(), request.options().binding());
             if (!request.dryRun()) {
                 hindrances.notBusy(cluster.name());
             }
-            Release target = kind.target(cluster);
+            var unused = new Planning(coordinator.inquiries(), coordinator.revisions().system(cluster.nodeNames()), artifacts).prepare(state(), cluster, coordinator.recipe(cluster), request.operation())
+                    .whenComplete((kind, failure) -> {
+                        if (failure != null) {
+                            answer.completeExceptionally(failure);
+                        } else {
+                            coordinator.post(() -> plan(requestId, request, by, cluster, kind, answer));
+                        }
+                    });
+        });
+    }
+
+    private void plan(String requestId, PlanRequest request, String by, Inventory.Cluster cluster, Planning.Prepared kind, CompletableFuture<Plan> answer) {
+        attempt(answer, prepared -> {
             look(cluster, answer, (view, probeSays) -> {
                 var recipe = coordinator.recipe(cluster);
                 hindrances.recipesMatch(cluster, recipe.digest());
@@ -187,14 +108,13 @@ public final class Operations {
                 Instant now = coordinator.clock().now();
                 ClusterChecks checks = coordinator.outside(cluster.name());
                 Outlook outlook = new Outlook(checks.probePlan(), checks.blockerPlans(), probeSays);
-                var planner = kind.planner();
+                var planner = kind.planner(state());
                 planning.execute(() -> {
                     try {
-                        PlanResult result = planner.apply(
+                        PlanResult result = planner.plan(
                                 new PlanInputs(
                                         cluster,
                                         recipe,
-                                        target,
                                         releases,
                                         kind.readsNotes() ? notes.apply(cluster.recipe()) : List.of(),
                                         notesDigest,
@@ -206,7 +126,7 @@ public final class Operations {
                                         outlook),
                                 request);
                         coordinator.post(
-                                () -> attempt(answer, last -> planned(requestId, request, kind, result, view, last)));
+                                () -> attempt(answer, last -> planned(requestId, request, result, view, last)));
                     } catch (RuntimeException e) {
                         answer.completeExceptionally(e);
                     }
@@ -231,13 +151,12 @@ public final class Operations {
     private void planned(
             String requestId,
             PlanRequest request,
-            Planning kind,
             PlanResult result,
             Map<String, NodeObservation> view,
             CompletableFuture<Plan> answer)
             throws Refusal, JournalException {
         if (result instanceof PlanResult.Refused no) {
-            throw kind.refusal(no);
+            throw Refusal.of(no);
         }
         Inventory.Cluster cluster = cluster(request.cluster());
         Plan plan = PlanCodec.address(bindings.bound(((PlanResult.Planned) result).plan(), cluster));
@@ -304,7 +223,7 @@ public final class Operations {
                         reload.names(),
                         reload.artifact().map(StepCodec::artifact))
                 .thenAccept(lists -> coordinator.post(() ->
-                        attempt(answer, done -> compared.by(Basis.modules(reload, StayingPlans.seen(lists))))));
+                        attempt(answer, done -> compared.by(Basis.modules(reload, ReloadCodec.fromWire(lists))))));
     }
 
     /** Pauses, resumes, aborts or retries. */
@@ -337,30 +256,7 @@ public final class Operations {
 
     /** The rollout of that id, that beginning of an id, or of that cluster (the active or else the newest). */
     public RolloutState rollout(String ref) throws Refusal {
-        CoordinatorState s = state();
-        Optional<RolloutState> exact = s.rollout(ref);
-        if (exact.isPresent()) {
-            return exact.get();
-        }
-        Optional<RolloutState> ofCluster = s.active(ref)
-                .or(() -> s.inOrder().stream()
-                        .filter(r -> r.plan().cluster().equals(ref))
-                        .reduce((a, b) -> b));
-        if (ofCluster.isPresent()) {
-            return ofCluster.get();
-        }
-        var begins = s.rollouts().values().stream()
-                .filter(r -> !ref.isEmpty() && r.id().startsWith(ref))
-                .toList();
-        if (begins.size() == 1) {
-            return begins.get(0);
-        }
-        throw new Refusal(
-                Kind.NOT_FOUND,
-                "NO_ROLLOUT",
-                begins.isEmpty()
-                        ? "there is no rollout '" + ref + "'; rota rollouts list shows them"
-                        : "'" + ref + "' is the beginning of " + begins.size() + " rollouts");
+        return RolloutLookup.find(state(), ref);
     }
 
     /** The plan of that id or unambiguous beginning of at least 6 characters. */

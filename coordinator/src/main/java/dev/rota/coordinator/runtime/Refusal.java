@@ -33,7 +33,7 @@ public final class Refusal extends Exception {
 
     /** No plan can be made. */
     static Refusal of(PlanResult.Refused no) {
-        Kind kind = no.code().equals(ReloadPlanner.UNKNOWN_MODULE) ? Kind.NOT_FOUND : Kind.REFUSED;
+        Kind kind = no.code().equals(ReloadPlanner.UNKNOWN_MODULE) || no.code().equals("NO_RELEASE") ? Kind.NOT_FOUND : Kind.REFUSED;
         return new Refusal(kind, no.code(), no.sentence());
     }
 

@@ -1,5 +1,6 @@
 package dev.rota.coordinator.runtime;
 
+import dev.rota.contract.OperationKind;
 import dev.rota.contract.Version;
 import dev.rota.coordinator.domain.Admission;
 import dev.rota.coordinator.domain.Binding;
@@ -149,7 +150,7 @@ public final class Scripts {
         String key = "cluster";
         try {
             Inventory.Cluster cluster = operations.cluster(o.cluster());
-            if (o.kind() == Task.Kind.RELOAD
+            if (o.kind() == OperationKind.RELOAD
                     && coordinator.recipe(cluster).modules().isEmpty()) {
                 var no = ReloadPlanner.noModules(cluster);
                 throw new Refusal(Kind.NOT_FOUND, no.code(), no.sentence());
@@ -157,9 +158,9 @@ public final class Scripts {
             if (first) {
                 hindrances.notBusy(cluster.name());
             }
-            key = o.kind() == Task.Kind.RELOAD ? "from" : "to";
+            key = o.kind() == OperationKind.RELOAD ? "from" : "to";
             Optional<Version> release =
-                    o.kind() == Task.Kind.UPGRADE ? Optional.of(o.request().to()) : o.release();
+                    o.release();
             if (release.isPresent()) {
                 Hindrances.notWithdrawn(operations.release(cluster.recipe(), release.get()));
             }

@@ -66,7 +66,7 @@ final class WindowUse {
     void notPlanned() throws Refusal {
         List<String> plans = state.plans().values().stream()
                 .filter(p -> loses(p) && ahead(p))
-                .map(p -> p.id().substring(0, SHORT_ID) + " (" + p.operation() + " of " + p.cluster() + ", by "
+                .map(p -> p.id().substring(0, SHORT_ID) + " (" + p.operation().label() + " of " + p.cluster() + ", by "
                         + p.createdBy() + ")")
                 .toList();
         if (!plans.isEmpty()) {

@@ -1,5 +1,6 @@
 package dev.rota.coordinator.script;
 
+import dev.rota.contract.OperationKind;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedSet;
@@ -69,7 +70,7 @@ public record Script(String name, String digest, String once, String window, Lis
 
     /** Whether it updates the packages of operating systems. */
     public boolean patches() {
-        return steps.stream().flatMap(s -> s.operation().stream()).anyMatch(o -> o.kind() == Task.Kind.PATCH);
+        return steps.stream().flatMap(s -> s.operation().stream()).anyMatch(o -> o.kind() == OperationKind.PATCH);
     }
 
     /** The first operation on a cluster. */

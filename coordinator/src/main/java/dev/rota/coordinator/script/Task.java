@@ -1,11 +1,10 @@
 package dev.rota.coordinator.script;
 
+import dev.rota.contract.OperationKind;
 import dev.rota.contract.Version;
-import dev.rota.coordinator.domain.Policy;
-import dev.rota.coordinator.plan.PatchPlanner;
+import dev.rota.coordinator.plan.OperationRequest;
 import dev.rota.coordinator.plan.PlanRequest;
 import java.time.Duration;
-import java.util.List;
 import java.util.Optional;
 
 /** What a step of a script does. */
@@ -19,79 +18,73 @@ public sealed interface Task {
     /** What it does, in a few words. */
     String name();
 
-    /** What may be done to a cluster. */
-    enum Kind {
-        UPGRADE("upgrade"),
-        RELOAD("reload"),
-        RESTART("restart"),
-        /** The packages of the operating systems are updated. */
-        PATCH("patch");
-
-        private final String label;
-
-        Kind(String label) {
-            this.label = label;
-        }
-
-        /** The word in scripts and in the journal. */
-        public String label() {
-            return label;
-        }
-
-        /** The one with that word. */
-        public static Optional<Kind> of(String label) {
-            for (Kind k : values()) {
-                if (k.label.equals(label)) {
-                    return Optional.of(k);
-                }
-            }
-            return Optional.empty();
-        }
-    }
-
-    /**
-     * A plan is made and carried out.
-     *
-     * @param request where it leads to counts for upgrades only
-     * @param modules those a reload is about; none: all that have changed
-     * @param release of the catalogue that has the modules; empty: they are installed
-     * @param patch which packages a patch is about
-     */
-    record Operation(
-            Kind kind, PlanRequest request, List<String> modules, Optional<Version> release, PatchPlanner.Choice patch)
-            implements Task {
-        /** Copies the modules. */
+    /** Makes a plan and applies it. */
+    record Operation(PlanRequest request) implements Task {
+        /** Rejects operations that scripts cannot run. */
         public Operation {
-            modules = List.copyOf(modules);
+            if (!request.operation().kind().scriptable()) {
+                throw new IllegalArgumentException("a script cannot run a " + request.operation().kind().label());
+            }
         }
 
-        /** The cluster it is about. */
+        /** The kind of operation. */
+        public OperationKind kind() {
+            return request.operation().kind();
+        }
+
+        /** The cluster it changes. */
         public String cluster() {
             return request.cluster();
         }
 
+        /** The catalogue release it needs. */
+        public Optional<Version> release() {
+            return request.operation().release();
+        }
+
         /** The same, bound to no window. */
         Operation unbound() {
-            Policy p = request.policy();
-            Policy free = new Policy(p.failure(), p.mixedLimit(), p.oversight(), p.turns(), Optional.empty());
-            return new Operation(kind, request.with(free), modules, release, patch);
+            return new Operation(request.with(request.options().unbound()));
         }
 
         @Override
         public String label() {
-            return kind.label();
+            return kind().label();
         }
 
         @Override
         public String name() {
-            return switch (kind) {
-                case UPGRADE -> "upgrade " + cluster() + " to " + request.to();
-                case RESTART -> "restart " + cluster();
-                case PATCH -> "patch " + cluster() + (patch.securityOnly() ? ", security updates only" : "");
-                case RELOAD ->
-                    "reload " + (modules.isEmpty() ? "" : begin(String.join(", ", modules)) + " on ") + cluster()
-                            + release.map(v -> " from " + v).orElse("");
-            };
+            return label() + " " + request.operation().accept(new OperationRequest.Visitor<String, RuntimeException>() {
+                @Override
+                public String upgrade(OperationRequest.Upgrade r) {
+                    return cluster() + " to " + r.to();
+                }
+
+                @Override
+                public String rollback(OperationRequest.Rollback r) {
+                    return r.rollout();
+                }
+
+                @Override
+                public String restore(OperationRequest.Restore r) {
+                    return r.node();
+                }
+
+                @Override
+                public String restart(OperationRequest.Restart r) {
+                    return cluster();
+                }
+
+                @Override
+                public String reload(OperationRequest.Reload r) {
+                    return (r.names().isEmpty() ? "" : begin(String.join(", ", r.names())) + " on ") + cluster() + r.release().map(v -> " from " + v).orElse("");
+                }
+
+                @Override
+                public String patch(OperationRequest.Patch r) {
+                    return cluster() + (r.securityOnly() ? ", security updates only" : "");
+                }
+            });
         }
     }
 

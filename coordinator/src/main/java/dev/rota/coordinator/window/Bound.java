@@ -36,7 +36,7 @@ record Bound(boolean free, List<Window> windows, String missing) {
                 false,
                 about,
                 about.isEmpty()
-                        ? "no window is about a " + plan.operation() + " of cluster " + plan.cluster()
+                        ? "no window is about a " + plan.operation().label() + " of cluster " + plan.cluster()
                                 + "; add one with 'rota windows add'"
                         : "");
     }
@@ -47,7 +47,7 @@ record Bound(boolean free, List<Window> windows, String missing) {
             return none("there is no window " + name
                     + " any more; add it again with 'rota windows add', or make another plan");
         } else if (!window.scope().covers(plan)) {
-            return none("window " + name + " is not about a " + plan.operation() + " of cluster " + plan.cluster()
+            return none("window " + name + " is not about a " + plan.operation().label() + " of cluster " + plan.cluster()
                     + " any more; change it with 'rota windows add --replace', or make another plan");
         }
         return new Bound(false, List.of(window), "");

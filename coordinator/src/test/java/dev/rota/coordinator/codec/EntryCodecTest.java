@@ -15,11 +15,11 @@ import dev.rota.coordinator.domain.NoteRef;
 import dev.rota.coordinator.domain.Oversight;
 import dev.rota.coordinator.domain.Patch;
 import dev.rota.coordinator.domain.Plan;
-import dev.rota.coordinator.domain.Policy;
 import dev.rota.coordinator.domain.ProbePlan;
 import dev.rota.coordinator.domain.ProbeSight;
 import dev.rota.coordinator.domain.ProbeSpan;
 import dev.rota.coordinator.domain.Release;
+import dev.rota.coordinator.domain.RolloutOptions;
 import dev.rota.coordinator.domain.Sight;
 import dev.rota.coordinator.domain.StepKey;
 import dev.rota.coordinator.domain.StepReport;
@@ -29,7 +29,7 @@ import dev.rota.coordinator.fixture.Installations;
 import dev.rota.coordinator.fixture.PlanRequests;
 import dev.rota.coordinator.fixture.Plans;
 import dev.rota.coordinator.fixture.Situation;
-import dev.rota.coordinator.plan.PatchPlanner;
+import dev.rota.coordinator.plan.OperationRequest;
 import dev.rota.coordinator.plan.PlanResult;
 import dev.rota.coordinator.plan.RestartPlanner;
 import dev.rota.coordinator.rollout.Entry;
@@ -160,11 +160,7 @@ class EntryCodecTest {
 
     private static Script.Step patch() {
         Task patch = new Task.Operation(
-                Task.Kind.PATCH,
-                PlanRequests.of("chat", "0").request(),
-                List.of(),
-                Optional.empty(),
-                new PatchPlanner.Choice(Patch.Reboot.NEVER, true));
+                PlanRequests.of("chat", new OperationRequest.Patch(Patch.Reboot.NEVER, true)).request());
         return new Script.Step("", patch, false, Optional.empty());
     }
 
@@ -182,7 +178,7 @@ class EntryCodecTest {
                 .plan();
         FailurePolicy failure = new FailurePolicy(3, Duration.ofSeconds(5), FailurePolicy.Then.ROLLBACK_NODE);
         Plan cut = Plans.withBatches(plan, plan.batches().subList(0, 2));
-        return Plans.on(Plans.withPolicy(cut, new Policy(failure)), "d".repeat(64), new TreeMap<>())
+        return Plans.on(Plans.withPolicy(cut, RolloutOptions.DEFAULT.with(failure)), "d".repeat(64), new TreeMap<>())
                 .withId("c".repeat(64));
     }
 
@@ -222,31 +218,15 @@ class EntryCodecTest {
     /** With everything that may watch over it. */
     private static Plan watched(Plan p) {
         Plan plan = fixed(p);
-        return new Plan(
-                plan.id(),
-                plan.cluster(),
-                plan.product(),
-                plan.recipeDigest(),
-                plan.hops(),
-                plan.members(),
-                plan.batches(),
-                plan.gate(),
-                plan.maxUnavailable(),
-                plan.minServing(),
-                plan.membersCompared(),
-                plan.replicasCompared(),
-                plan.evidence(),
-                Policy.DEFAULT.with(new Oversight(
+        return plan.with(
+                RolloutOptions.DEFAULT.with(new Oversight(
                         Optional.of(new ProbePlan(
                                 "GET http://127.0.0.1:8080/", Duration.ofMillis(500), Duration.ofSeconds(2))),
                         new Budget(Optional.of(Duration.ofSeconds(5)), Optional.of(10L)),
                         List.of(new BlockerPlan("alerts", "run may-i chat")),
                         Duration.ofMinutes(20),
                         Optional.of(Duration.ofSeconds(30)),
-                        List.of(new Known("", Known.PROBE_FAILS, "the outside probe fails: no connection")))),
-                plan.basis(),
-                plan.createdAt(),
-                plan.createdBy());
+                        List.of(new Known("", Known.PROBE_FAILS, "the outside probe fails: no connection"))))).withId(plan.id());
     }
 
     private static Event lookedFromOutside() {

@@ -3,10 +3,10 @@ package dev.rota.coordinator.codec;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rota.contract.Version;
+import dev.rota.coordinator.domain.Canaries;
 import dev.rota.coordinator.domain.Mode;
 import dev.rota.coordinator.domain.Plan;
 import dev.rota.coordinator.fixture.Situation;
-import dev.rota.coordinator.plan.TurnRequest;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.RecordComponent;
 import java.time.Duration;
@@ -30,7 +30,7 @@ class PlanCodecTest {
                 .note(
                         "23.04.md",
                         "# Upgrade to shop 23.04\n\nFor MySQL:\n\n```sql\nALTER TABLE users ADD COLUMN nick text;\n```\n")
-                .turns(new TurnRequest(50, 50, 1, List.of(), true))
+                .percent(50, 50).canaries(new Canaries(1, List.of(), true))
                 .plan();
     }
 

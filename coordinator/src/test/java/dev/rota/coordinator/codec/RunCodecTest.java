@@ -8,15 +8,14 @@ import static dev.rota.coordinator.fixture.Scripts.onlyIf;
 import static dev.rota.coordinator.fixture.Scripts.pause;
 import static dev.rota.coordinator.fixture.Scripts.script;
 import static dev.rota.coordinator.fixture.Scripts.step;
-import static dev.rota.coordinator.fixture.Scripts.upgrade;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rota.contract.Version;
+import dev.rota.coordinator.domain.Canaries;
 import dev.rota.coordinator.domain.Mode;
 import dev.rota.coordinator.domain.Patch;
 import dev.rota.coordinator.fixture.PlanRequests;
-import dev.rota.coordinator.plan.PatchPlanner;
-import dev.rota.coordinator.plan.TurnRequest;
+import dev.rota.coordinator.plan.OperationRequest;
 import dev.rota.coordinator.rollout.CoordinatorState;
 import dev.rota.coordinator.rollout.Entry;
 import dev.rota.coordinator.script.Question;
@@ -48,29 +47,17 @@ class RunCodecTest {
                             announce("it begins"),
                             step(new Task.Check(new Question.Http(
                                     "https://chat.example.org/", List.of("200..299"), "ok", Duration.ofMinutes(2)))),
-                            goesOn(upgrade("chat", "2.0")),
-                            onlyIf(
+                            goesOn(step(new Task.Operation(PlanRequests.of("chat", "2.0").bounds(2, 3).allowDowngrade(true).assume(Map.of("storage", "sql")).again("the port is free now").request()))), onlyIf(
                                     "full",
                                     step(new Task.Operation(
-                                            Task.Kind.RELOAD,
-                                            PlanRequests.of("chat", "0")
+                                            PlanRequests.of("chat", new OperationRequest.Reload(List.of("mod_motd"), "", Optional.of(Version.parse("2.0.1")), ""))
                                                     .mode(Mode.SOFT)
                                                     .gate(Duration.ZERO, Duration.ofSeconds(9))
-                                                    .bounds(2, 3)
-                                                    .allowDowngrade(true)
-                                                    .assume(Map.of("storage", "sql"))
-                                                    .again("the port is free now")
-                                                    .turns(new TurnRequest(30, 50, 0, List.of("n1"), true))
-                                                    .request(),
-                                            List.of("mod_motd"),
-                                            Optional.of(Version.parse("2.0.1")),
-                                            PatchPlanner.Choice.PLAIN))),
+                                                    
+                                                    .percent(30, 50).canaries(new Canaries(0, List.of("n1"), true))
+                                                    .request()))),
                             step(new Task.Operation(
-                                    Task.Kind.PATCH,
-                                    PlanRequests.of("chat", "0").request(),
-                                    List.of(),
-                                    Optional.empty(),
-                                    new PatchPlanner.Choice(Patch.Reboot.NEVER, true))),
+                                    PlanRequests.of("chat", new OperationRequest.Patch(Patch.Reboot.NEVER, true)).request())),
                             manual("tell them"),
                             pause(Duration.ofMinutes(10))))
             .once("2026-01-05");

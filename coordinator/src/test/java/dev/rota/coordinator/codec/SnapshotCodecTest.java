@@ -5,13 +5,13 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.protobuf.ByteString;
 import dev.rota.contract.Phase;
+import dev.rota.coordinator.domain.Canaries;
 import dev.rota.coordinator.domain.Mode;
 import dev.rota.coordinator.domain.Plan;
 import dev.rota.coordinator.fixture.Drive;
 import dev.rota.coordinator.fixture.Plans;
 import dev.rota.coordinator.fixture.RandomRun;
 import dev.rota.coordinator.fixture.Situation;
-import dev.rota.coordinator.plan.TurnRequest;
 import dev.rota.coordinator.rollout.CoordinatorState;
 import dev.rota.coordinator.rollout.NodeState;
 import dev.rota.coordinator.rollout.RolloutState;
@@ -40,7 +40,7 @@ class SnapshotCodecTest {
     private static List<Situation> situations() {
         return List.of(
                 shop("23.04"),
-                shop("23.04").bounds(2, 1).turns(new TurnRequest(0, 0, 1, List.of(), true)),
+                shop("23.04").bounds(2, 1).canaries(new Canaries(1, List.of(), true)),
                 Situation.of("desk", "1.0", "1.1", "n1", "n2", "n3").bounds(2, 1),
                 shop("24.12"),
                 shop("23.04").zone("n2", "east").mode(Mode.FULL_STOP),

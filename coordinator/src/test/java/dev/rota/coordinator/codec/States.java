@@ -9,10 +9,9 @@ import dev.rota.coordinator.domain.ManualStep;
 import dev.rota.coordinator.domain.NoteRef;
 import dev.rota.coordinator.domain.Patch;
 import dev.rota.coordinator.domain.Plan;
-import dev.rota.coordinator.domain.PlannedHop;
-import dev.rota.coordinator.domain.Policy;
 import dev.rota.coordinator.domain.Release;
 import dev.rota.coordinator.domain.Reload;
+import dev.rota.coordinator.domain.RolloutOptions;
 import dev.rota.coordinator.domain.StepReport.Outcome;
 import dev.rota.coordinator.fixture.Plans;
 import dev.rota.coordinator.fixture.Reloads;
@@ -92,24 +91,8 @@ final class States {
         Plan plan = Reloads.changed("n1", "n2").plan();
         Reload reload = new Reload(
                 plan.reload().orElseThrow().changes(),
-                Optional.of(new Release.ArtifactRef("c".repeat(64), 99, "modules.tar.gz")));
-        PlannedHop hop = plan.hops().get(0);
-        PlannedHop from = new PlannedHop(
-                hop.from(),
-                hop.to(),
-                0,
-                hop.mode(),
-                hop.strategy(),
-                hop.reasons(),
-                hop.migrations(),
-                false,
-                hop.artifact(),
-                hop.undo(),
-                hop.wayBack(),
-                hop.takesBack(),
-                Optional.of(reload),
-                Optional.empty());
-        return Plans.on(Plans.withHops(plan, from), "d".repeat(64), plan.basis())
+                Optional.of(new Release.ArtifactRef("c".repeat(64), 99, "modules.tar.gz")), Optional.empty());
+        return Plans.on(Plans.withOperation(plan, reload), "d".repeat(64), plan.basis())
                 .withId("c".repeat(64));
     }
 
@@ -118,15 +101,14 @@ final class States {
         Plan plan = plan();
         SortedMap<String, List<Reload.Change>> packages = new TreeMap<>();
         packages.put("n1", List.of(new Reload.Change("tls", "3.0", "3.1"), new Reload.Change("new", "", "1:2")));
-        return Plans.withHops(
-                        plan, plan.hops().get(0).with(new Patch(packages, Patch.Reboot.ALWAYS, true, "f".repeat(64))))
+        return Plans.withOperation(plan, new Patch(packages, Patch.Reboot.ALWAYS, true, "f".repeat(64)))
                 .withId("a".repeat(64));
     }
 
     static CoordinatorState full() {
         Plan kept = Plans.withPolicy(
                         plan(),
-                        new Policy(new FailurePolicy(2, Duration.ofSeconds(7), FailurePolicy.Then.ROLLBACK_ALL)))
+                        RolloutOptions.DEFAULT.with(new FailurePolicy(2, Duration.ofSeconds(7), FailurePolicy.Then.ROLLBACK_ALL)))
                 .withId("c".repeat(64));
         Plan forgotten = plan().withId("b".repeat(64));
         Plan reload = reloading().withId("e".repeat(64));

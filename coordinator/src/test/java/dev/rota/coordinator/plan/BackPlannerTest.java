@@ -6,6 +6,7 @@ import dev.rota.contract.Phase;
 import dev.rota.contract.Recipe.FullStop;
 import dev.rota.contract.Version;
 import dev.rota.coordinator.codec.PlanCodec;
+import dev.rota.coordinator.domain.Canaries;
 import dev.rota.coordinator.domain.Mode;
 import dev.rota.coordinator.domain.Plan;
 import dev.rota.coordinator.domain.PlannedHop;
@@ -136,7 +137,7 @@ class BackPlannerTest {
                 .filteredOn(r -> r.decided())
                 .extracting(r -> r.code())
                 .containsExactly(Code.TAKES_BACK);
-        assertThat(plan.operation()).isEqualTo("rollback");
+        assertThat(plan.operation().label()).isEqualTo("rollback");
         assertThat(plan.batches().stream().map(Plan.Batch::title))
                 .containsSubsequence("take back n3", "take back n2", "take back n1");
         assertThat(lines(plan)).contains("take back n3: n3 backup drain leave stop install start join verify undrain");
@@ -370,7 +371,7 @@ class BackPlannerTest {
         story.after().unready("n2").leads("n3");
 
         List<Turns.Place> order =
-                story.plan(story.past(ALL, IN_ORDER)).policy().turns().order();
+                story.plan(story.past(ALL, IN_ORDER)).turns().order();
 
         assertThat(order.stream().map(p -> p.node() + " " + p.why().label()))
                 .containsExactly("n2 unready", "n1 reverse", "n3 master");
@@ -380,10 +381,10 @@ class BackPlannerTest {
     @Test
     void thereAreNoCanariesOnTheWayBackAndBoundsMayBeShares() {
         Story story = soft();
-        story.after().turns(new TurnRequest(0, 0, 1, List.of(), false));
+        story.after().canaries(new Canaries(1, List.of(), false));
         assertThat(story.refused(story.past(ALL, IN_ORDER)).code()).isEqualTo("CANARY");
 
-        story.after().turns(new TurnRequest(70, 50, 0, List.of(), false));
+        story.after().percent(70, 50).canaries(Canaries.NONE);
         Plan plan = story.plan(story.past(ALL, IN_ORDER));
         assertThat(List.of(plan.maxUnavailable(), plan.minServing())).containsExactly(2, 2);
         assertThat(plan.batches())

@@ -81,7 +81,7 @@ class HopsPlanTest {
     void aWayOfTooManyHopsIsPlannedInParts() {
         Situation situation = Situation.of("desk", "1.0", "99.0", "n1", "n2")
                 .recipeText(t -> t.replace("{rule: direct}", "{rule: every-release}"));
-        for (int i = 1; i <= Planner.MAX_HOPS; i++) {
+        for (int i = 1; i <= UpgradePlanner.MAX_HOPS; i++) {
             situation.catalogue("1." + i);
         }
 

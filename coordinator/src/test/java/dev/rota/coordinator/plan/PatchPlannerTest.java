@@ -15,7 +15,6 @@ import dev.rota.coordinator.domain.StepReport.Outcome;
 import dev.rota.coordinator.fixture.Drive;
 import dev.rota.coordinator.fixture.Patches;
 import dev.rota.coordinator.fixture.Situation;
-import dev.rota.coordinator.plan.PatchPlanner.Choice;
 import dev.rota.coordinator.rollout.Event.Control;
 import dev.rota.coordinator.rollout.RolloutStatus;
 import java.util.List;
@@ -23,7 +22,7 @@ import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 class PatchPlannerTest {
-    private static final Choice ALL = Choice.PLAIN;
+    private static final OperationRequest.Patch ALL = OperationRequest.Patch.PLAIN;
 
     private static Patches shop(String... nodes) {
         return Patches.of(Situation.of("shop", "23.04", "23.04", nodes));
@@ -50,7 +49,7 @@ class PatchPlannerTest {
     void packagesAreInstalledWhileTheProductIsStopped() {
         Plan plan = shop("n1", "n2").plan(ALL);
 
-        assertThat(plan.operation()).isEqualTo("patch");
+        assertThat(plan.operation().label()).isEqualTo("patch");
         assertThat(plan.mode()).isEqualTo(Mode.SOFT);
         assertThat(plan.to()).isEqualTo(plan.from());
         assertThat(lines(plan))
@@ -73,16 +72,16 @@ class PatchPlannerTest {
         s.packages().put("n1", Patches.seen(Patches.pack("kernel", "6.1", "6.2", Change.CODE, "")));
         s.packages().put("n2", Patches.seen(Patches.pack("reboot", "", "pending", Change.CODE, "")));
 
-        assertThat(s.plan(new Choice(Reboot.WHEN_NEEDED, true))
+        assertThat(s.plan(new OperationRequest.Patch(Reboot.WHEN_NEEDED, true))
                         .patch()
                         .orElseThrow()
                         .packages())
                 .containsOnlyKeys("n3");
-        assertThat(lines(s.plan(new Choice(Reboot.WHEN_NEEDED, true))))
+        assertThat(lines(s.plan(new OperationRequest.Patch(Reboot.WHEN_NEEDED, true))))
                 .noneMatch(l -> l.startsWith("n1"))
                 .anyMatch(l -> l.startsWith("n2 backup"));
-        assertThat(lines(s.plan(new Choice(Reboot.NEVER, true)))).noneMatch(l -> l.startsWith("n2"));
-        assertThat(lines(s.plan(new Choice(Reboot.ALWAYS, true)))).anyMatch(l -> l.startsWith("n1 backup"));
+        assertThat(lines(s.plan(new OperationRequest.Patch(Reboot.NEVER, true)))).noneMatch(l -> l.startsWith("n2"));
+        assertThat(lines(s.plan(new OperationRequest.Patch(Reboot.ALWAYS, true)))).anyMatch(l -> l.startsWith("n1 backup"));
     }
 
     @Test

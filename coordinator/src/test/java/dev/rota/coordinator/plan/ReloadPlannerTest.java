@@ -2,6 +2,7 @@ package dev.rota.coordinator.plan;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.rota.coordinator.domain.Canaries;
 import dev.rota.coordinator.domain.FailurePolicy;
 import dev.rota.coordinator.domain.ModuleSeen;
 import dev.rota.coordinator.domain.ModuleSeen.Change;
@@ -44,7 +45,7 @@ class ReloadPlannerTest {
     void allPrepareThenOneAfterTheOtherLoadsAndProvesItself() {
         Plan plan = Reloads.changed("n1", "n2", "n3").plan();
 
-        assertThat(plan.operation()).isEqualTo("reload");
+        assertThat(plan.operation().label()).isEqualTo("reload");
         assertThat(lines(plan))
                 .containsExactly(
                         "prepare: n1 check",
@@ -265,13 +266,13 @@ class ReloadPlannerTest {
     void aCanaryGoesFirst() {
         Reloads r = Reloads.changed("n1", "n2", "n3");
         PlanRequest request = PlanRequests.like(r.situation().request())
-                .turns(new TurnRequest(0, 0, 0, List.of("n3"), true))
+                .canaries(new Canaries(0, List.of("n3"), true))
                 .request();
 
         assertThat(r.result(request)).isInstanceOfSatisfying(PlanResult.Planned.class, p -> {
             assertThat(lines(p.plan())).contains("reload n3: n3 install reload verify");
             assertThat(lines(p.plan()).get(3)).startsWith("reload n3");
-            assertThat(p.plan().policy().turns().pausesBefore()).containsExactly(2);
+            assertThat(p.plan().turns().pausesBefore()).containsExactly(2);
             assertThat(p.plan().policy().failure()).isEqualTo(FailurePolicy.DEFAULT);
         });
     }

@@ -3,6 +3,7 @@ package dev.rota.coordinator.plan;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rota.coordinator.codec.PlanCodec;
+import dev.rota.coordinator.domain.Canaries;
 import dev.rota.coordinator.domain.Mode;
 import dev.rota.coordinator.domain.Plan;
 import dev.rota.coordinator.fixture.PlanRequests;
@@ -45,7 +46,7 @@ class RestartPlannerTest {
     void everyNodeTakesTheTurnOfAnUpgradeInWhichNothingIsInstalled() {
         Plan plan = plan(shop("n1", "n2"));
 
-        assertThat(plan.operation()).isEqualTo("restart");
+        assertThat(plan.operation().label()).isEqualTo("restart");
         assertThat(plan.mode()).isEqualTo(Mode.SOFT);
         assertThat(lines(plan))
                 .containsExactly(
@@ -62,7 +63,7 @@ class RestartPlannerTest {
         assertThat(refused(shop("n1", "n2").bounds(1, 2)).code()).isEqualTo("MIN_SERVING");
         Situation s = shop("n1", "n2", "n3");
         s.ask(r -> PlanRequests.like(r)
-                .turns(new TurnRequest(0, 0, 0, List.of("n3"), false))
+                .canaries(new Canaries(0, List.of("n3"), false))
                 .request());
         assertThat(lines(plan(s)).get(3)).startsWith("restart n3");
     }

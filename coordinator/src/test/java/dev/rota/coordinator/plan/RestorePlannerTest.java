@@ -9,11 +9,12 @@ import dev.rota.coordinator.codec.PlanCodec;
 import dev.rota.coordinator.domain.Budget;
 import dev.rota.coordinator.domain.Known;
 import dev.rota.coordinator.domain.Mode;
+import dev.rota.coordinator.domain.Operation;
 import dev.rota.coordinator.domain.Oversight;
 import dev.rota.coordinator.domain.Plan;
 import dev.rota.coordinator.domain.PlannedHop;
-import dev.rota.coordinator.domain.Policy;
 import dev.rota.coordinator.domain.Reversibility;
+import dev.rota.coordinator.domain.RolloutOptions;
 import dev.rota.coordinator.domain.TakenBack;
 import dev.rota.coordinator.fixture.PlanRequests;
 import dev.rota.coordinator.fixture.Situation;
@@ -90,7 +91,7 @@ class RestorePlannerTest {
     @Test
     void whereNodesJoinAllGetTheNewestBackupOfTheInstalledRelease() {
         Plan plan = plan(joining(), "n2", "", NEWEST, NEWER, OLD);
-        assertThat(plan.operation()).isEqualTo("restore");
+        assertThat(plan.operation().label()).isEqualTo("restore");
         assertThat(plan.takesBack()).isEmpty();
         PlannedHop hop = plan.hops().get(0);
         assertThat(hop.mode()).isEqualTo(Mode.FULL_STOP);
@@ -133,7 +134,7 @@ class RestorePlannerTest {
     @Test
     void aBackupThatIsNamedIsTaken() {
         Plan plan = plan(joining(), "n2", "chat-7.1", NEWEST, NEWER, OLD);
-        assertThat(plan.restores().orElseThrow().hopId()).isEqualTo("chat-7.1");
+        assertThat(((Operation.Restore) plan.operation()).backup()).isEqualTo("chat-7.1");
     }
 
     @Test
@@ -191,7 +192,7 @@ class RestorePlannerTest {
                 new PlanInputs(
                         in.cluster(),
                         in.recipe(),
-                        in.target(),
+                        
                         in.releases(),
                         in.notes(),
                         in.notesDigest(),
@@ -202,7 +203,7 @@ class RestorePlannerTest {
                         in.by(),
                         outlook),
                 PlanRequests.like(q)
-                        .policy(Policy.DEFAULT.with(new Oversight(
+                        .options(RolloutOptions.DEFAULT.with(new Oversight(
                                 Optional.empty(),
                                 budget,
                                 List.of(),

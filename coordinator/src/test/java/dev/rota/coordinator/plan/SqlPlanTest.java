@@ -13,8 +13,8 @@ import dev.rota.contract.Phase;
 import dev.rota.coordinator.domain.FailurePolicy;
 import dev.rota.coordinator.domain.Mode;
 import dev.rota.coordinator.domain.Plan;
-import dev.rota.coordinator.domain.Policy;
 import dev.rota.coordinator.domain.Reversibility;
+import dev.rota.coordinator.domain.RolloutOptions;
 import dev.rota.coordinator.domain.SqlStep;
 import dev.rota.coordinator.domain.StepReport.Outcome;
 import dev.rota.coordinator.fixture.Drive;
@@ -202,7 +202,7 @@ class SqlPlanTest {
     void aFailedStepHoldsWhateverThePolicyAndCanBeRetried(Phase phase) {
         Situation s = withSql(ADD, TIGHTEN)
                 .ask(r -> r.with(
-                        new Policy(new FailurePolicy(0, Duration.ofSeconds(1), FailurePolicy.Then.ROLLBACK_ALL))));
+                        RolloutOptions.DEFAULT.with(new FailurePolicy(0, Duration.ofSeconds(1), FailurePolicy.Then.ROLLBACK_ALL))));
         Drive d = Drive.of(s).untilWorking("n1", phase).answer("n1", Outcome.FAILED);
         assertThat(d.held().phase()).isEqualTo(phase);
         assertThat(d.control(Control.ROLLBACK).rejection()).isEqualTo("NO_WAY_BACK");

@@ -7,8 +7,8 @@ import dev.rota.contract.Phase;
 import dev.rota.coordinator.domain.FailurePolicy;
 import dev.rota.coordinator.domain.Mode;
 import dev.rota.coordinator.domain.Plan;
-import dev.rota.coordinator.domain.Policy;
 import dev.rota.coordinator.domain.Reversibility;
+import dev.rota.coordinator.domain.RolloutOptions;
 import dev.rota.coordinator.domain.StepReport.Outcome;
 import dev.rota.coordinator.domain.Survey;
 import dev.rota.coordinator.domain.Undo;
@@ -122,7 +122,7 @@ class SurveyPlanTest {
         Drive d = Drive.of(s).untilWorking("n2", Phase.START).answer("n2", Outcome.FAILED);
         assertThat(d.control(Control.ROLLBACK).rejection()).isEqualTo("NO_WAY_BACK");
         assertThat(Deeds.sentence(d.rollout())).startsWith("not possible").contains("packages are gone");
-        s.ask(r -> r.with(new Policy(new FailurePolicy(0, Duration.ofSeconds(1), FailurePolicy.Then.ROLLBACK_NODE))));
+        s.ask(r -> r.with(RolloutOptions.DEFAULT.with(new FailurePolicy(0, Duration.ofSeconds(1), FailurePolicy.Then.ROLLBACK_NODE))));
         assertThat(s.refused().code()).isEqualTo("NO_WAY_BACK");
     }
 

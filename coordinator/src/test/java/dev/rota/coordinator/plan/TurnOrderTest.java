@@ -3,6 +3,7 @@ package dev.rota.coordinator.plan;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rota.contract.Phase;
+import dev.rota.coordinator.domain.Canaries;
 import dev.rota.coordinator.domain.Mode;
 import dev.rota.coordinator.domain.NodeObservation;
 import dev.rota.coordinator.domain.Plan;
@@ -23,12 +24,8 @@ class TurnOrderTest {
         return Situation.of("desk", "1.0", "1.1", nodes);
     }
 
-    private static TurnRequest percent(int max, int min) {
-        return new TurnRequest(max, min, 0, List.of(), false);
-    }
-
-    private static TurnRequest canaries(int count, String... names) {
-        return new TurnRequest(0, 0, count, List.of(names), true);
+    private static Canaries canaries(int count, String... names) {
+        return new Canaries( count, List.of(names), true);
     }
 
     private static NodeObservation seen(Situation s, String node) {
@@ -47,7 +44,7 @@ class TurnOrderTest {
     }
 
     private static List<String> reasons(Plan plan) {
-        return plan.policy().turns().order().stream()
+        return plan.turns().order().stream()
                 .map(p -> p.node() + " " + p.why().label())
                 .toList();
     }
@@ -57,7 +54,7 @@ class TurnOrderTest {
         Plan plan = shop("n1", "n2", "n3").plan();
 
         assertThat(turns(plan)).containsExactly(List.of("n1"), List.of("n2"), List.of("n3"));
-        assertThat(plan.policy().turns()).isEqualTo(Turns.PLAIN);
+        assertThat(plan.turns()).isEqualTo(Turns.PLAIN);
     }
 
     @Test
@@ -65,7 +62,7 @@ class TurnOrderTest {
         Plan plan = shop("n1", "n2", "n3", "n4", "n5")
                 .unready("n4")
                 .leads("n1")
-                .turns(canaries(1))
+                .canaries(canaries(1))
                 .plan();
 
         assertThat(reasons(plan))
@@ -92,19 +89,19 @@ class TurnOrderTest {
     void namedCanariesGoInTheOrderGivenEvenTheMaster() {
         Plan plan = shop("n1", "n2", "n3")
                 .leads("n3")
-                .turns(canaries(0, "n3", "n2"))
+                .canaries(canaries(0, "n3", "n2"))
                 .plan();
 
         assertThat(turns(plan)).containsExactly(List.of("n3"), List.of("n2"), List.of("n1"));
-        assertThat(plan.policy().turns().order().get(0).sentence()).contains("leads the others");
+        assertThat(plan.turns().order().get(0).sentence()).contains("leads the others");
     }
 
     @Test
     void aPauseStandsBehindTheLastCanaryAtASafePoint() {
-        Plan plan = shop("n1", "n2", "n3").turns(canaries(1)).plan();
+        Plan plan = shop("n1", "n2", "n3").canaries(canaries(1)).plan();
 
-        int batch = plan.policy().turns().pausesBefore().get(0);
-        assertThat(plan.policy().turns().pausesBefore()).hasSize(1);
+        int batch = plan.turns().pausesBefore().get(0);
+        assertThat(plan.turns().pausesBefore()).hasSize(1);
         assertThat(plan.batches().get(batch - 1).lane("n1")).isPresent();
         assertThat(plan.batches().get(batch).safePoint()).isTrue();
         assertThat(plan.batches().get(batch).lane("n2")).isPresent();
@@ -112,14 +109,14 @@ class TurnOrderTest {
 
     @Test
     void canariesThatCannotBeAreRefused() {
-        assertThat(shop("n1", "n2").turns(canaries(0, "n9")).refused().sentence())
+        assertThat(shop("n1", "n2").canaries(canaries(0, "n9")).refused().sentence())
                 .contains("canary n9 is no node of chat");
-        assertThat(shop("n1", "n2").turns(canaries(2)).refused().sentence()).contains("no node is left to go after");
-        assertThat(shop("n1", "n2").turns(canaries(0, "n1", "n2")).refused().code())
+        assertThat(shop("n1", "n2").canaries(canaries(2)).refused().sentence()).contains("no node is left to go after");
+        assertThat(shop("n1", "n2").canaries(canaries(0, "n1", "n2")).refused().code())
                 .isEqualTo("CANARY");
         assertThat(desk("n1", "n2")
                         .mode(Mode.FULL_STOP)
-                        .turns(canaries(1))
+                        .canaries(canaries(1))
                         .refused()
                         .code())
                 .isEqualTo("CANARY");
@@ -151,7 +148,7 @@ class TurnOrderTest {
         Plan plan = zoned().bounds(3, 1).plan();
 
         assertThat(turns(plan)).containsExactly(List.of("n1", "n3"), List.of("n2", "n4"), List.of("n5"));
-        assertThat(plan.policy().turns().order().get(0).sentence()).isEqualTo("side by side with n3 of zone a");
+        assertThat(plan.turns().order().get(0).sentence()).isEqualTo("side by side with n3 of zone a");
     }
 
     private static Situation zoned() {
@@ -168,7 +165,7 @@ class TurnOrderTest {
 
         assertThat(turns(plan).stream().flatMap(List::stream)).containsExactly("n1", "n3", "n2", "n4", "n5");
         assertThat(reasons(plan)).containsExactly("n1 zone", "n3 zone", "n2 zone", "n4 zone", "n5 zone");
-        assertThat(plan.policy().turns().order().get(4).sentence()).startsWith("node n5 without a zone");
+        assertThat(plan.turns().order().get(4).sentence()).startsWith("node n5 without a zone");
     }
 
     @Test
@@ -180,12 +177,12 @@ class TurnOrderTest {
                 .zone("n4", "b")
                 .plan();
 
-        assertThat(plan.policy().turns()).isEqualTo(Turns.PLAIN);
+        assertThat(plan.turns()).isEqualTo(Turns.PLAIN);
     }
 
     @Test
     void theZoneOfTheCanaryGoesOnAndThatOfTheMasterComesLast() {
-        Situation s = zoned().turns(canaries(0, "n4")).leads("n1");
+        Situation s = zoned().canaries(canaries(0, "n4")).leads("n1");
 
         assertThat(turns(s.plan()).stream().flatMap(List::stream)).containsExactly("n4", "n2", "n5", "n3", "n1");
     }
@@ -193,11 +190,11 @@ class TurnOrderTest {
     @Test
     void aNamedCanaryThatDoesNotServeIsOneAllTheSame() {
         Plan plan =
-                desk("n1", "n2", "n3").unready("n2").turns(canaries(0, "n2")).plan();
+                desk("n1", "n2", "n3").unready("n2").canaries(canaries(0, "n2")).plan();
 
         assertThat(reasons(plan)).first().isEqualTo("n2 canary");
-        assertThat(plan.policy().turns().order().get(0).sentence()).contains("does not serve: port closed");
-        assertThat(plan.policy().turns().pausesBefore()).hasSize(1);
+        assertThat(plan.turns().order().get(0).sentence()).contains("does not serve: port closed");
+        assertThat(plan.turns().pausesBefore()).hasSize(1);
     }
 
     @Test
@@ -205,7 +202,7 @@ class TurnOrderTest {
         Situation apart = desk("n1", "n2", "n3").leads("n2");
         apart.see("n3", seen(desk("n1", "n2", "n3").leads("n3"), "n3"));
 
-        assertThat(reasons(apart.unready("n1").turns(canaries(1)).plan()))
+        assertThat(reasons(apart.unready("n1").canaries(canaries(1)).plan()))
                 .containsExactly("n1 unready", "n2 canary", "n3 master");
     }
 
@@ -224,25 +221,25 @@ class TurnOrderTest {
     @Test
     void percentagesAreOfTheWholeClusterAndBecomeNumbers() {
         Plan plan = desk("n1", "n2", "n3", "n4", "n5", "n6", "n7")
-                .turns(percent(30, 50))
+                .percent(30, 50)
                 .plan();
 
         assertThat(plan.maxUnavailable()).isEqualTo(2);
         assertThat(plan.minServing()).isEqualTo(4);
-        assertThat(plan.policy().turns().maxUnavailableAsked()).isEqualTo("30%");
-        assertThat(plan.policy().turns().minServingAsked()).isEqualTo("50%");
+        assertThat(plan.options().maxUnavailable().percentText()).isEqualTo("30%");
+        assertThat(plan.options().minServing().percentText()).isEqualTo("50%");
         assertThat(turns(plan)).startsWith(List.of("n1", "n2"));
     }
 
     @Test
     void atLeastOneNodeMayAlwaysBeOut() {
-        assertThat(desk("n1", "n2", "n3").turns(percent(10, 0)).plan().maxUnavailable())
+        assertThat(desk("n1", "n2", "n3").percent(10, 0).plan().maxUnavailable())
                 .isEqualTo(1);
     }
 
     @Test
     void aPercentageThatLeavesNoRoomIsRefusedWithItsNumber() {
-        assertThat(desk("n1", "n2", "n3").turns(percent(0, 90)).refused().sentence())
+        assertThat(desk("n1", "n2", "n3").percent(0, 90).refused().sentence())
                 .contains("--min-serving 90% (3)");
     }
 

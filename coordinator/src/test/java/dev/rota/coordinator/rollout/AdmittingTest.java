@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.rota.contract.Phase;
 import dev.rota.coordinator.domain.Admission;
 import dev.rota.coordinator.domain.Binding.AtClose;
+import dev.rota.coordinator.domain.Canaries;
 import dev.rota.coordinator.domain.Mode;
 import dev.rota.coordinator.domain.Plan;
 import dev.rota.coordinator.domain.StepReport.Outcome;
@@ -13,7 +14,6 @@ import dev.rota.coordinator.fixture.Night;
 import dev.rota.coordinator.fixture.Reloads;
 import dev.rota.coordinator.fixture.Situation;
 import dev.rota.coordinator.plan.Stretch;
-import dev.rota.coordinator.plan.TurnRequest;
 import dev.rota.coordinator.rollout.NodeState.Gating;
 import dev.rota.coordinator.rollout.NodeState.Working;
 import dev.rota.coordinator.rollout.RolloutStatus.Barred;
@@ -219,7 +219,7 @@ class AdmittingTest {
     @Test
     void aPauseAfterTheCanaryEndsInTheNextOpening() {
         Situation canary = Situation.of("shop", "23.01", "23.04", "n1", "n2", "n3")
-                .turns(new TurnRequest(0, 0, 1, List.of(), true));
+                .canaries(new Canaries(1, List.of(), true));
         Drive d =
                 atTheOpening(ahead(canary), Duration.ofHours(1)).until(r -> r.status() instanceof RolloutStatus.Paused);
         d.admit(Night.closed(OPENS.plus(Duration.ofDays(1))));

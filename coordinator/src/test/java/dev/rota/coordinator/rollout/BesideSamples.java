@@ -1,6 +1,7 @@
 package dev.rota.coordinator.rollout;
 
 import dev.rota.contract.Phase;
+import dev.rota.coordinator.domain.Canaries;
 import dev.rota.coordinator.domain.FailurePolicy;
 import dev.rota.coordinator.domain.Plan;
 import dev.rota.coordinator.domain.StepReport.Outcome;
@@ -8,7 +9,6 @@ import dev.rota.coordinator.fixture.Drive;
 import dev.rota.coordinator.fixture.Plans;
 import dev.rota.coordinator.fixture.Situation;
 import dev.rota.coordinator.fixture.Watched;
-import dev.rota.coordinator.plan.TurnRequest;
 import dev.rota.coordinator.rollout.NodeState.Gating;
 import dev.rota.coordinator.rollout.NodeState.Ready;
 import dev.rota.coordinator.rollout.NodeState.Working;
@@ -60,7 +60,7 @@ final class BesideSamples {
 
     private static Drive canary() {
         return Drive.of(
-                Situation.of("shop", "23.01", "23.04", "n1", "n2").turns(new TurnRequest(0, 0, 1, List.of(), true)));
+                Situation.of("shop", "23.01", "23.04", "n1", "n2").canaries(new Canaries(1, List.of(), true)));
     }
 
     /** n2 and n1 side by side, after n3; n2 is told to stop. */

@@ -7,7 +7,7 @@ import dev.rota.coordinator.domain.Compensation;
 import dev.rota.coordinator.domain.FailurePolicy;
 import dev.rota.coordinator.domain.Mode;
 import dev.rota.coordinator.domain.Plan;
-import dev.rota.coordinator.domain.Policy;
+import dev.rota.coordinator.domain.RolloutOptions;
 import dev.rota.coordinator.domain.StepReport.Outcome;
 import dev.rota.coordinator.fixture.Drive;
 import dev.rota.coordinator.fixture.Plans;
@@ -200,7 +200,7 @@ class CompensationTest {
     void noPolicyTakesANodeBackForAnUndoThatFails() {
         Plan plan = Plans.withPolicy(
                 desk().plan(),
-                new Policy(new FailurePolicy(0, Duration.ofSeconds(1), FailurePolicy.Then.ROLLBACK_ALL)));
+                RolloutOptions.DEFAULT.with(new FailurePolicy(0, Duration.ofSeconds(1), FailurePolicy.Then.ROLLBACK_ALL)));
         Drive d = Drive.of(desk(), plan)
                 .until(r -> r.currentBatch().filter(Compensations::undoes).isPresent());
         d.answer("n1", Outcome.FAILED);

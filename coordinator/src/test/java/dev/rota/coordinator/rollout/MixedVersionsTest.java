@@ -3,13 +3,11 @@ package dev.rota.coordinator.rollout;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rota.contract.Phase;
-import dev.rota.coordinator.domain.FailurePolicy;
 import dev.rota.coordinator.domain.Mode;
 import dev.rota.coordinator.domain.Plan;
-import dev.rota.coordinator.domain.Policy;
 import dev.rota.coordinator.domain.StepReport.Outcome;
 import dev.rota.coordinator.fixture.Drive;
-import dev.rota.coordinator.fixture.Plans;
+import dev.rota.coordinator.fixture.PlanRequests;
 import dev.rota.coordinator.fixture.Situation;
 import dev.rota.coordinator.rollout.Event.Control;
 import java.time.Duration;
@@ -56,7 +54,7 @@ class MixedVersionsTest {
 
     @Test
     void beyondItsLimitItIsAnAlarm() {
-        Plan plan = Plans.withPolicy(shop().plan(), new Policy(FailurePolicy.DEFAULT, Duration.ofMinutes(90)));
+        Plan plan = shop().ask(r -> PlanRequests.like(r).mixedLimit(Duration.ofMinutes(90)).request()).plan();
         Drive d = Drive.of(shop(), plan).untilGating("n2", Phase.DRAIN);
         MixedVersions m = MixedVersions.of(d.rollout()).orElseThrow();
         Instant last = m.since().plus(Duration.ofMinutes(90));

@@ -8,8 +8,8 @@ import dev.rota.coordinator.domain.FailurePolicy.Then;
 import dev.rota.coordinator.domain.ModuleSeen;
 import dev.rota.coordinator.domain.ModuleSeen.Change;
 import dev.rota.coordinator.domain.Plan;
-import dev.rota.coordinator.domain.Policy;
 import dev.rota.coordinator.domain.Release.ArtifactRef;
+import dev.rota.coordinator.domain.RolloutOptions;
 import dev.rota.coordinator.domain.StepReport.Outcome;
 import dev.rota.coordinator.fixture.Drive;
 import dev.rota.coordinator.fixture.Plans;
@@ -70,7 +70,7 @@ class ModulesLeftTest {
                 Reloads.of(NODES).situation(),
                 Plans.withPolicy(
                         offered(),
-                        new Policy(new FailurePolicy(0, FailurePolicy.DEFAULT_BACKOFF, Then.ROLLBACK_NODE))));
+                        RolloutOptions.DEFAULT.with(new FailurePolicy(0, FailurePolicy.DEFAULT_BACKOFF, Then.ROLLBACK_NODE))));
         d.untilWorking("n2", Phase.RELOAD)
                 .answer("n2", Outcome.FAILED)
                 .until(r -> r.status().ended());

@@ -11,10 +11,10 @@ import dev.rota.coordinator.domain.Known;
 import dev.rota.coordinator.domain.NodeObservation;
 import dev.rota.coordinator.domain.Oversight;
 import dev.rota.coordinator.domain.Plan;
-import dev.rota.coordinator.domain.Policy;
 import dev.rota.coordinator.domain.ProbePlan;
 import dev.rota.coordinator.domain.ProbeSight;
 import dev.rota.coordinator.domain.ProbeSpan;
+import dev.rota.coordinator.domain.RolloutOptions;
 import dev.rota.coordinator.domain.Sight;
 import dev.rota.coordinator.domain.StepReport;
 import dev.rota.coordinator.fixture.Drive;
@@ -330,7 +330,7 @@ class OversightTest {
     @Test
     void whatFailsOverTheBudgetIsAHoldOfItsOwn() {
         Plan p = Situation.of("shop", "23.01", "23.04", "n1", "n2", "n3").plan();
-        Policy back = new Policy(new FailurePolicy(0, Duration.ofSeconds(1), FailurePolicy.Then.ROLLBACK_NODE))
+        RolloutOptions back = RolloutOptions.DEFAULT.with(new FailurePolicy(0, Duration.ofSeconds(1), FailurePolicy.Then.ROLLBACK_NODE))
                 .with(budget(1000));
         Drive d = Drive.of(Situation.of("shop", "23.01", "23.04", "n1", "n2", "n3"), Plans.withPolicy(p, back))
                 .untilWorking("n1", Phase.STOP)

@@ -7,7 +7,7 @@ import dev.rota.coordinator.codec.PlanCodec;
 import dev.rota.coordinator.domain.FailurePolicy;
 import dev.rota.coordinator.domain.ModuleSeen.Change;
 import dev.rota.coordinator.domain.Plan;
-import dev.rota.coordinator.domain.Policy;
+import dev.rota.coordinator.domain.RolloutOptions;
 import dev.rota.coordinator.domain.StepReport.Outcome;
 import dev.rota.coordinator.fixture.Drive;
 import dev.rota.coordinator.fixture.Plans;
@@ -26,7 +26,7 @@ class ReloadTest {
     private static Drive reload(FailurePolicy.Then then) {
         Reloads r = Reloads.changed(NODES);
         FailurePolicy failure = new FailurePolicy(0, FailurePolicy.DEFAULT_BACKOFF, then);
-        return Drive.of(r.situation(), Plans.withPolicy(r.plan(), new Policy(failure)));
+        return Drive.of(r.situation(), Plans.withPolicy(r.plan(), RolloutOptions.DEFAULT.with(failure)));
     }
 
     private static List<String> steps(RolloutState r, String node) {
@@ -112,7 +112,7 @@ class ReloadTest {
             r.module(n, "carts", Change.CODE, "");
         }
         FailurePolicy failure = new FailurePolicy(0, FailurePolicy.DEFAULT_BACKOFF, FailurePolicy.Then.ROLLBACK_NODE);
-        Drive d = Drive.of(r.situation(), Plans.withPolicy(r.plan(), new Policy(failure)))
+        Drive d = Drive.of(r.situation(), Plans.withPolicy(r.plan(), RolloutOptions.DEFAULT.with(failure)))
                 .untilWorking("n1", Phase.RELOAD);
         d.answer("n1", Outcome.FAILED);
 

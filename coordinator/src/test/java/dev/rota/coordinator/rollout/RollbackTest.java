@@ -8,7 +8,7 @@ import dev.rota.coordinator.domain.FailurePolicy.Then;
 import dev.rota.coordinator.domain.Mode;
 import dev.rota.coordinator.domain.NodeObservation;
 import dev.rota.coordinator.domain.Plan;
-import dev.rota.coordinator.domain.Policy;
+import dev.rota.coordinator.domain.RolloutOptions;
 import dev.rota.coordinator.domain.StepReport.Outcome;
 import dev.rota.coordinator.fixture.Drive;
 import dev.rota.coordinator.fixture.Plans;
@@ -46,7 +46,7 @@ class RollbackTest {
     }
 
     private static Drive with(Situation s, int retries, Then then) {
-        return Drive.of(s, Plans.withPolicy(s.plan(), new Policy(new FailurePolicy(retries, PAUSE, then))));
+        return Drive.of(s, Plans.withPolicy(s.plan(), RolloutOptions.DEFAULT.with(new FailurePolicy(retries, PAUSE, then))));
     }
 
     private static Drive failedAt(Drive d, String node, Phase phase) {

@@ -3,6 +3,7 @@ package dev.rota.coordinator.rollout;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rota.contract.Phase;
+import dev.rota.coordinator.domain.Canaries;
 import dev.rota.coordinator.domain.FailurePolicy;
 import dev.rota.coordinator.domain.NodeObservation;
 import dev.rota.coordinator.domain.Plan;
@@ -10,7 +11,6 @@ import dev.rota.coordinator.domain.StepReport.Outcome;
 import dev.rota.coordinator.fixture.Drive;
 import dev.rota.coordinator.fixture.Plans;
 import dev.rota.coordinator.fixture.Situation;
-import dev.rota.coordinator.plan.TurnRequest;
 import dev.rota.coordinator.rollout.Event.Control;
 import dev.rota.coordinator.rollout.NodeState.Gating;
 import dev.rota.coordinator.rollout.NodeState.Ready;
@@ -185,7 +185,7 @@ class SideBySideTest {
 
     @Test
     void theRolloutPausesByItselfAfterTheCanaries() {
-        Drive d = Drive.of(pair().turns(new TurnRequest(0, 0, 1, List.of(), true)));
+        Drive d = Drive.of(pair().canaries(new Canaries(1, List.of(), true)));
         d.until(r -> r.status() instanceof Paused);
 
         assertThat(d.rollout().facts().upgraded()).containsExactly("n1");

@@ -5,8 +5,8 @@ import dev.rota.coordinator.domain.Compensation;
 import dev.rota.coordinator.domain.FailurePolicy;
 import dev.rota.coordinator.domain.Mode;
 import dev.rota.coordinator.domain.Plan;
-import dev.rota.coordinator.domain.Policy;
 import dev.rota.coordinator.domain.ProbeSpan;
+import dev.rota.coordinator.domain.RolloutOptions;
 import dev.rota.coordinator.domain.StepKey;
 import dev.rota.coordinator.domain.StepReport;
 import dev.rota.coordinator.domain.StepReport.Outcome;
@@ -374,7 +374,7 @@ public final class TransitionTable {
                                 goesBack,
                                 Plans.withPolicy(
                                         goesBack.plan(),
-                                        new Policy(new FailurePolicy(
+                                        RolloutOptions.DEFAULT.with(new FailurePolicy(
                                                 0, Duration.ofSeconds(1), FailurePolicy.Then.ROLLBACK_NODE))))
                         .untilGating("n1", Phase.VERIFY)
                         .rollout());
@@ -662,7 +662,7 @@ public final class TransitionTable {
     /** A soft upgrade with this policy, at the start of its preparations. */
     private static Drive with(FailurePolicy failure) {
         Situation shop = Situation.of("shop", "23.01", "23.04", "n1", "n2");
-        return Drive.of(shop, Plans.withPolicy(shop.plan(), new Policy(failure)));
+        return Drive.of(shop, Plans.withPolicy(shop.plan(), RolloutOptions.DEFAULT.with(failure)));
     }
 
     private static Drive retrying(Drive d) {

@@ -47,7 +47,7 @@ class ReleasedDataTest {
         CoordinatorState replayed = replay();
 
         assertThat(replayed.inOrder())
-                .map(r -> r.plan().operation() + " " + r.status().label())
+                .map(r -> r.plan().operation().label() + " " + r.status().label())
                 .contains(rollout);
         assertThat(replayed).isEqualTo(SnapshotCodec.decode(Files.readAllBytes(data.resolve("state"))));
     }

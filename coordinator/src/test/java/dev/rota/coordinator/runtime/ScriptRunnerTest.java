@@ -175,7 +175,7 @@ class ScriptRunnerTest {
 
     private List<String> rollouts() {
         return coordinator.state().inOrder().stream()
-                .map(r -> r.plan().operation() + " " + r.status().label())
+                .map(r -> r.plan().operation().label() + " " + r.status().label())
                 .toList();
     }
 

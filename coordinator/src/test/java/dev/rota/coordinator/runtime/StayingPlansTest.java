@@ -10,13 +10,14 @@ import dev.rota.coordinator.domain.Inventory;
 import dev.rota.coordinator.domain.Plan;
 import dev.rota.coordinator.fixture.PlanRequests;
 import dev.rota.coordinator.fixture.Reloads;
+import dev.rota.coordinator.plan.Loss;
+import dev.rota.coordinator.plan.OperationRequest;
 import dev.rota.coordinator.plan.PlanRequest;
 import dev.rota.coordinator.port.ArtifactSpread;
 import dev.rota.coordinator.port.ArtifactStore.StoredArtifact;
 import dev.rota.coordinator.port.OutsideWatch;
 import dev.rota.coordinator.rollout.Event;
 import dev.rota.coordinator.rollout.RolloutStatus;
-import dev.rota.coordinator.runtime.StayingPlans.Wish;
 import dev.rota.wire.agent.v1.StepOutcome;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -97,16 +98,16 @@ class StayingPlansTest {
         coordinator.close();
     }
 
-    private static PlanRequest request() {
-        return PlanRequests.of("chat", "0").request();
+    private static PlanRequest request(OperationRequest operation) {
+        return PlanRequests.of("chat", operation).request();
     }
 
-    private Plan reload(String id, Wish wish) throws Refusal {
-        return plans.reload(id, request(), wish, "ann").join();
+    private Plan reload(String id, OperationRequest.Reload wish) throws Refusal {
+        return plans.plan(id, request(wish), "ann").join();
     }
 
-    private static Wish all(String archive) {
-        return new Wish(List.of(), archive, Optional.empty());
+    private static OperationRequest.Reload all(String archive) {
+        return new OperationRequest.Reload(List.of(), archive, Optional.empty(), "");
     }
 
     private void runs(Plan plan) {
@@ -162,9 +163,7 @@ class StayingPlansTest {
         runs(plan);
         catalogue.forget(List.of(ARCHIVE)).join();
         assertThat(store.find(ARCHIVE)).isEmpty();
-        assertThatThrownBy(() -> plans.reload("again", request(), all(ARCHIVE), "ann"))
-                .isInstanceOf(Refusal.class)
-                .hasMessageContaining("send them again");
+        refused(plans.plan("again", request(all(ARCHIVE)), "ann"), "send them again");
     }
 
     /** n1 has loaded what was sent, n2 has its file and a failed load, n3 was never touched. */
@@ -212,7 +211,7 @@ class StayingPlansTest {
         String id = abortedHalfway();
         catalogue.forget(List.of(ARCHIVE)).join();
 
-        runs(reload("again", new Wish(List.of(), "", Optional.empty(), id)));
+        runs(reload("again", new OperationRequest.Reload(List.of(), "", Optional.empty(), id)));
 
         assertThat(NODES).allMatch(n -> agents.runs(n).equals("offered"));
         assertThat(findings()).isEmpty();
@@ -225,17 +224,17 @@ class StayingPlansTest {
         String id = abortedHalfway();
         int before = agents.ran().size();
 
-        Plan back = plans.back("back", request(), id, "ann").join();
+        Plan back = plans.plan("back", request(new OperationRequest.Rollback(id, new Loss(false, false))), "ann").join();
         runs(back);
 
-        assertThat(back.operation()).isEqualTo("reload");
+        assertThat(back.operation().label()).isEqualTo("reload");
         assertThat(back.takesBack()).contains(id);
         assertThat(NODES).allMatch(n -> agents.runs(n).equals("old"));
         assertThat(agents.ran().subList(before, agents.ran().size()))
                 .containsExactly(
                         "n1.install.1", "n1.reload.1", "n1.verify.1", "n2.install.1", "n2.reload.1", "n2.verify.1");
         assertThat(findings()).isEmpty();
-        refused(plans.back("more", request(), id, "ann"), "there is nothing to take back");
+        refused(plans.plan("more", request(new OperationRequest.Rollback(id, new Loss(false, false))), "ann"), "there is nothing to take back");
     }
 
     @Test
@@ -243,7 +242,7 @@ class StayingPlansTest {
         String id = abortedHalfway();
         agents.cleanUp();
 
-        Plan back = plans.back("back", request(), id, "ann").join();
+        Plan back = plans.plan("back", request(new OperationRequest.Rollback(id, new Loss(false, false))), "ann").join();
         String way = operations.apply("apply", back.id(), "ann").join().id();
 
         await().until(() -> coordinator
@@ -291,14 +290,14 @@ class StayingPlansTest {
 
     @Test
     void aModuleThatNobodyHasIsNotFound() {
-        assertThatThrownBy(() -> reload("plan", new Wish(List.of("crats"), "", Optional.empty())))
+        assertThatThrownBy(() -> reload("plan", new OperationRequest.Reload(List.of("crats"), "", Optional.empty(), "")))
                 .cause()
                 .isInstanceOfSatisfying(Refusal.class, r -> assertThat(r.kind()).isEqualTo(Refusal.Kind.NOT_FOUND));
     }
 
     @Test
     void everyNodeIsRestartedAndNothingIsInstalled() {
-        runs(plans.restart("plan", request(), "ann").join());
+        runs(plans.plan("plan", request(new OperationRequest.Restart()), "ann").join());
 
         assertThat(agents.ran())
                 .containsExactly("n1.stop.1", "n1.start.1", "n2.stop.1", "n2.start.1", "n3.stop.1", "n3.start.1");

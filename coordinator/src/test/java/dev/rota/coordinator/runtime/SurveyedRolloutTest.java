@@ -15,6 +15,8 @@ import dev.rota.coordinator.fixture.Installations;
 import dev.rota.coordinator.fixture.Situation;
 import dev.rota.coordinator.grpc.PlanViews;
 import dev.rota.coordinator.plan.Loss;
+import dev.rota.coordinator.plan.OperationRequest;
+import dev.rota.coordinator.plan.PlanRequest;
 import dev.rota.coordinator.port.ArtifactSpread;
 import dev.rota.coordinator.port.OutsideWatch;
 import dev.rota.coordinator.rollout.RolloutStatus;
@@ -121,7 +123,7 @@ class SurveyedRolloutTest {
     void theRollbackSendsNoArtifact() {
         run(plan());
         run(operations
-                .planBack("", shop.request(), "chat", new Loss(true, false), "ann")
+                .plan("", new PlanRequest("chat", new OperationRequest.Rollback("chat", new Loss(true, false)), shop.request().options(), false), "ann")
                 .join());
         assertThat(sent).isNotEmpty().noneMatch(RunStep::hasArtifact);
         assertThat(agents.version("n2")).isEqualTo("1.0");

@@ -7,8 +7,8 @@ import dev.rota.coordinator.domain.Binding.AtClose;
 import dev.rota.coordinator.domain.FailurePolicy;
 import dev.rota.coordinator.domain.Mode;
 import dev.rota.coordinator.domain.Plan;
-import dev.rota.coordinator.domain.Policy;
 import dev.rota.coordinator.domain.Release;
+import dev.rota.coordinator.domain.RolloutOptions;
 import dev.rota.coordinator.fixture.Plans;
 import dev.rota.coordinator.fixture.Situation;
 import dev.rota.coordinator.plan.Basis;
@@ -117,7 +117,7 @@ final class Nights {
         for (Phase phase : Phase.values()) {
             atMost.put(phase, phase == Phase.VERIFY ? verify : step);
         }
-        Policy policy = scenario.plan().policy().with(new Binding("", atClose, atMost));
+        RolloutOptions policy = scenario.plan().policy().with(new Binding("", atClose, atMost));
         return new Nights(scenario.with(Plans.withPolicy(scenario.plan(), policy)), releases);
     }
 

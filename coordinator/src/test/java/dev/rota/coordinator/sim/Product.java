@@ -162,7 +162,7 @@ final class Product {
         String name = key.node();
         Version target = back(key) ? hop(key).from() : hop(key).to();
         Node n = node(name);
-        if (hop(key).reload().isPresent()) {
+        if (plan.reload().isPresent()) {
             return module(n, key);
         }
         switch (key.phase()) {
@@ -318,7 +318,7 @@ final class Product {
             start(n);
             return;
         }
-        if (current.reload().isPresent()) {
+        if (plan.reload().isPresent()) {
             n.newFiles = !back;
             n.newCode = !back;
         }

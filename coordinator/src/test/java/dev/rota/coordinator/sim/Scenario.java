@@ -3,6 +3,7 @@ package dev.rota.coordinator.sim;
 import dev.rota.contract.Recipes;
 import dev.rota.coordinator.codec.EntryCodec;
 import dev.rota.coordinator.codec.PlanCodec;
+import dev.rota.coordinator.domain.Canaries;
 import dev.rota.coordinator.domain.FailurePolicy;
 import dev.rota.coordinator.domain.Inventory;
 import dev.rota.coordinator.domain.Mode;
@@ -11,10 +12,9 @@ import dev.rota.coordinator.fixture.Patches;
 import dev.rota.coordinator.fixture.Plans;
 import dev.rota.coordinator.fixture.Reloads;
 import dev.rota.coordinator.fixture.Situation;
-import dev.rota.coordinator.plan.PatchPlanner;
+import dev.rota.coordinator.plan.OperationRequest;
 import dev.rota.coordinator.plan.PlanResult;
 import dev.rota.coordinator.plan.RestartPlanner;
-import dev.rota.coordinator.plan.TurnRequest;
 import dev.rota.coordinator.rollout.Entry;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -109,7 +109,7 @@ record Scenario(String name, Plan plan, Inventory inventory, Recipes recipes, Li
                 "soft-canary",
                 Situation.of("shop", "23.01", "23.04", names)
                         .bounds(2, 1)
-                        .turns(new TurnRequest(0, 0, 1, List.of(), true))));
+                        .canaries(new Canaries(1, List.of(), true))));
         if (names.length > 3) {
             Situation domains = Situation.of("shop", "23.01", "23.04", names).bounds(3, 1);
             for (String n : names) {
@@ -127,7 +127,7 @@ record Scenario(String name, Plan plan, Inventory inventory, Recipes recipes, Li
         Situation shop = Situation.of("shop", "23.04", "23.04", names);
         Plan restart =
                 PlanCodec.address(((PlanResult.Planned) RestartPlanner.plan(shop.inputs(), shop.request())).plan());
-        Plan patch = Patches.of(shop).plan(PatchPlanner.Choice.PLAIN);
+        Plan patch = Patches.of(shop).plan(OperationRequest.Patch.PLAIN);
         return List.of(
                 of("reload", reloads.plan(), reloads.situation()),
                 of("restart", restart, shop),

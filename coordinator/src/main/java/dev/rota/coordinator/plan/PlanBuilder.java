@@ -1,0 +1,83 @@
+package dev.rota.coordinator.plan;
+
+import dev.rota.contract.Recipe;
+import dev.rota.contract.Recipe.GateSettings;
+import dev.rota.coordinator.domain.Evidence;
+import dev.rota.coordinator.domain.Inventory;
+import dev.rota.coordinator.domain.Operation;
+import dev.rota.coordinator.domain.Plan;
+import dev.rota.coordinator.domain.PlannedHop;
+import dev.rota.coordinator.domain.RolloutOptions;
+import dev.rota.coordinator.domain.Turns;
+import java.time.Instant;
+import java.util.List;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.function.Function;
+
+/** Assembles every new plan. A part that a planner does not set comes from the recipe and the options, or is empty. */
+final class PlanBuilder {
+    private final String cluster;
+    private final Recipe recipe;
+    private final List<Plan.Member> members;
+    private final Instant now;
+    private final String by;
+    private RolloutOptions options;
+    private GateSettings gate;
+    private Turns turns = Turns.PLAIN;
+    private boolean replicasCompared;
+    private Evidence evidence = Evidence.none();
+    private SortedMap<String, String> basis = new TreeMap<>();
+
+    PlanBuilder(Inventory.Cluster cluster, Recipe recipe, Function<Inventory.Node, Plan.Member> member, RolloutOptions options, Instant now, String by) {
+        this.cluster = cluster.name();
+        this.recipe = recipe;
+        this.members = cluster.nodes().stream().map(member).toList();
+        this.now = now;
+        this.by = by;
+        this.options = options;
+        this.gate = options.gate().applyTo(recipe.gate());
+        this.replicasCompared = recipe.replicas().isPresent();
+    }
+
+    /** For a request, with the cluster's monitoring added to its options. */
+    static PlanBuilder of(PlanInputs in, PlanRequest request, Function<Inventory.Node, Plan.Member> member) {
+        RolloutOptions options = request.options().with(Overseeing.of(in, request));
+        return new PlanBuilder(in.cluster(), in.recipe(), member, options, in.now(), in.by());
+    }
+
+    PlanBuilder options(RolloutOptions value) {
+        options = value;
+        return this;
+    }
+
+    PlanBuilder gate(GateSettings value) {
+        gate = value;
+        return this;
+    }
+
+    PlanBuilder turns(Turns value) {
+        turns = value;
+        return this;
+    }
+
+    PlanBuilder replicasCompared(boolean value) {
+        replicasCompared = value;
+        return this;
+    }
+
+    PlanBuilder evidence(Evidence value) {
+        evidence = value;
+        return this;
+    }
+
+    PlanBuilder basis(SortedMap<String, String> value) {
+        basis = value;
+        return this;
+    }
+
+    /** The plan, not yet under its content address. */
+    Plan build(Operation operation, List<PlannedHop> hops, List<Plan.Batch> batches) {
+        return new Plan("", operation, cluster, recipe.name(), recipe.digest(), hops, members, batches, gate, turns, recipe.members().isPresent(), replicasCompared, evidence, options, basis, now, by);
+    }
+}

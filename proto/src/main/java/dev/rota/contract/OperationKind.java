@@ -1,0 +1,50 @@
+package dev.rota.contract;
+
+import java.util.Arrays;
+import java.util.Locale;
+import java.util.Optional;
+
+/** The operations that Rota performs on a cluster. */
+public enum OperationKind {
+    UPGRADE,
+    ROLLBACK,
+    RESTORE,
+    RESTART,
+    RELOAD,
+    PATCH,
+    REPAIR;
+
+    /** The name in scripts, scopes, replies and the journal. */
+    public String label() {
+        return name().toLowerCase(Locale.ROOT);
+    }
+
+    /** The kind with that label. */
+    public static Optional<OperationKind> of(String label) {
+        return Arrays.stream(values()).filter(k -> k.label().equals(label)).findFirst();
+    }
+
+    /** Whether windows and freezes can apply to it. */
+    public boolean schedulable() {
+        return switch (this) {
+            case UPGRADE, ROLLBACK, RESTORE, RESTART, RELOAD, PATCH -> true;
+            case REPAIR -> false;
+        };
+    }
+
+    /** Whether it can be a step of a script. */
+    public boolean scriptable() {
+        return switch (this) {
+            case UPGRADE, RESTART, RELOAD, PATCH -> true;
+            case ROLLBACK, RESTORE, REPAIR -> false;
+        };
+    }
+
+    /** Whether every node keeps its release and data, however the rollout ends. */
+    public boolean keepsReleaseAndData() {
+        return switch (this) {
+            case RESTART, RELOAD, PATCH, REPAIR -> true;
+            case UPGRADE, ROLLBACK, RESTORE -> false;
+        };
+    }
+}
