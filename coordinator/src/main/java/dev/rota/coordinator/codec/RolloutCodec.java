@@ -91,7 +91,7 @@ final class RolloutCodec {
                 r.getClosing());
     }
 
-    private static FactsRecord encode(Facts f) {
+    static FactsRecord encode(Facts f) {
         return FactsRecord.newBuilder()
                 .addAllOutOfService(f.outOfService())
                 .addAllLeft(f.left())
@@ -103,7 +103,7 @@ final class RolloutCodec {
                 .build();
     }
 
-    private static Facts decode(FactsRecord r) {
+    static Facts decode(FactsRecord r) {
         return new Facts(
                 new TreeSet<>(r.getOutOfServiceList()),
                 new TreeSet<>(r.getLeftList()),

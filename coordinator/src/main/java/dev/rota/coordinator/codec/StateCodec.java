@@ -148,7 +148,7 @@ final class StateCodec {
                 new Runs(r.getRunsList().stream().map(RunCodec::decode).toList(), r.getRunsBegun()));
     }
 
-    private static StoredReleaseRecord encode(Release r) {
+    static StoredReleaseRecord encode(Release r) {
         StoredReleaseRecord.Builder b = StoredReleaseRecord.newBuilder().setRelease(CatalogueCodec.encode(r));
         r.withdrawn()
                 .ifPresent(w -> b.setWithdrawn(WithdrawalRecord.newBuilder()
