@@ -1,0 +1,17 @@
+package dev.rota.coordinator.legacy.codec;
+
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+
+/** Frozen copy of {@code codec.Times} as of journal format 6. */
+public final class Times {
+    private Times() {}
+
+    public static long micros(Instant t) {
+        return ChronoUnit.MICROS.between(Instant.EPOCH, t);
+    }
+
+    public static Instant instant(long micros) {
+        return Instant.EPOCH.plus(micros, ChronoUnit.MICROS);
+    }
+}

@@ -1,0 +1,71 @@
+package dev.rota.coordinator.legacy.contract;
+
+import java.util.Arrays;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/** Frozen copy of {@code contract.Prerelease} as of journal format 6. */
+public record Prerelease(Stage stage, List<Integer> numbers) implements Comparable<Prerelease> {
+    private static final int MAX_NUMBERS = 3;
+    static final String FORM = "[A-Za-z]{1,16}(?:[.-]?\\d{1,9}(?:\\.\\d{1,9}){0," + (MAX_NUMBERS - 1) + "})?";
+
+    private static final Pattern PARTS = Pattern.compile("(?<word>[A-Za-z]+)(?<numbers>[-.0-9]*)");
+
+    public Prerelease {
+        numbers = List.copyOf(numbers);
+    }
+
+    public enum Stage {
+        DEV,
+        ALPHA,
+        BETA,
+        PREVIEW,
+        CANDIDATE;
+
+        private static Optional<Stage> of(String word) {
+            return switch (word.toLowerCase(Locale.ROOT)) {
+                case "dev", "snapshot", "nightly" -> Optional.of(DEV);
+                case "alpha" -> Optional.of(ALPHA);
+                case "beta", "milestone" -> Optional.of(BETA);
+                case "pre", "preview" -> Optional.of(PREVIEW);
+                case "rc", "cr" -> Optional.of(CANDIDATE);
+                default -> Optional.empty();
+            };
+        }
+    }
+
+    static Optional<Prerelease> tryParse(String text) {
+        Matcher parts = PARTS.matcher(text);
+        return parts.matches()
+                ? Stage.of(parts.group("word")).map(stage -> new Prerelease(stage, numbers(parts.group("numbers"))))
+                : Optional.empty();
+    }
+
+    private static List<Integer> numbers(String text) {
+        return Arrays.stream(text.split("[.-]", -1))
+                .filter(number -> !number.isEmpty())
+                .map(Integer::valueOf)
+                .toList();
+    }
+
+    @Override
+    public int compareTo(Prerelease other) {
+        return Comparator.comparing(Prerelease::stage)
+                .thenComparing(Prerelease::numbers, Numbers::compare)
+                .compare(this, other);
+    }
+
+    @Override
+    public boolean equals(Object o) {
+        return o instanceof Prerelease p && compareTo(p) == 0;
+    }
+
+    @Override
+    public int hashCode() {
+        return 31 * stage.name().hashCode() + Numbers.hash(numbers);
+    }
+}

@@ -1,0 +1,30 @@
+package dev.rota.coordinator.legacy.contract;
+
+import java.time.Duration;
+
+/** Frozen copy of {@code contract.Recipe} as of journal format 6. */
+public final class Recipe {
+    private Recipe() {}
+
+    public enum FullStop {
+        STOP_ALL("stop-all"),
+        SHRINK("shrink");
+
+        private final String label;
+
+        FullStop(String label) {
+            this.label = label;
+        }
+
+        public String label() {
+            return label;
+        }
+    }
+
+    public record GateSettings(Duration initial, Duration stable, Duration retry, Duration every) {}
+
+    public enum On {
+        SELF,
+        PEER
+    }
+}

@@ -1,0 +1,34 @@
+package dev.rota.coordinator.legacy.domain;
+
+import java.util.Collections;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+
+/** Frozen copy of {@code domain.Calendar} as of journal format 6. */
+public record Calendar(
+        SortedMap<String, Window> windows, SortedMap<String, Freeze> freezes, Optional<Standstill> standstill) {
+    public static final int MAX_WINDOWS = 200;
+    public static final int MAX_FREEZES = 500;
+
+    public Calendar {
+        windows = Collections.unmodifiableSortedMap(new TreeMap<>(windows));
+        freezes = Collections.unmodifiableSortedMap(new TreeMap<>(freezes));
+    }
+
+    public static Calendar empty() {
+        return new Calendar(new TreeMap<>(), new TreeMap<>(), Optional.empty());
+    }
+
+    public Calendar withWindows(SortedMap<String, Window> all) {
+        return new Calendar(all, freezes, standstill);
+    }
+
+    public Calendar withFreezes(SortedMap<String, Freeze> all) {
+        return new Calendar(windows, all, standstill);
+    }
+
+    public Calendar with(Optional<Standstill> other) {
+        return new Calendar(windows, freezes, other);
+    }
+}

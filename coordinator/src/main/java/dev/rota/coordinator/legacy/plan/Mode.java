@@ -1,0 +1,24 @@
+package dev.rota.coordinator.legacy.plan;
+
+import java.util.Arrays;
+import java.util.Optional;
+
+/** Frozen copy of {@code domain.Mode} as of journal format 6. */
+public enum Mode {
+    SOFT("soft"),
+    FULL_STOP("full-stop");
+
+    private final String label;
+
+    Mode(String label) {
+        this.label = label;
+    }
+
+    public String label() {
+        return label;
+    }
+
+    public static Optional<Mode> of(String label) {
+        return Arrays.stream(values()).filter(m -> m.label.equals(label)).findFirst();
+    }
+}

@@ -1,0 +1,22 @@
+package dev.rota.coordinator.legacy.script;
+
+import java.time.Instant;
+
+/** Frozen copy of {@code script.RunEvent} as of journal format 6. */
+public sealed interface RunEvent {
+    Instant at();
+
+    record Opened(Instant at) implements RunEvent {}
+
+    record ConditionHeld(Instant at) implements RunEvent {}
+
+    record RolloutBegun(String rollout, Instant at) implements RunEvent {}
+
+    record TaskEnded(StepEnd.Outcome outcome, String code, String said, Instant at) implements RunEvent {}
+
+    record Resumed(Script script, String by, Instant at) implements RunEvent {}
+
+    record Confirmed(String by, Instant at) implements RunEvent {}
+
+    record Aborted(String by, Instant at) implements RunEvent {}
+}

@@ -1,0 +1,17 @@
+package dev.rota.coordinator.legacy.state;
+
+/** Frozen copy of {@code rollout.Problem} as of journal format 6. */
+public record Problem(Code code, String sentence) {
+    public enum Code {
+        AGENT_SILENT,
+        NODE_UNHEALTHY,
+        MEMBERS_DISAGREE,
+        REPLICAS_DIFFER,
+        VERSION_WRONG,
+        ARTIFACT_WRONG,
+        NO_SLOT,
+        NO_PEER,
+        PROBE_FAILS,
+        BLOCKED
+    }
+}

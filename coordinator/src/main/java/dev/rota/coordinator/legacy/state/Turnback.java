@@ -1,0 +1,16 @@
+package dev.rota.coordinator.legacy.state;
+
+import dev.rota.coordinator.legacy.plan.Plan.PlannedStep;
+import java.time.Instant;
+import java.util.List;
+
+/** Frozen copy of {@code rollout.Turnback} as of journal format 6. */
+public record Turnback(String by, Instant at, String why, boolean all, List<PlannedStep> steps) {
+    public Turnback {
+        steps = List.copyOf(steps);
+    }
+
+    public Turnback andAll() {
+        return new Turnback(by, at, why, true, steps);
+    }
+}
