@@ -47,6 +47,7 @@ record PeerWiring(Catalogue catalogue, ArtifactCare care, PeerService service) {
         resources.add(thread::shutdownNow);
         repeat(thread, care::look, LOOK_SECONDS);
         repeat(thread, configurations::look, COMPARE_SECONDS);
+        repeat(thread, configurations::pollFeatureLevels, LOOK_SECONDS);
         repeat(thread, new NoticeSharing(coordinator, clients)::look, LOOK_SECONDS);
         PeerService service = new PeerService(
                 (from, wanted) -> hold(care, clients, artifacts, from, wanted),

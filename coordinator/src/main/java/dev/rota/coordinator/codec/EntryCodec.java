@@ -5,6 +5,7 @@ import com.google.protobuf.UnknownFieldSet;
 import dev.rota.coordinator.domain.Inventory;
 import dev.rota.coordinator.domain.NodeObservation;
 import dev.rota.coordinator.domain.StepKey;
+import dev.rota.coordinator.legacy.LegacyState;
 import dev.rota.coordinator.rollout.Entry;
 import dev.rota.coordinator.rollout.Event;
 import dev.rota.coordinator.rollout.GatePurpose;
@@ -27,9 +28,14 @@ import java.util.TreeMap;
 public final class EntryCodec {
     private EntryCodec() {}
 
-    /** The entry's bytes. */
+    /** The entry as a journal record of formats 1 to 6, without the fields that they lack. */
     public static byte[] encode(Entry entry) {
-        EntryRecord.Builder b = EntryRecord.newBuilder().setFormat(Formats.of(entry));
+        return LegacyState.encode(record(entry));
+    }
+
+    /** The whole entry. */
+    static EntryRecord record(Entry entry) {
+        EntryRecord.Builder b = EntryRecord.newBuilder();
         if (entry instanceof Entry.InventoryDeclared e) {
             b.setInventoryDeclared(InventoryCodec.encode(e.inventory()));
         } else if (entry instanceof Entry.NodesRecorded e) {
@@ -74,7 +80,7 @@ public final class EntryCodec {
         } else if (!CalendarCodec.encode(entry, b) && !RunCodec.encode(entry, b)) {
             CatalogueCodec.encode(entry, b);
         }
-        return b.build().toByteArray();
+        return b.build();
     }
 
     /**
@@ -89,10 +95,11 @@ public final class EntryCodec {
         } catch (InvalidProtocolBufferException e) {
             throw new IllegalArgumentException("not a journal entry: " + e.getMessage(), e);
         }
-        if (r.getFormat() < 1 || r.getFormat() > Formats.NEWEST) {
-            throw new IllegalArgumentException(
-                    "journal entry of format " + r.getFormat() + ", this version reads up to " + Formats.NEWEST);
-        }
+        FeatureLevel.requireReadable("journal entry", r.getFormat());
+        return decode(r);
+    }
+
+    static Entry decode(EntryRecord r) {
         String request = r.getRequestId();
         return switch (r.getBodyCase()) {
             case INVENTORY_DECLARED -> {

@@ -27,7 +27,7 @@ public final class SnapshotCodec {
      *
      * @throws IllegalStateException when the state is bigger than what {@link #decode} takes
      */
-    public static byte[] encode(CoordinatorState state) {
+    static byte[] encode(CoordinatorState state, int format, long head) {
         ByteString.Output compressed = ByteString.newOutput();
         Deflater deflater = new Deflater();
         try (DeflaterOutputStream deflating = new DeflaterOutputStream(compressed, deflater, 1 << 16)) {
@@ -35,7 +35,8 @@ public final class SnapshotCodec {
             StateCodec.write(state, content);
             deflating.finish();
             return SnapshotRecord.newBuilder()
-                    .setFormat(Formats.of(state))
+                    .setFormat(format)
+                    .setHead(head)
                     .setContentBytes(content.written())
                     .setContent(compressed.toByteString())
                     .build()
@@ -53,16 +54,7 @@ public final class SnapshotCodec {
      * @throws IllegalArgumentException when they are no snapshot this version can read
      */
     public static CoordinatorState decode(byte[] bytes) {
-        SnapshotRecord r;
-        try {
-            r = SnapshotRecord.parseFrom(UnsafeByteOperations.unsafeWrap(bytes));
-        } catch (InvalidProtocolBufferException e) {
-            throw new IllegalArgumentException("not a snapshot: " + e.getMessage(), e);
-        }
-        if (r.getFormat() < 1 || r.getFormat() > Formats.NEWEST) {
-            throw new IllegalArgumentException("snapshot of format " + Integer.toUnsignedString(r.getFormat())
-                    + ", this version reads up to " + Formats.NEWEST);
-        }
+        SnapshotRecord r = parse(bytes);
         if (Long.compareUnsigned(r.getContentBytes(), MAX_CONTENT_BYTES) > 0) {
             throw new IllegalArgumentException("the snapshot holds " + Long.toUnsignedString(r.getContentBytes())
                     + " bytes, more than the " + MAX_CONTENT_BYTES + " that are read");
@@ -71,6 +63,16 @@ public final class SnapshotCodec {
             return StateCodec.decode(content(r));
         } catch (IOException | ArithmeticException | DateTimeException e) {
             throw new IllegalArgumentException("the snapshot is damaged: " + e.getMessage(), e);
+        }
+    }
+
+    static SnapshotRecord parse(byte[] bytes) {
+        try {
+            SnapshotRecord record = SnapshotRecord.parseFrom(UnsafeByteOperations.unsafeWrap(bytes));
+            FeatureLevel.requireReadable("snapshot", record.getFormat());
+            return record;
+        } catch (InvalidProtocolBufferException e) {
+            throw new IllegalArgumentException("not a snapshot: " + e.getMessage(), e);
         }
     }
 

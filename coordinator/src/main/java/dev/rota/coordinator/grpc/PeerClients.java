@@ -11,6 +11,7 @@ import dev.rota.wire.agent.v1.AgentLinkGrpc;
 import dev.rota.wire.agent.v1.ArtifactChunk;
 import dev.rota.wire.agent.v1.FetchArtifactRequest;
 import dev.rota.wire.peer.v1.DescribeRequest;
+import dev.rota.wire.peer.v1.Description;
 import dev.rota.wire.peer.v1.HeldArtifact;
 import dev.rota.wire.peer.v1.HoldReply;
 import dev.rota.wire.peer.v1.HoldRequest;
@@ -83,7 +84,9 @@ public final class PeerClients implements ArtifactPeers, NoticePeers, AutoClosea
                                 .withDeadlineAfter(CALL_LIMIT)
                                 .describe(DescribeRequest.getDefaultInstance(), answer))
                 .thenApply(d -> new Description(
-                        d.getInventorySha256(), d.hasAt() ? Optional.of(Times.instant(d.getAt())) : Optional.empty()));
+                        d.getInventorySha256(),
+                        d.hasAt() ? Optional.of(Times.instant(d.getAt())) : Optional.empty(),
+                        d.getFeatureLevel()));
     }
 
     @Override

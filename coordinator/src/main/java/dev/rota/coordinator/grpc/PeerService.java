@@ -1,5 +1,6 @@
 package dev.rota.coordinator.grpc;
 
+import dev.rota.coordinator.codec.FeatureLevel;
 import dev.rota.coordinator.codec.NoticeCodec;
 import dev.rota.coordinator.codec.Times;
 import dev.rota.coordinator.domain.NoticeBacklog;
@@ -61,6 +62,7 @@ public final class PeerService extends PeerGrpc.PeerImplBase {
         this.clock = clock;
         this.description = Description.newBuilder()
                 .setVersion(version)
+                .setFeatureLevel(FeatureLevel.SUPPORTED)
                 .setInventorySha256(inventorySha256)
                 .build();
     }

@@ -1,5 +1,6 @@
 package dev.rota.coordinator.runtime;
 
+import dev.rota.coordinator.codec.FeatureLevel;
 import dev.rota.coordinator.port.ArtifactPeers;
 import dev.rota.coordinator.port.Journal.Member;
 import java.time.Duration;
@@ -28,19 +29,33 @@ public final class Configurations {
         this.clocks = clocks;
     }
 
+    /** Asks the others while a feature level is still to be raised, or is unknown for one of them. */
+    public void pollFeatureLevels() {
+        if (members.featureLevel() < FeatureLevel.SUPPORTED
+                || members.all().stream()
+                        .anyMatch(m -> m.connected()
+                                && members.supportedLevel(m.name()).isEmpty())) {
+            look();
+        }
+    }
+
     /** Asks all others; does not wait for their answers. */
     public void look() {
         tell(members.own());
         for (Member other : members.all()) {
-            if (other.connected() && !other.name().equals(members.own())) {
+            if (!other.connected()) {
+                members.unreachable(other.name());
+            } else if (!other.name().equals(members.own())) {
                 long askedNanos = System.nanoTime();
                 var unused = peers.describe(other.name()).whenComplete((described, failure) -> {
                     if (failure == null) {
                         Duration took = Duration.ofNanos(System.nanoTime() - askedNanos);
                         described.at().ifPresent(t -> clocks.coordinator(other.name(), t, took));
                         members.inventory(other.name(), described.inventorySha256());
+                        members.supports(other.name(), described.featureLevel());
                         tell(other.name());
                     } else {
+                        members.unreachable(other.name());
                         LOG.debug("coordinator {} does not say which clusters it has: {}", other.name(), failure);
                     }
                 });

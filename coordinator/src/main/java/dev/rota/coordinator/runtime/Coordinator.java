@@ -127,7 +127,7 @@ public final class Coordinator implements AgentEvents, AutoCloseable {
         this.replica = new Replica(journal, this::leadership, fatal, ledger, notifications::applied);
         this.changes = new RolloutChanges(replica, this::flush, this::foresaw, this::settle, this::post);
         this.results = new Results(replica, links, logs, watchers, clock, changes::propose, this::post);
-        this.members = new Members(journal, replica::state, addresses);
+        this.members = new Members(journal, replica::state, replica::featureLevel, addresses);
         this.members.inventory(addresses.own(), InventoryDigest.of(inventory));
         this.reads = new Reads(journal, members);
         this.inquiries = new Inquiries(links, loop, replica::term);
@@ -440,6 +440,7 @@ public final class Coordinator implements AgentEvents, AutoCloseable {
             return;
         }
         dispatcher.lead(leads);
+        replica.raiseFeatureLevel(members);
         try {
             awaitQuiet();
             if (!replica.state().inventory().equals(inventory)) {
@@ -466,6 +467,7 @@ public final class Coordinator implements AgentEvents, AutoCloseable {
             drift.look(replica.state(), now).ifPresent(this::record);
             chores.forEach(Runnable::run);
             moduleWatch.look();
+            replica.raiseFeatureLevel(members);
         }
     }
 

@@ -1,5 +1,6 @@
 package dev.rota.coordinator.runtime;
 
+import dev.rota.coordinator.codec.FeatureLevel;
 import dev.rota.coordinator.port.Journal;
 import dev.rota.coordinator.port.Leadership;
 import dev.rota.coordinator.port.NotLeaderException;
@@ -9,16 +10,20 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.IntSupplier;
 import java.util.function.Supplier;
 
 /** The coordinators, as this one sees them now. May be used by any thread. */
 public final class Members implements Leadership {
     private final Journal journal;
     private final Supplier<CoordinatorState> state;
+    private final IntSupplier featureLevel;
+    private final Map<String, Integer> supportedLevels = new ConcurrentHashMap<>();
     private final Addresses addresses;
     private final Map<String, String> inventories = new ConcurrentHashMap<>();
 
-    Members(Journal journal, Supplier<CoordinatorState> state, Addresses addresses) {
+    Members(Journal journal, Supplier<CoordinatorState> state, IntSupplier featureLevel, Addresses addresses) {
+        this.featureLevel = featureLevel;
         this.journal = journal;
         this.state = state;
         this.addresses = addresses;
@@ -70,6 +75,47 @@ public final class Members implements Leadership {
     /** A coordinator has said which clusters its configuration has. */
     public void inventory(String name, String digest) {
         inventories.put(name, digest);
+    }
+
+    /** The committed feature level. */
+    public int featureLevel() {
+        return featureLevel.getAsInt();
+    }
+
+    /** The highest feature level that a coordinator supports; empty until it has reported one. */
+    public Optional<Integer> supportedLevel(String name) {
+        return name.equals(own())
+                ? Optional.of(FeatureLevel.SUPPORTED)
+                : Optional.ofNullable(supportedLevels.get(name));
+    }
+
+    /** Records the level that a coordinator reports. */
+    public void supports(String name, int level) {
+        supportedLevels.put(name, Math.max(level, FeatureLevel.INITIAL));
+    }
+
+    /** Forgets the level of an unreachable coordinator, which may return as another version. */
+    void unreachable(String name) {
+        supportedLevels.remove(name);
+    }
+
+    /** Whether every member, learners included, is connected and supports a level. */
+    boolean allSupport(int level) {
+        List<Journal.Member> all = all();
+        return !all.isEmpty()
+                && all.stream()
+                        .allMatch(m -> m.connected() && supportedLevel(m.name()).orElse(0) >= level);
+    }
+
+    /** Why a coordinator may not become a voter: it cannot read the journal. */
+    Optional<Refusal> incompatibility(String name) {
+        return supportedLevel(name)
+                .filter(level -> level < featureLevel())
+                .map(level -> new Refusal(
+                        Refusal.Kind.REFUSED,
+                        "FEATURE_LEVEL",
+                        "coordinator " + name + " supports feature level " + level + ", and the journal is at level "
+                                + featureLevel() + "; upgrade it first"));
     }
 
     Journal journal() {

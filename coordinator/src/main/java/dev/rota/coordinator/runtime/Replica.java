@@ -1,7 +1,7 @@
 package dev.rota.coordinator.runtime;
 
-import dev.rota.coordinator.codec.EntryCodec;
-import dev.rota.coordinator.codec.SnapshotCodec;
+import dev.rota.coordinator.codec.FeatureLevel;
+import dev.rota.coordinator.codec.JournalState;
 import dev.rota.coordinator.port.Journal;
 import dev.rota.coordinator.port.JournalException;
 import dev.rota.coordinator.rollout.CoordinatorState;
@@ -24,9 +24,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * This member's copy of the committed state: applies every committed entry in order, and proposes new ones. A leader may propose
- * entries on top of others that are not committed yet: what they will make of the state together is foreseen, and forgotten when one of
- * them does not come to be committed.
+ * This member's copy of the replicated state. It applies committed records in order and, on the leader, proposes new ones. Proposals are
+ * pipelined: each is decided on the speculative state after the pending ones, and fails if one of those does.
  */
 final class Replica implements Journal.Listener {
     /** Longest wait for a commit; beyond it the outcome is unknown and the caller asks again. */
@@ -40,11 +39,14 @@ final class Replica implements Journal.Listener {
     private final BiFunction<CoordinatorState, Entry, Outcome> ledger;
     private final Changes changes;
     /** Oldest first; guarded by itself. */
-    private final Deque<Proposal> underWay = new ArrayDeque<>();
-    /** Something under way has not become what was foreseen, so nothing behind it will; guarded by {@code underWay}. */
-    private boolean mistaken;
+    private final Deque<Proposal> pending = new ArrayDeque<>();
+    /** A pending proposal failed, so later speculative states are invalid; guarded by {@code pending}. */
+    private boolean speculationInvalid;
 
-    private volatile CoordinatorState state = CoordinatorState.empty();
+    /** The append that raises the feature level; guarded by {@code pending}. */
+    private CompletableFuture<?> activation = CompletableFuture.completedFuture(null);
+
+    private volatile JournalState committed = JournalState.empty();
     private volatile long leadsTerm;
 
     /** {@code ledger} is what makes entries of the journal states; {@code changes} hears of them. */
@@ -61,42 +63,32 @@ final class Replica implements Journal.Listener {
         this.changes = changes;
     }
 
-    /** An entry that is being committed. */
+    /** A record that is being committed. */
     private static final class Proposal {
         private final byte[] bytes;
         private final Foreseen foreseen;
-        private @Nullable Outcome outcome;
+        private boolean applied;
         private CompletableFuture<?> ended = CompletableFuture.completedFuture(null);
 
         Proposal(Foreseen foreseen) {
-            this.bytes = EntryCodec.encode(foreseen.entry);
+            this.bytes = foreseen.decision.bytes().toByteArray();
             this.foreseen = foreseen;
         }
     }
 
-    /** What an entry will make of a state. */
-    static final class Foreseen {
-        private final Entry entry;
-        private final CoordinatorState before;
-        private final Outcome outcome;
-
-        Foreseen(Entry entry, CoordinatorState before, Outcome outcome) {
-            this.entry = entry;
-            this.before = before;
-            this.outcome = outcome;
-        }
-
+    /** A decision that is not committed yet, and the state it was made on. */
+    record Foreseen(Entry entry, JournalState before, JournalState.Decision decision) {
         Outcome outcome() {
-            return outcome;
-        }
-
-        private CoordinatorState after() {
-            return outcome instanceof Outcome.Accepted a ? a.state() : before;
+            return decision.outcome();
         }
     }
 
     CoordinatorState state() {
-        return state;
+        return committed.state();
+    }
+
+    int featureLevel() {
+        return committed.featureLevel();
     }
 
     boolean leader() {
@@ -122,32 +114,66 @@ final class Replica implements Journal.Listener {
 
     // Proposing: by one thread at a time.
 
-    /** The state once everything under way is committed; empty when that will not be so, until all that is under way has ended. */
+    /** The state once all pending records are committed. Empty while that is unknown: ask again after {@link #quiet()}. */
     Optional<CoordinatorState> tip() {
-        synchronized (underWay) {
-            if (mistaken) {
-                return Optional.empty();
-            }
-            Proposal last = underWay.peekLast();
-            return Optional.of(last == null ? state : last.foreseen.after());
+        synchronized (pending) {
+            return speculationInvalid || !activation.isDone() ? Optional.empty() : Optional.of(newest().state());
         }
     }
 
-    /** What an entry will make of a {@link #tip()}. */
+    private JournalState newest() {
+        synchronized (pending) {
+            Proposal last = pending.peekLast();
+            return last == null ? committed : last.foreseen.decision.next();
+        }
+    }
+
+    /** Decides an entry on a {@link #tip()}. It is rejected as stale if the tip has been replaced since. */
     Foreseen foresee(CoordinatorState tip, Entry entry) {
-        return new Foreseen(entry, tip, ledger.apply(tip, entry));
+        JournalState before = newest();
+        return new Foreseen(
+                entry,
+                before,
+                before.state().equals(tip)
+                        ? before.decide(entry, ledger)
+                        : before.rejected("STALE", "the state changed while the request was being decided; try again"));
+    }
+
+    /** Raises the feature level if every coordinator supports a higher one. Nothing is decided until that append has ended. */
+    void raiseFeatureLevel(Members members) {
+        if (featureLevel() < FeatureLevel.SUPPORTED
+                && tip().isPresent()
+                && members.allSupport(FeatureLevel.SUPPORTED)) {
+            CompletableFuture<?> appended = journal.append(JournalState.activation())
+                    .toCompletableFuture()
+                    .whenComplete((index, failure) -> {
+                        if (failure == null) {
+                            LOG.info(
+                                    "feature level {} is committed: older coordinators can no longer open the journal",
+                                    featureLevel());
+                        } else {
+                            LOG.warn("the feature level was not raised: {}", failure.getMessage());
+                        }
+                    });
+            synchronized (pending) {
+                activation = appended;
+            }
+        }
     }
 
     /**
-     * Has what was foreseen committed.
+     * Appends a decision, unless it is a rejection.
      *
-     * @return completes once it is committed and applied, with what it has made of the state; fails with a {@link JournalException} when
-     *     it was not committed, or it is not known whether it was
+     * @return completes with its outcome once it is committed and applied; fails with a {@link JournalException} if it was not, or if
+     *     that is unknown
      */
     CompletableFuture<Outcome> offer(Foreseen foreseen) {
+        if (foreseen.outcome() instanceof Outcome.Rejected) {
+            return CompletableFuture.completedFuture(foreseen.outcome());
+        }
         Proposal p = new Proposal(foreseen);
-        synchronized (underWay) {
-            underWay.add(p);
+        synchronized (pending) {
+            pending.add(p);
         }
         CompletableFuture<Outcome> result =
                 journal.append(p.bytes).toCompletableFuture().handle((index, failure) -> ended(p, failure));
@@ -156,32 +182,35 @@ final class Replica implements Journal.Listener {
     }
 
     private Outcome ended(Proposal p, @Nullable Throwable failure) {
-        @Nullable Outcome outcome;
-        synchronized (underWay) {
-            outcome = p.outcome;
-            underWay.remove(p);
-            mistaken = !underWay.isEmpty() && (mistaken || failure != null || !p.foreseen.outcome.equals(outcome));
+        boolean applied;
+        synchronized (pending) {
+            applied = p.applied;
+            pending.remove(p);
+            speculationInvalid = !pending.isEmpty() && (speculationInvalid || failure != null || !applied);
         }
         if (failure != null) {
             throw failure instanceof CompletionException c ? c : new CompletionException(failure);
         }
-        if (outcome == null) {
-            throw new CompletionException(
-                    JournalException.unknownOutcome("an entry was committed but not applied", null));
+        if (!applied) {
+            throw new CompletionException(JournalException.unknownOutcome(
+                    "the state changed while the request was being committed; try again", null));
         }
-        return outcome;
+        return p.foreseen.outcome();
     }
 
-    /** Completes, in one way or the other, when all that is under way now has ended. */
+    /** Completes, normally or not, when all appends that are pending now have ended. */
     CompletableFuture<?> quiet() {
-        synchronized (underWay) {
-            Proposal last = underWay.peekLast();
+        synchronized (pending) {
+            Proposal last = pending.peekLast();
+            if (!activation.isDone()) {
+                return activation;
+            }
             return last == null ? CompletableFuture.completedFuture(null) : last.ended;
         }
     }
 
     /**
-     * Waits until nothing is under way.
+     * Waits until nothing is pending.
      *
      * @throws JournalException when that takes too long
      */
@@ -196,14 +225,14 @@ final class Replica implements Journal.Listener {
     }
 
     /**
-     * Proposes an entry when nothing else is under way, and waits until it is committed and applied.
+     * Proposes an entry when nothing else is pending, and waits until it is committed and applied.
      *
      * @throws JournalException when it was not committed, or it is not known whether it was
      */
     Outcome propose(Entry entry) throws JournalException {
         awaitQuiet();
         try {
-            return offer(foresee(state, entry)).get(COMMIT_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS);
+            return offer(foresee(state(), entry)).get(COMMIT_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS);
         } catch (ExecutionException e) {
             if (e.getCause() instanceof JournalException j) {
                 throw j;
@@ -226,46 +255,51 @@ final class Replica implements Journal.Listener {
         return JournalException.unknownOutcome("interrupted while waiting for a commit", e);
     }
 
-    // What the journal tells.
-
     @Override
     public void committed(long index, byte[] bytes) {
-        Optional<Proposal> own = own(bytes);
-        Entry entry = own.map(p -> p.foreseen.entry).orElseGet(() -> EntryCodec.decode(bytes));
-        CoordinatorState before = state;
-        Outcome outcome = own.map(p -> p.foreseen)
-                .filter(f -> f.before.equals(before))
-                .map(f -> f.outcome)
-                .orElseGet(() -> ledger.apply(before, entry));
-        assert own.isEmpty() || outcome.equals(ledger.apply(state, EntryCodec.decode(bytes)))
-                : "entry " + index + " makes something else of the state than was foreseen";
-        if (outcome instanceof Outcome.Accepted a) {
-            state = a.state();
-            changes.applied(index, entry, before, a.state());
-        }
-        own.ifPresent(p -> {
-            synchronized (underWay) {
-                p.outcome = outcome;
-            }
-        });
+        JournalState before = committed;
+        Optional<Foreseen> own = claim(before, bytes);
+        JournalState.Applied applied = own.map(
+                        f -> new JournalState.Applied(f.decision.next(), Optional.of(f.entry), Optional.empty()))
+                .orElseGet(() -> apply(before, index, bytes));
+        committed = applied.next();
+        applied.skipped().ifPresent(why -> LOG.warn("journal record {} has no effect: {}", index, why));
+        applied.cause().ifPresent(entry -> changes.applied(index, entry, before.state(), state()));
     }
 
-    private Optional<Proposal> own(byte[] bytes) {
-        synchronized (underWay) {
-            return underWay.stream()
-                    .filter(p -> p.outcome == null && Arrays.equals(p.bytes, bytes))
-                    .findFirst();
+    private static JournalState.Applied apply(JournalState before, long index, byte[] bytes) {
+        try {
+            return before.apply(bytes);
+        } catch (RuntimeException e) {
+            // The journal reports only the innermost cause, which would lack the index.
+            IllegalArgumentException failure =
+                    new IllegalArgumentException("record " + index + " cannot be applied: " + e.getMessage());
+            failure.addSuppressed(e);
+            throw failure;
+        }
+    }
+
+    /** This member's own decision for a record, if it was made on the state that the record meets. */
+    private Optional<Foreseen> claim(JournalState before, byte[] bytes) {
+        synchronized (pending) {
+            for (Proposal p : pending) {
+                if (p.foreseen.before.equals(before) && Arrays.equals(p.bytes, bytes)) {
+                    p.applied = true;
+                    return Optional.of(p.foreseen);
+                }
+            }
+            return Optional.empty();
         }
     }
 
     @Override
     public byte[] snapshot() {
-        return SnapshotCodec.encode(state);
+        return committed.snapshot();
     }
 
     @Override
     public void restore(byte[] snapshot) {
-        state = SnapshotCodec.decode(snapshot);
+        committed = JournalState.restore(snapshot);
     }
 
     @Override

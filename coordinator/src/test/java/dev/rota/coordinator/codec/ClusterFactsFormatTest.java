@@ -10,7 +10,6 @@ import dev.rota.coordinator.fixture.Situation;
 import dev.rota.coordinator.rollout.ClusterFacts;
 import dev.rota.coordinator.rollout.CoordinatorState;
 import dev.rota.wire.journal.v1.StateRecord;
-import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.time.Instant;
 import java.util.List;
@@ -37,9 +36,7 @@ class ClusterFactsFormatTest {
     }
 
     private static byte[] content(CoordinatorState state) throws IOException {
-        ByteArrayOutputStream bytes = new ByteArrayOutputStream();
-        StateCodec.write(state, bytes);
-        return bytes.toByteArray();
+        return RecordedHistory.content(RecordedHistory.legacySnapshot(state));
     }
 
     @Test
@@ -56,11 +53,11 @@ class ClusterFactsFormatTest {
     void onlyWhatWasLeftOverNeedsAReaderThatKnowsIt() {
         CoordinatorState recorded =
                 CoordinatorState.empty().withClusterFacts(new ClusterFacts(new TreeMap<>(), RecordedNodes.samples()));
-        assertThat(Formats.of(recorded)).isEqualTo(Formats.FIRST);
-        assertThat(Formats.of(state())).isEqualTo(Formats.GOING_BACK);
+        assertThat(RecordedHistory.legacyFormat(recorded)).isEqualTo(1);
+        assertThat(RecordedHistory.legacyFormat(state())).isEqualTo(2);
         Drive drained =
                 Drive.of(Situation.of("shop", "23.01", "23.04", "n1", "n2")).untilWorking("n1", Phase.DRAIN);
-        assertThat(Formats.of(drained.state())).isEqualTo(Formats.GOING_BACK);
+        assertThat(RecordedHistory.legacyFormat(drained.state())).isEqualTo(2);
     }
 
     @Test
@@ -68,7 +65,7 @@ class ClusterFactsFormatTest {
         Situation desk = Situation.of("desk", "1.0", "1.1", "n1", "n2", "n3").recipeText(Situation::undone);
         for (long seed = 1; seed <= SEEDS; seed++) {
             RandomRun.run(desk, seed, state -> {
-                byte[] bytes = SnapshotCodec.encode(state);
+                byte[] bytes = RecordedHistory.legacySnapshot(state);
                 assertThat(SnapshotCodec.decode(bytes)).isEqualTo(state);
             });
         }

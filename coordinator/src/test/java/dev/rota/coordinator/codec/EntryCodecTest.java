@@ -309,7 +309,7 @@ class EntryCodecTest {
     private static Map<String, byte[]> golden(int format) throws IOException {
         Map<String, byte[]> all = new LinkedHashMap<>();
         samples().forEach((name, entry) -> {
-            if (Formats.of(entry) == format) {
+            if (JournalState.parse(EntryCodec.encode(entry)).getFormat() == format) {
                 all.put(name, EntryCodec.encode(entry));
             }
         });
@@ -328,10 +328,10 @@ class EntryCodecTest {
 
     @Test
     void whatThisVersionCannotReadStopsIt() {
-        byte[] newer = EntryRecord.newBuilder().setFormat(7).build().toByteArray();
+        byte[] newer = EntryRecord.newBuilder().setFormat(8).build().toByteArray();
         assertThatThrownBy(() -> EntryCodec.decode(newer))
                 .isInstanceOf(IllegalArgumentException.class)
-                .hasMessage("journal entry of format 7, this version reads up to 6");
+                .hasMessage("journal entry of format 8, this version reads up to 7");
         byte[] nothing = EntryRecord.newBuilder().setFormat(1).build().toByteArray();
         assertThatThrownBy(() -> EntryCodec.decode(nothing))
                 .isInstanceOf(IllegalArgumentException.class)

@@ -122,7 +122,7 @@ class RunCodecTest {
         Run run = new Run("sunday-7", EVERYTHING, "ann", AT, 17, List.of(END), new RunStatus.Succeeded(AT));
         CoordinatorState state = CoordinatorState.empty().with(new Runs(List.of(run), 7));
 
-        assertThat(SnapshotCodec.decode(SnapshotCodec.encode(state))).isEqualTo(state);
+        assertThat(SnapshotCodec.decode(RecordedHistory.snapshot(state))).isEqualTo(state);
     }
 
     @Test

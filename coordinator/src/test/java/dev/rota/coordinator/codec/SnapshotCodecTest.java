@@ -60,10 +60,10 @@ class SnapshotCodecTest {
     }
 
     private static void readBack(CoordinatorState state) {
-        byte[] bytes = SnapshotCodec.encode(state);
+        byte[] bytes = RecordedHistory.snapshot(state);
         CoordinatorState again = SnapshotCodec.decode(bytes);
         assertThat(again).isEqualTo(state);
-        assertThat(SnapshotCodec.encode(again)).isEqualTo(bytes);
+        assertThat(RecordedHistory.snapshot(again)).isEqualTo(bytes);
     }
 
     @Test
@@ -106,18 +106,18 @@ class SnapshotCodecTest {
         CoordinatorState applied =
                 Drive.of(shop("23.04")).until(r -> r.status().ended()).state();
         Drive first = Drive.of(shop("23.04")).untilWorking("n2", Phase.STOP);
-        CoordinatorState half = SnapshotCodec.decode(SnapshotCodec.encode(first.state()));
+        CoordinatorState half = SnapshotCodec.decode(RecordedHistory.snapshot(first.state()));
         assertThat(half).isEqualTo(first.state());
         CoordinatorState continued =
                 Drive.at(half, first.now()).until(r -> r.status().ended()).state();
         assertThat(continued).isEqualTo(applied);
-        assertThat(SnapshotCodec.encode(continued)).isEqualTo(SnapshotCodec.encode(applied));
+        assertThat(RecordedHistory.snapshot(continued)).isEqualTo(RecordedHistory.snapshot(applied));
     }
 
     @Test
     void aPlanIsStoredOnceAndSharedAgain() {
         CoordinatorState state = Drive.of(shop("23.04")).state();
-        CoordinatorState again = SnapshotCodec.decode(SnapshotCodec.encode(state));
+        CoordinatorState again = SnapshotCodec.decode(RecordedHistory.snapshot(state));
         RolloutState rollout = again.rollout(Drive.ID).orElseThrow();
         assertThat(rollout.plan()).isSameAs(again.plans().get(rollout.plan().id()));
     }
@@ -153,7 +153,7 @@ class SnapshotCodecTest {
                 ended.calendar(),
                 ended.runs());
 
-        byte[] bytes = SnapshotCodec.encode(most);
+        byte[] bytes = RecordedHistory.snapshot(most);
 
         assertThat(bytes).hasSizeLessThan(BIGGEST_COMPRESSED_BYTES);
         assertThat(SnapshotCodec.decode(bytes)).isEqualTo(most);
@@ -185,10 +185,10 @@ class SnapshotCodecTest {
 
     @Test
     void aLaterFormatIsRefusedByItsNumber() {
-        byte[] later = SnapshotRecord.newBuilder().setFormat(7).build().toByteArray();
+        byte[] later = SnapshotRecord.newBuilder().setFormat(8).build().toByteArray();
         assertThatThrownBy(() -> SnapshotCodec.decode(later))
                 .isInstanceOf(IllegalArgumentException.class)
-                .hasMessage("snapshot of format 7, this version reads up to 6");
+                .hasMessage("snapshot of format 8, this version reads up to 7");
         assertThatThrownBy(() -> SnapshotCodec.decode(new byte[0]))
                 .isInstanceOf(IllegalArgumentException.class)
                 .hasMessage("snapshot of format 0, this version reads up to 6");
@@ -197,7 +197,7 @@ class SnapshotCodecTest {
     @Test
     void damagedBytesAreRefused() {
         CoordinatorState state = States.full();
-        byte[] bytes = SnapshotCodec.encode(state);
+        byte[] bytes = RecordedHistory.snapshot(state);
         List<byte[]> damaged = new ArrayList<>();
         for (int i = 0; i < bytes.length; i++) {
             damaged.add(Arrays.copyOf(bytes, i));

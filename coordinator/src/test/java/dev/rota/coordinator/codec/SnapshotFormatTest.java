@@ -23,10 +23,11 @@ class SnapshotFormatTest {
 
     private static Map<String, byte[]> golden(int format) throws IOException {
         Map<String, byte[]> samples = new LinkedHashMap<>();
-        samples.put(SNAPSHOT, SnapshotCodec.encode(States.full()));
+        samples.put(SNAPSHOT, RecordedHistory.legacySnapshot(States.full()));
         samples.put(CONTENT, content(States.full()));
         return GoldenBytes.with(
-                "snapshot/format-" + format + ".txt", Formats.of(States.full()) == format ? samples : Map.of());
+                "snapshot/format-" + format + ".txt",
+                RecordedHistory.legacyFormat(States.full()) == format ? samples : Map.of());
     }
 
     private static byte[] golden(int format, String name) throws IOException {
@@ -34,9 +35,7 @@ class SnapshotFormatTest {
     }
 
     private static byte[] content(CoordinatorState state) throws IOException {
-        ByteArrayOutputStream bytes = new ByteArrayOutputStream();
-        StateCodec.write(state, bytes);
-        return bytes.toByteArray();
+        return RecordedHistory.content(RecordedHistory.legacySnapshot(state));
     }
 
     /** Not the compressed bytes: another Java may compress the same content otherwise. */
@@ -47,7 +46,7 @@ class SnapshotFormatTest {
 
         GoldenBytes.means("snapshot/format-" + format + "-values.txt", Map.of("state", state));
         assertThat(content(state)).isEqualTo(golden(format, CONTENT));
-        SnapshotRecord written = SnapshotRecord.parseFrom(SnapshotCodec.encode(state));
+        SnapshotRecord written = SnapshotRecord.parseFrom(RecordedHistory.legacySnapshot(state));
         assertThat(written.getFormat()).isEqualTo(format);
         assertThat(written.getContentBytes()).isEqualTo(golden(format, CONTENT).length);
         try (InflaterInputStream content =

@@ -3,7 +3,6 @@ package dev.rota.coordinator.grpc;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.rota.coordinator.codec.EntryCodec;
 import dev.rota.coordinator.domain.Mode;
 import dev.rota.coordinator.domain.Plan;
 import dev.rota.coordinator.fixture.Situation;
@@ -45,7 +44,7 @@ class ExplainCallsTest {
 
     private void receive(Entry... entries) {
         for (Entry entry : entries) {
-            harness.journal().receive(EntryCodec.encode(entry));
+            harness.journal().receive(entry);
         }
     }
 

@@ -3,7 +3,6 @@ package dev.rota.coordinator.grpc;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rota.contract.Phase;
-import dev.rota.coordinator.codec.EntryCodec;
 import dev.rota.coordinator.domain.ModuleSeen;
 import dev.rota.coordinator.domain.ModuleSeen.Change;
 import dev.rota.coordinator.domain.Release.ArtifactRef;
@@ -53,7 +52,7 @@ class ModuleEndsTest {
     }
 
     private void commit() {
-        drive.entries().forEach(e -> harness.journal().receive(EntryCodec.encode(e)));
+        drive.entries().forEach(e -> harness.journal().receive(e));
     }
 
     /** The first node has it, the others do not. */

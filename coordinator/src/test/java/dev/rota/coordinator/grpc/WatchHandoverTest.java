@@ -3,7 +3,6 @@ package dev.rota.coordinator.grpc;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import dev.rota.coordinator.codec.EntryCodec;
 import dev.rota.coordinator.domain.Plan;
 import dev.rota.coordinator.fixture.Situation;
 import dev.rota.coordinator.rollout.Entry;
@@ -67,7 +66,7 @@ class WatchHandoverTest {
                 new Entry.InventoryDeclared(shop.inventory()),
                 new Entry.PlanMade("", plan),
                 new Entry.RolloutStarted("", "r1", plan.id(), "ann", Situation.T0))) {
-            harness.journal().receive(EntryCodec.encode(entry));
+            harness.journal().receive(entry);
         }
     }
 

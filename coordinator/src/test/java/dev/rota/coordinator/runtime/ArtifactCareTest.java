@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.rota.contract.Digest;
 import dev.rota.contract.Recipes;
 import dev.rota.contract.Version;
-import dev.rota.coordinator.codec.EntryCodec;
 import dev.rota.coordinator.domain.Inventory;
 import dev.rota.coordinator.domain.NoteRef;
 import dev.rota.coordinator.domain.Release;
@@ -19,6 +18,7 @@ import dev.rota.coordinator.port.OutsideWatch;
 import dev.rota.coordinator.port.StepLogs;
 import dev.rota.coordinator.rollout.Entry;
 import dev.rota.wire.agent.v1.CoordinatorMessage;
+import dev.rota.wire.peer.v1.Description;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
@@ -128,7 +128,7 @@ class ArtifactCareTest {
     }
 
     private void released() {
-        journal.receive(EntryCodec.encode(new Entry.ReleaseAdded("", release())));
+        journal.receive(new Entry.ReleaseAdded("", release()));
     }
 
     private static Release release() {
@@ -148,8 +148,7 @@ class ArtifactCareTest {
         held.put("c2", BYTES);
         held.put("c3", BYTES);
         released();
-        journal.receive(EntryCodec.encode(
-                new Entry.NotesImported("", "shop", List.of(new NoteRef("a.md", "b".repeat(64), 3)))));
+        journal.receive(new Entry.NotesImported("", "shop", List.of(new NoteRef("a.md", "b".repeat(64), 3))));
 
         care.look();
         care.look();
@@ -191,8 +190,7 @@ class ArtifactCareTest {
         released();
         care.look();
         assertThat(care.wanted(SHA)).isTrue();
-        journal.receive(
-                EntryCodec.encode(new Entry.ReleaseRemoved("", "shop", Version.parse("1"), "ann", Instant.EPOCH)));
+        journal.receive(new Entry.ReleaseRemoved("", "shop", Version.parse("1"), "ann", Instant.EPOCH));
         care.look();
         assertThat(care.wanted(SHA)).isFalse();
 

@@ -9,7 +9,7 @@ import dev.rota.contract.Phase;
 import dev.rota.contract.RecipeLoader;
 import dev.rota.contract.Recipes;
 import dev.rota.contract.Version;
-import dev.rota.coordinator.codec.EntryCodec;
+import dev.rota.coordinator.codec.JournalState;
 import dev.rota.coordinator.codec.StepCodec;
 import dev.rota.coordinator.domain.Inventory;
 import dev.rota.coordinator.domain.NoteRef;
@@ -581,7 +581,7 @@ final class CoordinatorTest {
         catalogue.forget(List.of()).join();
         catalogue.forget(List.of()).join();
         return List.copyOf(entries).stream()
-                .map(EntryCodec::decode)
+                .flatMap(record -> JournalState.cause(record).stream())
                 .filter(Entry.Announced.class::isInstance)
                 .map(Entry.Announced.class::cast)
                 .toList();

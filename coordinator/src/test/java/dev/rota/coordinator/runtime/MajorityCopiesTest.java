@@ -3,11 +3,13 @@ package dev.rota.coordinator.runtime;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.rota.coordinator.codec.FeatureLevel;
 import dev.rota.coordinator.port.ArtifactPeers;
 import dev.rota.coordinator.port.ArtifactStore.StoredArtifact;
 import dev.rota.coordinator.port.Journal.Member;
 import dev.rota.coordinator.port.Journal.Role;
 import dev.rota.coordinator.rollout.CoordinatorState;
+import dev.rota.wire.peer.v1.Description;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -25,7 +27,8 @@ class MajorityCopiesTest {
     private final MemoryJournal journal = new MemoryJournal(MemoryJournal.empty(), 1);
     private final SortedMap<String, CompletableFuture<Void>> asked = new TreeMap<>();
     private final MajorityCopies copies = new MajorityCopies(
-            new Members(journal, CoordinatorState::empty, Addresses.alone("c1")), new ArtifactPeers() {
+            new Members(journal, CoordinatorState::empty, () -> FeatureLevel.SUPPORTED, Addresses.alone("c1")),
+            new ArtifactPeers() {
                 @Override
                 public CompletableFuture<Void> hold(String coordinator, Collection<StoredArtifact> artifacts) {
                     assertThat(artifacts).isEqualTo(BYTES);

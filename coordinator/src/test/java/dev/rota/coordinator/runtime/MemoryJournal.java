@@ -1,8 +1,12 @@
 package dev.rota.coordinator.runtime;
 
+import dev.rota.coordinator.codec.RecordedHistory;
 import dev.rota.coordinator.port.Journal;
+import dev.rota.coordinator.port.Journal.Member;
 import dev.rota.coordinator.port.JournalException;
 import dev.rota.coordinator.port.NotLeaderException;
+import dev.rota.coordinator.rollout.Entry;
+import dev.rota.coordinator.security.Role;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
@@ -75,6 +79,14 @@ public final class MemoryJournal implements Journal {
         term++;
         leader = OWN;
         tell(true);
+    }
+
+    /** An entry that another leader has decided and committed, unless it is rejected. */
+    public synchronized void receive(Entry entry) {
+        byte[] record = RecordedHistory.next(entries, entry);
+        if (record.length > 0) {
+            receive(record);
+        }
     }
 
     /** What another leader has committed. */

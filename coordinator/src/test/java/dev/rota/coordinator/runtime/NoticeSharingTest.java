@@ -3,7 +3,6 @@ package dev.rota.coordinator.runtime;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rota.contract.Recipes;
-import dev.rota.coordinator.codec.EntryCodec;
 import dev.rota.coordinator.domain.Inventory;
 import dev.rota.coordinator.domain.NoticeBacklog;
 import dev.rota.coordinator.port.Journal.Member;
@@ -86,7 +85,7 @@ class NoticeSharingTest {
     }
 
     private void announce(String id) {
-        journal.receive(EntryCodec.encode(new Entry.Announced(id, "", "back at six", loop.time())));
+        journal.receive(new Entry.Announced(id, "", "back at six", loop.time()));
     }
 
     private List<String> look(Duration later) {

@@ -2,6 +2,7 @@ package dev.rota.coordinator.runtime;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.rota.coordinator.codec.FeatureLevel;
 import dev.rota.coordinator.port.Journal;
 import dev.rota.coordinator.rollout.CoordinatorState;
 import java.lang.reflect.Proxy;
@@ -21,8 +22,9 @@ class ReadsTest {
                 rounds.add(round);
                 return round;
             });
-    private final Reads reads =
-            new Reads(journal, new Members(journal, CoordinatorState::empty, Addresses.alone("c1")));
+    private final Reads reads = new Reads(
+            journal,
+            new Members(journal, CoordinatorState::empty, () -> FeatureLevel.SUPPORTED, Addresses.alone("c1")));
 
     @Test
     void questionsThatComeDuringARoundShareTheNextOne() {

@@ -3,11 +3,15 @@ package dev.rota.coordinator.runtime;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.rota.coordinator.codec.EntryCodec;
+import dev.rota.coordinator.codec.JournalState;
+import dev.rota.coordinator.codec.RecordedHistory;
 import dev.rota.coordinator.port.JournalException;
 import dev.rota.coordinator.rollout.Entry;
 import dev.rota.coordinator.rollout.Ledger;
 import dev.rota.coordinator.rollout.Ledger.Outcome;
+import dev.rota.wire.journal.v1.OutcomeRecord;
+import java.io.IOException;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import org.junit.jupiter.api.BeforeEach;
@@ -28,6 +32,7 @@ final class ReplicaTest {
     @BeforeEach
     void start() {
         journal.start(replica);
+        journal.receive(JournalState.activation());
         journal.slow();
     }
 
@@ -64,20 +69,33 @@ final class ReplicaTest {
         assertThat(replica.tip()).isEmpty();
 
         journal.commitOldest();
-        assertThat(second.join()).isInstanceOf(Outcome.Accepted.class);
-        assertThat(replica.state().coordinators()).containsOnlyKeys("c2");
+        assertThatThrownBy(second::join).hasCauseInstanceOf(JournalException.class);
+        assertThat(replica.state().coordinators()).isEmpty();
         assertThat(replica.tip()).contains(replica.state());
     }
 
     @Test
     void whatAnotherLeaderCommitsBetweenIsNotPassedOver() {
         CompletableFuture<Outcome> own = offer("c1");
-        journal.receive(EntryCodec.encode(declared("c9")));
+        journal.receive(declared("c9"));
 
         journal.commitOldest();
 
-        assertThat(own.join()).isInstanceOf(Outcome.Accepted.class);
-        assertThat(replica.state().coordinators()).containsOnlyKeys("c1", "c9");
+        assertThatThrownBy(own::join).hasMessageContaining("the state changed");
+        assertThat(replica.state().coordinators()).containsOnlyKeys("c9");
+    }
+
+    @Test
+    void aRecordThatDoesNotFitItsBaseStopsTheMember() throws IOException {
+        OutcomeRecord.Builder record =
+                OutcomeRecord.parseFrom(
+                        RecordedHistory.of(List.of(declared("c1"))).get(1))
+                        .toBuilder();
+        record.getChangeBuilder().addRolloutsBuilder().getPutBuilder().setId("chat-9");
+
+        assertThatThrownBy(() -> journal.receive(record.build().toByteArray()))
+                .hasMessage("record 2 cannot be applied: it changes the unknown rollout chat-9");
+        assertThat(replica.state().coordinators()).isEmpty();
     }
 
     private CompletableFuture<Outcome> offer(String name) {

@@ -16,7 +16,7 @@ import static org.awaitility.Awaitility.await;
 import dev.rota.contract.RecipeLoader;
 import dev.rota.contract.Recipes;
 import dev.rota.contract.Version;
-import dev.rota.coordinator.codec.EntryCodec;
+import dev.rota.coordinator.codec.JournalState;
 import dev.rota.coordinator.domain.Inventory;
 import dev.rota.coordinator.domain.Release;
 import dev.rota.coordinator.domain.Scope;
@@ -181,7 +181,7 @@ class ScriptRunnerTest {
 
     private long announced() {
         return entries.stream()
-                .map(EntryCodec::decode)
+                .flatMap(record -> JournalState.cause(record).stream())
                 .filter(Entry.Announced.class::isInstance)
                 .count();
     }

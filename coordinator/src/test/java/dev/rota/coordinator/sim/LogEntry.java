@@ -1,5 +1,10 @@
 package dev.rota.coordinator.sim;
 
+import dev.rota.coordinator.codec.RecordedHistory;
+import dev.rota.coordinator.rollout.Entry;
+import java.util.List;
+import java.util.stream.Stream;
+
 /** An entry of the replicated log; an epoch, by which a leader begins its term, has no bytes. */
 final class LogEntry {
     private final long term;
@@ -12,6 +17,14 @@ final class LogEntry {
 
     static LogEntry epoch(long term) {
         return new LogEntry(term, new byte[0]);
+    }
+
+    /** The log of a first term in which these entries were decided. */
+    static List<LogEntry> history(List<Entry> entries) {
+        return Stream.concat(
+                        Stream.of(epoch(1)),
+                        RecordedHistory.of(entries).stream().map(r -> new LogEntry(1, r)))
+                .toList();
     }
 
     boolean isEpoch() {

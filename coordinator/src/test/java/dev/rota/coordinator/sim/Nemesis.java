@@ -1,6 +1,6 @@
 package dev.rota.coordinator.sim;
 
-import dev.rota.coordinator.codec.EntryCodec;
+import dev.rota.coordinator.codec.JournalState;
 import dev.rota.coordinator.codec.StepCodec;
 import dev.rota.coordinator.domain.StepKey;
 import dev.rota.coordinator.port.JournalException;
@@ -26,7 +26,9 @@ final class Nemesis {
 
     /** Appends, and does to the leader what was decided for this transition. */
     long append(Host host, byte[] bytes) throws JournalException {
-        Fault fault = host.member().leads && !host.frozen() ? atAnswer(EntryCodec.decode(bytes)) : Fault.NONE;
+        Fault fault = host.member().leads && !host.frozen()
+                ? JournalState.cause(bytes).map(this::atAnswer).orElse(Fault.NONE)
+                : Fault.NONE;
         if (fault != Fault.NONE) {
             world.trace(() -> host.name() + " " + fault);
         }

@@ -1,7 +1,6 @@
 package dev.rota.coordinator.sim;
 
 import dev.rota.contract.Phase;
-import dev.rota.coordinator.codec.EntryCodec;
 import dev.rota.coordinator.domain.Binding;
 import dev.rota.coordinator.domain.Binding.AtClose;
 import dev.rota.coordinator.domain.FailurePolicy;
@@ -137,16 +136,12 @@ final class Nights {
 
     /** The windows are in the calendar, and the plan is made. */
     Scenario in(Night night) {
-        List<LogEntry> history = new ArrayList<>();
-        history.add(LogEntry.epoch(1));
-        add(history, new Entry.InventoryDeclared(scenario.inventory()));
-        releases.forEach(r -> add(history, new Entry.ReleaseAdded("", r)));
-        night.windows().forEach(w -> add(history, new Entry.WindowAdded("", w)));
-        add(history, new Entry.PlanMade("", scenario.plan()));
-        return new Scenario(scenario.name(), scenario.plan(), scenario.inventory(), scenario.recipes(), history);
-    }
-
-    private static void add(List<LogEntry> history, Entry entry) {
-        history.add(new LogEntry(1, EntryCodec.encode(entry)));
+        List<Entry> history = new ArrayList<>();
+        history.add(new Entry.InventoryDeclared(scenario.inventory()));
+        releases.forEach(r -> history.add(new Entry.ReleaseAdded("", r)));
+        night.windows().forEach(w -> history.add(new Entry.WindowAdded("", w)));
+        history.add(new Entry.PlanMade("", scenario.plan()));
+        return new Scenario(
+                scenario.name(), scenario.plan(), scenario.inventory(), scenario.recipes(), LogEntry.history(history));
     }
 }

@@ -1,7 +1,6 @@
 package dev.rota.coordinator.sim;
 
 import dev.rota.contract.Recipes;
-import dev.rota.coordinator.codec.EntryCodec;
 import dev.rota.coordinator.codec.PlanCodec;
 import dev.rota.coordinator.domain.Canaries;
 import dev.rota.coordinator.domain.FailurePolicy;
@@ -185,13 +184,9 @@ record Scenario(String name, Plan plan, Inventory inventory, Recipes recipes, Li
 
     /** What the journal says when a run begins: the rollout has just been started. */
     private static List<LogEntry> history(Plan plan, Inventory inventory) {
-        return List.of(
-                LogEntry.epoch(1),
-                new LogEntry(1, EntryCodec.encode(new Entry.InventoryDeclared(inventory))),
-                new LogEntry(1, EntryCodec.encode(new Entry.PlanMade("q1", plan))),
-                new LogEntry(
-                        1,
-                        EntryCodec.encode(
-                                new Entry.RolloutStarted("q2", World.ROLLOUT, plan.id(), "ann", Situation.T0))));
+        return LogEntry.history(List.of(
+                new Entry.InventoryDeclared(inventory),
+                new Entry.PlanMade("q1", plan),
+                new Entry.RolloutStarted("q2", World.ROLLOUT, plan.id(), "ann", Situation.T0)));
     }
 }

@@ -1,6 +1,6 @@
 package dev.rota.coordinator.sim;
 
-import dev.rota.coordinator.codec.EntryCodec;
+import dev.rota.coordinator.codec.JournalState;
 import dev.rota.coordinator.domain.Plan;
 import dev.rota.coordinator.domain.StepKey;
 import dev.rota.coordinator.rollout.CoordinatorState;
@@ -198,7 +198,7 @@ final class World {
     }
 
     private void changed(Member m, RolloutState before, RolloutState after, LogEntry e) {
-        Event event = event(EntryCodec.decode(e.bytes()), after);
+        Event event = event(JournalState.cause(e.bytes()).orElseThrow(), after);
         trace(() -> m.name + " commits " + Traces.describe(event, after));
         invariants.committed(before, withHandedOver(after), event);
         onlooker.committed(before, after, event);

@@ -1,0 +1,22 @@
+package dev.rota.coordinator.codec;
+
+/** Feature levels: the highest journal format that the coordinators may write. */
+public final class FeatureLevel {
+    /** The level until one is committed. Every release reads it. */
+    public static final int INITIAL = 5;
+
+    /** The first level whose records store outcomes. */
+    public static final int OUTCOMES = 7;
+
+    /** The highest level that this version supports. */
+    public static final int SUPPORTED = OUTCOMES;
+
+    private FeatureLevel() {}
+
+    static void requireReadable(String what, int format) {
+        if (format < 1 || format > SUPPORTED) {
+            throw new IllegalArgumentException(what + " of format " + Integer.toUnsignedString(format)
+                    + ", this version reads up to " + SUPPORTED);
+        }
+    }
+}

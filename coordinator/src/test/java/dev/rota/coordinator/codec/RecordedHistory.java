@@ -1,0 +1,63 @@
+package dev.rota.coordinator.codec;
+
+import dev.rota.coordinator.rollout.CoordinatorState;
+import dev.rota.coordinator.rollout.Entry;
+import dev.rota.coordinator.rollout.Ledger;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.zip.InflaterInputStream;
+
+/** Journal records as a leader writes them. */
+public final class RecordedHistory {
+    private RecordedHistory() {}
+
+    /** A whole journal in the newest format. */
+    public static List<byte[]> of(List<? extends Entry> entries) {
+        List<byte[]> records = new ArrayList<>(List.of(JournalState.activation()));
+        JournalState state = replay(records);
+        for (Entry entry : entries) {
+            JournalState.Decision decision = state.decide(entry, Ledger::apply);
+            if (decision.outcome() instanceof Ledger.Outcome.Accepted) {
+                records.add(decision.bytes().toByteArray());
+                state = decision.next();
+            }
+        }
+        return records;
+    }
+
+    /** The record of an entry that follows these. */
+    public static byte[] next(List<byte[]> records, Entry entry) {
+        return replay(records).decide(entry, Ledger::apply).bytes().toByteArray();
+    }
+
+    /** The state after these records. */
+    public static JournalState replay(List<byte[]> records) {
+        JournalState state = JournalState.empty();
+        for (byte[] record : records) {
+            state = state.apply(record).next();
+        }
+        return state;
+    }
+
+    static byte[] snapshot(CoordinatorState state) {
+        return SnapshotCodec.encode(state, FeatureLevel.SUPPORTED, 0);
+    }
+
+    /** A snapshot as coordinators write it before the feature level is raised. */
+    static byte[] legacySnapshot(CoordinatorState state) {
+        return JournalState.restore(SnapshotCodec.encode(state, FeatureLevel.INITIAL, 0))
+                .snapshot();
+    }
+
+    static byte[] content(byte[] snapshot) throws IOException {
+        try (InflaterInputStream in = new InflaterInputStream(
+                SnapshotCodec.parse(snapshot).getContent().newInput())) {
+            return in.readAllBytes();
+        }
+    }
+
+    static int legacyFormat(CoordinatorState state) {
+        return SnapshotCodec.parse(legacySnapshot(state)).getFormat();
+    }
+}
