@@ -9,6 +9,7 @@ import dev.rota.coordinator.grpc.AgentLinkService;
 import dev.rota.coordinator.grpc.AgentLinkSettings;
 import dev.rota.coordinator.grpc.GrpcServer;
 import dev.rota.coordinator.grpc.OperatorService;
+import dev.rota.coordinator.grpc.OperatorWiring;
 import dev.rota.coordinator.grpc.TlsFiles;
 import dev.rota.coordinator.journal.RaftJournal;
 import dev.rota.coordinator.logs.DirectoryNotices;
@@ -20,8 +21,6 @@ import dev.rota.coordinator.runtime.Addresses;
 import dev.rota.coordinator.runtime.Catalogue;
 import dev.rota.coordinator.runtime.Coordinator;
 import dev.rota.coordinator.runtime.Operations;
-import dev.rota.coordinator.runtime.ScriptRunner;
-import dev.rota.coordinator.runtime.StayingPlans;
 import dev.rota.coordinator.security.KnownCertificates;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -105,21 +104,12 @@ public final class CoordinatorApp implements AutoCloseable {
         AgentLinkSettings settings = AgentLinkSettings.of(
                 config.heartbeat(), config.observe(), config.inventory().nodeCount(), Version.text());
         AgentLinkService agentLink = new AgentLinkService(
-                agents, coordinator, coordinator.members(), artifacts, peers.care()::wanted, settings);
+                agents, coordinator.agentEvents(), coordinator.members(), artifacts, peers.care()::wanted, settings);
         resources.add(coordinator.handover().onLoss(agentLink::leadershipLost));
-        Operations operations = new Operations(coordinator, peers::notes, watchers);
-        resources.add(new ScriptRunner(coordinator, operations, new StayingPlans(coordinator, operations, catalogue))
-                .start());
-        OperatorService operators = new OperatorService(
-                coordinator,
-                operations,
-                catalogue,
-                artifacts,
-                clock,
-                watchers,
-                config.heartbeat(),
-                config.name(),
-                Version.text());
+        Operations operations = coordinator.newOperations(artifacts, peers::notes, watchers);
+        coordinator.startScripts(operations);
+        OperatorService operators = new OperatorService(OperatorWiring.create(
+                coordinator, operations, catalogue, artifacts, watchers, config.heartbeat(), Version.text()));
         TlsFiles tls = ConfigOption.tls(config);
         GrpcServer server = resources.add(GrpcServer.start(
                 address(config.listen()),

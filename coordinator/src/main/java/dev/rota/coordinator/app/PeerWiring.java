@@ -40,15 +40,19 @@ record PeerWiring(Catalogue catalogue, ArtifactCare care, PeerService service) {
             throws IOException {
         PeerChannels channels = new PeerChannels(ConfigOption.tls(config));
         PeerClients clients = resources.add(new PeerClients(coordinator.members()::address, channels, artifacts));
-        Catalogue catalogue = new Catalogue(coordinator, artifacts, new MajorityCopies(coordinator.members(), clients));
-        ArtifactCare care = new ArtifactCare(coordinator, artifacts, clients, catalogue::forget);
+        Catalogue catalogue = coordinator.newCatalogue(artifacts, new MajorityCopies(coordinator.members(), clients));
+        ArtifactCare care = coordinator.newArtifactCare(artifacts, clients, catalogue::forget);
         Configurations configurations = new Configurations(coordinator.members(), clients, coordinator.clocks());
         ScheduledExecutorService thread = Executors.newSingleThreadScheduledExecutor(PeerWiring::daemon);
         resources.add(thread::shutdownNow);
         repeat(thread, care::look, LOOK_SECONDS);
         repeat(thread, configurations::look, COMPARE_SECONDS);
         repeat(thread, configurations::pollFeatureLevels, LOOK_SECONDS);
-        repeat(thread, new NoticeSharing(coordinator, clients)::look, LOOK_SECONDS);
+        repeat(
+                thread,
+                new NoticeSharing(coordinator.notifications(), coordinator.members(), coordinator.clock(), clients)
+                        ::look,
+                LOOK_SECONDS);
         PeerService service = new PeerService(
                 (from, wanted) -> hold(care, clients, artifacts, from, wanted),
                 transfers,

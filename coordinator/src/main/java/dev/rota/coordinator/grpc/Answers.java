@@ -1,17 +1,19 @@
 package dev.rota.coordinator.grpc;
 
+import dev.rota.coordinator.runtime.Futures;
 import dev.rota.coordinator.runtime.Refusal;
+import dev.rota.coordinator.security.Identity;
 import io.grpc.Metadata;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
+import io.grpc.stub.ServerCallStreamObserver;
 import io.grpc.stub.StreamObserver;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
-import java.util.function.Function;
+import java.util.function.BiFunction;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Turns answers and refusals into what goes over the wire. */
+/** Adapts the futures, uploads, subscriptions and refusals of the service layer to gRPC calls. */
 final class Answers {
     /** Trailer with the stable code of a refusal. */
     static final Metadata.Key<String> CODE = Metadata.Key.of("rota-code", Metadata.ASCII_STRING_MARSHALLER);
@@ -20,40 +22,114 @@ final class Answers {
 
     private Answers() {}
 
-    /** Something that answers at once or is refused. */
-    interface Question<T> {
-        T answer() throws Refusal;
+    static <Q, A> void unary(Q request, StreamObserver<A> to, BiFunction<Identity, Q, CompletableFuture<A>> method) {
+        reply(to, method.apply(Callers.require(), request));
     }
 
-    static <T> void now(StreamObserver<T> to, Question<T> question) {
-        try {
-            to.onNext(question.answer());
-            to.onCompleted();
-        } catch (Refusal e) {
-            to.onError(refused(e));
-        } catch (StatusRuntimeException e) {
-            to.onError(e);
-        }
+    private static <A> void reply(StreamObserver<A> to, CompletableFuture<A> response) {
+        end(to, response.thenAccept(to::onNext));
     }
 
-    static <A, T> void later(StreamObserver<T> to, CompletableFuture<A> answer, Function<A, T> view) {
-        var unused = answer.whenComplete((value, failure) -> {
-            if (failure != null) {
-                to.onError(failed(failure));
-            } else {
-                to.onNext(view.apply(value));
+    private static void end(StreamObserver<?> to, CompletableFuture<?> completion) {
+        var unused = completion.whenComplete((done, failure) -> {
+            if (failure == null) {
                 to.onCompleted();
+            } else if (!completion.isCancelled()) {
+                to.onError(failed(failure));
             }
         });
     }
 
-    /** As {@link #later}, with a view that takes time and must not hold up whoever completes the answer. */
-    static <A, T> void laterAside(StreamObserver<T> to, CompletableFuture<A> answer, Function<A, T> view) {
-        later(to, answer.thenApplyAsync(view), Function.identity());
+    /** A service method with a streamed response. */
+    interface Streaming<Q, A> {
+        Subscription open(Identity caller, Q request, Subscriber<A> subscriber) throws Refusal;
+    }
+
+    static <Q, A> void stream(Q request, StreamObserver<A> to, Streaming<Q, A> method) {
+        ServerCallStreamObserver<A> call = (ServerCallStreamObserver<A>) to;
+        try {
+            Subscription subscription = method.open(Callers.require(), request, new Subscriber<A>() {
+                @Override
+                public void send(A message) {
+                    call.onNext(message);
+                }
+
+                @Override
+                public boolean ready() {
+                    return call.isReady();
+                }
+            });
+            call.setOnReadyHandler(subscription::resume);
+            call.setOnCancelHandler(subscription::cancel);
+            end(to, subscription.completion());
+        } catch (Refusal e) {
+            to.onError(refused(e));
+        }
+    }
+
+    /** A service method with a streamed request. */
+    interface Uploading<Q, A> {
+        Upload<Q, A> open(Identity caller) throws Refusal;
+    }
+
+    static <Q, A> StreamObserver<Q> upload(StreamObserver<A> to, Uploading<Q, A> method) {
+        try {
+            return new UploadObserver<>(method.open(Callers.require()), to);
+        } catch (Refusal e) {
+            to.onError(refused(e));
+            return new IgnoringObserver<>();
+        }
+    }
+
+    private static final class UploadObserver<Q, A> implements StreamObserver<Q> {
+        private final Upload<Q, A> upload;
+        private final StreamObserver<A> to;
+        private boolean ended;
+
+        UploadObserver(Upload<Q, A> upload, StreamObserver<A> to) {
+            this.upload = upload;
+            this.to = to;
+        }
+
+        @Override
+        public void onNext(Q piece) {
+            try {
+                if (!ended) {
+                    upload.accept(piece);
+                }
+            } catch (Refusal | RuntimeException e) {
+                fail(e);
+            }
+        }
+
+        @Override
+        public void onCompleted() {
+            try {
+                if (!ended) {
+                    reply(to, upload.finish());
+                    ended = true;
+                }
+            } catch (Refusal | RuntimeException e) {
+                fail(e);
+            }
+        }
+
+        @Override
+        public void onError(Throwable cause) {
+            if (!ended) {
+                ended = true;
+                upload.abort();
+            }
+        }
+
+        private void fail(Exception e) {
+            onError(e);
+            to.onError(failed(e));
+        }
     }
 
     static StatusRuntimeException failed(Throwable failure) {
-        Throwable cause = failure instanceof CompletionException c && c.getCause() != null ? c.getCause() : failure;
+        Throwable cause = Futures.cause(failure);
         if (cause instanceof Refusal r) {
             return refused(r);
         }
@@ -68,19 +144,18 @@ final class Answers {
 
     static StatusRuntimeException refused(Refusal e) {
         Metadata trailers = new Metadata();
-        trailers.put(CODE, e.code());
+        if (!e.code().isEmpty()) {
+            trailers.put(CODE, e.code());
+        }
         if (!e.leader().isEmpty()) {
             trailers.put(Redirect.LEADER, e.leader());
         }
         return status(e.kind()).withDescription(e.getMessage()).asRuntimeException(trailers);
     }
 
-    static StatusRuntimeException usage(String sentence) {
-        return refused(new Refusal(Refusal.Kind.USAGE, "USAGE", sentence));
-    }
-
     private static Status status(Refusal.Kind kind) {
         return switch (kind) {
+            case DENIED -> Status.PERMISSION_DENIED;
             case USAGE -> Status.INVALID_ARGUMENT;
             case NOT_FOUND -> Status.NOT_FOUND;
             case REFUSED -> Status.FAILED_PRECONDITION;

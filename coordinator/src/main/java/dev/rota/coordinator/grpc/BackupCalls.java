@@ -1,10 +1,14 @@
 package dev.rota.coordinator.grpc;
 
 import dev.rota.coordinator.domain.Inventory;
-import dev.rota.coordinator.runtime.Coordinator;
+import dev.rota.coordinator.runtime.ClusterConfig;
+import dev.rota.coordinator.runtime.Inquiries;
 import dev.rota.coordinator.runtime.Refusal;
+import dev.rota.coordinator.security.Identity;
+import dev.rota.coordinator.security.Role;
 import dev.rota.wire.agent.v1.Backup;
 import dev.rota.wire.operator.v1.BackupList;
+import dev.rota.wire.operator.v1.ListBackupsRequest;
 import dev.rota.wire.operator.v1.NodeBackup;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -13,29 +17,38 @@ import java.util.Map;
 import java.util.SortedMap;
 import java.util.concurrent.CompletableFuture;
 
-/** Answers what was saved, as the agents say now. */
-final class BackupCalls {
-    private final Coordinator coordinator;
+/** Lists the backups on the nodes. See {@link OperatorApi} for the contract. */
+public final class BackupCalls {
 
-    BackupCalls(Coordinator coordinator) {
-        this.coordinator = coordinator;
+    private final RequestGate gate;
+    private final ClusterConfig config;
+    private final Inquiries inquiries;
+
+    BackupCalls(RequestGate gate, ClusterConfig config, Inquiries inquiries) {
+        this.gate = gate;
+        this.config = config;
+        this.inquiries = inquiries;
     }
 
-    /** Of a cluster, a node, or all. */
-    CompletableFuture<BackupList> list(String subject) throws Refusal {
-        Map<String, String> clusterOf = new LinkedHashMap<>();
-        for (Inventory.Cluster c : coordinator.inventory().clusters()) {
-            for (String node : c.nodeNames()) {
-                if (subject.isEmpty() || subject.equals(c.name()) || subject.equals(node)) {
-                    clusterOf.put(node, c.name());
+    /** Asks the agents of a node, a cluster or all clusters. */
+    public CompletableFuture<BackupList> list(Identity caller, ListBackupsRequest q) {
+        return gate.call(caller, Role.VIEWER, by -> {
+            String subject = q.getSubject();
+            Map<String, String> clusterOf = new LinkedHashMap<>();
+            for (Inventory.Cluster c : config.inventory().clusters()) {
+                for (String node : c.nodeNames()) {
+                    if (subject.isEmpty() || subject.equals(c.name()) || subject.equals(node)) {
+                        clusterOf.put(node, c.name());
+                    }
                 }
             }
-        }
-        if (clusterOf.isEmpty() && !subject.isEmpty()) {
-            throw new Refusal(Refusal.Kind.NOT_FOUND, "NO_NODE", "there is no cluster and no node '" + subject + "'");
-        }
-        List<String> nodes = List.copyOf(clusterOf.keySet());
-        return coordinator.inquiries().backups(nodes).thenApply(lists -> view(clusterOf, lists));
+            if (clusterOf.isEmpty() && !subject.isEmpty()) {
+                throw new Refusal(
+                        Refusal.Kind.NOT_FOUND, "NO_NODE", "there is no cluster and no node '" + subject + "'");
+            }
+            List<String> nodes = List.copyOf(clusterOf.keySet());
+            return gate.respond(inquiries.backups(nodes), lists -> view(clusterOf, lists));
+        });
     }
 
     private static BackupList view(

@@ -1,79 +1,83 @@
 package dev.rota.coordinator.grpc;
 
-import static dev.rota.coordinator.grpc.Requests.guarded;
 import static dev.rota.coordinator.grpc.Requests.requestId;
 import static dev.rota.coordinator.grpc.Requests.usage;
 
 import dev.rota.coordinator.domain.Window;
 import dev.rota.coordinator.port.Clock;
 import dev.rota.coordinator.runtime.CalendarChanges;
-import dev.rota.coordinator.runtime.Coordinator;
-import dev.rota.coordinator.runtime.Forecasts;
-import dev.rota.coordinator.runtime.Operations;
+import dev.rota.coordinator.runtime.ClusterConfig;
 import dev.rota.coordinator.runtime.Refusal;
+import dev.rota.coordinator.runtime.StateReader;
+import dev.rota.coordinator.security.Identity;
 import dev.rota.coordinator.security.Role;
 import dev.rota.coordinator.window.Openings;
 import dev.rota.wire.operator.v1.AddFreezeRequest;
 import dev.rota.wire.operator.v1.AddWindowRequest;
 import dev.rota.wire.operator.v1.Calendar;
-import dev.rota.wire.operator.v1.CalendarImport;
 import dev.rota.wire.operator.v1.Freeze;
 import dev.rota.wire.operator.v1.GetCalendarRequest;
 import dev.rota.wire.operator.v1.HoldAllRequest;
-import dev.rota.wire.operator.v1.ImportCalendarRequest;
 import dev.rota.wire.operator.v1.PreviewWindowsRequest;
 import dev.rota.wire.operator.v1.ReleaseAllRequest;
 import dev.rota.wire.operator.v1.RemoveFromCalendarRequest;
 import dev.rota.wire.operator.v1.WindowPreview;
-import io.grpc.stub.StreamObserver;
 import java.time.Instant;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
 
-/** The part of the operators' service that is about the calendar: windows, freezes, and everything being stopped. */
-final class CalendarCalls {
+/** Manages windows, freezes and the global hold. See {@link OperatorApi} for the contract. */
+public final class CalendarCalls {
     private static final int OPENINGS = 3;
     private static final int MAX_OPENINGS = 100;
     private static final int PREVIEWED = 10;
     private static final int MAX_PREVIEWED = 1000;
-
-    private final Coordinator coordinator;
-    private final Operations operations;
+    private final RequestGate gate;
+    private final StateReader state;
+    private final ClusterConfig config;
     private final CalendarChanges changes;
     private final WindowPreviews previews;
-    private final ImportCalls imports;
     private final Clock clock;
 
-    CalendarCalls(Coordinator coordinator, Operations operations, Forecasts forecasts, Clock clock) {
-        this.coordinator = coordinator;
-        this.operations = operations;
-        this.changes = new CalendarChanges(coordinator);
-        this.previews = new WindowPreviews(coordinator, forecasts);
-        this.imports = new ImportCalls(coordinator, clock);
+    CalendarCalls(
+            RequestGate gate,
+            StateReader state,
+            ClusterConfig config,
+            CalendarChanges changes,
+            WindowPreviews previews,
+            Clock clock) {
+        this.gate = gate;
+        this.state = state;
+        this.config = config;
+        this.changes = changes;
+        this.previews = previews;
         this.clock = clock;
     }
 
     private CalendarRequests asked(String by) {
-        return new CalendarRequests(coordinator.inventory(), by, clock.now());
+        return new CalendarRequests(config.inventory(), by, clock.now());
     }
 
-    void addWindow(AddWindowRequest q, StreamObserver<dev.rota.wire.operator.v1.Window> to) {
-        guarded(to, Role.OPERATOR, by -> {
+    /** Adds or replaces a window. */
+    public CompletableFuture<dev.rota.wire.operator.v1.Window> addWindow(Identity caller, AddWindowRequest q) {
+        return gate.call(caller, Role.OPERATOR, by -> {
             requestId(q.getRequestId());
             Window window = asked(by).window(q.getWindow());
-            Answers.later(to, changes.add(q.getRequestId(), window, q.getReplace()), this::view);
+            return gate.respond(changes.add(q.getRequestId(), window, q.getReplace()), this::view);
         });
     }
 
-    void removeWindow(RemoveFromCalendarRequest q, StreamObserver<dev.rota.wire.operator.v1.Window> to) {
-        guarded(to, Role.OPERATOR, by -> {
+    /** Removes a window that no rollout or run needs. */
+    public CompletableFuture<dev.rota.wire.operator.v1.Window> removeWindow(
+            Identity caller, RemoveFromCalendarRequest q) {
+        return gate.call(caller, Role.OPERATOR, by -> {
             requestId(q.getRequestId());
             String name = CalendarRequests.name("window", q.getName());
-            Answers.later(
-                    to,
+            return gate.respond(
                     changes.removeWindow(q.getRequestId(), name, q.getForce(), by),
                     w -> w.map(this::view)
                             .orElseGet(() -> dev.rota.wire.operator.v1.Window.newBuilder()
@@ -86,55 +90,54 @@ final class CalendarCalls {
         return CalendarViews.window(w, clock.now(), OPENINGS);
     }
 
-    void addFreeze(AddFreezeRequest q, StreamObserver<Freeze> to) {
-        guarded(to, Role.OPERATOR, by -> {
+    /** Adds or replaces a freeze. */
+    public CompletableFuture<Freeze> addFreeze(Identity caller, AddFreezeRequest q) {
+        return gate.call(caller, Role.OPERATOR, by -> {
             requestId(q.getRequestId());
             var freeze = asked(by).freeze(q.getFreeze());
-            Answers.later(to, changes.add(q.getRequestId(), freeze, q.getReplace()), CalendarViews::freeze);
+            return gate.respond(changes.add(q.getRequestId(), freeze, q.getReplace()), CalendarViews::freeze);
         });
     }
 
-    void removeFreeze(RemoveFromCalendarRequest q, StreamObserver<Freeze> to) {
-        guarded(to, Role.OPERATOR, by -> {
+    /** Removes a freeze. */
+    public CompletableFuture<Freeze> removeFreeze(Identity caller, RemoveFromCalendarRequest q) {
+        return gate.call(caller, Role.OPERATOR, by -> {
             requestId(q.getRequestId());
             String name = CalendarRequests.name("freeze", q.getName());
-            Answers.later(
-                    to,
+            return gate.respond(
                     changes.removeFreeze(q.getRequestId(), name, by),
                     f -> f.map(CalendarViews::freeze)
                             .orElseGet(() -> Freeze.newBuilder().setName(name).build()));
         });
     }
 
-    void importFile(ImportCalendarRequest q, StreamObserver<CalendarImport> to) {
-        imports.run(q, to);
-    }
-
-    void holdAll(HoldAllRequest q, StreamObserver<Calendar> to) {
-        guarded(to, Role.OPERATOR, by -> {
+    /** Pauses all rollouts at their next safe point. */
+    public CompletableFuture<Calendar> holdAll(Identity caller, HoldAllRequest q) {
+        return gate.call(caller, Role.OPERATOR, by -> {
             requestId(q.getRequestId());
-            Answers.later(
-                    to,
+            return gate.respond(
                     changes.holdAll(q.getRequestId(), CalendarRequests.reason(q.getReason()), by),
                     c -> CalendarViews.calendar(c, clock.now(), OPENINGS));
         });
     }
 
-    void releaseAll(ReleaseAllRequest q, StreamObserver<Calendar> to) {
-        guarded(to, Role.OPERATOR, by -> {
+    /** Ends the global hold. */
+    public CompletableFuture<Calendar> releaseAll(Identity caller, ReleaseAllRequest q) {
+        return gate.call(caller, Role.OPERATOR, by -> {
             requestId(q.getRequestId());
-            Answers.later(
-                    to,
-                    changes.releaseAll(q.getRequestId(), by),
-                    c -> CalendarViews.calendar(c, clock.now(), OPENINGS));
+            return gate.respond(
+                    changes.releaseAll(q.getRequestId(), by), c -> CalendarViews.calendar(c, clock.now(), OPENINGS));
         });
     }
 
-    Calendar calendar(GetCalendarRequest q) throws Refusal {
-        return CalendarViews.calendar(
-                coordinator.state().calendar(),
-                clock.now(),
-                count("openings", q.getOpenings(), OPENINGS, MAX_OPENINGS));
+    /** Shows windows, freezes and the global hold. */
+    public CompletableFuture<Calendar> calendar(Identity caller, GetCalendarRequest q) {
+        return gate.read(
+                caller,
+                () -> CalendarViews.calendar(
+                        state.get().calendar(),
+                        clock.now(),
+                        count("openings", q.getOpenings(), OPENINGS, MAX_OPENINGS)));
     }
 
     private static int count(String what, int asked, int unsaid, int most) throws Refusal {
@@ -144,24 +147,26 @@ final class CalendarCalls {
         return asked == 0 ? unsaid : asked;
     }
 
-    /** Shows openings to whoever may look. */
-    WindowPreview preview(PreviewWindowsRequest q) throws Refusal {
-        int count = count("openings", q.getCount(), PREVIEWED, MAX_PREVIEWED);
-        Optional<String> cluster = q.getCluster().isEmpty()
-                ? Optional.empty()
-                : Optional.of(operations.cluster(q.getCluster()).name());
-        Instant now = clock.now();
-        dev.rota.coordinator.domain.Calendar calendar = coordinator.state().calendar();
-        if (q.hasDraft()) {
-            if (!q.getName().isEmpty()) {
-                throw usage("a window that is not there yet is previewed, or one that is, not both");
+    /** Lists the next openings of stored windows or of a draft. */
+    public CompletableFuture<WindowPreview> preview(Identity caller, PreviewWindowsRequest q) {
+        return gate.read(caller, () -> {
+            int count = count("openings", q.getCount(), PREVIEWED, MAX_PREVIEWED);
+            Optional<String> cluster = q.getCluster().isEmpty()
+                    ? Optional.empty()
+                    : Optional.of(config.cluster(q.getCluster()).name());
+            Instant now = clock.now();
+            dev.rota.coordinator.domain.Calendar calendar = state.get().calendar();
+            if (q.hasDraft()) {
+                if (!q.getName().isEmpty()) {
+                    throw usage("a window that is not there yet is previewed, or one that is, not both");
+                }
+                Window draft = draft(q);
+                SortedMap<String, Window> windows = new TreeMap<>(calendar.windows());
+                windows.put(draft.name(), draft);
+                return previews.of(calendar.withWindows(windows), List.of(draft), cluster, count, now);
             }
-            Window draft = draft(q);
-            SortedMap<String, Window> windows = new TreeMap<>(calendar.windows());
-            windows.put(draft.name(), draft);
-            return previews.of(calendar.withWindows(windows), List.of(draft), cluster, count, now);
-        }
-        return previews.of(calendar, chosen(calendar, q.getName(), cluster), cluster, count, now);
+            return previews.of(calendar, chosen(calendar, q.getName(), cluster), cluster, count, now);
+        });
     }
 
     private Window draft(PreviewWindowsRequest q) throws Refusal {

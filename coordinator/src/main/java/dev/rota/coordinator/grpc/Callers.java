@@ -1,7 +1,6 @@
 package dev.rota.coordinator.grpc;
 
 import dev.rota.coordinator.security.Identity;
-import dev.rota.coordinator.security.Role;
 import io.grpc.Context;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
@@ -17,19 +16,6 @@ public final class Callers {
     /** The caller; empty outside of a call. */
     public static Optional<Identity> current() {
         return Optional.ofNullable(IDENTITY.get());
-    }
-
-    /**
-     * The operator who calls.
-     *
-     * @throws StatusRuntimeException PERMISSION_DENIED, naming the caller and what it lacks
-     */
-    public static Identity.Operator requireOperator(Role required) {
-        Identity caller = require();
-        if (caller instanceof Identity.Operator operator && operator.role().includes(required)) {
-            return operator;
-        }
-        throw denied(caller + " may not do this; the role " + required.label() + " is needed");
     }
 
     /**
@@ -68,7 +54,8 @@ public final class Callers {
         return !(require() instanceof Identity.Coordinator) && !requireAgent().isEmpty();
     }
 
-    private static Identity require() {
+    /** The authenticated caller, whom the service layer authorizes. */
+    static Identity require() {
         return current()
                 .orElseThrow(() -> Status.UNAUTHENTICATED
                         .withDescription("the caller is not known")

@@ -1,49 +1,55 @@
 package dev.rota.coordinator.grpc;
 
-import dev.rota.coordinator.runtime.Coordinator;
 import dev.rota.coordinator.runtime.MemberChanges;
+import dev.rota.coordinator.security.Identity;
 import dev.rota.coordinator.security.Role;
 import dev.rota.wire.operator.v1.ChangeCoordinatorRequest;
 import dev.rota.wire.operator.v1.CoordinatorList;
+import dev.rota.wire.operator.v1.ListCoordinatorsRequest;
 import dev.rota.wire.operator.v1.StepDownRequest;
-import io.grpc.stub.StreamObserver;
+import java.util.concurrent.CompletableFuture;
 
-/** The part of the operators' service that is about the coordinators themselves. */
-final class CoordinatorCalls {
+/** Manages the coordinators. See {@link OperatorApi} for the contract. */
+public final class CoordinatorCalls {
     private static final int MAX_NAME = 63;
-
+    private final RequestGate gate;
     private final MemberChanges changes;
     private final CoordinatorViews views;
 
-    CoordinatorCalls(Coordinator coordinator, CoordinatorViews views) {
-        this.changes = new MemberChanges(coordinator);
+    CoordinatorCalls(RequestGate gate, MemberChanges changes, CoordinatorViews views) {
+        this.gate = gate;
+        this.changes = changes;
         this.views = views;
     }
 
-    CoordinatorList list(boolean confirmed) {
-        return views.list(confirmed);
+    /** Lists the members, even without a leader. */
+    public CompletableFuture<CoordinatorList> list(Identity caller, ListCoordinatorsRequest q) {
+        return gate.readEvenIfStale(caller, views::list);
     }
 
-    void add(ChangeCoordinatorRequest q, StreamObserver<CoordinatorList> to) {
-        Requests.guarded(to, Role.ADMIN, by -> {
+    /** Makes a connected coordinator a voter; admins only. */
+    public CompletableFuture<CoordinatorList> add(Identity caller, ChangeCoordinatorRequest q) {
+        return gate.call(caller, Role.ADMIN, by -> {
             Requests.requestId(q.getRequestId());
             Requests.text("a name", q.getName(), MAX_NAME);
-            Answers.later(to, changes.add(q.getName()), done -> views.list(true));
+            return gate.respond(changes.add(q.getName()), done -> views.list(true));
         });
     }
 
-    void remove(ChangeCoordinatorRequest q, StreamObserver<CoordinatorList> to) {
-        Requests.guarded(to, Role.ADMIN, by -> {
+    /** Removes a voter if a majority remains; admins only. */
+    public CompletableFuture<CoordinatorList> remove(Identity caller, ChangeCoordinatorRequest q) {
+        return gate.call(caller, Role.ADMIN, by -> {
             Requests.requestId(q.getRequestId());
             Requests.text("a name", q.getName(), MAX_NAME);
-            Answers.later(to, changes.remove(q.getRequestId(), q.getName()), done -> views.list(true));
+            return gate.respond(changes.remove(q.getRequestId(), q.getName()), done -> views.list(true));
         });
     }
 
-    void stepDown(StepDownRequest q, StreamObserver<CoordinatorList> to) {
-        Requests.guarded(to, Role.ADMIN, by -> {
+    /** Hands over the leadership; admins only. */
+    public CompletableFuture<CoordinatorList> stepDown(Identity caller, StepDownRequest q) {
+        return gate.call(caller, Role.ADMIN, by -> {
             Requests.requestId(q.getRequestId());
-            Answers.later(to, changes.stepDown(q.getTerm()), views::list);
+            return gate.respond(changes.stepDown(q.getTerm()), views::list);
         });
     }
 }

@@ -8,31 +8,34 @@ import java.util.List;
 
 /** Coordinators as operators see them. */
 final class CoordinatorViews {
-    private final dev.rota.coordinator.runtime.Coordinator coordinator;
 
-    CoordinatorViews(dev.rota.coordinator.runtime.Coordinator coordinator) {
-        this.coordinator = coordinator;
+    private final Members members;
+    private final Journal journal;
+
+    CoordinatorViews(Members members, Journal journal) {
+        this.members = members;
+        this.journal = journal;
     }
 
     /** {@code confirmed}: a majority has confirmed that nothing is missing. */
     CoordinatorList list(boolean confirmed) {
-        Members members = coordinator.members();
+
         return CoordinatorList.newBuilder()
                 .setCoordinator(members.own())
                 .setLeaderName(members.leaderName())
-                .setTerm(coordinator.term())
-                .setCommittedIndex(coordinator.committedIndex())
+                .setTerm(journal.term())
+                .setCommittedIndex(journal.committedIndex())
                 .addAllCoordinators(all())
                 .setMayBeOld(!confirmed)
                 .build();
     }
 
     List<Coordinator> all() {
-        return coordinator.members().all().stream().map(this::view).toList();
+        return members.all().stream().map(this::view).toList();
     }
 
     private Coordinator view(Journal.Member m) {
-        Members members = coordinator.members();
+
         Coordinator.Builder b = Coordinator.newBuilder()
                 .setName(m.name())
                 .setRole(m.role().label())

@@ -1,6 +1,5 @@
 package dev.rota.coordinator.grpc;
 
-import static dev.rota.coordinator.grpc.Requests.guarded;
 import static dev.rota.coordinator.grpc.Requests.requestId;
 import static dev.rota.coordinator.grpc.Requests.usage;
 
@@ -9,72 +8,90 @@ import dev.rota.coordinator.domain.Inventory;
 import dev.rota.coordinator.plan.Repair;
 import dev.rota.coordinator.port.Clock;
 import dev.rota.coordinator.runtime.Acceptance;
+import dev.rota.coordinator.runtime.AgentRegistry;
 import dev.rota.coordinator.runtime.ByHand;
 import dev.rota.coordinator.runtime.CalendarDoctor;
-import dev.rota.coordinator.runtime.Coordinator;
+import dev.rota.coordinator.runtime.ClusterConfig;
 import dev.rota.coordinator.runtime.Doctor;
-import dev.rota.coordinator.runtime.Forecasts;
-import dev.rota.coordinator.runtime.Operations;
 import dev.rota.coordinator.runtime.Refusal;
 import dev.rota.coordinator.runtime.Repairs;
 import dev.rota.coordinator.runtime.RunDoctor;
+import dev.rota.coordinator.runtime.StateReader;
+import dev.rota.coordinator.security.Identity;
 import dev.rota.coordinator.security.Role;
 import dev.rota.wire.operator.v1.AcceptNodesRequest;
+import dev.rota.wire.operator.v1.DiagnoseRequest;
 import dev.rota.wire.operator.v1.Diagnosis;
 import dev.rota.wire.operator.v1.NodeList;
 import dev.rota.wire.operator.v1.Problem;
 import dev.rota.wire.operator.v1.RepairRequest;
 import dev.rota.wire.operator.v1.RepairResult;
-import io.grpc.stub.StreamObserver;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Function;
+import java.util.concurrent.CompletableFuture;
 
-/** The part of the operators' service that is about what rollouts left over. */
-final class DoctorCalls {
+/** Diagnoses and repairs clusters. See {@link OperatorApi} for the contract. */
+public final class DoctorCalls {
     private static final int MAX_IDS = 100;
     private static final int MAX_ID = 300;
     private static final int MAX_REASON = 500;
-
-    private final Coordinator coordinator;
-    private final Operations operations;
+    private final RequestGate gate;
+    private final StateReader state;
+    private final ClusterConfig config;
+    private final AgentRegistry agents;
     private final Repairs repairs;
     private final Doctor doctor;
     private final CalendarDoctor calendar;
     private final Acceptance acceptance;
     private final ByHand byHand;
     private final CoordinatorViews members;
+    private final StatusViews status;
     private final NotificationCalls notifications;
     private final Clock clock;
 
     DoctorCalls(
-            Coordinator coordinator,
-            Operations operations,
+            RequestGate gate,
+            StateReader state,
+            ClusterConfig config,
+            AgentRegistry agents,
+            Repairs repairs,
+            Doctor doctor,
+            CalendarDoctor calendar,
+            Acceptance acceptance,
+            ByHand byHand,
             CoordinatorViews members,
-            Forecasts forecasts,
+            StatusViews status,
             NotificationCalls notifications,
             Clock clock) {
-        this.coordinator = coordinator;
-        this.operations = operations;
-        this.repairs = new Repairs(coordinator, operations);
-        this.doctor = new Doctor(coordinator, repairs);
-        this.calendar = new CalendarDoctor(coordinator, forecasts);
-        this.acceptance = new Acceptance(coordinator);
-        this.byHand = new ByHand(coordinator);
+        this.gate = gate;
+        this.state = state;
+        this.config = config;
+        this.agents = agents;
+        this.repairs = repairs;
+        this.doctor = doctor;
+        this.calendar = calendar;
+        this.acceptance = acceptance;
+        this.byHand = byHand;
         this.members = members;
+        this.status = status;
         this.notifications = notifications;
         this.clock = clock;
     }
 
-    Diagnosis diagnose(String cluster) throws Refusal {
+    /** Lists the problems of one cluster or of the installation. */
+    public CompletableFuture<Diagnosis> diagnose(Identity caller, DiagnoseRequest q) {
+        return gate.read(caller, () -> diagnose(q.getCluster()));
+    }
+
+    private Diagnosis diagnose(String cluster) throws Refusal {
         List<Inventory.Cluster> clusters =
-                cluster.isEmpty() ? coordinator.inventory().clusters() : List.of(operations.cluster(cluster));
+                cluster.isEmpty() ? config.inventory().clusters() : List.of(config.cluster(cluster));
         Diagnosis.Builder b = Diagnosis.newBuilder();
         clusters.forEach(c -> {
             doctor.cluster(c).forEach(f -> b.addProblems(problem(f)));
             calendar.cluster(c).forEach(f -> b.addProblems(problem(f)));
         });
-        RunDoctor.findings(coordinator.state().runs().unfinished()).stream()
+        RunDoctor.findings(state.get().runs().unfinished()).stream()
                 .filter(f -> cluster.isEmpty() || f.cluster().equals(cluster))
                 .forEach(f -> b.addProblems(problem(f)));
         if (cluster.isEmpty()) {
@@ -86,29 +103,27 @@ final class DoctorCalls {
         return b.build();
     }
 
-    void repair(RepairRequest q, StreamObserver<RepairResult> to) {
-        guarded(to, Role.OPERATOR, by -> {
+    /** Starts a repair, or records a manual one. */
+    public CompletableFuture<RepairResult> repair(Identity caller, RepairRequest q) {
+        return gate.call(caller, Role.OPERATOR, by -> {
             requestId(q.getRequestId());
             if (q.getIdsCount() > MAX_IDS || q.getIdsList().stream().anyMatch(id -> id.length() > MAX_ID)) {
                 throw usage("at most " + MAX_IDS + " problems, each by its id, such as chat-7/n2/drain");
             }
             if (!q.getByHand().isEmpty()) {
-                byHand(q, to, by);
-                return;
+                return byHand(q, by);
             }
-            Answers.later(
-                    to,
+            return gate.respond(
                     repairs.repair(q.getRequestId(), q.getCluster(), q.getIdsList(), by),
                     done -> result(q.getCluster(), done));
         });
     }
 
-    private void byHand(RepairRequest q, StreamObserver<RepairResult> to, String by) throws Refusal {
+    private CompletableFuture<RepairResult> byHand(RepairRequest q, String by) throws Refusal {
         if (q.getByHand().isBlank() || q.getByHand().length() > MAX_REASON || q.getIdsCount() == 0) {
             throw usage("name what was undone by hand, and say in 1 to " + MAX_REASON + " characters what was done");
         }
-        Answers.later(
-                to,
+        return gate.respond(
                 byHand.undone(
                         q.getRequestId(),
                         q.getCluster(),
@@ -122,21 +137,24 @@ final class DoctorCalls {
                 });
     }
 
-    void accept(AcceptNodesRequest q, Function<Inventory.Cluster, NodeList> view, StreamObserver<NodeList> to) {
-        guarded(to, Role.OPERATOR, by -> {
+    /** Records what nodes run now as intended. */
+    public CompletableFuture<NodeList> accept(Identity caller, AcceptNodesRequest q) {
+        return gate.call(caller, Role.OPERATOR, by -> {
             requestId(q.getRequestId());
             if (q.getReason().isBlank() || q.getReason().length() > MAX_REASON) {
                 throw usage("say in 1 to " + MAX_REASON + " characters why it is as it should be");
             }
-            Answers.later(to, acceptance.accept(q.getSubject(), q.getReason().strip(), by), view);
+            return gate.respond(
+                    acceptance.accept(q.getSubject(), q.getReason().strip(), by),
+                    cluster -> status.nodes(List.of(cluster)));
         });
     }
 
     private RepairResult result(String cluster, Repairs.Outcome done) {
         RepairResult.Builder b = RepairResult.newBuilder();
         done.rollout()
-                .ifPresent(r -> b.setRollout(RolloutViews.rollout(
-                        r, clock.now(), n -> coordinator.node(n).connected())));
+                .ifPresent(r -> b.setRollout(
+                        RolloutViews.rollout(r, clock.now(), n -> agents.node(n).connected())));
         for (Repair.Kept k : done.kept()) {
             b.addLeft(problem(Doctor.finding(cluster, k.compensation(), Optional.of(k.why()))));
         }

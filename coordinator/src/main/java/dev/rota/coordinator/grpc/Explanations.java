@@ -8,11 +8,13 @@ import dev.rota.coordinator.port.Clock;
 import dev.rota.coordinator.rollout.ModulesLeft;
 import dev.rota.coordinator.rollout.RolloutState;
 import dev.rota.coordinator.rollout.Why;
-import dev.rota.coordinator.runtime.Coordinator;
+import dev.rota.coordinator.runtime.AgentRegistry;
+import dev.rota.coordinator.runtime.ClusterConfig;
 import dev.rota.coordinator.runtime.Forecasts;
 import dev.rota.coordinator.runtime.Hindrances;
-import dev.rota.coordinator.runtime.Operations;
+import dev.rota.coordinator.runtime.ModuleWatch;
 import dev.rota.coordinator.runtime.Refusal;
+import dev.rota.coordinator.runtime.StateReader;
 import dev.rota.coordinator.script.Run;
 import dev.rota.coordinator.window.Forecast;
 import dev.rota.wire.operator.v1.Answer;
@@ -24,8 +26,11 @@ import java.util.Optional;
 
 /** What a node, a cluster, a rollout or a plan waits for, at any moment, before the start and after the end included. */
 final class Explanations {
-    private final Coordinator coordinator;
-    private final Operations operations;
+
+    private final StateReader state;
+    private final ClusterConfig config;
+    private final AgentRegistry agents;
+    private final ModuleWatch moduleWatch;
     private final Hindrances hindrances;
     private final StatusViews views;
     private final RunViews runs;
@@ -33,15 +38,20 @@ final class Explanations {
     private final Clock clock;
 
     Explanations(
-            Coordinator coordinator,
-            Operations operations,
+            StateReader state,
+            ClusterConfig config,
+            AgentRegistry agents,
+            ModuleWatch moduleWatch,
+            Hindrances hindrances,
             StatusViews views,
             RunViews runs,
             Forecasts forecasts,
             Clock clock) {
-        this.coordinator = coordinator;
-        this.operations = operations;
-        this.hindrances = new Hindrances(coordinator);
+        this.state = state;
+        this.config = config;
+        this.agents = agents;
+        this.moduleWatch = moduleWatch;
+        this.hindrances = hindrances;
         this.views = views;
         this.runs = runs;
         this.forecasts = forecasts;
@@ -50,29 +60,25 @@ final class Explanations {
 
     /** Explains whatever has that name or id: a node, a cluster, a rollout, the run of a script, or else a plan. */
     Explanation of(String subject) throws Refusal {
-        Optional<Inventory.Cluster> node = coordinator.inventory().clusterOf(subject);
+        Optional<Inventory.Cluster> node = config.inventory().clusterOf(subject);
         if (node.isPresent()) {
             return views.explainNode(node.get(), subject, clock.now());
         }
-        Optional<Inventory.Cluster> cluster = coordinator.inventory().cluster(subject);
-        if (cluster.isPresent() && coordinator.state().active(subject).isEmpty()) {
+        Optional<Inventory.Cluster> cluster = config.inventory().cluster(subject);
+        if (cluster.isPresent() && state.get().active(subject).isEmpty()) {
             return idle(cluster.get());
         }
         try {
-            return rollout(operations.rollout(subject));
+            return rollout(state.rollout(subject));
         } catch (Refusal noRollout) {
-            Optional<Run> run = coordinator.state().runs().named(subject);
+            Optional<Run> run = state.get().runs().named(subject);
             return run.isPresent() ? runs.explanation(run.get()) : planned(subject, noRollout);
         }
     }
 
     private Explanation rollout(RolloutState s) {
         Explanation.Builder b = RolloutViews.explanation(
-                s.id(),
-                s,
-                coordinator.state().calendar(),
-                n -> coordinator.node(n).connected(),
-                clock.now())
+                s.id(), s, state.get().calendar(), n -> agents.node(n).connected(), clock.now())
                 .toBuilder();
         ends(forecasts.of(s)).ifPresent(b::addEvidence);
         return s.status().ended() ? left(s, b.build()) : b.build();
@@ -89,23 +95,21 @@ final class Explanations {
 
     /** What a reload has left, if its cluster is still there. */
     private Explanation left(RolloutState s, Explanation why) {
-        return coordinator
-                .inventory()
+        return config.inventory()
                 .cluster(s.plan().cluster())
-                .map(c -> new ModuleEnds(coordinator, c).explain(s.id(), why))
+                .map(c -> new ModuleEnds(state, moduleWatch, c).explain(s.id(), why))
                 .orElse(why);
     }
 
     private Why why(RolloutState s) {
-        return Why.explain(
-                s, coordinator.state().calendar(), n -> coordinator.node(n).connected(), clock.now());
+        return Why.explain(s, state.get().calendar(), n -> agents.node(n).connected(), clock.now());
     }
 
     private Explanation planned(String subject, Refusal noRollout) throws Refusal {
         try {
-            return plan(operations.plan(subject));
+            return plan(state.plan(subject));
         } catch (Refusal noPlan) {
-            boolean begins = coordinator.state().rollouts().keySet().stream().anyMatch(id -> id.startsWith(subject));
+            boolean begins = state.get().rollouts().keySet().stream().anyMatch(id -> id.startsWith(subject));
             Refusal unknown = begins
                     ? noRollout
                     : new Refusal(
@@ -121,12 +125,12 @@ final class Explanations {
     /** A cluster without a rollout under way: what its nodes are missing, and what came of the last rollout. */
     private Explanation idle(Inventory.Cluster c) {
         Explanation.Builder b = Explanation.newBuilder().setSubject(c.name());
-        ModuleEnds modules = new ModuleEnds(coordinator, c);
+        ModuleEnds modules = new ModuleEnds(state, moduleWatch, c);
         int bad = 0;
         int silent = 0;
         for (Node n : views.nodes(List.of(c)).getNodesList()) {
             Optional<OpenEnds> open =
-                    OpenEnds.of(coordinator.state(), c.name(), n.getName()).or(() -> modules.unproven(n.getName()));
+                    OpenEnds.of(state.get(), c.name(), n.getName()).or(() -> modules.unproven(n.getName()));
             String problem = problem(n, open);
             if (!problem.isEmpty()) {
                 bad++;
@@ -176,7 +180,7 @@ final class Explanations {
     }
 
     private void lastRollout(Inventory.Cluster c, Explanation.Builder b) {
-        coordinator.state().inOrder().stream()
+        state.get().inOrder().stream()
                 .filter(r -> r.plan().cluster().equals(c.name()))
                 .reduce((first, second) -> second)
                 .ifPresent(r -> {
@@ -189,10 +193,10 @@ final class Explanations {
     }
 
     private void newestPlan(Inventory.Cluster c, Explanation.Builder b) {
-        coordinator.state().plans().values().stream()
+        state.get().plans().values().stream()
                 .filter(p -> p.cluster().equals(c.name()) && !applied(p))
                 .max(Comparator.comparing(Plan::createdAt))
-                .filter(p -> coordinator.state().inOrder().stream()
+                .filter(p -> state.get().inOrder().stream()
                         .filter(r -> r.plan().cluster().equals(c.name()))
                         .noneMatch(r -> r.startedAt().isAfter(p.createdAt())))
                 .ifPresent(p -> {
@@ -202,14 +206,14 @@ final class Explanations {
     }
 
     private boolean applied(Plan plan) {
-        return coordinator.state().rollouts().values().stream()
+        return state.get().rollouts().values().stream()
                 .anyMatch(r -> r.plan().id().equals(plan.id()));
     }
 
     /** What would keep a plan from starting now, as far as the nodes were seen last. */
     private Explanation plan(Plan p) {
         Explanation.Builder b = Explanation.newBuilder().setSubject(p.id()).setSince(Times.timestamp(p.createdAt()));
-        Optional<RolloutState> run = coordinator.state().rollouts().values().stream()
+        Optional<RolloutState> run = state.get().rollouts().values().stream()
                 .filter(r -> r.plan().id().equals(p.id()))
                 .findFirst();
         if (run.isPresent()) {
@@ -233,8 +237,7 @@ final class Explanations {
         found.forEach(h -> b.addEvidence("[" + h.code() + "] " + h.getMessage()));
         Refusal first = found.get(0);
         b.setState("planned").setCode(first.code()).setWaitingFor("a person: it cannot start now");
-        coordinator
-                .state()
+        state.get()
                 .active(p.cluster())
                 .ifPresent(r -> b.addAnswers(answer("why", "says what keeps the cluster busy", "rota why " + r.id())));
         if (found.stream().anyMatch(h -> h.code().equals(Admission.STALE_PLAN))) {
@@ -258,7 +261,7 @@ final class Explanations {
 
     /** What stops every cluster. */
     private void standstill(Explanation.Builder b) {
-        coordinator.state().calendar().standstill().ifPresent(s -> {
+        state.get().calendar().standstill().ifPresent(s -> {
             b.addEvidence(s.by() + " has stopped everything: " + s.reason());
             b.addAnswers(answer("release", "lets everything go on", "rota hold --release"));
         });

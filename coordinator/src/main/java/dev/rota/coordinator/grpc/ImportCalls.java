@@ -1,6 +1,5 @@
 package dev.rota.coordinator.grpc;
 
-import static dev.rota.coordinator.grpc.Requests.guarded;
 import static dev.rota.coordinator.grpc.Requests.requestId;
 import static dev.rota.coordinator.grpc.Requests.usage;
 
@@ -11,48 +10,49 @@ import dev.rota.coordinator.ics.Problem;
 import dev.rota.coordinator.ics.Source;
 import dev.rota.coordinator.port.Clock;
 import dev.rota.coordinator.runtime.CalendarImports;
-import dev.rota.coordinator.runtime.Coordinator;
+import dev.rota.coordinator.runtime.ClusterConfig;
 import dev.rota.coordinator.runtime.Refusal;
+import dev.rota.coordinator.security.Identity;
 import dev.rota.coordinator.security.Role;
 import dev.rota.wire.operator.v1.CalendarChange;
 import dev.rota.wire.operator.v1.CalendarImport;
 import dev.rota.wire.operator.v1.CalendarProblem;
 import dev.rota.wire.operator.v1.ImportCalendarRequest;
-import io.grpc.stub.StreamObserver;
 import java.time.Instant;
 import java.time.ZoneId;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.BiConsumer;
 
-/** The part of the operators' service that takes calendar files. */
-final class ImportCalls {
+/** Imports calendar files. See {@link OperatorApi} for the contract. */
+public final class ImportCalls {
     private static final int MAX_FILE_BYTES = 1 << 20;
     private static final int MAX_EVENTS = 1000;
     private static final int MAX_PREFIX = 20;
     private static final int OPENINGS = 1;
-
-    private final Coordinator coordinator;
+    private final RequestGate gate;
+    private final ClusterConfig config;
     private final CalendarImports imports;
     private final Clock clock;
 
-    ImportCalls(Coordinator coordinator, Clock clock) {
-        this.coordinator = coordinator;
-        this.imports = new CalendarImports(coordinator);
+    ImportCalls(RequestGate gate, ClusterConfig config, CalendarImports imports, Clock clock) {
+        this.gate = gate;
+        this.config = config;
+        this.imports = imports;
         this.clock = clock;
     }
 
-    void run(ImportCalendarRequest q, StreamObserver<CalendarImport> to) {
-        guarded(to, q.getDryRun() ? Role.VIEWER : Role.OPERATOR, by -> {
+    /** Imports a file atomically; a viewer may request a dry run. */
+    public CompletableFuture<CalendarImport> run(Identity caller, ImportCalendarRequest q) {
+        return gate.call(caller, q.getDryRun() ? Role.VIEWER : Role.OPERATOR, by -> {
             requestId(q.getRequestId());
             Instant now = clock.now();
             Source source = source(q, by, now);
             if (q.getFreezes()) {
-                Answers.later(
-                        to,
+                return gate.respond(
                         imports.freezes(q.getRequestId(), source, q.getDryRun()),
                         d -> view(d, now, (f, b) -> b.setFreeze(CalendarViews.freeze(f))));
             } else {
-                Answers.later(
-                        to,
+                return gate.respond(
                         imports.windows(q.getRequestId(), source, q.getDryRun()),
                         d -> view(d, now, (w, b) -> b.setWindow(CalendarViews.window(w, now, OPENINGS))));
             }
@@ -84,7 +84,7 @@ final class ImportCalls {
                     "the file has no events at all, which looks like a slip; without --prune it changes nothing, and 'rota "
                             + (q.getFreezes() ? "freezes" : "windows") + " remove' removes what should go");
         }
-        var scope = new CalendarRequests(coordinator.inventory(), by, now).scope(q.getScope());
+        var scope = new CalendarRequests(config.inventory(), by, now).scope(q.getScope());
         return new Source(file, q.getPrefix(), scope, q.getPrune(), by, now);
     }
 

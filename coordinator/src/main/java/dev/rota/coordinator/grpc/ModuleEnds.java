@@ -3,9 +3,9 @@ package dev.rota.coordinator.grpc;
 import dev.rota.coordinator.domain.Inventory;
 import dev.rota.coordinator.rollout.ModulesLeft;
 import dev.rota.coordinator.rollout.ReloadAnswers;
-import dev.rota.coordinator.runtime.Coordinator;
 import dev.rota.coordinator.runtime.ModuleWatch;
 import dev.rota.coordinator.runtime.ModuleWatch.Stale;
+import dev.rota.coordinator.runtime.StateReader;
 import dev.rota.wire.operator.v1.Answer;
 import dev.rota.wire.operator.v1.Explanation;
 import java.util.ArrayList;
@@ -15,14 +15,14 @@ import java.util.stream.Stream;
 
 /** What reloads have left of the modules of a cluster, as operators see it. */
 final class ModuleEnds {
-    private final Coordinator coordinator;
+    private final StateReader state;
     private final String cluster;
     private final ModuleWatch.Findings found;
 
-    ModuleEnds(Coordinator coordinator, Inventory.Cluster cluster) {
-        this.coordinator = coordinator;
+    ModuleEnds(StateReader state, ModuleWatch moduleWatch, Inventory.Cluster cluster) {
+        this.state = state;
         this.cluster = cluster.name();
-        this.found = coordinator.moduleWatch().of(cluster);
+        this.found = moduleWatch.of(cluster);
     }
 
     /** How many nodes have files that they may not run. */
@@ -105,6 +105,6 @@ final class ModuleEnds {
     }
 
     private List<Answer> answers(String reload) {
-        return RolloutViews.answers(ReloadAnswers.of(coordinator.state(), reload));
+        return RolloutViews.answers(ReloadAnswers.of(state.get(), reload));
     }
 }

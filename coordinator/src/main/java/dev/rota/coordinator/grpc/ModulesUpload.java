@@ -4,63 +4,58 @@ import dev.rota.coordinator.artifact.ArchiveCheck;
 import dev.rota.coordinator.port.ArtifactStore;
 import dev.rota.coordinator.port.ArtifactStore.StoredArtifact;
 import dev.rota.coordinator.runtime.Catalogue;
+import dev.rota.coordinator.runtime.ClusterConfig;
 import dev.rota.coordinator.runtime.Refusal;
 import dev.rota.wire.operator.v1.ModulesHeader;
 import dev.rota.wire.operator.v1.UploadModulesRequest;
 import dev.rota.wire.operator.v1.UploadedModules;
-import io.grpc.Status;
-import io.grpc.stub.StreamObserver;
 import java.io.IOException;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
 /** An archive of modules on its way in: header first, then the bytes; stored, verified and read to its end before it is answered. */
-final class ModulesUpload implements StreamObserver<UploadModulesRequest> {
+final class ModulesUpload implements Upload<UploadModulesRequest, UploadedModules> {
     /** Modules are small; whoever has more has a release. */
     static final long MAX_BYTES = 64L << 20;
 
+    private ArtifactStore.@Nullable Upload upload;
+
+    private final RequestGate gate;
     private final ArtifactStore store;
     private final Catalogue catalogue;
-    private final Known clusters;
-    private final StreamObserver<UploadedModules> answer;
-    private ArtifactStore.@Nullable Upload upload;
-    private boolean over;
+    private final ClusterConfig config;
 
-    /** Refuses the name of a cluster that is not there. */
-    interface Known {
-        Object cluster(String name) throws Refusal;
-    }
-
-    ModulesUpload(ArtifactStore store, Catalogue catalogue, Known clusters, StreamObserver<UploadedModules> answer) {
+    ModulesUpload(RequestGate gate, ArtifactStore store, Catalogue catalogue, ClusterConfig config) {
+        this.gate = gate;
         this.store = store;
         this.catalogue = catalogue;
-        this.clusters = clusters;
-        this.answer = answer;
+        this.config = config;
     }
 
     @Override
-    public void onNext(UploadModulesRequest message) {
-        if (over) {
-            return;
-        }
+    public void accept(UploadModulesRequest message) throws Refusal {
+
         try {
             if (message.hasHeader()) {
                 begin(message.getHeader());
             } else if (upload == null) {
-                throw Answers.usage("the header must come before the bytes");
+                throw Requests.usage("the header must come before the bytes");
             } else {
                 upload.write(message.getData().asReadOnlyByteBuffer());
             }
-        } catch (Refusal | IOException | RuntimeException e) {
-            fail(e);
+        } catch (IOException e) {
+            throw notStored(e);
+        } catch (IllegalArgumentException e) {
+            throw Requests.usage(String.valueOf(e.getMessage()));
         }
     }
 
     private void begin(ModulesHeader h) throws Refusal, IOException {
         if (upload != null) {
-            throw Answers.usage("there can be one header only");
+            throw Requests.usage("there can be one header only");
         }
-        var unused = clusters.cluster(h.getCluster());
+        config.cluster(h.getCluster());
         Requests.text("a file name", h.getFileName(), Requests.MAX_TEXT);
         if (h.getSizeBytes() < 1 || h.getSizeBytes() > MAX_BYTES) {
             throw Requests.usage("files of modules have 1 byte to " + (MAX_BYTES >> 20) + " MB together, not "
@@ -70,23 +65,14 @@ final class ModulesUpload implements StreamObserver<UploadModulesRequest> {
     }
 
     @Override
-    public void onError(Throwable t) {
-        close();
-    }
-
-    @Override
-    public void onCompleted() {
+    public CompletableFuture<UploadedModules> finish() throws Refusal {
         ArtifactStore.Upload u = upload;
-        if (over) {
-            return;
-        }
+
         if (u == null) {
-            fail(Answers.usage("neither header nor bytes came"));
-            return;
+            throw Requests.usage("neither header nor bytes came");
         }
         try {
             StoredArtifact stored = u.finish();
-            over = true;
             Optional<String> problem = problem(stored.sha256());
             if (problem.isPresent()) {
                 catalogue.forget(stored.sha256());
@@ -95,15 +81,16 @@ final class ModulesUpload implements StreamObserver<UploadModulesRequest> {
                         "BAD_ARTIFACT",
                         "the nodes cannot unpack what was sent: " + problem.get() + "; pack it again");
             }
-            Answers.later(
-                    answer,
+            return gate.respond(
                     catalogue.offer(stored),
                     kept -> UploadedModules.newBuilder()
                             .setSha256(kept.sha256())
                             .setSizeBytes(kept.sizeBytes())
                             .build());
-        } catch (Refusal | IOException | RuntimeException e) {
-            fail(e);
+        } catch (IOException e) {
+            throw notStored(e);
+        } catch (IllegalArgumentException e) {
+            throw Requests.usage(String.valueOf(e.getMessage()));
         }
     }
 
@@ -113,21 +100,12 @@ final class ModulesUpload implements StreamObserver<UploadModulesRequest> {
         }
     }
 
-    private void fail(Exception e) {
-        close();
-        if (e instanceof IOException) {
-            answer.onError(Status.FAILED_PRECONDITION
-                    .withDescription("the files were not stored: " + e.getMessage())
-                    .asRuntimeException());
-        } else if (e instanceof IllegalArgumentException) {
-            answer.onError(Answers.usage(String.valueOf(e.getMessage())));
-        } else {
-            answer.onError(Answers.failed(e));
-        }
+    private static Refusal notStored(IOException e) {
+        return new Refusal(Refusal.Kind.REFUSED, "", "the files were not stored: " + e.getMessage());
     }
 
-    private void close() {
-        over = true;
+    @Override
+    public void abort() {
         if (upload != null) {
             upload.close();
         }

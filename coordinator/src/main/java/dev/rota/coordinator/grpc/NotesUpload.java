@@ -14,40 +14,37 @@ import dev.rota.wire.operator.v1.ImportNotesRequest;
 import dev.rota.wire.operator.v1.NoteFile;
 import dev.rota.wire.operator.v1.NotesHeader;
 import dev.rota.wire.operator.v1.NotesImport;
-import io.grpc.Status;
-import io.grpc.stub.StreamObserver;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
 /** Notes on their way in: each is checked and stored as it comes, and all are recorded together at the end. */
-final class NotesUpload implements StreamObserver<ImportNotesRequest> {
-    private final ArtifactStore store;
-    private final Catalogue catalogue;
-    private final Recipes recipes;
-    private final StreamObserver<NotesImport> answer;
+final class NotesUpload implements Upload<ImportNotesRequest, NotesImport> {
     private final SortedMap<String, NoteRef> received = new TreeMap<>();
     private @Nullable NotesHeader header;
     private @Nullable NoteFile note;
     private ByteBuffer bytes = ByteBuffer.allocate(0);
     private long total;
-    private boolean over;
 
-    NotesUpload(ArtifactStore store, Catalogue catalogue, Recipes recipes, StreamObserver<NotesImport> answer) {
+    private final RequestGate gate;
+    private final ArtifactStore store;
+    private final Catalogue catalogue;
+    private final Recipes recipes;
+
+    NotesUpload(RequestGate gate, ArtifactStore store, Catalogue catalogue, Recipes recipes) {
+        this.gate = gate;
         this.store = store;
         this.catalogue = catalogue;
         this.recipes = recipes;
-        this.answer = answer;
     }
 
     @Override
-    public void onNext(ImportNotesRequest message) {
-        if (over) {
-            return;
-        }
+    public void accept(ImportNotesRequest message) throws Refusal {
+
         try {
             switch (message.getBodyCase()) {
                 case HEADER -> begin(message.getHeader());
@@ -55,8 +52,8 @@ final class NotesUpload implements StreamObserver<ImportNotesRequest> {
                 case DATA -> add(message.getData());
                 case BODY_NOT_SET -> throw Requests.usage("an empty message");
             }
-        } catch (Refusal | IOException | RuntimeException e) {
-            fail(e);
+        } catch (IOException e) {
+            throw notStored(e);
         }
     }
 
@@ -128,45 +125,25 @@ final class NotesUpload implements StreamObserver<ImportNotesRequest> {
     }
 
     @Override
-    public void onError(Throwable t) {
-        over = true;
-        forget();
-    }
+    public CompletableFuture<NotesImport> finish() throws Refusal {
 
-    @Override
-    public void onCompleted() {
-        if (over) {
-            return;
-        }
         NotesHeader h = header;
         if (h == null || note != null || received.isEmpty()) {
             String what =
                     h == null ? "no header came" : note != null ? "the last note is not complete" : "no note came";
-            fail(Requests.usage(what));
-            return;
+            throw Requests.usage(what);
         }
-        over = true;
-        Answers.laterAside(
-                answer,
+        return gate.respond(
                 catalogue.importNotes(h.getRequestId(), h.getProduct(), List.copyOf(received.values()), h.getPrune()),
                 done -> ReleaseViews.imported(h.getProduct(), done, catalogue.index(h.getProduct())));
     }
 
-    private void fail(Exception e) {
-        over = true;
-        forget();
-        if (e instanceof Refusal r) {
-            answer.onError(Answers.refused(r));
-        } else if (e instanceof IOException) {
-            answer.onError(Status.FAILED_PRECONDITION
-                    .withDescription("the notes were not stored: " + e.getMessage())
-                    .asRuntimeException());
-        } else {
-            answer.onError(Answers.failed(e));
-        }
+    private static Refusal notStored(IOException e) {
+        return new Refusal(Refusal.Kind.REFUSED, "", "the notes were not stored: " + e.getMessage());
     }
 
-    private void forget() {
+    @Override
+    public void abort() {
         var unused =
                 catalogue.forget(received.values().stream().map(NoteRef::sha256).toList());
     }

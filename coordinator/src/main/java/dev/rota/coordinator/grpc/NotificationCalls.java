@@ -6,8 +6,8 @@ import dev.rota.coordinator.port.Clock;
 import dev.rota.coordinator.port.NoticeStore.Delivery;
 import dev.rota.coordinator.port.NoticeStore.Result;
 import dev.rota.coordinator.runtime.Notifications;
-import dev.rota.coordinator.runtime.Refusal;
 import dev.rota.coordinator.runtime.TargetHealth;
+import dev.rota.coordinator.security.Identity;
 import dev.rota.coordinator.security.Role;
 import dev.rota.wire.operator.v1.ListNotificationsRequest;
 import dev.rota.wire.operator.v1.Notification;
@@ -15,47 +15,52 @@ import dev.rota.wire.operator.v1.NotificationList;
 import dev.rota.wire.operator.v1.NotificationTarget;
 import dev.rota.wire.operator.v1.Problem;
 import dev.rota.wire.operator.v1.TestNotificationRequest;
-import io.grpc.stub.StreamObserver;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 
-/** The part of the operators' service that is about who is told what happens. */
-final class NotificationCalls {
+/** Lists and tests notification targets. See {@link OperatorApi} for the contract. */
+public final class NotificationCalls {
     private static final int MAX_COUNT = 1000;
     private static final int DEFAULT_COUNT = 50;
-
+    private final RequestGate gate;
     private final Notifications notifications;
     private final Clock clock;
 
-    NotificationCalls(Notifications notifications, Clock clock) {
+    NotificationCalls(RequestGate gate, Notifications notifications, Clock clock) {
+        this.gate = gate;
         this.notifications = notifications;
         this.clock = clock;
     }
 
-    NotificationList list(ListNotificationsRequest q) throws Refusal {
-        if (Integer.toUnsignedLong(q.getCount()) > MAX_COUNT) {
-            throw Requests.usage("1 to " + MAX_COUNT + " notifications can be asked for, not "
-                    + Integer.toUnsignedString(q.getCount()));
-        }
-        List<TargetHealth> targets =
-                q.getTarget().isEmpty() ? notifications.targets() : List.of(notifications.target(q.getTarget()));
-        List<Delivery> deliveries = notifications.deliveries().stream()
-                .filter(d -> q.getTarget().isEmpty() || d.target().equals(q.getTarget()))
-                .filter(d -> !q.getFailed() || d.result() != Result.DELIVERED)
-                .toList();
-        int count = q.getCount() == 0 ? DEFAULT_COUNT : q.getCount();
-        NotificationList.Builder b = NotificationList.newBuilder();
-        targets.forEach(t -> b.addTargets(view(t)));
-        deliveries
-                .subList(Math.max(0, deliveries.size() - count), deliveries.size())
-                .forEach(d -> b.addNotifications(view(d)));
-        return b.build();
+    /** Lists targets and recent deliveries. */
+    public CompletableFuture<NotificationList> list(Identity caller, ListNotificationsRequest q) {
+        return gate.read(caller, () -> {
+            if (Integer.toUnsignedLong(q.getCount()) > MAX_COUNT) {
+                throw Requests.usage("1 to " + MAX_COUNT + " notifications can be asked for, not "
+                        + Integer.toUnsignedString(q.getCount()));
+            }
+            List<TargetHealth> targets =
+                    q.getTarget().isEmpty() ? notifications.targets() : List.of(notifications.target(q.getTarget()));
+            List<Delivery> deliveries = notifications.deliveries().stream()
+                    .filter(d -> q.getTarget().isEmpty() || d.target().equals(q.getTarget()))
+                    .filter(d -> !q.getFailed() || d.result() != Result.DELIVERED)
+                    .toList();
+            int count = q.getCount() == 0 ? DEFAULT_COUNT : q.getCount();
+            NotificationList.Builder b = NotificationList.newBuilder();
+            targets.forEach(t -> b.addTargets(view(t)));
+            deliveries
+                    .subList(Math.max(0, deliveries.size() - count), deliveries.size())
+                    .forEach(d -> b.addNotifications(view(d)));
+            return b.build();
+        });
     }
 
-    void test(TestNotificationRequest q, StreamObserver<Notification> to) {
-        Requests.guarded(
-                to,
-                Role.OPERATOR,
-                by -> Answers.later(to, notifications.test(q.getTarget(), by), NotificationCalls::view));
+    /** Sends a test notification and reports its delivery. */
+    public CompletableFuture<Notification> test(Identity caller, TestNotificationRequest q) {
+        return gate.call(caller, Role.OPERATOR, by -> {
+            gate.requireLeader();
+            return gate.respond(notifications.test(q.getTarget(), by), NotificationCalls::view);
+        });
     }
 
     private static NotificationTarget view(TargetHealth s) {

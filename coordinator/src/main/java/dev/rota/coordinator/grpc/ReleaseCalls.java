@@ -7,9 +7,9 @@ import dev.rota.coordinator.domain.Release;
 import dev.rota.coordinator.port.ArtifactStore;
 import dev.rota.coordinator.port.Clock;
 import dev.rota.coordinator.runtime.Catalogue;
-import dev.rota.coordinator.runtime.Members;
 import dev.rota.coordinator.runtime.NoteIndex;
 import dev.rota.coordinator.runtime.Refusal;
+import dev.rota.coordinator.security.Identity;
 import dev.rota.coordinator.security.Role;
 import dev.rota.wire.operator.v1.AddReleaseRequest;
 import dev.rota.wire.operator.v1.GetReleaseRequest;
@@ -20,85 +20,74 @@ import dev.rota.wire.operator.v1.ReleaseList;
 import dev.rota.wire.operator.v1.RemoveReleaseRequest;
 import dev.rota.wire.operator.v1.RemovedRelease;
 import dev.rota.wire.operator.v1.WithdrawReleaseRequest;
-import io.grpc.StatusRuntimeException;
-import io.grpc.stub.StreamObserver;
+import java.util.concurrent.CompletableFuture;
 
-/** The part of the operators' service that is about releases and notes. */
-final class ReleaseCalls {
-    private final Members members;
+/** Manages releases and their notes. See {@link OperatorApi} for the contract. */
+public final class ReleaseCalls {
+
+    private final RequestGate gate;
     private final Catalogue catalogue;
     private final ArtifactStore artifacts;
     private final Recipes recipes;
     private final Clock clock;
 
-    ReleaseCalls(Members members, Catalogue catalogue, ArtifactStore artifacts, Recipes recipes, Clock clock) {
-        this.members = members;
+    ReleaseCalls(RequestGate gate, Catalogue catalogue, ArtifactStore artifacts, Recipes recipes, Clock clock) {
+        this.gate = gate;
         this.catalogue = catalogue;
         this.artifacts = artifacts;
         this.recipes = recipes;
         this.clock = clock;
     }
 
-    StreamObserver<AddReleaseRequest> add(StreamObserver<dev.rota.wire.operator.v1.Release> to) {
-        try {
-            String by = Callers.requireOperator(Role.OPERATOR).name();
-            requireLeader();
-            return new ReleaseUpload(artifacts, catalogue, recipes, clock.now(), by, to);
-        } catch (StatusRuntimeException e) {
-            to.onError(e);
-            return new IgnoringObserver<>();
-        }
+    /** Opens the upload of a release. */
+    public Upload<AddReleaseRequest, dev.rota.wire.operator.v1.Release> add(Identity caller) throws Refusal {
+        String by = RequestGate.authorize(caller, Role.OPERATOR);
+        gate.requireLeader();
+        return new ReleaseUpload(gate, artifacts, catalogue, recipes, clock.now(), by);
     }
 
-    StreamObserver<ImportNotesRequest> importNotes(StreamObserver<NotesImport> to) {
-        try {
-            Callers.requireOperator(Role.OPERATOR);
-            requireLeader();
-            return new NotesUpload(artifacts, catalogue, recipes, to);
-        } catch (StatusRuntimeException e) {
-            to.onError(e);
-            return new IgnoringObserver<>();
-        }
+    /** Opens the upload of release notes. */
+    public Upload<ImportNotesRequest, NotesImport> importNotes(Identity caller) throws Refusal {
+        RequestGate.authorize(caller, Role.OPERATOR);
+        gate.requireLeader();
+        return new NotesUpload(gate, artifacts, catalogue, recipes);
     }
 
-    /** Before the first byte is taken. */
-    private void requireLeader() {
-        if (!members.leads()) {
-            throw Answers.refused(members.notLeader());
-        }
-    }
-
-    ReleaseList list(ListReleasesRequest q) throws Refusal {
-        if (!q.getProduct().isEmpty()) {
-            Requests.product(recipes, q.getProduct());
-        }
-        ReleaseList.Builder b = ReleaseList.newBuilder();
-        for (Recipe recipe : recipes.all()) {
-            if (q.getProduct().isEmpty() || recipe.name().equals(q.getProduct())) {
-                NoteIndex notes = catalogue.index(recipe.name());
-                catalogue.releases(recipe.name()).forEach(r -> b.addReleases(ReleaseViews.row(r, notes)));
-                if (!notes.refs().isEmpty()) {
-                    b.addNotes(ReleaseViews.notes(recipe.name(), notes));
+    /** Lists the releases and notes of one product or of all. */
+    public CompletableFuture<ReleaseList> list(Identity caller, ListReleasesRequest q) {
+        return gate.read(caller, () -> {
+            if (!q.getProduct().isEmpty()) {
+                Requests.product(recipes, q.getProduct());
+            }
+            ReleaseList.Builder b = ReleaseList.newBuilder();
+            for (Recipe recipe : recipes.all()) {
+                if (q.getProduct().isEmpty() || recipe.name().equals(q.getProduct())) {
+                    NoteIndex notes = catalogue.index(recipe.name());
+                    catalogue.releases(recipe.name()).forEach(r -> b.addReleases(ReleaseViews.row(r, notes)));
+                    if (!notes.refs().isEmpty()) {
+                        b.addNotes(ReleaseViews.notes(recipe.name(), notes));
+                    }
                 }
             }
-        }
-        return b.build();
+            return b.build();
+        });
     }
 
-    dev.rota.wire.operator.v1.Release get(GetReleaseRequest q) throws Refusal {
-        return view(catalogue.release(q.getProduct(), Requests.version(q.getVersion())));
+    /** Shows a release with its notes. */
+    public CompletableFuture<dev.rota.wire.operator.v1.Release> get(Identity caller, GetReleaseRequest q) {
+        return gate.read(caller, () -> view(catalogue.release(q.getProduct(), Requests.version(q.getVersion()))));
     }
 
-    void withdraw(WithdrawReleaseRequest q, StreamObserver<dev.rota.wire.operator.v1.Release> to) {
-        Requests.guarded(to, Role.OPERATOR, by -> {
+    /** Excludes a release from new plans. */
+    public CompletableFuture<dev.rota.wire.operator.v1.Release> withdraw(Identity caller, WithdrawReleaseRequest q) {
+        return gate.call(caller, Role.OPERATOR, by -> {
             Requests.requestId(q.getRequestId());
             Requests.text("a reason", q.getReason(), Requests.MAX_TEXT);
             if (q.getReason().isBlank()) {
                 throw Requests.usage("a release is withdrawn for a reason: say which");
             }
             Version version = Requests.version(q.getVersion());
-            Answers.laterAside(
-                    to,
+            return gate.respond(
                     catalogue.withdraw(
                             q.getRequestId(),
                             q.getProduct(),
@@ -109,12 +98,12 @@ final class ReleaseCalls {
         });
     }
 
-    void remove(RemoveReleaseRequest q, StreamObserver<RemovedRelease> to) {
-        Requests.guarded(to, Role.OPERATOR, by -> {
+    /** Removes a release that nothing needs. */
+    public CompletableFuture<RemovedRelease> remove(Identity caller, RemoveReleaseRequest q) {
+        return gate.call(caller, Role.OPERATOR, by -> {
             Requests.requestId(q.getRequestId());
             Version version = Requests.version(q.getVersion());
-            Answers.later(
-                    to,
+            return gate.respond(
                     catalogue.remove(q.getRequestId(), q.getProduct(), version, by),
                     done -> RemovedRelease.newBuilder()
                             .setProduct(q.getProduct())

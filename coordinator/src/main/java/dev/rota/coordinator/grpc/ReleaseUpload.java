@@ -12,64 +12,57 @@ import dev.rota.coordinator.runtime.Catalogue;
 import dev.rota.coordinator.runtime.Refusal;
 import dev.rota.wire.operator.v1.AddReleaseRequest;
 import dev.rota.wire.operator.v1.ReleaseHeader;
-import io.grpc.Status;
-import io.grpc.stub.StreamObserver;
 import java.io.IOException;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.time.format.DateTimeParseException;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
 /** One release on its way in: header first, then the bytes; stored and verified before the release is committed. */
-final class ReleaseUpload implements StreamObserver<AddReleaseRequest> {
+final class ReleaseUpload implements Upload<AddReleaseRequest, dev.rota.wire.operator.v1.Release> {
+    private ArtifactStore.@Nullable Upload upload;
+    private @Nullable ReleaseHeader header;
+
+    private final RequestGate gate;
     private final ArtifactStore store;
     private final Catalogue catalogue;
     private final Recipes recipes;
     private final Instant now;
     private final String by;
-    private final StreamObserver<dev.rota.wire.operator.v1.Release> answer;
-    private ArtifactStore.@Nullable Upload upload;
-    private @Nullable ReleaseHeader header;
-    private boolean over;
 
-    ReleaseUpload(
-            ArtifactStore store,
-            Catalogue catalogue,
-            Recipes recipes,
-            Instant now,
-            String by,
-            StreamObserver<dev.rota.wire.operator.v1.Release> answer) {
+    ReleaseUpload(RequestGate gate, ArtifactStore store, Catalogue catalogue, Recipes recipes, Instant now, String by) {
+        this.gate = gate;
         this.store = store;
         this.catalogue = catalogue;
         this.recipes = recipes;
         this.now = now;
         this.by = by;
-        this.answer = answer;
     }
 
     @Override
-    public void onNext(AddReleaseRequest message) {
-        if (over) {
-            return;
-        }
+    public void accept(AddReleaseRequest message) throws Refusal {
+
         try {
             if (message.hasHeader()) {
                 begin(message.getHeader());
             } else if (upload == null) {
-                throw Answers.usage("the header must come before the bytes");
+                throw Requests.usage("the header must come before the bytes");
             } else {
                 upload.write(message.getData().asReadOnlyByteBuffer());
             }
-        } catch (Refusal | IOException | RuntimeException e) {
-            fail(e);
+        } catch (IOException e) {
+            throw notStored(e);
+        } catch (IllegalArgumentException e) {
+            throw Requests.usage(String.valueOf(e.getMessage()));
         }
     }
 
     private void begin(ReleaseHeader h) throws Refusal, IOException {
         if (header != null) {
-            throw Answers.usage("there can be one header only");
+            throw Requests.usage("there can be one header only");
         }
         check(h);
         header = h;
@@ -102,24 +95,15 @@ final class ReleaseUpload implements StreamObserver<AddReleaseRequest> {
     }
 
     @Override
-    public void onError(Throwable t) {
-        close();
-    }
+    public CompletableFuture<dev.rota.wire.operator.v1.Release> finish() throws Refusal {
 
-    @Override
-    public void onCompleted() {
-        if (over) {
-            return;
-        }
         ReleaseHeader h = header;
         ArtifactStore.Upload u = upload;
         if (h == null || u == null) {
-            fail(Answers.usage("neither header nor bytes came"));
-            return;
+            throw Requests.usage("neither header nor bytes came");
         }
         try {
             ArtifactStore.StoredArtifact stored = u.finish();
-            over = true;
             Optional<String> problem = problem(h, stored.sha256());
             if (problem.isPresent()) {
                 catalogue.forget(stored.sha256());
@@ -138,12 +122,12 @@ final class ReleaseUpload implements StreamObserver<AddReleaseRequest> {
                             now,
                             by)
                     .released(day(h.getReleased()));
-            Answers.laterAside(
-                    answer,
-                    catalogue.add(h.getRequestId(), release),
-                    r -> ReleaseViews.whole(r, catalogue.index(r.product())));
-        } catch (Refusal | IOException | RuntimeException e) {
-            fail(e);
+            return gate.respond(
+                    catalogue.add(h.getRequestId(), release), r -> ReleaseViews.whole(r, catalogue.index(r.product())));
+        } catch (IOException e) {
+            throw notStored(e);
+        } catch (IllegalArgumentException e) {
+            throw Requests.usage(String.valueOf(e.getMessage()));
         }
     }
 
@@ -157,21 +141,12 @@ final class ReleaseUpload implements StreamObserver<AddReleaseRequest> {
         }
     }
 
-    private void fail(Exception e) {
-        close();
-        if (e instanceof IOException) {
-            answer.onError(Status.FAILED_PRECONDITION
-                    .withDescription("the artifact was not stored: " + e.getMessage())
-                    .asRuntimeException());
-        } else if (e instanceof IllegalArgumentException) {
-            answer.onError(Answers.usage(String.valueOf(e.getMessage())));
-        } else {
-            answer.onError(Answers.failed(e));
-        }
+    private static Refusal notStored(IOException e) {
+        return new Refusal(Refusal.Kind.REFUSED, "", "the artifact was not stored: " + e.getMessage());
     }
 
-    private void close() {
-        over = true;
+    @Override
+    public void abort() {
         if (upload != null) {
             upload.close();
         }

@@ -3,9 +3,6 @@ package dev.rota.coordinator.grpc;
 import dev.rota.contract.Recipes;
 import dev.rota.contract.Version;
 import dev.rota.coordinator.runtime.Refusal;
-import dev.rota.coordinator.security.Role;
-import io.grpc.StatusRuntimeException;
-import io.grpc.stub.StreamObserver;
 
 /** Checks what operators ask before anything is done about it. */
 final class Requests {
@@ -16,22 +13,6 @@ final class Requests {
     private static final int MAX_VERSION = 128;
 
     private Requests() {}
-
-    /** Something an operator may ask for, by that operator's name. */
-    interface Request {
-        void serve(String by) throws Refusal;
-    }
-
-    /** Serves whoever has the role. */
-    static void guarded(StreamObserver<?> to, Role role, Request request) {
-        try {
-            request.serve(Callers.requireOperator(role).name());
-        } catch (Refusal e) {
-            to.onError(Answers.refused(e));
-        } catch (StatusRuntimeException e) {
-            to.onError(e);
-        }
-    }
 
     static Version version(String text) throws Refusal {
         text("a version", text, MAX_VERSION);

@@ -8,8 +8,9 @@ import dev.rota.coordinator.domain.Plan;
 import dev.rota.coordinator.domain.Standstill;
 import dev.rota.coordinator.port.Clock;
 import dev.rota.coordinator.rollout.Why;
-import dev.rota.coordinator.runtime.Coordinator;
+import dev.rota.coordinator.runtime.AgentRegistry;
 import dev.rota.coordinator.runtime.RunOpening;
+import dev.rota.coordinator.runtime.StateReader;
 import dev.rota.coordinator.script.Run;
 import dev.rota.coordinator.script.RunStatus;
 import dev.rota.coordinator.script.Script;
@@ -31,11 +32,13 @@ final class RunViews {
     /** States of its rollout that are the run's, too. */
     private static final Set<String> STATES_OF_ROLLOUTS = Set.of("paused", "pausing");
 
-    private final Coordinator coordinator;
+    private final StateReader state;
+    private final AgentRegistry agents;
     private final Clock clock;
 
-    RunViews(Coordinator coordinator, Clock clock) {
-        this.coordinator = coordinator;
+    RunViews(StateReader state, AgentRegistry agents, Clock clock) {
+        this.state = state;
+        this.agents = agents;
         this.clock = clock;
     }
 
@@ -106,9 +109,9 @@ final class RunViews {
 
     private Optional<Rollout> rollout(Run r) {
         return r.work()
-                .flatMap(w -> coordinator.state().rollout(w.rollout()))
-                .map(s -> RolloutViews.rollout(
-                        s, clock.now(), n -> coordinator.node(n).connected()));
+                .flatMap(w -> state.get().rollout(w.rollout()))
+                .map(s ->
+                        RolloutViews.rollout(s, clock.now(), n -> agents.node(n).connected()));
     }
 
     private static String state(Run r, Optional<Rollout> rollout, boolean held, boolean barred) {
@@ -197,7 +200,7 @@ final class RunViews {
     }
 
     private Optional<Barred> barred(Run r, Optional<Rollout> rollout) {
-        Calendar calendar = coordinator.state().calendar();
+        Calendar calendar = state.get().calendar();
         if (r.status() instanceof RunStatus.Waiting w) {
             return barred(RunOpening.admission(calendar, r.script(), clock.now()), w.since());
         } else if (r.begins() && r.byHand().isEmpty() && calendar.standstill().isPresent()) {

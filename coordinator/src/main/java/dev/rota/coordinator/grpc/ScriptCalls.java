@@ -1,6 +1,5 @@
 package dev.rota.coordinator.grpc;
 
-import static dev.rota.coordinator.grpc.Requests.guarded;
 import static dev.rota.coordinator.grpc.Requests.requestId;
 import static dev.rota.coordinator.grpc.Requests.usage;
 
@@ -9,17 +8,15 @@ import dev.rota.coordinator.codec.Times;
 import dev.rota.coordinator.domain.Admission;
 import dev.rota.coordinator.rollout.CoordinatorState;
 import dev.rota.coordinator.rollout.RolloutState;
-import dev.rota.coordinator.runtime.Catalogue;
-import dev.rota.coordinator.runtime.Coordinator;
-import dev.rota.coordinator.runtime.Operations;
 import dev.rota.coordinator.runtime.Refusal;
 import dev.rota.coordinator.runtime.Scripts;
 import dev.rota.coordinator.runtime.Scripts.Checkup;
 import dev.rota.coordinator.runtime.Scripts.Problem;
-import dev.rota.coordinator.runtime.StayingPlans;
+import dev.rota.coordinator.runtime.StateReader;
 import dev.rota.coordinator.script.Run;
 import dev.rota.coordinator.script.RunStatus;
 import dev.rota.coordinator.script.Script;
+import dev.rota.coordinator.security.Identity;
 import dev.rota.coordinator.security.Role;
 import dev.rota.wire.operator.v1.ControlRunRequest;
 import dev.rota.wire.operator.v1.GetRunRequest;
@@ -30,8 +27,6 @@ import dev.rota.wire.operator.v1.RunScriptRequest;
 import dev.rota.wire.operator.v1.ScriptAnswer;
 import dev.rota.wire.operator.v1.ScriptOutlook;
 import dev.rota.wire.operator.v1.ScriptProblem;
-import io.grpc.stub.ServerCallStreamObserver;
-import io.grpc.stub.StreamObserver;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -40,10 +35,9 @@ import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicReference;
-import java.util.function.Function;
 
-/** The part of the operators' service that is about scripts and their runs. */
-final class ScriptCalls {
+/** Runs scripts and controls their runs. See {@link OperatorApi} for the contract. */
+public final class ScriptCalls {
     private static final WatchStream.Followed<Run> RUN = new WatchStream.Followed<>() {
         @Override
         public Optional<Run> now(CoordinatorState state, String id) {
@@ -63,33 +57,28 @@ final class ScriptCalls {
     };
 
     private static final int MAX_ONCE = 100;
+private final RequestGate gate;
+private final StateReader state;
+private final Scripts scripts;
+private final RunViews views;
+private final WatchStream streams;
+private final Executor executor;
 
-    private final Coordinator coordinator;
-    private final Scripts scripts;
-    private final FreshReads reads;
-    private final RunViews views;
-    private final Executor executor;
+    ScriptCalls(RequestGate gate, StateReader state, Scripts scripts, RunViews views, WatchStream streams, Executor executor) {
+this.gate = gate;
+this.state = state;
+this.scripts = scripts;
+this.views = views;
+this.streams = streams;
+this.executor = executor;
+}
 
-    ScriptCalls(
-            Coordinator coordinator,
-            Operations operations,
-            Catalogue catalogue,
-            FreshReads reads,
-            RunViews views,
-            Executor executor) {
-        this.coordinator = coordinator;
-        this.scripts = new Scripts(coordinator, operations, new StayingPlans(coordinator, operations, catalogue));
-        this.reads = reads;
-        this.views = views;
-        this.executor = executor;
-    }
 
-    void run(RunScriptRequest q, StreamObserver<ScriptAnswer> to) {
-        guarded(to, q.getCheck() ? Role.VIEWER : Role.OPERATOR, by -> {
+    /** Checks a script and starts or resumes its run; a viewer may only check. */
+    public CompletableFuture<ScriptAnswer> run(Identity caller, RunScriptRequest q) {
+        return gate.call(caller, q.getCheck() ? Role.VIEWER : Role.OPERATOR, by -> {
             requestId(q.getRequestId());
-            if (!coordinator.members().leads()) {
-                throw coordinator.members().notLeader();
-            }
+            gate.requireLeader();
             if (q.getOnce().length() > MAX_ONCE) {
                 throw usage("what a script is run for is said in up to " + MAX_ONCE + " characters, such as a date");
             }
@@ -97,10 +86,9 @@ final class ScriptCalls {
             Script script = ScriptCodec.address(read.script()).once(q.getOnce());
             Optional<Run> repeated = scripts.repeated(q.getRequestId(), script);
             if (repeated.isPresent() && !q.getCheck()) {
-                Answers.now(to, () -> begun(repeated.get()));
-            } else {
-                Answers.later(to, run(q, read, script, by), Function.identity());
+                return CompletableFuture.completedFuture(begun(repeated.get()));
             }
+            return run(q, read, script, by);
         });
     }
 
@@ -131,21 +119,22 @@ final class ScriptCalls {
                             .build());
         }
         int from = before.map(Run::number).orElse(1);
-        return scripts.check(steps.tailMap(from), by).thenCompose(found -> {
-            problems.addAll(found.problems());
-            if (problems.isEmpty() && q.getNoWait()) {
-                try {
-                    scripts.atOnce(script, from, found);
-                } catch (Refusal no) {
-                    problems.add(Problem.of(0, "in-window", no));
-                }
-            }
-            ScriptAnswer answer = answer(read, from, problems, found);
-            return !problems.isEmpty() || q.getCheck()
-                    ? CompletableFuture.completedFuture(answer)
-                    : begin(q, script, by)
-                            .thenApply(run -> answer.toBuilder().mergeFrom(run).build());
-        });
+        return scripts.check(steps.tailMap(from), by).thenComposeAsync( found -> {
+                    problems.addAll(found.problems());
+                    if (problems.isEmpty() && q.getNoWait()) {
+                        try {
+                            scripts.atOnce(script, from, found);
+                        } catch (Refusal no) {
+                            problems.add(Problem.of(0, "in-window", no));
+                        }
+                    }
+                    ScriptAnswer answer = answer(read, from, problems, found);
+                    return !problems.isEmpty() || q.getCheck()
+                            ? CompletableFuture.completedFuture(answer)
+                            : begin(q, script, by)
+                                    .thenApply(run ->
+                                            answer.toBuilder().mergeFrom(run).build());
+                }, executor);
     }
 
     /** That a run under way waits for the calendar, for those who would rather not. */
@@ -166,7 +155,7 @@ final class ScriptCalls {
     }
 
     private CompletableFuture<ScriptAnswer> begin(RunScriptRequest q, Script script, String by) {
-        return scripts.run(q.getRequestId(), script, by).thenApply(this::begun);
+        return gate.respond(scripts.run(q.getRequestId(), script, by), this::begun);
     }
 
     private ScriptAnswer begun(Run run) {
@@ -200,53 +189,54 @@ final class ScriptCalls {
                 .build();
     }
 
-    void list(ListRunsRequest q, StreamObserver<RunList> to) {
-        reads.read(to, () -> {
+    /** Lists the runs of one script or of all. */
+    public CompletableFuture<RunList> list(Identity caller, ListRunsRequest q) {
+        return gate.read(caller, () -> {
             RunList.Builder b = RunList.newBuilder();
-            coordinator.state().runs().all().stream()
+            state.get().runs().all().stream()
                     .filter(r -> q.getName().isEmpty() || r.script().name().equals(q.getName()))
                     .forEach(r -> b.addRuns(views.brief(r)));
             return b.build();
         });
     }
 
-    void get(GetRunRequest q, StreamObserver<dev.rota.wire.operator.v1.Run> to) {
-        reads.read(to, () -> views.run(scripts.run(q.getRun())));
+    /** Shows a run, given its id or the script's name. */
+    public CompletableFuture<dev.rota.wire.operator.v1.Run> get(Identity caller, GetRunRequest q) {
+        return gate.read(caller, () -> views.run(scripts.run(q.getRun())));
     }
 
-    void watch(GetRunRequest q, StreamObserver<dev.rota.wire.operator.v1.Run> to) {
-        guarded(to, Role.VIEWER, by -> {
-            AtomicReference<Optional<Seen>> last = new AtomicReference<>(Optional.empty());
-            WatchStream.start(
-                    coordinator,
-                    RUN,
-                    () -> scripts.run(q.getRun()).id(),
-                    r -> {
-                        Optional<RolloutState> rollout =
-                                r.work().flatMap(w -> coordinator.state().rollout(w.rollout()));
-                        Optional<Seen> seen = Optional.of(new Seen(r, rollout));
-                        if (!last.getAndSet(seen).equals(seen)) {
-                            to.onNext(views.run(r));
-                        }
-                        return true;
-                    },
-                    (ServerCallStreamObserver<dev.rota.wire.operator.v1.Run>) to,
-                    executor);
-        });
+    /** Follows a run until it ends. */
+    public Subscription watch(Identity caller, GetRunRequest q, Subscriber<dev.rota.wire.operator.v1.Run> to)
+            throws Refusal {
+        RequestGate.authorize(caller, Role.VIEWER);
+        AtomicReference<Optional<Seen>> last = new AtomicReference<>(Optional.empty());
+        return streams.start(
+                RUN,
+                () -> scripts.run(q.getRun()).id(),
+                r -> {
+                    Optional<RolloutState> rollout =
+                            r.work().flatMap(w -> state.get().rollout(w.rollout()));
+                    Optional<Seen> seen = Optional.of(new Seen(r, rollout));
+                    if (!last.getAndSet(seen).equals(seen)) {
+                        to.send(views.run(r));
+                    }
+                    return true;
+                },
+                to);
     }
 
     /** What a watcher has seen. */
     private record Seen(Run run, Optional<RolloutState> rollout) {}
 
-    void control(ControlRunRequest q, StreamObserver<dev.rota.wire.operator.v1.Run> to) {
-        guarded(to, Role.OPERATOR, by -> {
+    /** Confirms a manual step or aborts a run. */
+    public CompletableFuture<dev.rota.wire.operator.v1.Run> control(Identity caller, ControlRunRequest q) {
+        return gate.call(caller, Role.OPERATOR, by -> {
             requestId(q.getRequestId());
             if (q.getControl() != RunControl.RUN_CONTROL_CONFIRM && q.getControl() != RunControl.RUN_CONTROL_ABORT) {
                 throw usage("a control must be given: confirm or abort");
             }
             boolean confirm = q.getControl() == RunControl.RUN_CONTROL_CONFIRM;
-            Answers.later(
-                    to,
+            return gate.respond(
                     confirm
                             ? scripts.confirm(q.getRequestId(), q.getRun(), by)
                             : scripts.abort(q.getRequestId(), q.getRun(), by),

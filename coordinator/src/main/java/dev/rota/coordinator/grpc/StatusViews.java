@@ -8,6 +8,7 @@ import dev.rota.coordinator.domain.Membership;
 import dev.rota.coordinator.domain.NodeObservation;
 import dev.rota.coordinator.domain.RecordedNode;
 import dev.rota.coordinator.port.Clock;
+import dev.rota.coordinator.port.Journal;
 import dev.rota.coordinator.rollout.ClusterFacts;
 import dev.rota.coordinator.rollout.Deeds;
 import dev.rota.coordinator.rollout.MixedVersions;
@@ -15,9 +16,16 @@ import dev.rota.coordinator.rollout.NodeState;
 import dev.rota.coordinator.rollout.RolloutState;
 import dev.rota.coordinator.rollout.Stall;
 import dev.rota.coordinator.rollout.Why;
-import dev.rota.coordinator.runtime.Coordinator;
+import dev.rota.coordinator.runtime.AgentRegistry;
+import dev.rota.coordinator.runtime.ClockWatch;
+import dev.rota.coordinator.runtime.ClusterConfig;
+import dev.rota.coordinator.runtime.ClusterRecipes;
 import dev.rota.coordinator.runtime.Forecasts;
 import dev.rota.coordinator.runtime.LiveNode;
+import dev.rota.coordinator.runtime.Members;
+import dev.rota.coordinator.runtime.ModuleWatch;
+import dev.rota.coordinator.runtime.SilentAgents;
+import dev.rota.coordinator.runtime.StateReader;
 import dev.rota.wire.operator.v1.Cluster;
 import dev.rota.wire.operator.v1.Explanation;
 import dev.rota.wire.operator.v1.Node;
@@ -33,28 +41,54 @@ import java.util.stream.Stream;
 
 /** Clusters and nodes as operators see them. */
 final class StatusViews {
-    private final Coordinator coordinator;
-    private final String name;
-    private final String version;
+
+    private final StateReader state;
+    private final ClusterConfig config;
+    private final ClusterRecipes revisions;
+    private final AgentRegistry agents;
+    private final Members members;
+    private final Journal journal;
+    private final SilentAgents silentAgents;
+    private final ModuleWatch moduleWatch;
     private final CoordinatorViews coordinators;
+    private final RunViews runs;
     private final Forecasts forecasts;
     private final Clock clock;
-    private final RunViews runs;
+    private final ClockWatch clocks;
+    private final String name;
+    private final String version;
 
     StatusViews(
-            Coordinator coordinator,
+            StateReader state,
+            ClusterConfig config,
+            ClusterRecipes revisions,
+            AgentRegistry agents,
+            Members members,
+            Journal journal,
+            SilentAgents silentAgents,
+            ModuleWatch moduleWatch,
             CoordinatorViews coordinators,
+            RunViews runs,
             Forecasts forecasts,
             Clock clock,
+            ClockWatch clocks,
             String name,
             String version) {
-        this.coordinator = coordinator;
-        this.name = name;
-        this.version = version;
-        this.runs = new RunViews(coordinator, clock);
+        this.state = state;
+        this.config = config;
+        this.revisions = revisions;
+        this.agents = agents;
+        this.members = members;
+        this.journal = journal;
+        this.silentAgents = silentAgents;
+        this.moduleWatch = moduleWatch;
         this.coordinators = coordinators;
+        this.runs = runs;
         this.forecasts = forecasts;
         this.clock = clock;
+        this.clocks = clocks;
+        this.name = name;
+        this.version = version;
     }
 
     /** {@code confirmed}: a majority has confirmed that nothing is missing. */
@@ -62,33 +96,33 @@ final class StatusViews {
         Status.Builder b = Status.newBuilder()
                 .setCoordinator(name)
                 .setVersion(version)
-                .setLeader(coordinator.leader())
-                .setLeaderName(coordinator.leaderName())
-                .setTerm(coordinator.term())
-                .setCommittedIndex(coordinator.committedIndex())
+                .setLeader(members.leads())
+                .setLeaderName(members.leaderName())
+                .setTerm(journal.term())
+                .setCommittedIndex(journal.committedIndex())
                 .setMayBeOld(!confirmed);
-        coordinator.inventory().clusters().forEach(c -> b.addClusters(cluster(c)));
+        config.inventory().clusters().forEach(c -> b.addClusters(cluster(c)));
         b.addAllCoordinators(coordinators.all());
         calendar(b);
-        coordinator.state().runs().unfinished().forEach(r -> b.addRuns(runs.brief(r)));
+        state.get().runs().unfinished().forEach(r -> b.addRuns(runs.brief(r)));
         return b.build();
     }
 
     /** What stops more than one cluster. Only the leader hears the agents' clocks, and only its own one matters. */
     private void calendar(Status.Builder b) {
-        Calendar calendar = coordinator.state().calendar();
+        Calendar calendar = state.get().calendar();
         calendar.standstill().ifPresent(s -> b.setStandstill(CalendarViews.standstill(s)));
         b.addAllFreezes(CalendarViews.freezes(calendar, f -> f.covers(clock.now())));
-        if (coordinator.leader()) {
-            b.setClockProblem(coordinator.clocks().problem().orElse(""));
+        if (members.leads()) {
+            b.setClockProblem(clocks.problem().orElse(""));
         }
     }
 
     private Cluster cluster(Inventory.Cluster c) {
-        List<LiveNode> live = c.nodeNames().stream().map(coordinator::node).toList();
+        List<LiveNode> live = c.nodeNames().stream().map(agents::node).toList();
         TreeSet<Version> versions = new TreeSet<>();
         live.forEach(n -> n.observation().flatMap(NodeObservation::version).ifPresent(versions::add));
-        ModuleEnds modules = new ModuleEnds(coordinator, c);
+        ModuleEnds modules = new ModuleEnds(state, moduleWatch, c);
         Cluster.Builder b = Cluster.newBuilder()
                 .setName(c.name())
                 .setRecipe(c.recipe())
@@ -103,7 +137,7 @@ final class StatusViews {
                         .filter(n ->
                                 recorded(n).filter(r -> !r.drift().isEmpty()).isPresent())
                         .count());
-        coordinator.state().active(c.name()).ifPresent(r -> {
+        state.get().active(c.name()).ifPresent(r -> {
             b.setActiveRollout(r.id())
                     .setActiveRolloutState(r.status().label())
                     .setGoingBack(Deeds.sentence(r))
@@ -123,20 +157,19 @@ final class StatusViews {
 
     /** A person may have put all on one version since. */
     private Optional<MixedVersions> mixed(Inventory.Cluster c, int versions) {
-        boolean now = versions > 1 || coordinator.state().active(c.name()).isPresent();
-        return MixedVersions.of(coordinator.state(), c.name()).filter(m -> now);
+        boolean now = versions > 1 || state.get().active(c.name()).isPresent();
+        return MixedVersions.of(state.get(), c.name()).filter(m -> now);
     }
 
     private List<String> alarms(RolloutState r) {
         Stream<String> stall = Stall.of(r, clock.now())
                 .map(s -> Stall.CODE + ": " + s.subject() + " should have ended by " + s.since() + "; likely cause: "
-                        + s.cause(r, n -> coordinator.node(n).connected()))
+                        + s.cause(r, n -> agents.node(n).connected()))
                 .stream();
         Stream<String> calendar = Stream.of(forecasts.of(r).alarm())
                 .filter(alarm -> !alarm.isEmpty())
                 .map(alarm -> Forecasts.NEVER_FITS + ": " + alarm);
-        Stream<String> silent =
-                coordinator.silentAgents().of(r.id()).stream().map(sentence -> Why.AGENT_SILENT + ": " + sentence);
+        Stream<String> silent = silentAgents.of(r.id()).stream().map(sentence -> Why.AGENT_SILENT + ": " + sentence);
         return Stream.of(silent, stall, calendar, Oversights.alarms(r).stream())
                 .flatMap(alarms -> alarms)
                 .toList();
@@ -145,14 +178,14 @@ final class StatusViews {
     NodeList nodes(List<Inventory.Cluster> clusters) {
         NodeList.Builder b = NodeList.newBuilder();
         clusters.forEach(c -> {
-            ModuleEnds modules = new ModuleEnds(coordinator, c);
+            ModuleEnds modules = new ModuleEnds(state, moduleWatch, c);
             c.nodes().forEach(n -> b.addNodes(node(c, n, modules)));
         });
         return b.build();
     }
 
     private ClusterFacts facts() {
-        return coordinator.state().clusterFacts();
+        return state.get().clusterFacts();
     }
 
     private Optional<RecordedNode> recorded(String node) {
@@ -160,7 +193,7 @@ final class StatusViews {
     }
 
     private Node node(Inventory.Cluster c, Inventory.Node n, ModuleEnds modules) {
-        LiveNode live = coordinator.node(n.name());
+        LiveNode live = agents.node(n.name());
         Node.Builder b = Node.newBuilder()
                 .setCluster(c.name())
                 .setName(n.name())
@@ -183,7 +216,7 @@ final class StatusViews {
                         .addAllMembers(o.members().orElse(List.of()))
                         .setDiskFreeBytes(o.diskFreeBytes())
                         .addAllProblems(o.problems()));
-        if (!coordinator.revisions().sharesRevision(c, n.name())) {
+        if (!revisions.sharesRevision(c, n.name())) {
             b.addProblems("its recipe " + live.recipe() + " differs from the coordinator's");
         }
         facts().leftOver(c.name()).stream()
@@ -193,10 +226,10 @@ final class StatusViews {
             b.addAllDrift(r.drift());
             r.driftSince().ifPresent(t -> b.setDriftSince(Times.timestamp(t)));
         });
-        if (coordinator.state().active(c.name()).isEmpty()) {
+        if (state.get().active(c.name()).isEmpty()) {
             alone(c, n.name()).ifPresent(b::addProblems);
         }
-        coordinator.state().active(c.name()).ifPresent(r -> b.setPhase(phase(r, n.name())));
+        state.get().active(c.name()).ifPresent(r -> b.setPhase(phase(r, n.name())));
         return b.build();
     }
 
@@ -212,18 +245,17 @@ final class StatusViews {
     private SortedMap<String, NodeObservation> seen(Inventory.Cluster c) {
         SortedMap<String, NodeObservation> seen = new TreeMap<>();
         for (String n : c.nodeNames()) {
-            LiveNode live = coordinator.node(n);
+            LiveNode live = agents.node(n);
             live.observation().filter(o -> live.connected()).ifPresent(o -> seen.put(n, o));
         }
         return seen;
     }
 
     private boolean serving(Inventory.Cluster c, String node) {
-        LiveNode live = coordinator.node(node);
+        LiveNode live = agents.node(node);
         return live.connected()
                 && live.observation().filter(NodeObservation::healthy).isPresent()
-                && coordinator
-                        .state()
+                && state.get()
                         .active(c.name())
                         .filter(r -> r.facts().outOfService().contains(node))
                         .isEmpty()
@@ -268,18 +300,18 @@ final class StatusViews {
 
     /** Why a node is as it is, outside of what a rollout does with it. */
     Explanation explainNode(Inventory.Cluster c, String node, Instant now) {
-        Optional<RolloutState> active = coordinator.state().active(c.name());
+        Optional<RolloutState> active = state.get().active(c.name());
         if (active.isPresent()) {
             return RolloutViews.explanation(
                     node,
                     active.get(),
-                    coordinator.state().calendar(),
-                    n -> coordinator.node(n).connected(),
+                    state.get().calendar(),
+                    n -> agents.node(n).connected(),
                     now);
         }
-        LiveNode live = coordinator.node(node);
+        LiveNode live = agents.node(node);
         Explanation.Builder b = Explanation.newBuilder().setSubject(node).setNode(node);
-        ModuleEnds modules = new ModuleEnds(coordinator, c);
+        ModuleEnds modules = new ModuleEnds(state, moduleWatch, c);
         if (!live.connected()) {
             live.lastSeen().ifPresent(t -> b.setSince(Times.timestamp(t)));
             modules.stale(node).ifPresent(s -> b.addEvidence(s.sentence(node)));
@@ -306,8 +338,7 @@ final class StatusViews {
                     .addEvidence(alone.get())
                     .build();
         }
-        Optional<OpenEnds> open =
-                OpenEnds.of(coordinator.state(), c.name(), node).or(() -> modules.of(node));
+        Optional<OpenEnds> open = OpenEnds.of(state.get(), c.name(), node).or(() -> modules.of(node));
         if (serving && open.isPresent()) {
             return open.get().explain(b.setState("serving")).build();
         }

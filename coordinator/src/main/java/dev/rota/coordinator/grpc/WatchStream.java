@@ -2,45 +2,38 @@ package dev.rota.coordinator.grpc;
 
 import dev.rota.coordinator.rollout.CoordinatorState;
 import dev.rota.coordinator.rollout.RolloutState;
-import dev.rota.coordinator.runtime.Coordinator;
-import dev.rota.coordinator.runtime.Refusal;
-import io.grpc.StatusRuntimeException;
-import io.grpc.stub.ServerCallStreamObserver;
+import dev.rota.coordinator.runtime.Futures;
+import dev.rota.coordinator.runtime.Handover;
+import dev.rota.coordinator.runtime.Members;
+import dev.rota.coordinator.runtime.Reads;
+import dev.rota.coordinator.runtime.StateReader;
+import dev.rota.coordinator.runtime.Watchers;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Feeds one watcher: sends what is newest whenever what is followed has changed and the watcher can take it, so a slow one misses
- * intermediate states but never holds anything up. Ends with what is followed, or as soon as this coordinator does not lead any more:
- * then the watcher is sent to the leader.
- *
- * @param <T> what is followed
+ * Streams the committed state of a rollout or run to subscribers. A slow subscriber misses intermediate states and delays nobody. A stream
+ * ends with its subject, or with a redirect when this coordinator loses the leadership. Thread-safe.
  */
-final class WatchStream<T> {
-    private final Coordinator coordinator;
-    private final Followed<T> followed;
-    private final Predicate<T> send;
-    private final ServerCallStreamObserver<?> call;
+final class WatchStream {
+    private final StateReader state;
+    private final Reads reads;
+    private final Members members;
+    private final Watchers watchers;
+    private final Handover handover;
     private final Executor executor;
-    private final AtomicBoolean scheduled = new AtomicBoolean();
-    private final AtomicBoolean over = new AtomicBoolean();
-    private volatile @Nullable String id;
-    private volatile @Nullable Throwable failure;
 
-    /** {@code send} sends what is new and answers whether it sent all there is to send. */
-    private WatchStream(
-            Coordinator coordinator,
-            Followed<T> followed,
-            Predicate<T> send,
-            ServerCallStreamObserver<?> call,
-            Executor executor) {
-        this.coordinator = coordinator;
-        this.followed = followed;
-        this.send = send;
-        this.call = call;
+    WatchStream(
+            StateReader state, Reads reads, Members members, Watchers watchers, Handover handover, Executor executor) {
+        this.state = state;
+        this.reads = reads;
+        this.members = members;
+        this.watchers = watchers;
+        this.handover = handover;
         this.executor = executor;
     }
 
@@ -77,44 +70,33 @@ final class WatchStream<T> {
         }
     };
 
-    /** Which one to watch, once the state may be shown. */
-    interface Subject {
-        String id() throws Refusal;
+    /**
+     * Starts a stream.
+     *
+     * @param subject resolves the id to follow, after the read barrier
+     * @param send sends what is new and says whether that was all
+     */
+    <T> Subscription start(
+            Followed<T> followed, Futures.Refusable<String> subject, Predicate<T> send, Subscriber<?> subscriber) {
+        Feed<T> feed = new Feed<>(followed, send, subscriber);
+        AutoCloseable changes = watchers.watch(feed::changed);
+        AutoCloseable losses = handover.onLoss(() -> feed.fail(members.notLeader()));
+        var unused = feed.completion.whenComplete((done, failure) -> close(changes, losses));
+        var unusedStart = reads.fresh()
+                .thenApply(done -> Futures.unchecked(subject))
+                .whenComplete((id, failure) -> {
+                    if (failure == null) {
+                        feed.id = id;
+                        feed.wake();
+                    } else {
+                        feed.fail(failure);
+                    }
+                });
+        return new Subscription(feed.completion, feed::wake);
     }
 
-    static <T> void start(
-            Coordinator coordinator,
-            Followed<T> followed,
-            Subject subject,
-            Predicate<T> send,
-            ServerCallStreamObserver<?> call,
-            Executor executor) {
-        WatchStream<T> s = new WatchStream<>(coordinator, followed, send, call, executor);
-        AutoCloseable changes = coordinator.watchers().watch(s::changed);
-        AutoCloseable losses = coordinator.handover().onLoss(s::lost);
-        call.setOnCancelHandler(() -> s.close(changes, losses));
-        call.setOnCloseHandler(() -> s.close(changes, losses));
-        call.setOnReadyHandler(s::wake);
-        var unused = coordinator.reads().fresh().whenComplete((done, refused) -> s.begin(subject, refused));
-    }
+    private static void close(AutoCloseable... registrations) {
 
-    private void begin(Subject subject, @Nullable Throwable refused) {
-        try {
-            if (refused == null) {
-                id = subject.id();
-            } else {
-                failure = Answers.failed(refused);
-            }
-        } catch (Refusal e) {
-            failure = Answers.refused(e);
-        } catch (StatusRuntimeException e) {
-            failure = e;
-        }
-        wake();
-    }
-
-    private void close(AutoCloseable... registrations) {
-        over.set(true);
         for (AutoCloseable registration : registrations) {
             try {
                 registration.close();
@@ -124,42 +106,59 @@ final class WatchStream<T> {
         }
     }
 
-    private void changed(String what) {
-        String own = id;
-        if (own != null && followed.touchedBy(own, what)) {
+    private final class Feed<T> {
+        private final CompletableFuture<Void> completion = new CompletableFuture<>();
+        private final AtomicBoolean scheduled = new AtomicBoolean();
+        private volatile @Nullable String id;
+        private volatile @Nullable Throwable failure;
+        private final Followed<T> followed;
+        private final Predicate<T> send;
+        private final Subscriber<?> subscriber;
+
+        Feed(Followed<T> followed, Predicate<T> send, Subscriber<?> subscriber) {
+            this.followed = followed;
+            this.send = send;
+            this.subscriber = subscriber;
+        }
+
+        private void changed(String what) {
+            String own = id;
+            if (own != null && followed.touchedBy(own, what)) {
+                wake();
+            }
+        }
+
+        private void fail(Throwable cause) {
+            failure = cause;
             wake();
         }
-    }
 
-    private void lost() {
-        failure = Answers.refused(coordinator.members().notLeader());
-        wake();
-    }
+        private void wake() {
+            if (!completion.isDone() && scheduled.compareAndSet(false, true)) {
+                executor.execute(this::deliver);
+            }
+        }
 
-    private void wake() {
-        if (!over.get() && scheduled.compareAndSet(false, true)) {
-            executor.execute(this::deliver);
-        }
-    }
-
-    private synchronized void deliver() {
-        scheduled.set(false);
-        Throwable end = failure;
-        if (end != null && over.compareAndSet(false, true)) {
-            call.onError(end);
-            return;
-        }
-        String own = id;
-        if (own == null || over.get() || !call.isReady()) {
-            return;
-        }
-        Optional<T> state = followed.now(coordinator.state(), own);
-        boolean all = state.isEmpty() || send.test(state.get());
-        boolean ended = state.isEmpty() || followed.ended(state.get());
-        if (all && ended && over.compareAndSet(false, true)) {
-            call.onCompleted();
-        } else if (!all) {
-            wake();
+        private synchronized void deliver() {
+            scheduled.set(false);
+            Throwable end = failure;
+            if (end != null) {
+                completion.completeExceptionally(end);
+            }
+            String own = id;
+            if (own == null || completion.isDone() || !subscriber.ready()) {
+                return;
+            }
+            try {
+                Optional<T> now = followed.now(state.get(), own);
+                if (now.isPresent() && !send.test(now.get())) {
+                    wake();
+                } else if (now.isEmpty() || followed.ended(now.get())) {
+                    completion.complete(null);
+                }
+            } catch (RuntimeException e) {
+                completion.completeExceptionally(e);
+            }
         }
     }
 }

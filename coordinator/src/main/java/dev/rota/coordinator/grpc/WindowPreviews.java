@@ -5,8 +5,8 @@ import dev.rota.coordinator.domain.Calendar;
 import dev.rota.coordinator.domain.Plan;
 import dev.rota.coordinator.domain.Window;
 import dev.rota.coordinator.rollout.RolloutState;
-import dev.rota.coordinator.runtime.Coordinator;
 import dev.rota.coordinator.runtime.Forecasts;
+import dev.rota.coordinator.runtime.StateReader;
 import dev.rota.coordinator.window.Forecast;
 import dev.rota.coordinator.window.Preview;
 import dev.rota.wire.operator.v1.PreviewedOpening;
@@ -19,11 +19,12 @@ import java.util.Optional;
 
 /** The next openings of windows, with what would be done in them. */
 final class WindowPreviews {
-    private final Coordinator coordinator;
+
+    private final StateReader state;
     private final Forecasts forecasts;
 
-    WindowPreviews(Coordinator coordinator, Forecasts forecasts) {
-        this.coordinator = coordinator;
+    WindowPreviews(StateReader state, Forecasts forecasts) {
+        this.state = state;
         this.forecasts = forecasts;
     }
 
@@ -36,7 +37,7 @@ final class WindowPreviews {
      * @param cluster the only one that matters; empty: all
      */
     WindowPreview of(Calendar calendar, Collection<Window> windows, Optional<String> cluster, int count, Instant now) {
-        List<Planned> planned = coordinator.state().inOrder().stream()
+        List<Planned> planned = state.get().inOrder().stream()
                 .filter(r -> !r.status().ended()
                         && cluster.filter(c -> !c.equals(r.plan().cluster())).isEmpty())
                 .map(r -> new Planned(r, forecasts.of(r, calendar)))

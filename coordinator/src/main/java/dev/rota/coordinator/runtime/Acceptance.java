@@ -3,7 +3,7 @@ package dev.rota.coordinator.runtime;
 import dev.rota.coordinator.domain.Inventory;
 import dev.rota.coordinator.domain.NodeObservation;
 import dev.rota.coordinator.domain.RecordedNode;
-import dev.rota.coordinator.port.JournalException;
+import dev.rota.coordinator.port.Clock;
 import dev.rota.coordinator.rollout.Drift;
 import dev.rota.coordinator.rollout.Entry;
 import dev.rota.coordinator.runtime.Refusal.Kind;
@@ -21,15 +21,29 @@ import org.slf4j.LoggerFactory;
 public final class Acceptance {
     private static final Logger LOG = LoggerFactory.getLogger(Acceptance.class);
 
-    private final Coordinator coordinator;
+    private final StateReader state;
+    private final ClusterConfig config;
+    private final AgentRegistry agents;
+    private final Proposer proposer;
+    private final ClusterObserver observer;
     private final Hindrances hindrances;
-    private final LoopTasks tasks;
+    private final Clock clock;
 
-    /** Creates it. */
-    public Acceptance(Coordinator coordinator) {
-        this.coordinator = coordinator;
-        this.hindrances = new Hindrances(coordinator);
-        this.tasks = new LoopTasks(coordinator);
+    Acceptance(
+            StateReader state,
+            ClusterConfig config,
+            AgentRegistry agents,
+            Proposer proposer,
+            ClusterObserver observer,
+            Hindrances hindrances,
+            Clock clock) {
+        this.state = state;
+        this.config = config;
+        this.agents = agents;
+        this.proposer = proposer;
+        this.observer = observer;
+        this.hindrances = hindrances;
+        this.clock = clock;
     }
 
     /**
@@ -38,27 +52,22 @@ public final class Acceptance {
      * @param subject a node, or a cluster for all its nodes
      */
     public CompletableFuture<Inventory.Cluster> accept(String subject, String reason, String by) {
-        return tasks.onLoop(answer -> {
-            Optional<Inventory.Cluster> ofNode = coordinator.inventory().clusterOf(subject);
+        return proposer.prepare(Optional::empty, () -> {
+            Optional<Inventory.Cluster> ofNode = config.inventory().clusterOf(subject);
             Inventory.Cluster cluster = ofNode.isPresent() ? ofNode.get() : cluster(subject);
             hindrances.notBusy(cluster.name());
             List<String> nodes = ofNode.isPresent() ? List.of(subject) : cluster.nodeNames();
-            coordinator
-                    .looks()
-                    .start(
-                            nodes,
-                            false,
-                            view -> tasks.attempt(answer, done -> {
-                                hindrances.notBusy(cluster.name());
-                                record(nodes, view, reason, by);
-                                done.complete(cluster);
-                            }));
+            return () -> observer.observe(nodes)
+                    .thenCompose(view -> proposer.submit(() -> {
+                        hindrances.notBusy(cluster.name());
+                        record(nodes, view, reason, by);
+                        return cluster;
+                    }));
         });
     }
 
     private Inventory.Cluster cluster(String subject) throws Refusal {
-        return coordinator
-                .inventory()
+        return config.inventory()
                 .cluster(subject)
                 .orElseThrow(() -> new Refusal(
                         Kind.NOT_FOUND,
@@ -67,8 +76,8 @@ public final class Acceptance {
     }
 
     private void record(List<String> nodes, Map<String, NodeObservation> view, String reason, String by)
-            throws Refusal, JournalException {
-        Instant now = coordinator.clock().now();
+            throws Refusal {
+        Instant now = clock.now();
         SortedMap<String, RecordedNode> recorded = new TreeMap<>();
         for (String n : nodes) {
             NodeObservation o = view.get(n);
@@ -80,9 +89,9 @@ public final class Acceptance {
                                 + (o == null ? "its agent does not answer" : "the product does not say its version")
                                 + "; start it, then again");
             }
-            recorded.put(n, Drift.record(o, coordinator.node(n).recipeDigest(), now, by, reason));
+            recorded.put(n, Drift.record(o, agents.node(n).recipeDigest(), now, by, reason));
         }
-        tasks.commit(new Entry.NodesRecorded(coordinator.state().inventory(), recorded));
-        LOG.info("{} accepts what {} run: {}", by, nodes, reason);
+        proposer.propose(new Entry.NodesRecorded(state.get().inventory(), recorded));
+        proposer.onCommit(() -> LOG.info("{} accepts what {} run: {}", by, nodes, reason));
     }
 }

@@ -3,6 +3,8 @@ package dev.rota.coordinator.runtime;
 import dev.rota.coordinator.domain.Admission;
 import dev.rota.coordinator.domain.Calendar;
 import dev.rota.coordinator.domain.Plan;
+import dev.rota.coordinator.port.Clock;
+import dev.rota.coordinator.rollout.CoordinatorState;
 import dev.rota.coordinator.rollout.Event;
 import dev.rota.coordinator.rollout.RolloutState;
 import dev.rota.coordinator.window.Timetable;
@@ -22,23 +24,32 @@ import java.util.function.BiConsumer;
  * changed itself, and with every tick, since clocks are set. Used by the loop's thread only.
  */
 final class Admissions {
-    private final Coordinator coordinator;
-    private final ScheduledExecutorService loop;
-    private final BiConsumer<String, Event> propose;
-    private final WaitingPlans waiting;
     private final Map<String, Reading> readings = new HashMap<>();
     private Optional<Alarm> alarm = Optional.empty();
 
-    /**
-     * Creates it.
-     *
-     * @param propose has an event of a rollout committed if it changes the rollout
-     */
-    Admissions(Coordinator coordinator, ScheduledExecutorService loop, BiConsumer<String, Event> propose) {
-        this.coordinator = coordinator;
+    private final StateReader state;
+    private final Proposer proposer;
+    private final Clock clock;
+    private final ClockWatch clocks;
+    private final ScheduledExecutorService loop;
+    private final BiConsumer<String, Event> propose;
+    private final Restriction waiting;
+
+    Admissions(
+            StateReader state,
+            Proposer proposer,
+            Clock clock,
+            ClockWatch clocks,
+            ScheduledExecutorService loop,
+            BiConsumer<String, Event> propose,
+            Restriction waiting) {
+        this.state = state;
+        this.proposer = proposer;
+        this.clock = clock;
+        this.clocks = clocks;
         this.loop = loop;
         this.propose = propose;
-        this.waiting = new WaitingPlans(coordinator);
+        this.waiting = waiting;
     }
 
     /**
@@ -59,22 +70,28 @@ final class Admissions {
         }
     }
 
+    /** A further condition for rollouts that the calendar admits. */
+    interface Restriction {
+        Admission admission(RolloutState rollout, Admission calendar, Instant now);
+    }
+
     private record Alarm(Instant at, ScheduledFuture<?> timer) {}
 
     /** What a plan may do now, if it was applied. */
     Admission of(Plan plan) {
-        Instant now = coordinator.clock().now();
-        return judged(new Timetable(coordinator.state().calendar()).admission(plan, now), Optional.empty());
+        Instant now = clock.now();
+        return judged(new Timetable(state.get().calendar()).admission(plan, now), Optional.empty());
     }
 
     /** Reads it for all rollouts under way; does nothing while this member does not lead. */
     void read() {
-        if (!coordinator.leader()) {
+        Optional<CoordinatorState> tip = proposer.tip();
+        if (tip.isEmpty()) {
             return;
         }
-        Instant now = coordinator.clock().now();
-        Calendar calendar = coordinator.state().calendar();
-        List<RolloutState> active = coordinator.state().rollouts().values().stream()
+        Instant now = clock.now();
+        Calendar calendar = tip.get().calendar();
+        List<RolloutState> active = tip.get().rollouts().values().stream()
                 .filter(r -> !r.status().ended())
                 .toList();
         readings.keySet().retainAll(active.stream().map(RolloutState::id).toList());
@@ -85,7 +102,11 @@ final class Admissions {
                             last != null && last.holds(calendar, now) ? last : Reading.of(calendar, r.plan(), now));
             Admission admission = waiting.admission(
                     r, judged(reading.admission(), r.admission().next()), now);
-            if (!admission.equals(r.admission())) {
+            // A pending calendar change stops rollouts at once, but releases them only when it is committed.
+            boolean premature = admission.open(now)
+                    && !r.admission().open(now)
+                    && !calendar.equals(state.get().calendar());
+            if (!premature && !admission.equals(r.admission())) {
                 propose.accept(r.id(), new Event.Admitted(admission, now));
             }
         }
@@ -102,9 +123,7 @@ final class Admissions {
      */
     private Admission judged(Admission read, Optional<Instant> next) {
         boolean asksTheClock = !read.equals(Admission.FREE) && !read.code().equals(Admission.ALL_HELD);
-        return coordinator
-                .clocks()
-                .problem()
+        return clocks.problem()
                 .filter(p -> asksTheClock)
                 .map(p -> Admission.closed(Admission.CLOCK_SKEW, p, next))
                 .orElse(read);

@@ -36,19 +36,29 @@ public final class ArtifactCare {
     private static final Duration LAST_PAUSE = Duration.ofMinutes(1);
     private static final Logger LOG = LoggerFactory.getLogger(ArtifactCare.class);
 
-    private final Coordinator coordinator;
-    private final ArtifactStore store;
-    private final ArtifactPeers peers;
-    private final Consumer<String> forget;
     private final Map<String, Instant> unwantedSince = new ConcurrentHashMap<>();
     private Set<String> complete = Set.of();
     private @Nullable CoordinatorState seen;
     private Duration pause = FIRST_PAUSE;
     private Instant nextTry = Instant.MIN;
 
-    /** {@code forget} removes bytes unless something refers to them. */
-    public ArtifactCare(Coordinator coordinator, ArtifactStore store, ArtifactPeers peers, Consumer<String> forget) {
-        this.coordinator = coordinator;
+    private final StateReader state;
+    private final Members members;
+    private final Clock clock;
+    private final ArtifactStore store;
+    private final ArtifactPeers peers;
+    private final Consumer<String> forget;
+
+    ArtifactCare(
+            StateReader state,
+            Members members,
+            Clock clock,
+            ArtifactStore store,
+            ArtifactPeers peers,
+            Consumer<String> forget) {
+        this.state = state;
+        this.members = members;
+        this.clock = clock;
         this.store = store;
         this.peers = peers;
         this.forget = forget;
@@ -56,24 +66,24 @@ public final class ArtifactCare {
 
     /** Whether the committed state refers to these bytes. */
     public boolean wanted(String sha256) {
-        return Wanted.by(coordinator.state()).containsKey(sha256);
+        return Wanted.by(state.get()).containsKey(sha256);
     }
 
     /** Another coordinator has had these bytes fetched; they are kept for a while although nothing refers to them yet. */
     public void held(Collection<StoredArtifact> artifacts) {
-        Instant now = clock().now();
+        Instant now = clock.now();
         artifacts.forEach(a -> unwantedSince.put(a.sha256(), now));
     }
 
     /** Fetches what the state has come to refer to, lets go of what it does not any more. */
     public void look() {
-        CoordinatorState state = coordinator.state();
-        Instant now = clock().now();
+        CoordinatorState current = state.get();
+        Instant now = clock.now();
         expire(now);
-        if (state.equals(seen) || now.isBefore(nextTry)) {
+        if (current.equals(seen) || now.isBefore(nextTry)) {
             return;
         }
-        SortedMap<String, StoredArtifact> wanted = Wanted.by(state);
+        SortedMap<String, StoredArtifact> wanted = Wanted.by(current);
         for (String gone : complete) {
             if (!wanted.containsKey(gone)) {
                 unwantedSince.putIfAbsent(gone, now);
@@ -88,7 +98,7 @@ public final class ArtifactCare {
         missing.forEach(a -> kept.remove(a.sha256()));
         complete = kept;
         if (missing.isEmpty()) {
-            seen = state;
+            seen = current;
             pause = FIRST_PAUSE;
         } else {
             nextTry = now.plus(pause);
@@ -134,16 +144,12 @@ public final class ArtifactCare {
 
     /** The leader first: it has received them. */
     private List<String> sources() {
-        Members members = coordinator.members();
+
         String leader = members.leaderName();
         return members.all().stream()
                 .filter(m -> m.connected() && !m.name().equals(members.own()))
                 .map(Member::name)
                 .sorted((a, b) -> Boolean.compare(b.equals(leader), a.equals(leader)))
                 .toList();
-    }
-
-    private Clock clock() {
-        return coordinator.clock();
     }
 }

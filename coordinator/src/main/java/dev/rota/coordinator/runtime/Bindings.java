@@ -20,10 +20,13 @@ import java.util.Optional;
 
 /** Plans that are carried out in a window: what is asked of them before they are kept, and before they begin. */
 final class Bindings {
-    private final Coordinator coordinator;
 
-    Bindings(Coordinator coordinator) {
-        this.coordinator = coordinator;
+    private final StateReader state;
+    private final ClusterRecipes revisions;
+
+    Bindings(StateReader state, ClusterRecipes revisions) {
+        this.state = state;
+        this.revisions = revisions;
     }
 
     /** There is a window of that name; what it is about is looked at when there is a plan. */
@@ -97,16 +100,11 @@ final class Bindings {
         if (asked.isEmpty()) {
             return plan;
         }
-        usable(coordinator.state().calendar(), plan);
-        var longest = Measured.longest(coordinator.state(), cluster, Measured.What.of(plan));
-        var atMost = Allowance.of(plan, coordinator.recipe(cluster), longest);
+        usable(state.get().calendar(), plan);
+        var longest = Measured.longest(state.get(), cluster, Measured.What.of(plan));
+        var atMost = Allowance.of(plan, revisions.product(cluster), longest);
         return plan.with(
                 plan.policy().with(new Binding(asked.get().window(), asked.get().atClose(), atMost)));
-    }
-
-    /** What the calendar lets a rollout of the plan do now. */
-    Admission admission(Plan plan) {
-        return coordinator.admission(plan);
     }
 
     /** Whoever does not want to wait is told when it would begin. What may run before a window opens does not count as a beginning. */

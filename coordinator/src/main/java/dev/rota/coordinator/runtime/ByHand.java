@@ -2,7 +2,6 @@ package dev.rota.coordinator.runtime;
 
 import dev.rota.coordinator.domain.Compensation;
 import dev.rota.coordinator.domain.Inventory;
-import dev.rota.coordinator.port.JournalException;
 import dev.rota.coordinator.rollout.CoordinatorState;
 import dev.rota.coordinator.rollout.Entry;
 import dev.rota.coordinator.rollout.LeftOvers;
@@ -17,13 +16,12 @@ import org.slf4j.LoggerFactory;
 public final class ByHand {
     private static final Logger LOG = LoggerFactory.getLogger(ByHand.class);
 
-    private final Coordinator coordinator;
-    private final LoopTasks tasks;
+    private final StateReader state;
+    private final Proposer proposer;
 
-    /** Creates it. */
-    public ByHand(Coordinator coordinator) {
-        this.coordinator = coordinator;
-        this.tasks = new LoopTasks(coordinator);
+    ByHand(StateReader state, Proposer proposer) {
+        this.state = state;
+        this.proposer = proposer;
     }
 
     /**
@@ -33,19 +31,20 @@ public final class ByHand {
      */
     public CompletableFuture<List<Compensation>> undone(
             String requestId, String cluster, List<String> ids, String reason, String by) {
-        return tasks.onLoop(answer -> {
-            CoordinatorState s = coordinator.state();
+        return proposer.submit(() -> {
+            CoordinatorState s = state.get();
             if (!s.requests().containsKey(requestId)) {
                 check(s, cluster, ids);
                 commit(new Entry.UndoneByHand(requestId, cluster, ids, by, reason));
             }
-            answer.complete(coordinator.state().clusterFacts().leftOver(cluster));
+            return state.get().clusterFacts().leftOver(cluster);
         });
     }
 
-    private void commit(Entry.UndoneByHand entry) throws Refusal, JournalException {
-        tasks.commit(entry);
-        LOG.info("{} says that {} of {} are undone: {}", entry.by(), entry.ids(), entry.cluster(), entry.reason());
+    private void commit(Entry.UndoneByHand entry) throws Refusal {
+        proposer.propose(entry);
+        proposer.onCommit(() -> LOG.info(
+                "{} says that {} of {} are undone: {}", entry.by(), entry.ids(), entry.cluster(), entry.reason()));
     }
 
     private static void check(CoordinatorState s, String cluster, List<String> ids) throws Refusal {

@@ -5,6 +5,7 @@ import dev.rota.coordinator.domain.Calendar;
 import dev.rota.coordinator.domain.Freeze;
 import dev.rota.coordinator.domain.Standstill;
 import dev.rota.coordinator.domain.Window;
+import dev.rota.coordinator.port.Clock;
 import dev.rota.coordinator.rollout.Entry;
 import dev.rota.coordinator.runtime.Refusal.Kind;
 import dev.rota.coordinator.window.Openings;
@@ -24,13 +25,14 @@ public final class CalendarChanges {
     /** What requests that are about everything are remembered for. */
     private static final String ALL = "all";
 
-    private final Coordinator coordinator;
-    private final LoopTasks tasks;
+    private final StateReader state;
+    private final Proposer proposer;
+    private final Clock clock;
 
-    /** Creates it. */
-    public CalendarChanges(Coordinator coordinator) {
-        this.coordinator = coordinator;
-        this.tasks = new LoopTasks(coordinator);
+    CalendarChanges(StateReader state, Proposer proposer, Clock clock) {
+        this.state = state;
+        this.proposer = proposer;
+        this.clock = clock;
     }
 
     /**
@@ -39,18 +41,19 @@ public final class CalendarChanges {
      * @param replace it may take the place of the one with its name, as long as rollouts that are bound to that one can go on
      */
     public CompletableFuture<Window> add(String requestId, Window window, boolean replace) {
-        return tasks.onLoop(answer -> {
+        return proposer.submit(() -> {
             if (!repeated(requestId, window.name())) {
                 Window before = calendar().windows().get(window.name());
                 opens(window);
                 if (before != null && !replace) {
                     throw taken("window", window.name(), before.by());
                 }
-                WindowUse.added(coordinator.state(), window).notUnderWay();
-                tasks.commit(new Entry.WindowAdded(requestId, window));
-                LOG.info("{} {} window {}", window.by(), before == null ? "adds" : "replaces", window.name());
+                WindowUse.added(state.get(), window).notUnderWay();
+                proposer.propose(new Entry.WindowAdded(requestId, window));
+                proposer.onCommit(() ->
+                        LOG.info("{} {} window {}", window.by(), before == null ? "adds" : "replaces", window.name()));
             }
-            answer.complete(calendar().windows().getOrDefault(window.name(), window));
+            return calendar().windows().getOrDefault(window.name(), window);
         });
     }
 
@@ -59,7 +62,7 @@ public final class CalendarChanges {
         if (problem.isPresent()) {
             throw broken(window, problem.get());
         }
-        if (!Openings.after(window, coordinator.clock().now()).hasNext()) {
+        if (!Openings.after(window, clock.now()).hasNext()) {
             throw new Refusal(
                     Kind.USAGE,
                     "WINDOW_OVER",
@@ -88,22 +91,21 @@ public final class CalendarChanges {
      * @param force plans that have not been applied may lose it
      */
     public CompletableFuture<Optional<Window>> removeWindow(String requestId, String name, boolean force, String by) {
-        return tasks.onLoop(answer -> {
+        return proposer.submit(() -> {
             Window before = calendar().windows().get(name);
             if (!repeated(requestId, name)) {
                 if (before == null) {
                     throw noWindow(name, calendar());
                 }
-                WindowUse use = WindowUse.removed(coordinator.state(), name);
+                WindowUse use = WindowUse.removed(state.get(), name);
                 use.notUnderWay();
                 if (!force) {
                     use.notPlanned();
                 }
-                tasks.commit(new Entry.WindowRemoved(
-                        requestId, name, by, coordinator.clock().now()));
-                LOG.info("{} removes window {}", by, name);
+                proposer.propose(new Entry.WindowRemoved(requestId, name, by, clock.now()));
+                proposer.onCommit(() -> LOG.info("{} removes window {}", by, name));
             }
-            answer.complete(Optional.ofNullable(before));
+            return Optional.ofNullable(before);
         });
     }
 
@@ -113,24 +115,24 @@ public final class CalendarChanges {
      * @param replace it may take the place of the one with its name
      */
     public CompletableFuture<Freeze> add(String requestId, Freeze freeze, boolean replace) {
-        return tasks.onLoop(answer -> {
-            String before = coordinator.state().requests().get(requestId);
+        return proposer.submit(() -> {
+            String before = state.get().requests().get(requestId);
             Freeze named = freeze.name().isEmpty() ? named(freeze, before == null ? freeName() : before) : freeze;
             if (!repeated(requestId, named.name())) {
                 Freeze same = calendar().freezes().get(named.name());
                 if (same != null && same.to().isAfter(freeze.at()) && !replace) {
                     throw taken("freeze", named.name(), same.by());
                 }
-                tasks.commit(new Entry.FreezeAdded(requestId, named));
-                LOG.info(
+                proposer.propose(new Entry.FreezeAdded(requestId, named));
+                proposer.onCommit(() -> LOG.info(
                         "{} adds freeze {}, {} to {}: {}",
                         named.by(),
                         named.name(),
                         named.from(),
                         named.to(),
-                        named.reason());
+                        named.reason()));
             }
-            answer.complete(calendar().freezes().getOrDefault(named.name(), named));
+            return calendar().freezes().getOrDefault(named.name(), named);
         });
     }
 
@@ -148,43 +150,40 @@ public final class CalendarChanges {
 
     /** Removes a freeze; answers what it was, or nothing where that was done before. */
     public CompletableFuture<Optional<Freeze>> removeFreeze(String requestId, String name, String by) {
-        return tasks.onLoop(answer -> {
+        return proposer.submit(() -> {
             Freeze before = calendar().freezes().get(name);
             if (!repeated(requestId, name)) {
                 if (before == null) {
                     throw unknown(
                             "freeze", "NO_FREEZE", name, calendar().freezes().keySet());
                 }
-                tasks.commit(new Entry.FreezeRemoved(
-                        requestId, name, by, coordinator.clock().now()));
-                LOG.info("{} removes freeze {}", by, name);
+                proposer.propose(new Entry.FreezeRemoved(requestId, name, by, clock.now()));
+                proposer.onCommit(() -> LOG.info("{} removes freeze {}", by, name));
             }
-            answer.complete(Optional.ofNullable(before));
+            return Optional.ofNullable(before);
         });
     }
 
     /** Has everything stop at its next safe point; again with another reason: that one counts from then on. */
     public CompletableFuture<Calendar> holdAll(String requestId, String reason, String by) {
-        return tasks.onLoop(answer -> {
+        return proposer.submit(() -> {
             if (!repeated(requestId, ALL)) {
-                Standstill still =
-                        new Standstill(reason, by, coordinator.clock().now());
-                tasks.commit(new Entry.AllHeld(requestId, still));
-                LOG.warn("{} has stopped everything: {}", by, reason);
+                Standstill still = new Standstill(reason, by, clock.now());
+                proposer.propose(new Entry.AllHeld(requestId, still));
+                proposer.onCommit(() -> LOG.warn("{} has stopped everything: {}", by, reason));
             }
-            answer.complete(calendar());
+            return calendar();
         });
     }
 
     /** Lets everything go on. */
     public CompletableFuture<Calendar> releaseAll(String requestId, String by) {
-        return tasks.onLoop(answer -> {
+        return proposer.submit(() -> {
             if (!repeated(requestId, ALL)) {
-                tasks.commit(
-                        new Entry.AllReleased(requestId, by, coordinator.clock().now()));
-                LOG.warn("{} lets everything go on", by);
+                proposer.propose(new Entry.AllReleased(requestId, by, clock.now()));
+                proposer.onCommit(() -> LOG.warn("{} lets everything go on", by));
             }
-            answer.complete(calendar());
+            return calendar();
         });
     }
 
@@ -206,8 +205,7 @@ public final class CalendarChanges {
 
     /** Whether the request was carried out before. Its id must not have been used for something else. */
     private boolean repeated(String requestId, String subject) throws Refusal {
-        Optional<String> before =
-                Optional.ofNullable(coordinator.state().requests().get(requestId));
+        Optional<String> before = Optional.ofNullable(state.get().requests().get(requestId));
         if (before.filter(s -> !s.equals(subject)).isPresent()) {
             throw new Refusal(
                     Kind.USAGE,
@@ -219,6 +217,6 @@ public final class CalendarChanges {
     }
 
     private Calendar calendar() {
-        return coordinator.state().calendar();
+        return state.get().calendar();
     }
 }

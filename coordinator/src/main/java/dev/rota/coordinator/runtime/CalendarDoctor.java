@@ -5,6 +5,7 @@ import dev.rota.coordinator.domain.Calendar;
 import dev.rota.coordinator.domain.Inventory;
 import dev.rota.coordinator.domain.Lengths;
 import dev.rota.coordinator.domain.Window;
+import dev.rota.coordinator.port.Clock;
 import dev.rota.coordinator.rollout.RolloutState;
 import dev.rota.coordinator.rollout.RolloutStatus;
 import dev.rota.coordinator.runtime.Doctor.Finding;
@@ -24,19 +25,24 @@ public final class CalendarDoctor {
     /** Why a rollout may wait without an end of its own. */
     private static final Set<String> FOR_A_PERSON = Set.of(Admission.STALE_PLAN, Admission.NO_WINDOW);
 
-    private final Coordinator coordinator;
+    private final StateReader state;
+    private final Members members;
     private final Forecasts forecasts;
+    private final Clock clock;
+    private final ClockWatch clocks;
 
-    /** Creates it. */
-    public CalendarDoctor(Coordinator coordinator, Forecasts forecasts) {
-        this.coordinator = coordinator;
+    CalendarDoctor(StateReader state, Members members, Forecasts forecasts, Clock clock, ClockWatch clocks) {
+        this.state = state;
+        this.members = members;
         this.forecasts = forecasts;
+        this.clock = clock;
+        this.clocks = clocks;
     }
 
     /** What is about no cluster in particular. */
     public List<Finding> general() {
-        Calendar calendar = coordinator.state().calendar();
-        Instant now = coordinator.clock().now();
+        Calendar calendar = state.get().calendar();
+        Instant now = clock.now();
         List<Finding> all = new ArrayList<>();
         calendar.standstill()
                 .filter(s -> s.at().plus(FORGOTTEN).isBefore(now))
@@ -49,16 +55,16 @@ public final class CalendarDoctor {
                         "",
                         "rota hold --release")));
         calendar.windows().values().forEach(w -> window(w, now).ifPresent(all::add));
-        ClockWatch.Verdict clocks = coordinator.clocks().verdict();
-        clocks.own()
+        ClockWatch.Verdict verdict = clocks.verdict();
+        verdict.own()
                 .ifPresent(ahead -> all.add(clock(
                         "",
                         "",
-                        "the clock of coordinator " + coordinator.members().own(),
+                        "the clock of coordinator " + members.own(),
                         ahead,
                         "nothing bound to a window begins")));
-        clocks.jump().ifPresent(j -> all.add(jumped(j)));
-        clocks.others().stream()
+        verdict.jump().ifPresent(j -> all.add(jumped(j)));
+        verdict.others().stream()
                 .filter(o -> !o.agent())
                 .forEach(o -> all.add(clock(
                         "",
@@ -74,7 +80,7 @@ public final class CalendarDoctor {
                 "",
                 "",
                 "CLOCK_JUMPED",
-                "the clock of coordinator " + coordinator.members().own() + " went "
+                "the clock of coordinator " + members.own() + " went "
                         + (jump.by().isNegative() ? "back" : "forward") + " by "
                         + Lengths.text(jump.by().abs()) + " at once; what opened or closed in that time did so unseen",
                 Optional.of(jump.at()),
@@ -110,7 +116,7 @@ public final class CalendarDoctor {
     /** What is about a cluster and its nodes. */
     public List<Finding> cluster(Inventory.Cluster cluster) {
         List<Finding> all = new ArrayList<>();
-        Optional<RolloutState> active = coordinator.state().active(cluster.name());
+        Optional<RolloutState> active = state.get().active(cluster.name());
         active.flatMap(CalendarDoctor::stuck).ifPresent(all::add);
         active.filter(r -> all.isEmpty() && !forecasts.of(r).alarm().isEmpty())
                 .ifPresent(r -> all.add(finding(
@@ -123,7 +129,7 @@ public final class CalendarDoctor {
                         r.id(),
                         "make the window longer (rota windows add NAME --replace), or end it: rota rollouts abort "
                                 + r.id())));
-        coordinator.clocks().verdict().others().stream()
+        clocks.verdict().others().stream()
                 .filter(o -> o.agent() && cluster.nodeNames().contains(o.name()))
                 .forEach(o -> all.add(clock(
                         cluster.name(), o.name(), "the clock of node " + o.name(), o.ahead(), "this stops nothing")));

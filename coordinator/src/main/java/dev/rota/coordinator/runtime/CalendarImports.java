@@ -13,9 +13,11 @@ import dev.rota.coordinator.rollout.CoordinatorState;
 import dev.rota.coordinator.rollout.Entry;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
 import java.util.function.BiFunction;
 import java.util.function.Function;
 import org.slf4j.Logger;
@@ -30,13 +32,14 @@ public final class CalendarImports {
 
     private static final int MAX_CHANGES = Calendar.MAX_WINDOWS + Calendar.MAX_FREEZES;
 
-    private final Coordinator coordinator;
-    private final LoopTasks tasks;
+    private final StateReader state;
+    private final Proposer proposer;
+    private final Executor executor;
 
-    /** Creates it. */
-    public CalendarImports(Coordinator coordinator) {
-        this.coordinator = coordinator;
-        this.tasks = new LoopTasks(coordinator);
+    CalendarImports(StateReader state, Proposer proposer, Executor executor) {
+        this.state = state;
+        this.proposer = proposer;
+        this.executor = executor;
     }
 
     /** Makes windows of its events. */
@@ -61,8 +64,8 @@ public final class CalendarImports {
 
     /** What is under way keeps the windows it needs. */
     private void notInUse(List<Change<Window>> changes) throws Refusal {
-        CoordinatorState state = coordinator.state();
-        SortedMap<String, Window> after = new TreeMap<>(state.calendar().windows());
+        CoordinatorState s = state.get();
+        SortedMap<String, Window> after = new TreeMap<>(s.calendar().windows());
         for (Change<Window> change : changes) {
             Window w = change.what();
             if (change.kind() == Kind.REMOVED) {
@@ -72,7 +75,7 @@ public final class CalendarImports {
             }
         }
         for (Change<Window> change : changes) {
-            new WindowUse(state, change.what().name(), after).notUnderWay();
+            new WindowUse(s, change.what().name(), after).notUnderWay();
         }
     }
 
@@ -87,29 +90,50 @@ public final class CalendarImports {
             BiFunction<Source, Calendar, Difference<T>> compare,
             Check<T> check,
             Function<Change<T>, Entry> entry) {
-        return tasks.onLoop(answer -> {
-            Difference<T> difference = compare.apply(source, coordinator.state().calendar());
-            check.of(difference.changes());
-            List<Entry> entries = new ArrayList<>();
-            for (Change<T> change : difference.changes()) {
-                if (change.kind() != Kind.UNCHANGED) {
-                    // What goes makes room for what comes.
-                    entries.add(change.kind() == Kind.REMOVED ? 0 : entries.size(), entry.apply(change));
-                }
+        // Comparing expands every recurrence rule, so it runs off the loop and is repeated if the calendar changed
+        // meanwhile.
+        return proposer.submit(() -> state.get().calendar())
+                .thenComposeAsync(
+                        calendar -> {
+                            Difference<T> difference = compare.apply(source, calendar);
+                            return proposer.submit(
+                                    () -> calendar.equals(state.get().calendar())
+                                            ? Optional.of(apply(requestId, source, dryRun, difference, check, entry))
+                                            : Optional.<Difference<T>>empty());
+                        },
+                        executor)
+                .thenCompose(applied -> applied.map(CompletableFuture::completedFuture)
+                        .orElseGet(() -> take(requestId, source, dryRun, compare, check, entry)));
+    }
+
+    private <T> Difference<T> apply(
+            String requestId,
+            Source source,
+            boolean dryRun,
+            Difference<T> difference,
+            Check<T> check,
+            Function<Change<T>, Entry> entry)
+            throws Refusal {
+        check.of(difference.changes());
+        List<Entry> entries = new ArrayList<>();
+        for (Change<T> change : difference.changes()) {
+            if (change.kind() != Kind.UNCHANGED) {
+                // What goes makes room for what comes.
+                entries.add(change.kind() == Kind.REMOVED ? 0 : entries.size(), entry.apply(change));
             }
-            if (entries.size() > MAX_CHANGES) {
-                throw new Refusal(
-                        Refusal.Kind.REFUSED,
-                        "TOO_MANY_CHANGES",
-                        "the file would change " + entries.size() + " windows or freezes, and there may be "
-                                + Calendar.MAX_WINDOWS + " and " + Calendar.MAX_FREEZES
-                                + " at all; export the calendar of maintenance alone");
-            }
-            if (!dryRun && !entries.isEmpty()) {
-                tasks.commit(new Entry.CalendarChanged(requestId, entries));
-                LOG.info("{} imports a calendar: {} changes", source.by(), entries.size());
-            }
-            answer.complete(difference);
-        });
+        }
+        if (entries.size() > MAX_CHANGES) {
+            throw new Refusal(
+                    Refusal.Kind.REFUSED,
+                    "TOO_MANY_CHANGES",
+                    "the file would change " + entries.size() + " windows or freezes, and there may be "
+                            + Calendar.MAX_WINDOWS + " and " + Calendar.MAX_FREEZES
+                            + " at all; export the calendar of maintenance alone");
+        }
+        if (!dryRun && !entries.isEmpty()) {
+            proposer.propose(new Entry.CalendarChanged(requestId, entries));
+            proposer.onCommit(() -> LOG.info("{} imports a calendar: {} changes", source.by(), entries.size()));
+        }
+        return difference;
     }
 }

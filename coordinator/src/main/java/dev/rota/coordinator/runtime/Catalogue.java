@@ -7,7 +7,7 @@ import dev.rota.coordinator.notes.text.Note;
 import dev.rota.coordinator.port.ArtifactSpread;
 import dev.rota.coordinator.port.ArtifactStore;
 import dev.rota.coordinator.port.ArtifactStore.StoredArtifact;
-import dev.rota.coordinator.port.JournalException;
+import dev.rota.coordinator.port.Clock;
 import dev.rota.coordinator.rollout.CoordinatorState;
 import dev.rota.coordinator.rollout.Entry;
 import dev.rota.coordinator.rollout.Ledger.Outcome;
@@ -25,6 +25,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Executor;
 import java.util.function.Predicate;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -36,22 +37,32 @@ import org.slf4j.LoggerFactory;
  */
 public final class Catalogue {
     private static final Logger LOG = LoggerFactory.getLogger(Catalogue.class);
-    private static final int NAMED = 5;
+private static final int NAMED = 5;
 
-    private final Coordinator coordinator;
-    private final ArtifactStore store;
-    private final ArtifactSpread spread;
-    private final LoopTasks tasks;
     private final Map<String, NoteIndex> indexes = new ConcurrentHashMap<>();
     /** Archives of modules by digest, and when they came. */
     private final Map<String, Instant> offered = new ConcurrentHashMap<>();
 
-    /** Creates it on a coordinator; {@code spread} brings bytes to the others before they are recorded. */
-    public Catalogue(Coordinator coordinator, ArtifactStore store, ArtifactSpread spread) {
-        this.coordinator = coordinator;
+    private final StateReader state;
+    private final Proposer proposer;
+    private final Executor loop;
+    private final Clock clock;
+    private final ArtifactStore store;
+    private final ArtifactSpread spread;
+
+    Catalogue(
+            StateReader state,
+            Proposer proposer,
+            Executor loop,
+            Clock clock,
+            ArtifactStore store,
+            ArtifactSpread spread) {
+        this.state = state;
+        this.proposer = proposer;
+        this.loop = loop;
+        this.clock = clock;
         this.store = store;
         this.spread = spread;
-        this.tasks = new LoopTasks(coordinator);
     }
 
     /**
@@ -72,21 +83,21 @@ public final class Catalogue {
     }
 
     private CompletableFuture<Release> record(String requestId, Release release) {
-        return tasks.onLoop(answer -> {
+        return proposer.submit(() -> {
             stored(release.artifact().sha256(), release.artifact().fileName());
             try {
-                tasks.commit(new Entry.ReleaseAdded(requestId, release));
+                proposer.propose(new Entry.ReleaseAdded(requestId, release));
             } catch (Refusal e) {
-                dropUnused(List.of(release.artifact().sha256()));
+                proposer.onCommit(() -> dropUnused(List.of(release.artifact().sha256())));
                 throw e;
             }
-            answer.complete(release(release.product(), release.version()));
+            return release(release.product(), release.version());
         });
     }
 
     /** Lets go of bytes that were stored and are not wanted after all, unless something refers to them. */
     public void forget(String sha256) {
-        coordinator.post(() -> dropUnused(List.of(sha256)));
+        loop.execute(() -> dropUnused(List.of(sha256)));
     }
 
     /**
@@ -95,18 +106,22 @@ public final class Catalogue {
      */
     public CompletableFuture<StoredArtifact> offer(StoredArtifact modules) {
         return spread(List.of(modules))
-                .thenCompose(done -> tasks.onLoop(answer -> {
+                .thenCompose(done -> proposer.submit(() -> {
                     stored(modules.sha256(), "the modules");
-                    Instant now = coordinator.clock().now();
-                    List<String> old = offered.entrySet().stream()
-                            .filter(e -> e.getValue().plus(ArtifactCare.GRACE).isBefore(now))
-                            .map(Map.Entry::getKey)
-                            .toList();
-                    old.forEach(offered::remove);
-                    offered.put(modules.sha256(), now);
-                    dropUnused(old);
-                    answer.complete(modules);
+                    proposer.onCommit(() -> keepOffered(modules));
+                    return modules;
                 }));
+    }
+
+    private void keepOffered(StoredArtifact modules) {
+        Instant now = clock.now();
+        List<String> old = offered.entrySet().stream()
+                .filter(e -> e.getValue().plus(ArtifactCare.GRACE).isBefore(now))
+                .map(Map.Entry::getKey)
+                .toList();
+        old.forEach(offered::remove);
+        offered.put(modules.sha256(), now);
+        dropUnused(old);
     }
 
     /** What is stored under a digest. */
@@ -117,25 +132,25 @@ public final class Catalogue {
     /** Withdraws a release. */
     public CompletableFuture<Release> withdraw(
             String requestId, String product, Version version, String reason, String by) {
-        return tasks.onLoop(answer -> {
+        return proposer.submit(() -> {
             release(product, version);
-            tasks.commit(new Entry.ReleaseWithdrawn(
-                    requestId, product, version, reason, by, coordinator.clock().now()));
-            answer.complete(release(product, version));
+            proposer.propose(new Entry.ReleaseWithdrawn(requestId, product, version, reason, by, clock.now()));
+            return release(product, version);
         });
     }
 
     /** Removes a release that nothing needs, and its artifact unless something else refers to it. */
     public CompletableFuture<Removed> remove(String requestId, String product, Version version, String by) {
-        return tasks.onLoop(answer -> {
-            if (!state().requests().containsKey(requestId)) {
-                release(product, version);
-            }
-            String sha256 = tasks.commit(new Entry.ReleaseRemoved(
-                    requestId, product, version, by, coordinator.clock().now()));
-            dropUnused(List.of(sha256));
-            answer.complete(new Removed(sha256, store.find(sha256).isEmpty()));
-        });
+        return proposer.submit(() -> {
+                    if (!state.get().requests().containsKey(requestId)) {
+                        release(product, version);
+                    }
+                    String sha256 =
+                            proposer.propose(new Entry.ReleaseRemoved(requestId, product, version, by, clock.now()));
+                    proposer.onCommit(() -> dropUnused(List.of(sha256)));
+                    return sha256;
+                })
+                .thenApply(sha256 -> new Removed(sha256, store.find(sha256).isEmpty()));
     }
 
     /**
@@ -152,12 +167,12 @@ public final class Catalogue {
     }
 
     private CompletableFuture<Imported> record(String requestId, String product, List<NoteRef> notes, boolean prune) {
-        return tasks.onLoop(answer -> {
+        return proposer.submit(() -> {
             try {
-                answer.complete(recordNotes(requestId, product, notes, prune));
+                return recordNotes(requestId, product, notes, prune);
             } catch (Refusal e) {
                 // Not after a failed commit, which may still come.
-                dropUnused(digests(notes));
+                proposer.onCommit(() -> dropUnused(digests(notes)));
                 throw e;
             }
         });
@@ -172,12 +187,11 @@ public final class Catalogue {
         });
     }
 
-    private Imported recordNotes(String requestId, String product, List<NoteRef> notes, boolean prune)
-            throws Refusal, JournalException {
-        if (state().requests().containsKey(requestId)) {
+    private Imported recordNotes(String requestId, String product, List<NoteRef> notes, boolean prune) throws Refusal {
+        if (state.get().requests().containsKey(requestId)) {
             return new Imported(List.of(), List.of(), List.of(), notes.size());
         }
-        SortedMap<String, NoteRef> before = byPath(state().notes(product));
+        SortedMap<String, NoteRef> before = byPath(state.get().notes(product));
         SortedMap<String, NoteRef> sent = byPath(notes);
         List<NoteRef> changed = sent.values().stream()
                 .filter(n -> !n.equals(before.get(n.path())))
@@ -198,12 +212,12 @@ public final class Catalogue {
             throw new Refusal(Kind.REFUSED, tooMuch.get().code(), tooMuch.get().reason());
         }
         if (!gone.isEmpty()) {
-            tasks.commit(new Entry.NotesRemoved(requestId + "-removed", product, gone));
+            proposer.propose(new Entry.NotesRemoved(requestId + "-removed", product, gone));
         }
         if (!changed.isEmpty()) {
-            tasks.commit(new Entry.NotesImported(requestId, product, changed));
+            proposer.propose(new Entry.NotesImported(requestId, product, changed));
         }
-        dropUnused(digests(before.values()));
+        proposer.onCommit(() -> dropUnused(digests(before.values())));
         return new Imported(
                 paths(changed, path -> !before.containsKey(path)),
                 paths(changed, before::containsKey),
@@ -214,16 +228,15 @@ public final class Catalogue {
     /** Removes stored bytes that nothing refers to: what is left of an upload that was given up. */
     public CompletableFuture<Boolean> forget(Collection<String> digests) {
         List<String> all = List.copyOf(digests);
-        return tasks.onLoop(answer -> {
-            dropUnused(all);
-            answer.complete(true);
+        return proposer.submit(() -> {
+            proposer.onCommit(() -> dropUnused(all));
+            return true;
         });
     }
 
     /** The release of a product. */
     public Release release(String product, Version version) throws Refusal {
-        return release(state(), product, version);
-    }
+        return release(state.get(), product, version); }
 
     static Release release(CoordinatorState state, String product, Version version) throws Refusal {
         Optional<Release> release = state.release(product, version);
@@ -242,21 +255,23 @@ public final class Catalogue {
         return release.get();
     }
 
+
+
     /** All releases of a product, by version. */
     public List<Release> releases(String product) {
-        return state().releasesOf(product);
+        return state.get().releasesOf(product);
     }
 
     /** The bytes of a product's notes. */
     public List<StoredArtifact> noteBytes(String product) {
-        return state().notes(product).stream()
+        return state.get().notes(product).stream()
                 .map(n -> new StoredArtifact(n.sha256(), n.sizeBytes()))
                 .toList();
     }
 
     /** The texts of a product's notes, by path; one that is not stored here or not as it was is unreadable. */
     public List<Note> notes(String product) {
-        return StoredNotes.read(store, state().notes(product));
+        return StoredNotes.read(store, state.get().notes(product));
     }
 
     /** Whether the bytes of a note are in the store as they were. */
@@ -266,7 +281,7 @@ public final class Catalogue {
 
     /** What the notes of a product are about; read once as long as they stay the same and can all be read. */
     public NoteIndex index(String product) {
-        List<NoteRef> refs = state().notes(product);
+        List<NoteRef> refs = state.get().notes(product);
         NoteIndex known = indexes.get(product);
         if (known != null && known.refs().equals(refs)) {
             return known;
@@ -278,10 +293,6 @@ public final class Catalogue {
         return index;
     }
 
-    private CoordinatorState state() {
-        return coordinator.state();
-    }
-
     private void stored(String sha256, String name) throws Refusal {
         if (store.find(sha256).isEmpty()) {
             throw new Refusal(
@@ -291,17 +302,18 @@ public final class Catalogue {
         }
     }
 
-    /** On the loop's thread. */
+    /** Keeps what the committed state or a pending entry refers to. Loop only. */
     private void dropUnused(Collection<String> digests) {
         Set<String> unused = new TreeSet<>(digests);
-        CoordinatorState s = state();
-        s.releases().values().forEach(r -> unused.remove(r.artifact().sha256()));
-        s.notes().values().forEach(notes -> notes.forEach(n -> unused.remove(n.sha256())));
-        s.rollouts().values().stream()
-                .filter(x -> !x.status().ended())
-                .flatMap(x -> x.plan().hops().stream())
-                .forEach(hop -> unused.remove(hop.artifact().sha256()));
-        Wanted.modules(s).forEach(a -> unused.remove(a.sha256()));
+        for (CoordinatorState s : proposer.possibleStates()) {
+            s.releases().values().forEach(r -> unused.remove(r.artifact().sha256()));
+            s.notes().values().forEach(notes -> notes.forEach(n -> unused.remove(n.sha256())));
+            s.rollouts().values().stream()
+                    .filter(x -> !x.status().ended())
+                    .flatMap(x -> x.plan().hops().stream())
+                    .forEach(hop -> unused.remove(hop.artifact().sha256()));
+            Wanted.modules(s).forEach(a -> unused.remove(a.sha256()));
+        }
         for (String sha256 : unused) {
             try {
                 store.remove(sha256);

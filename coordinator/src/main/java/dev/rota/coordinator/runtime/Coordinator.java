@@ -1,90 +1,71 @@
 package dev.rota.coordinator.runtime;
 
-import dev.rota.contract.Recipe;
 import dev.rota.contract.Recipes;
-import dev.rota.coordinator.domain.Admission;
-import dev.rota.coordinator.domain.Calendar;
 import dev.rota.coordinator.domain.Inventory;
-import dev.rota.coordinator.domain.NodeObservation;
-import dev.rota.coordinator.domain.Plan;
+import dev.rota.coordinator.notes.text.Note;
 import dev.rota.coordinator.port.AgentEvents;
 import dev.rota.coordinator.port.AgentLinks;
-import dev.rota.coordinator.port.Check;
-import dev.rota.coordinator.port.CheckAnswer;
+import dev.rota.coordinator.port.ArtifactPeers;
+import dev.rota.coordinator.port.ArtifactSpread;
+import dev.rota.coordinator.port.ArtifactStore;
 import dev.rota.coordinator.port.Clock;
-import dev.rota.coordinator.port.ClusterChecks;
 import dev.rota.coordinator.port.Journal;
 import dev.rota.coordinator.port.JournalException;
-import dev.rota.coordinator.port.NamedCommand;
 import dev.rota.coordinator.port.OutsideWatch;
 import dev.rota.coordinator.port.StepLogs;
 import dev.rota.coordinator.rollout.CoordinatorState;
 import dev.rota.coordinator.rollout.Entry;
-import dev.rota.coordinator.rollout.Event;
 import dev.rota.coordinator.rollout.Ledger;
 import dev.rota.coordinator.rollout.Ledger.Outcome;
 import dev.rota.coordinator.rollout.RolloutState;
-import dev.rota.wire.agent.v1.BackupList;
-import dev.rota.wire.agent.v1.Heartbeat;
-import dev.rota.wire.agent.v1.Hello;
-import dev.rota.wire.agent.v1.ModuleList;
-import dev.rota.wire.agent.v1.Observation;
-import dev.rota.wire.agent.v1.StepProgress;
-import dev.rota.wire.agent.v1.StepResult;
-import java.time.Duration;
-import java.time.Instant;
 import java.util.List;
-import java.util.Map;
-import java.util.Optional;
-import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.Executor;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BiFunction;
 import java.util.function.Consumer;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
+import java.util.function.Function;
+import java.util.function.Supplier;
 
 /**
- * The leader's loop: one thread takes what agents report, what operators ask and what time brings, has the resulting entries
- * committed, and only then lets the {@link Dispatcher} act on them. It does not wait for the commit of what agents and time bring: the
- * next event builds on what the state will be. What an operator asks waits until nothing is under way, and for its own commit.
+ * The composition root of the runtime: constructs the components, connects their callbacks, and starts and stops them. It makes no
+ * decisions. Only wiring code and tests may depend on it.
  */
-public final class Coordinator implements AgentEvents, AutoCloseable {
-    /** How often deadlines are looked at. */
-    static final long TICK_MS = 1000;
-
-    private static final Logger LOG = LoggerFactory.getLogger(Coordinator.class);
-
-    private final ScheduledExecutorService loop;
-    private final Journal journal;
-    private final Inventory inventory;
-    private final Recipes recipes;
+public final class Coordinator implements AutoCloseable {
+    private final StateReader state;
+    private final ClusterConfig config;
     private final ClusterRecipes revisions;
-    private final Clock clock;
-    private final StepLogs logs;
-    private final Replica replica;
-    private final RolloutChanges changes;
+    private final AgentRegistry agents;
+    private final AgentEvents agentEvents;
+    private final Journal journal;
     private final Members members;
+    private final MemberChanges memberChanges;
     private final Reads reads;
-    private final Handover handover = new Handover();
-    private final Looks looks;
-    private final OutsideWatch outside;
-    private final Checks checks;
-    private final Prober prober;
-    private final Dispatcher dispatcher;
-    private final Inquiries inquiries;
-    private final Watchers watchers = new Watchers();
-    private final LiveNodes nodes;
-    private final Results results;
-    private final DriftWatch drift;
-    private final Admissions admissions;
+    private final Handover handover;
+    private final Watchers watchers;
+    private final Notifications notifications;
+    private final Announcements announcements;
+    private final Clock clock;
     private final ClockWatch clocks;
-    /** What else is looked at with every tick while this member leads. */
-    private final List<Runnable> chores = new CopyOnWriteArrayList<>();
-
-    private final Notifications notifications = new Notifications(this);
+    private final StepLogs logs;
+    private final Inquiries inquiries;
     private final ModuleWatch moduleWatch;
     private final SilentAgents silentAgents;
+    private final Forecasts forecasts;
+    private final Hindrances hindrances;
+    private final RolloutCommands rollouts;
+    private final CalendarChanges calendar;
+    private final Repairs repairs;
+    private final ScheduledExecutorService loop;
+    private final Executor post;
+    private final Replica replica;
+    private final Proposer proposer;
+    private final ClusterObserver observer;
+    private final Dispatcher dispatcher;
+    private final Admissions admissions;
+    private final Questions questions;
+    private final LeaderDuties duties;
+    private final Trigger ticks = new Trigger();
 
     /** {@code fatal} is told when the journal has stopped for good: the process must end. */
     public Coordinator(
@@ -117,69 +98,202 @@ public final class Coordinator implements AgentEvents, AutoCloseable {
             ScheduledExecutorService loop,
             BiFunction<CoordinatorState, Entry, Outcome> ledger) {
         this.loop = loop;
+        this.post = task -> Loops.execute(loop, task);
         this.journal = journal;
-        this.inventory = inventory;
-        this.recipes = recipes;
         this.logs = logs;
         this.clock = clock;
-        this.clocks = new ClockWatch(addresses.own(), clock);
-        this.nodes = new LiveNodes(inventory, clock, clocks);
-        this.replica = new Replica(journal, this::leadership, fatal, ledger, notifications::applied);
-        this.changes = new RolloutChanges(replica, this::flush, this::foresaw, this::settle, this::post);
-        this.results = new Results(replica, links, logs, watchers, clock, changes::propose, this::post);
+        this.config = new ClusterConfig(inventory, recipes, outside);
+        this.watchers = new Watchers();
+        this.handover = new Handover();
+        this.notifications = new Notifications(clock);
+
+        Trigger elected = new Trigger();
+        Consumer<Boolean> leadership = handover::changed;
+        this.replica = new Replica(
+                journal,
+                leadership.andThen(notifications::leads).andThen(leads -> elected.run()),
+                fatal,
+                ledger,
+                notifications::applied);
         this.members = new Members(journal, replica::state, replica::featureLevel, addresses);
-        this.members.inventory(addresses.own(), InventoryDigest.of(inventory));
+        members.inventory(addresses.own(), InventoryDigest.of(inventory));
         this.reads = new Reads(journal, members);
-        this.inquiries = new Inquiries(links, loop, replica::term);
-        this.revisions = new ClusterRecipes(recipes, this::node);
-        this.looks = new Looks(links, loop, this::post, node -> inventory
-                .clusterOf(node)
-                .map(c -> revisions.observedWith(c, replica.state().active(c.name()).map(RolloutState::plan)))
-                .orElse(""));
-        this.drift = new DriftWatch(inventory, this::node, recipes);
-        this.admissions = new Admissions(this, loop, changes::propose);
-        this.silentAgents = new SilentAgents(this);
-        eachTick(silentAgents::look);
-        this.moduleWatch = new ModuleWatch(inventory, replica::state, this::node, inquiries, clock);
-        this.outside = outside;
-        this.checks = new Checks(outside.checks(), loop);
-        this.prober = new Prober(checks, outside::of, loop, clock, changes::propose, changes::holds);
+        this.proposer = new Proposer(replica, journal::barrier, loop, members::notLeader);
+        this.state = new StateReader(proposer::visibleState);
+        this.memberChanges = new MemberChanges(state, proposer, members, journal);
+        this.announcements = new Announcements(proposer, clock);
+
+        Checks checks = new Checks(outside.checks(), loop);
+        RolloutChanges probeResults = new RolloutChanges(replica, proposer, id -> false);
+        Prober prober = new Prober(checks, outside::of, loop, clock, probeResults::propose, probeResults::holds);
         Blockers blockers = new Blockers(checks, outside::of, clock);
+        RolloutChanges changes = new RolloutChanges(replica, proposer, prober::flush);
+        this.questions = new Questions(config, checks);
+
+        this.clocks = new ClockWatch(addresses.own(), clock);
+        LiveNodes nodes = new LiveNodes(inventory, clock, clocks);
+        this.agents = nodes::of;
+        ClusterRecipes revisions = new ClusterRecipes(recipes, agents::node);
+        this.revisions = revisions;
+        this.inquiries = new Inquiries(links, loop, replica::term);
+        Supplier<CoordinatorState> committed = replica::state;
+        Looks looks = new Looks(
+                links,
+                loop,
+                post,
+                node -> inventory
+                        .clusterOf(node)
+                        .map(c -> revisions.observedWith(
+                                c, committed.get().active(c.name()).map(RolloutState::plan)))
+                        .orElse(""));
+        this.observer = new ClusterObserver(config, looks, checks, post);
+        Trigger reconcile = new Trigger();
         this.dispatcher = new Dispatcher(
                 links,
-                new Assurance(journal::barrier, this::post),
+                new Assurance(journal::barrier, post::execute),
                 looks,
                 prober,
                 blockers,
                 loop,
                 clock,
                 changes::propose,
-                this::reconcileAll,
+                reconcile,
                 node -> revisions.system(List.of(node)).digest());
+        Results results = new Results(replica, links, logs, watchers, clock, changes::propose, post::execute);
+        this.agentEvents = new AgentInbox(replica, nodes, looks, inquiries, results, dispatcher, reconcile, post);
+        this.silentAgents = new SilentAgents(state, agents, proposer, clock);
+        this.moduleWatch = new ModuleWatch(inventory, replica::state, agents::node, inquiries, clock);
+
+        this.calendar = new CalendarChanges(state, proposer, clock);
+        this.forecasts = new Forecasts(state, clock);
+        this.hindrances = new Hindrances(state, config, revisions, agents, new Staleness(state, config), forecasts);
+        this.admissions = new Admissions(
+                state,
+                proposer,
+                clock,
+                clocks,
+                loop,
+                changes::propose,
+                new WaitingPlans(agents, hindrances)::admission);
+        this.rollouts = new RolloutCommands(
+                state, config, proposer, observer, inquiries, prober, hindrances, admissions, clock);
+        this.repairs = new Repairs(state, config, revisions, proposer, observer, hindrances, rollouts, clock);
+
+        DriftWatch drift = new DriftWatch(inventory, agents::node, recipes);
+        LeaderDuties duties = new LeaderDuties(
+                replica,
+                proposer,
+                changes,
+                dispatcher,
+                admissions,
+                silentAgents,
+                drift,
+                members,
+                watchers,
+                inventory,
+                clock,
+                ticks);
+        this.duties = duties;
+        proposer.subscribe(duties);
+        reconcile.subscribe(duties::reconcileAll);
+        elected.subscribe(() -> Loops.execute(loop, duties::leadershipChanged));
+        ticks.subscribe(moduleWatch::look);
     }
 
-    /** Replays the journal and goes to work. */
+    /** Replays the journal and starts the timers. */
     public void start() throws JournalException {
         journal.start(replica);
         notifications.replayed();
-        post(this::leadershipChanged);
-        var unused =
-                loop.scheduleWithFixedDelay(Loops.guarded(loop, this::tick), TICK_MS, TICK_MS, TimeUnit.MILLISECONDS);
+        post(duties::leadershipChanged);
+        Runnable tick = () -> {
+            clocks.verdict();
+            duties.tick();
+        };
+        var unused = loop.scheduleWithFixedDelay(
+                Loops.guarded(loop, tick), Loops.TICK_MS, Loops.TICK_MS, TimeUnit.MILLISECONDS);
     }
 
-    /** The coordinators. */
-    public Members members() {
-        return members;
+    /** Builds the catalogue; {@code spread} copies bytes to a majority before they are recorded. */
+    public Catalogue newCatalogue(ArtifactStore store, ArtifactSpread spread) {
+        return new Catalogue(state, proposer, post, clock, store, spread);
     }
 
-    /** Says when the committed state may be shown. */
-    public Reads reads() {
-        return reads;
+    /** Builds the reconciler of the artifact store; {@code forget} removes unreferenced bytes. */
+    public ArtifactCare newArtifactCare(ArtifactStore store, ArtifactPeers peers, Consumer<String> forget) {
+        return new ArtifactCare(state, members, clock, store, peers, forget);
     }
 
-    /** Tells when this member does not lead any more. */
-    public Handover handover() {
-        return handover;
+    /** Builds plan creation; a product's {@code notes} are read on {@code planning}. */
+    public Operations newOperations(ArtifactStore store, Function<String, List<Note>> notes, Executor planning) {
+        return new Operations(
+                state,
+                config,
+                revisions,
+                proposer,
+                observer,
+                system -> new Planning(inquiries, system, store::find), hindrances, new Bindings(state, revisions),
+                forecasts,
+                dispatcher::announce,
+                clock,
+                notes,
+                planning);
+    }
+
+    
+
+    /** Builds the commands for scripts. */
+    public Scripts newScripts(Operations operations) {
+        return new Scripts(
+                state,
+                config,
+                revisions,
+                proposer,
+                operations,
+                questions,
+                hindrances,
+                admissions,
+                clock);
+    }
+
+    /** Builds the import of calendar files, which are compared on {@code executor}. */
+    public CalendarImports newCalendarImports(Executor executor) {
+        return new CalendarImports(state, proposer, executor);
+    }
+
+    /** Builds the diagnosis of clusters. */
+    public Doctor newDoctor() {
+        return new Doctor(state, config, agents, silentAgents, moduleWatch, repairs, clock);
+    }
+
+    /** Builds the diagnosis of the calendar and the clocks. */
+    public CalendarDoctor newCalendarDoctor() {
+        return new CalendarDoctor(state, members, forecasts, clock, clocks);
+    }
+
+    /** Builds the command that accepts drift. */
+    public Acceptance newAcceptance() {
+        return new Acceptance(state, config, agents, proposer, observer, hindrances, clock);
+    }
+
+    /** Builds the command that records manual repairs. */
+    public ByHand newByHand() {
+        return new ByHand(state, proposer);
+    }
+
+    /** Runs scripts whenever this member leads, until it is closed. Call once. */
+    public void startScripts(Operations operations) {
+        ScriptRunner runner = new ScriptRunner(
+                state,
+                proposer,
+                post,
+                rollouts,
+                operations,
+                questions,
+                announcements,
+                clock,
+                clocks);
+        ticks.subscribe(runner::look);
+        var unused = watchers.watch(id -> runner.changed());
     }
 
     /** The committed state. */
@@ -187,44 +301,14 @@ public final class Coordinator implements AgentEvents, AutoCloseable {
         return replica.state();
     }
 
-    /** What is known of a node's agent now. */
-    public LiveNode node(String name) {
-        return nodes.of(name);
+    /** Reads the replicated state. */
+    public StateReader stateReader() {
+        return state;
     }
 
-    /** Tells watchers about every change of a rollout. */
-    public Watchers watchers() {
-        return watchers;
-    }
-
-    /** Tells people and programs outside what happens. */
-    public Notifications notifications() {
-        return notifications;
-    }
-
-    /** Whether this member may change anything. */
-    public boolean leader() {
-        return replica.leader();
-    }
-
-    /** Name of the current leader; empty while there is none. */
-    public String leaderName() {
-        return replica.leaderName();
-    }
-
-    /** Index of the last committed entry. */
-    public long committedIndex() {
-        return replica.committedIndex();
-    }
-
-    /** The clusters of the configuration. */
-    public Inventory inventory() {
-        return inventory;
-    }
-
-    /** The recipe of a cluster; the configuration guarantees that there is one. */
-    public Recipe recipe(Inventory.Cluster cluster) {
-        return revisions.product(cluster);
+    /** The configured clusters. */
+    public ClusterConfig config() {
+        return config;
     }
 
     /** Chooses among the revisions of recipes. */
@@ -232,264 +316,117 @@ public final class Coordinator implements AgentEvents, AutoCloseable {
         return revisions;
     }
 
-    /** All recipes. */
-    public Recipes recipes() {
-        return recipes;
+    /** The status of agents. */
+    public AgentRegistry agents() {
+        return agents;
     }
 
-    Clock clock() {
+    /** Receives the messages of agents. */
+    public AgentEvents agentEvents() {
+        return agentEvents;
+    }
+
+    /** The journal. */
+    public Journal journal() {
+        return journal;
+    }
+
+    /** The coordinators. */
+    public Members members() {
+        return members;
+    }
+
+    /** Adds and removes coordinators. */
+    public MemberChanges memberChanges() {
+        return memberChanges;
+    }
+
+    /** The barrier for linearizable reads. */
+    public Reads reads() {
+        return reads;
+    }
+
+    /** Reports the loss of leadership. */
+    public Handover handover() {
+        return handover;
+    }
+
+    /** Reports changes of rollouts and runs. */
+    public Watchers watchers() {
+        return watchers;
+    }
+
+    /** Delivers notifications. */
+    public Notifications notifications() {
+        return notifications;
+    }
+
+    /** Journals announcements. */
+    public Announcements announcements() {
+        return announcements;
+    }
+
+    /** The clock. */
+    public Clock clock() {
         return clock;
     }
 
-    /** How the own clock and the others compare. */
+    /** Detects clock skew. */
     public ClockWatch clocks() {
         return clocks;
     }
 
-    /** Kept output of steps. */
+    /** The output of steps. */
     public StepLogs logs() {
         return logs;
     }
 
-    Looks looks() {
-        return looks;
-    }
-
-    /** Waits until the state holds all that is under way; on the loop's thread. */
-    void awaitQuiet() throws JournalException {
-        replica.awaitQuiet();
-    }
-
-    /** What is configured for watching a cluster from outside. */
-    ClusterChecks outside(String cluster) {
-        return outside.of(cluster);
-    }
-
-    /** What scripts may have run, by name. */
-    Map<String, NamedCommand> commands() {
-        return outside.commands();
-    }
-
-    /** Asks something outside the nodes; answers on the loop's thread. */
-    void ask(Check check, Duration timeout, Consumer<CheckAnswer> answer) {
-        checks.ask(check, timeout, answer);
-    }
-
-    /** Has something done with every tick while this member leads. */
-    void eachTick(Runnable chore) {
-        chores.add(chore);
-    }
-
-    /** Probes a service once; answers on the loop's thread, empty when it is not probed. */
-    void probe(String cluster, Consumer<Optional<CheckAnswer>> answer) {
-        Optional<ClusterChecks.Probe> probe = outside(cluster).probe();
-        if (probe.isPresent()) {
-            checks.ask(probe.get().check(), probe.get().timeout(), a -> answer.accept(Optional.of(a)));
-        } else {
-            answer.accept(Optional.empty());
-        }
-    }
-
-    /** Has what the probe of a rollout saw committed before something else is; whether there was anything, which is under way then. */
-    boolean flush(String rolloutId) {
-        return prober.flush(rolloutId);
-    }
-
-    /** Has an entry committed and waits for it; on the loop's thread. */
-    Outcome commit(Entry entry) throws JournalException {
-        Calendar before = state().calendar();
-        Outcome outcome = replica.propose(entry);
-        if (entry instanceof Entry.RolloutStarted e) {
-            settle(e.rolloutId());
-        } else if (entry instanceof Entry.RolloutChanged e) {
-            settle(e.rolloutId());
-        } else if (outcome instanceof Outcome.Accepted a
-                && (entry instanceof Entry.RunStarted || entry instanceof Entry.RunChanged)) {
-            watchers.changed(a.subject());
-        }
-        admissions.read();
-        if (!state().calendar().equals(before)) {
-            // What is left of them may not fit any more, or fit again.
-            active(s -> watchers.changed(s.id()));
-        }
-        return outcome;
-    }
-
-    /** Has the loop do something; nothing after the coordinator was closed. */
-    void post(Runnable task) {
-        Loops.execute(loop, task);
-    }
-
-    @Override
-    public long term() {
-        return replica.term();
-    }
-
-    @Override
-    public Optional<String> admit(String node, Hello hello) {
-        return nodes.admit(node, hello, replica.term());
-    }
-
-    @Override
-    public void connected(String node, Hello hello) {
-        nodes.connected(node, hello);
-        LOG.info("agent of {} connected", node);
-        post(() -> {
-            dispatcher.connected(node);
-            reconcileAll();
-        });
-    }
-
-    @Override
-    public void disconnected(String node) {
-        nodes.disconnected(node);
-        LOG.info("agent of {} disconnected", node);
-        inquiries.gone(node);
-        post(() -> looks.gone(node));
-    }
-
-    @Override
-    public void heartbeat(String node, Heartbeat h) {
-        nodes.heartbeat(node, h);
-    }
-
-    @Override
-    public void observation(String node, Observation o) {
-        NodeObservation seen = nodes.observed(node, o);
-        if (o.getRequestId() != 0) {
-            looks.answered(o.getRequestId(), seen);
-        }
-    }
-
-    @Override
-    public void progress(String node, StepProgress p) {
-        nodes.seen(node);
-        results.progress(node, p);
-    }
-
-    @Override
-    public void backups(String node, BackupList list) {
-        nodes.seen(node);
-        inquiries.answered(node, list);
-    }
-
-    @Override
-    public void modules(String node, ModuleList list) {
-        nodes.seen(node);
-        inquiries.answered(node, list);
-    }
-
-    /** In what modules are not as they should be. */
-    public ModuleWatch moduleWatch() {
-        return moduleWatch;
-    }
-
-    /** Agents that do not answer while something waits for them. */
-    public SilentAgents silentAgents() {
-        return silentAgents;
-    }
-
-    /** What only the agents know. */
+    /** Queries agents for backups and modules. */
     public Inquiries inquiries() {
         return inquiries;
     }
 
-    @Override
-    public void result(String node, StepResult r) {
-        nodes.seen(node);
-        post(() -> results.report(node, r));
+    /** Detects module drift. */
+    public ModuleWatch moduleWatch() {
+        return moduleWatch;
     }
 
-    /** What the calendar would let a rollout of the plan do now; on the loop's thread. */
-    Admission admission(Plan plan) {
-        return admissions.of(plan);
+    /** Detects agents that vanish during a step. */
+    public SilentAgents silentAgents() {
+        return silentAgents;
     }
 
-    /** Lets the agents know what a plan will need. */
-    void announce(Plan plan) {
-        dispatcher.announce(plan);
+    /** Schedules plans into windows. */
+    public Forecasts forecasts() {
+        return forecasts;
     }
 
-    private void foresaw(RolloutState s) {
-        dispatcher.watch(s);
+    /** The preconditions of plans. */
+    public Hindrances hindrances() {
+        return hindrances;
     }
 
-    private void settle(String rolloutId) {
-        replica.state().rollout(rolloutId).ifPresent(s -> {
-            reconcile(s);
-            watchers.changed(rolloutId);
-        });
+    /** Starts and controls rollouts. */
+    public RolloutCommands rollouts() {
+        return rollouts;
     }
 
-    private void reconcile(RolloutState committed) {
-        dispatcher.reconcile(committed, changes.foreseen(committed.id()).orElse(committed));
+    /** Changes windows, freezes and the global hold. */
+    public CalendarChanges calendar() {
+        return calendar;
     }
 
-    private void leadership(boolean leads) {
-        handover.changed(leads);
-        notifications.leads(leads);
-        post(this::leadershipChanged);
+    /** Undoes what rollouts left over. */
+    public Repairs repairs() {
+        return repairs;
     }
 
-    private void leadershipChanged() {
-        long leads = replica.leadsTerm();
-        if (leads == 0) {
-            dispatcher.stop();
-            admissions.sleep();
-            silentAgents.sleep();
-            return;
-        }
-        dispatcher.lead(leads);
-        replica.raiseFeatureLevel(members);
-        try {
-            awaitQuiet();
-            if (!replica.state().inventory().equals(inventory)) {
-                commit(new Entry.InventoryDeclared(inventory));
-            }
-            Optional<Entry> undeclared = members.undeclared();
-            if (undeclared.isPresent()) {
-                commit(undeclared.get());
-            }
-            admissions.read();
-            reconcileAll();
-        } catch (JournalException e) {
-            LOG.error("cannot take over: {}", e.getMessage());
-        }
+    ClusterObserver observer() {
+        return observer;
     }
 
-    private void tick() {
-        clocks.verdict();
-        if (replica.leader()) {
-            Instant now = clock.now();
-            admissions.read();
-            active(s -> changes.propose(s.id(), new Event.TimePassed(now)));
-            reconcileAll();
-            drift.look(replica.state(), now).ifPresent(this::record);
-            chores.forEach(Runnable::run);
-            moduleWatch.look();
-            replica.raiseFeatureLevel(members);
-        }
-    }
-
-    private void record(Entry entry) {
-        try {
-            commit(entry);
-        } catch (JournalException e) {
-            LOG.error("what the nodes run is not recorded: {}", e.getMessage());
-        }
-    }
-
-    private void reconcileAll() {
-        if (replica.leader()) {
-            active(this::reconcile);
-        }
-    }
-
-    private void active(Consumer<RolloutState> action) {
-        replica.state().rollouts().values().stream()
-                .filter(s -> !s.status().ended())
-                .toList()
-                .forEach(action);
+    void post(Runnable task) {
+        post.execute(task);
     }
 
     @Override

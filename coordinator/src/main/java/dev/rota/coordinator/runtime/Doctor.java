@@ -4,6 +4,7 @@ import dev.rota.coordinator.domain.Compensation;
 import dev.rota.coordinator.domain.Inventory;
 import dev.rota.coordinator.domain.NodeObservation;
 import dev.rota.coordinator.plan.Repair;
+import dev.rota.coordinator.port.Clock;
 import dev.rota.coordinator.rollout.Drift;
 import dev.rota.coordinator.rollout.ModulesLeft;
 import dev.rota.coordinator.rollout.ReloadAnswers;
@@ -21,13 +22,30 @@ import java.util.TreeMap;
 
 /** Finds what a person should look at, in what is committed and in what the agents have said last. */
 public final class Doctor {
-    private final Coordinator coordinator;
-    private final Repairs repairs;
 
-    /** Creates it. */
-    public Doctor(Coordinator coordinator, Repairs repairs) {
-        this.coordinator = coordinator;
+    private final StateReader state;
+    private final ClusterConfig config;
+    private final AgentRegistry agents;
+    private final SilentAgents silentAgents;
+    private final ModuleWatch moduleWatch;
+    private final Repairs repairs;
+    private final Clock clock;
+
+    Doctor(
+            StateReader state,
+            ClusterConfig config,
+            AgentRegistry agents,
+            SilentAgents silentAgents,
+            ModuleWatch moduleWatch,
+            Repairs repairs,
+            Clock clock) {
+        this.state = state;
+        this.config = config;
+        this.agents = agents;
+        this.silentAgents = silentAgents;
+        this.moduleWatch = moduleWatch;
         this.repairs = repairs;
+        this.clock = clock;
     }
 
     /**
@@ -54,9 +72,9 @@ public final class Doctor {
     /** What is wrong with a cluster. */
     public List<Finding> cluster(Inventory.Cluster cluster) {
         List<Finding> all = new ArrayList<>(
-                leftOver(cluster.name(), coordinator.state().clusterFacts().leftOver(cluster.name())));
+                leftOver(cluster.name(), state.get().clusterFacts().leftOver(cluster.name())));
         for (String n : cluster.nodeNames()) {
-            Optional.ofNullable(coordinator.state().clusterFacts().recorded().get(n))
+            Optional.ofNullable(state.get().clusterFacts().recorded().get(n))
                     .filter(r -> !r.drift().isEmpty())
                     .ifPresent(r -> all.add(new Finding(
                             "",
@@ -69,7 +87,7 @@ public final class Doctor {
                             false,
                             "put it right, or if it is as it should be: rota nodes accept " + n + " --reason TEXT")));
         }
-        Optional<RolloutState> active = coordinator.state().active(cluster.name());
+        Optional<RolloutState> active = state.get().active(cluster.name());
         active.flatMap(this::waits).ifPresent(all::add);
         if (active.isEmpty()) {
             all.addAll(modules(cluster));
@@ -83,9 +101,8 @@ public final class Doctor {
 
     /** A rollout that goes on only when somebody does something. What the calendar has to do with it is found with that. */
     private Optional<Finding> waits(RolloutState r) {
-        Why why = Why.explain(
-                r, n -> coordinator.node(n).connected(), coordinator.clock().now());
-        List<String> silent = coordinator.silentAgents().of(r.id());
+        Why why = Why.explain(r, n -> agents.node(n).connected(), clock.now());
+        List<String> silent = silentAgents.of(r.id());
         boolean forAPerson = r.status().waitsSince().isPresent() && !(r.status() instanceof RolloutStatus.Barred);
         if (!forAPerson && silent.isEmpty() && !why.code().equals(Stall.CODE)) {
             return Optional.empty();
@@ -105,7 +122,7 @@ public final class Doctor {
     /** Modules of which nodes run different versions, and those whose files a reload has changed and nobody has proven to run since. */
     private List<Finding> modules(Inventory.Cluster cluster) {
         List<Finding> all = new ArrayList<>();
-        ModuleWatch.Findings found = coordinator.moduleWatch().of(cluster);
+        ModuleWatch.Findings found = moduleWatch.of(cluster);
         found.apart()
                 .forEach(a ->
                         all.add(module(cluster, "", ModulesLeft.DIFFER, a.sentence(), a.reload(), advice(a.reload()))));
@@ -126,7 +143,7 @@ public final class Doctor {
     }
 
     private String advice(String reload) {
-        return ReloadAnswers.advice(coordinator.state(), reload);
+        return ReloadAnswers.advice(state.get(), reload);
     }
 
     private static Finding module(
@@ -136,7 +153,7 @@ public final class Doctor {
 
     /** A node that is not well, of which nothing else is known. */
     private Optional<Finding> down(String cluster, String node) {
-        LiveNode live = coordinator.node(node);
+        LiveNode live = agents.node(node);
         String code = live.connected() ? "NODE_UNHEALTHY" : "AGENT_SILENT";
         String sentence = live.connected()
                 ? live.observation()
@@ -165,15 +182,15 @@ public final class Doctor {
 
     /** What was left over in clusters that are not there any more. */
     public List<Finding> gone() {
-        return coordinator.state().clusterFacts().leftOver().entrySet().stream()
-                .filter(e -> coordinator.inventory().cluster(e.getKey()).isEmpty())
+        return state.get().clusterFacts().leftOver().entrySet().stream()
+                .filter(e -> config.inventory().cluster(e.getKey()).isEmpty())
                 .flatMap(e -> leftOver(e.getKey(), e.getValue()).stream())
                 .toList();
     }
 
     /** What is to be said about each of these. */
     public List<Finding> leftOver(String name, List<Compensation> open) {
-        Optional<Inventory.Cluster> found = coordinator.inventory().cluster(name);
+        Optional<Inventory.Cluster> found = config.inventory().cluster(name);
         if (open.isEmpty() || found.isEmpty()) {
             return open.stream()
                     .map(c -> finding(
@@ -181,7 +198,7 @@ public final class Doctor {
                     .toList();
         }
         Inventory.Cluster cluster = found.get();
-        Optional<RolloutState> active = coordinator.state().active(name);
+        Optional<RolloutState> active = state.get().active(name);
         Repair.Result plan = repairs.plan(cluster, open, view(cluster), "");
         return open.stream()
                 .map(c -> {
@@ -222,7 +239,7 @@ public final class Doctor {
     private SortedMap<String, NodeObservation> view(Inventory.Cluster cluster) {
         SortedMap<String, NodeObservation> view = new TreeMap<>();
         for (String n : cluster.nodeNames()) {
-            LiveNode live = coordinator.node(n);
+            LiveNode live = agents.node(n);
             if (live.connected()) {
                 live.observation().ifPresent(o -> view.put(n, o));
             }

@@ -4,6 +4,7 @@ import dev.rota.coordinator.domain.Binding;
 import dev.rota.coordinator.domain.Calendar;
 import dev.rota.coordinator.domain.Plan;
 import dev.rota.coordinator.plan.Stretch;
+import dev.rota.coordinator.port.Clock;
 import dev.rota.coordinator.rollout.RolloutState;
 import dev.rota.coordinator.rollout.RolloutStatus;
 import dev.rota.coordinator.runtime.Refusal.Kind;
@@ -29,21 +30,23 @@ public final class Forecasts {
     private static final int MOST_KEPT = 500;
     private static final Forecast NOTHING = new Forecast(List.of(), "");
 
-    private final Coordinator coordinator;
     private final Map<Key, Known> known = new ConcurrentHashMap<>();
 
     private record Key(String plan, int fromBatch) {}
 
     private record Known(Calendar calendar, Instant at, Forecast forecast) {}
 
-    /** By the calendar of a coordinator. */
-    public Forecasts(Coordinator coordinator) {
-        this.coordinator = coordinator;
+    private final StateReader state;
+    private final Clock clock;
+
+    Forecasts(StateReader state, Clock clock) {
+        this.state = state;
+        this.clock = clock;
     }
 
     /** Of a whole plan, if it was applied now. */
     public Forecast of(Plan plan) {
-        return of(plan, 0, coordinator.clock().now());
+        return of(plan, 0, clock.now());
     }
 
     /**
@@ -51,13 +54,13 @@ public final class Forecasts {
      * that has ended, and for one that is bound to no window and does not wait for the calendar.
      */
     public Forecast of(RolloutState r) {
-        Rest rest = rest(r, coordinator.clock().now());
+        Rest rest = rest(r, clock.now());
         return asked(r) ? of(r.plan(), rest.batch(), rest.from()) : NOTHING;
     }
 
     /** The same if the calendar was another one. */
     public Forecast of(RolloutState r, Calendar other) {
-        Rest rest = rest(r, coordinator.clock().now());
+        Rest rest = rest(r, clock.now());
         return asked(r) ? worked(other, r.plan(), rest.batch(), rest.from()) : NOTHING;
     }
 
@@ -97,7 +100,7 @@ public final class Forecasts {
     }
 
     private Forecast of(Plan plan, int fromBatch, Instant from) {
-        Calendar calendar = coordinator.state().calendar();
+        Calendar calendar = state.get().calendar();
         Key key = new Key(plan.id(), fromBatch);
         Known before = known.get(key);
         if (before != null

@@ -8,7 +8,6 @@ import dev.rota.coordinator.domain.NodeObservation;
 import dev.rota.coordinator.domain.Plan;
 import dev.rota.coordinator.domain.PlannedHop;
 import dev.rota.coordinator.domain.Release;
-import dev.rota.coordinator.rollout.CoordinatorState;
 import dev.rota.coordinator.rollout.Drift;
 import dev.rota.coordinator.rollout.LeftOvers;
 import dev.rota.coordinator.rollout.RolloutState;
@@ -22,22 +21,34 @@ import java.util.TreeMap;
 
 /** What keeps a plan from being carried out now, or a cluster from being planned for. */
 public final class Hindrances {
-    private final Coordinator coordinator;
+
+    private final StateReader state;
+    private final ClusterConfig config;
+    private final ClusterRecipes revisions;
+    private final AgentRegistry agents;
     private final Staleness staleness;
     private final Forecasts forecasts;
 
-    /** Of the clusters of a coordinator. */
-    public Hindrances(Coordinator coordinator) {
-        this.coordinator = coordinator;
-        this.staleness = new Staleness(coordinator);
-        this.forecasts = new Forecasts(coordinator);
+    Hindrances(
+            StateReader state,
+            ClusterConfig config,
+            ClusterRecipes revisions,
+            AgentRegistry agents,
+            Staleness staleness,
+            Forecasts forecasts) {
+        this.state = state;
+        this.config = config;
+        this.revisions = revisions;
+        this.agents = agents;
+        this.staleness = staleness;
+        this.forecasts = forecasts;
     }
 
     /** What would keep a plan from being applied now, as far as the nodes were seen last; empty when nothing would. */
     public List<Refusal> of(Plan plan) {
         SortedMap<String, NodeObservation> view = new TreeMap<>();
         for (Plan.Member m : plan.members()) {
-            LiveNode live = coordinator.node(m.node());
+            LiveNode live = agents.node(m.node());
             live.observation().filter(o -> live.connected()).ifPresent(o -> view.put(m.node(), o));
         }
         List<Refusal> hindrances = new ArrayList<>();
@@ -76,22 +87,21 @@ public final class Hindrances {
                 () -> notApplied(plan),
                 () -> available(plan),
                 () -> nothingLeftOver(plan),
-                () -> Bindings.usable(state().calendar(), plan),
+                () -> Bindings.usable(state.get().calendar(), plan),
                 () -> fresh(plan, view, modules),
                 () -> noDrift(cluster(plan), view),
                 () -> forecasts.fits(plan));
     }
 
     private Inventory.Cluster cluster(Plan plan) throws Refusal {
-        return coordinator
-                .inventory()
+        return config.inventory()
                 .cluster(plan.cluster())
                 .orElseThrow(() -> stale(plan, "there is no cluster " + plan.cluster() + " any more"));
     }
 
     /** No rollout has come of the plan, and none is under way in its cluster. */
     void notApplied(Plan plan) throws Refusal {
-        for (RolloutState r : state().rollouts().values()) {
+        for (RolloutState r : state.get().rollouts().values()) {
             if (r.plan().id().equals(plan.id())) {
                 throw new Refusal(
                         Kind.REFUSED,
@@ -108,7 +118,7 @@ public final class Hindrances {
 
     /** The nodes are what was recorded. */
     void noDrift(Inventory.Cluster cluster, Map<String, NodeObservation> view) throws Refusal {
-        Optional<String> why = DriftWatch.refusal(state(), cluster, view, coordinator::node, coordinator.recipes());
+        Optional<String> why = DriftWatch.refusal(state.get(), cluster, view, agents::node, config.recipes());
         if (why.isPresent()) {
             throw new Refusal(Kind.REFUSED, Drift.CODE, why.get());
         }
@@ -116,7 +126,7 @@ public final class Hindrances {
 
     /** Nothing that earlier rollouts left over is in the way. */
     void nothingLeftOver(Plan plan) throws Refusal {
-        Optional<String> why = LeftOvers.refusal(state(), plan);
+        Optional<String> why = LeftOvers.refusal(state.get(), plan);
         if (why.isPresent()) {
             throw new Refusal(Kind.REFUSED, LeftOvers.CODE, why.get());
         }
@@ -124,7 +134,7 @@ public final class Hindrances {
 
     /** While a rollout changes a cluster, nothing can be planned on what it looks like. */
     void notBusy(String cluster) throws Refusal {
-        Optional<RolloutState> active = state().active(cluster);
+        Optional<RolloutState> active = state.get().active(cluster);
         if (active.isPresent()) {
             throw new Refusal(
                     Kind.REFUSED,
@@ -158,14 +168,14 @@ public final class Hindrances {
 
     /** The coordinator and the agents have the recipe with that digest. */
     void recipesMatch(Inventory.Cluster cluster, String digest) throws Refusal {
-        Optional<Recipe> revision = coordinator.recipes().find(cluster.recipe(), digest);
+        Optional<Recipe> revision = config.recipes().find(cluster.recipe(), digest);
         if (revision.isEmpty()) {
             throw new Refusal(
                     Kind.REFUSED,
                     Admission.STALE_PLAN,
                     "the coordinator's recipe " + cluster.recipe() + " has changed since; make a new plan");
         }
-        Optional<String> node = coordinator.revisions().lacking(revision.get(), cluster.nodeNames());
+        Optional<String> node = revisions.lacking(revision.get(), cluster.nodeNames());
         if (node.isPresent()) {
             throw new Refusal(
                     Kind.REFUSED,
@@ -196,13 +206,9 @@ public final class Hindrances {
         if (!plan.staysAsItIs()) {
             for (PlannedHop hop : plan.hops()) {
                 if (!hop.usesLocalRelease()) {
-                    notWithdrawn(state().release(plan.product(), hop.to()).orElseThrow());
+                    notWithdrawn(state.get().release(plan.product(), hop.to()).orElseThrow());
                 }
             }
         }
-    }
-
-    private CoordinatorState state() {
-        return coordinator.state();
     }
 }

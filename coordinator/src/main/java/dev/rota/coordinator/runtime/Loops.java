@@ -8,6 +8,9 @@ import org.slf4j.LoggerFactory;
 
 /** Single threads: what belongs to one needs no locks. */
 final class Loops {
+    /** Interval at which the engine checks deadlines. */
+    static final long TICK_MS = 1000;
+
     private static final Logger LOG = LoggerFactory.getLogger(Loops.class);
 
     private Loops() {}

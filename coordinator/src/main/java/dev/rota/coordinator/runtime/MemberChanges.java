@@ -10,7 +10,6 @@ import dev.rota.coordinator.runtime.Refusal.Kind;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
@@ -20,21 +19,24 @@ public final class MemberChanges {
     /** Longest wait for a change to be committed; beyond it the outcome is unknown. */
     private static final long LIMIT_SECONDS = 15;
 
-    private final Coordinator coordinator;
+    private final StateReader state;
+    private final Proposer proposer;
+    private final Members members;
     private final Journal journal;
-    private final LoopTasks tasks;
 
-    /** Creates them on a coordinator. */
-    public MemberChanges(Coordinator coordinator) {
-        this.coordinator = coordinator;
-        this.journal = coordinator.members().journal();
-        this.tasks = new LoopTasks(coordinator);
+    MemberChanges(StateReader state, Proposer proposer, Members members, Journal journal) {
+        this.state = state;
+        this.proposer = proposer;
+        this.members = members;
+        this.journal = journal;
     }
 
     /** Lets a coordinator that is connected vote; nothing happens when it does. */
     public CompletableFuture<Boolean> add(String name) {
-        return tasks.onLoop(answer -> {
-            Optional<Member> member = find(name);
+        return proposer.prepare(Optional::empty, () -> {
+            Optional<Refusal> incompatible = members.incompatibility(name);
+if (incompatible.isPresent()) { throw incompatible.get(); }
+Optional<Member> member = find(name);
             if (member.isEmpty() || !member.get().connected()) {
                 throw new Refusal(
                         member.isEmpty() ? Kind.NOT_FOUND : Kind.REFUSED,
@@ -42,54 +44,43 @@ public final class MemberChanges {
                         "coordinator '" + name + "' is not connected; start it with a configuration that lists all"
                                 + " coordinators, then add it; connected are " + names(connected()));
             }
-            after(journal.addMember(name), answer, () -> answer.complete(true));
+            return () -> bounded(journal.addMember(name));
         });
     }
 
     /** Takes a coordinator's vote away, if the others can do without. */
     public CompletableFuture<Boolean> remove(String requestId, String name) {
-        return tasks.onLoop(answer -> {
-            if (coordinator.state().requests().containsKey(requestId)) {
-                answer.complete(true);
-                return;
-            }
-            if (find(name).isEmpty()) {
-                throw new Refusal(
-                        Kind.NOT_FOUND,
-                        "NO_COORDINATOR",
-                        "there is no coordinator '" + name + "'; there are " + names(journal.members()));
-            }
-            dispensable(name);
-            after(
-                    journal.removeMember(name),
-                    answer,
-                    () -> tasks.attempt(answer, last -> {
-                        // Remembers the request and forgets the address.
-                        tasks.commit(new Entry.CoordinatorDeclared(requestId, name, ""));
-                        last.complete(true);
-                    }));
-        });
+        return proposer.prepare(
+                () -> Optional.ofNullable(state.get().requests().get(requestId)).map(subject -> true), () -> {
+                    if (find(name).isEmpty()) {
+                        throw new Refusal(
+                                Kind.NOT_FOUND,
+                                "NO_COORDINATOR",
+                                "there is no coordinator '" + name + "'; there are " + names(journal.members()));
+                    }
+                    dispensable(name);
+                    return () -> bounded(journal.removeMember(name))
+                            .thenCompose(done -> proposer.submit(() -> {
+                                // Remembers the request and forgets the address.
+                                proposer.propose(new Entry.CoordinatorDeclared(requestId, name, ""));
+                                return true;
+                            }));
+                });
     }
 
     /** Gives the leadership of that term away. Answers whether the term was not over already. */
     public CompletableFuture<Boolean> stepDown(long term) {
-        return tasks.onLoop(answer -> {
-            if (coordinator.term() != term) {
-                answer.complete(false);
-                return;
-            }
+        return proposer.prepare(() -> journal.term() == term ? Optional.empty() : Optional.of(false), () -> {
             List<Member> others = voters().stream()
-                    .filter(m -> m.connected()
-                            && !m.name().equals(coordinator.members().own()))
+                    .filter(m -> m.connected() && !m.name().equals(members.own()))
                     .toList();
             if (others.isEmpty()) {
                 throw new Refusal(
                         Kind.REFUSED,
                         "NO_SUCCESSOR",
-                        "no other coordinator that votes is connected; nobody could take over from "
-                                + coordinator.members().own());
+                        "no other coordinator that votes is connected; nobody could take over from " + members.own());
             }
-            after(journal.stepDown(), answer, () -> answer.complete(false));
+            return () -> bounded(journal.stepDown()).thenApply(done -> false);
         });
     }
 
@@ -100,7 +91,7 @@ public final class MemberChanges {
             throw new Refusal(
                     Kind.REFUSED, "LAST_COORDINATOR", name + " is the last coordinator; nothing would be left");
         }
-        if (name.equals(coordinator.members().own())) {
+        if (name.equals(members.own())) {
             throw new Refusal(
                     Kind.REFUSED,
                     "LEADS",
@@ -119,22 +110,17 @@ public final class MemberChanges {
         }
     }
 
-    /** Goes on, on the loop's thread, once the journal has made the change. */
-    private void after(CompletionStage<Void> change, CompletableFuture<Boolean> answer, Runnable next) {
-        CompletableFuture<Void> bounded = change.<Void>thenApply(done -> null).toCompletableFuture();
-        var unused = bounded.orTimeout(LIMIT_SECONDS, TimeUnit.SECONDS).whenComplete((done, failure) -> {
-            if (failure == null) {
-                coordinator.post(next);
-            } else {
-                answer.completeExceptionally(refusal(failure));
-            }
-        });
+    private CompletableFuture<Boolean> bounded(CompletionStage<Void> change) {
+        return change.thenApply(done -> true)
+                .toCompletableFuture()
+                .orTimeout(LIMIT_SECONDS, TimeUnit.SECONDS)
+                .exceptionallyCompose(failure -> CompletableFuture.failedFuture(refusal(failure)));
     }
 
     private Refusal refusal(Throwable failure) {
-        Throwable cause = failure instanceof CompletionException c && c.getCause() != null ? c.getCause() : failure;
+        Throwable cause = Futures.cause(failure);
         if (cause instanceof NotLeaderException e) {
-            return coordinator.members().notLeader(e);
+            return members.notLeader(e);
         }
         if (cause instanceof JournalException e) {
             return new Refusal(

@@ -1,6 +1,7 @@
 package dev.rota.coordinator.runtime;
 
 import dev.rota.coordinator.domain.NoticeBacklog;
+import dev.rota.coordinator.port.Clock;
 import dev.rota.coordinator.port.Journal.Member;
 import dev.rota.coordinator.port.NoticePeers;
 import java.time.Duration;
@@ -19,28 +20,33 @@ public final class NoticeSharing {
     private static final Duration PAUSE_AFTER_FAILURE = Duration.ofSeconds(30);
     private static final Logger LOG = LoggerFactory.getLogger(NoticeSharing.class);
 
-    private final Coordinator coordinator;
-    private final NoticePeers peers;
     /** What each coordinator knows. */
     private final Map<String, NoticeBacklog> known = new ConcurrentHashMap<>();
 
     private final Map<String, Instant> notBefore = new ConcurrentHashMap<>();
 
+    private final Notifications notifications;
+    private final Members members;
+    private final Clock clock;
+    private final NoticePeers peers;
+
     /** Creates it. */
-    public NoticeSharing(Coordinator coordinator, NoticePeers peers) {
-        this.coordinator = coordinator;
+    public NoticeSharing(Notifications notifications, Members members, Clock clock, NoticePeers peers) {
+        this.notifications = notifications;
+        this.members = members;
+        this.clock = clock;
         this.peers = peers;
     }
 
     /** Tells the others what they do not know yet; does not wait for their answers. */
     public void look() {
-        Optional<NoticeBacklog> backlog = coordinator.notifications().backlog();
-        Members members = coordinator.members();
+        Optional<NoticeBacklog> backlog = notifications.backlog();
+
         if (backlog.isEmpty() || !members.leads()) {
             known.clear();
             return;
         }
-        Instant now = coordinator.clock().now();
+        Instant now = clock.now();
         for (Member other : members.all()) {
             String name = other.name();
             if (!other.connected()) {
@@ -60,7 +66,7 @@ public final class NoticeSharing {
                 known.put(name, backlog);
                 notBefore.remove(name);
             } else {
-                LOG.debug("coordinator {} does not know what is still to be told: {}", name, LoopTasks.reason(failure));
+                LOG.debug("coordinator {} does not know what is still to be told: {}", name, Futures.reason(failure));
             }
         });
     }

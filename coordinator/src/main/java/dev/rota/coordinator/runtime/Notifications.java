@@ -2,6 +2,7 @@ package dev.rota.coordinator.runtime;
 
 import dev.rota.coordinator.domain.Notice;
 import dev.rota.coordinator.domain.NoticeBacklog;
+import dev.rota.coordinator.port.Clock;
 import dev.rota.coordinator.port.Messenger;
 import dev.rota.coordinator.port.NoticeStore;
 import dev.rota.coordinator.port.NoticeStore.Delivery;
@@ -23,14 +24,13 @@ import org.slf4j.LoggerFactory;
 public final class Notifications implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(Notifications.class);
 
-    private final Coordinator coordinator;
-    private final LoopTasks tasks;
     /** Empty: nobody is to be told. */
     private volatile Optional<Couriers> couriers = Optional.empty();
 
-    Notifications(Coordinator coordinator) {
-        this.coordinator = coordinator;
-        this.tasks = new LoopTasks(coordinator);
+    private final Clock clock;
+
+    Notifications(Clock clock) {
+        this.clock = clock;
     }
 
     /** Has these told from now on. To be called before the coordinator starts. */
@@ -41,38 +41,7 @@ public final class Notifications implements AutoCloseable {
     }
 
     void deliver(List<NoticeTarget> targets, Messenger messenger, NoticeStore store, ScheduledExecutorService loop) {
-        couriers = Optional.of(new Couriers(targets, messenger, store, coordinator.clock(), loop));
-    }
-
-    /**
-     * Says something to those who want announcements, and to the coordinator's log.
-     *
-     * @param requestId whoever says the same again under the same id is heard once
-     * @param cluster it is about; empty: all
-     * @return completes once it is committed, and will be told whatever becomes of this coordinator; fails with a {@link Refusal}
-     */
-    public CompletableFuture<Void> announce(String requestId, String cluster, String text) {
-        return tasks.onLoop(answer -> {
-            tasks.commit(new Entry.Announced(
-                    requestId, cluster, text, coordinator.clock().now()));
-            LOG.info("announcement{}: {}", cluster.isEmpty() ? "" : " for " + cluster, text);
-            answer.complete(null);
-        });
-    }
-
-    /**
-     * Has people told that an agent does not answer, as of a hold.
-     *
-     * @param requestId the same is told once
-     * @return completes once it is committed; fails with a {@link Refusal}
-     */
-    CompletableFuture<Void> silent(String requestId, String cluster, Entry.SilentAgent agent, String text) {
-        return tasks.onLoop(answer -> {
-            tasks.commit(new Entry.Announced(
-                    requestId, cluster, text, coordinator.clock().now(), Optional.of(agent)));
-            LOG.warn("rollout {}: {}", agent.rolloutId(), text);
-            answer.complete(null);
-        });
+        couriers = Optional.of(new Couriers(targets, messenger, store, clock, loop));
     }
 
     /** Hears of an entry, as {@link Changes} says. */
@@ -110,19 +79,13 @@ public final class Notifications implements AutoCloseable {
         couriers.ifPresent(c -> c.shared(backlog));
     }
 
-    /**
-     * Sends a test notification to a target, once and at once.
-     *
-     * @return completes with what became of it, soon after the target's timeout at the latest; fails with a {@link Refusal} when there is
-     *     no such target, or another coordinator leads
-     */
-    public CompletableFuture<Delivery> test(String name, String by) {
-        return tasks.onLoop(answer -> {
-            NoticeTarget target = target(name).target();
-            String sentence = by + " tries whether notifications arrive";
-            Notice test = Notice.test(sentence, coordinator.clock().now());
-            couriers.orElseThrow().send(target, test, answer);
-        });
+    /** Sends one test notification now. Completes with its result, soon after the target's timeout at the latest. */
+    public CompletableFuture<Delivery> test(String name, String by) throws Refusal {
+        NoticeTarget target = target(name).target();
+        CompletableFuture<Delivery> result = new CompletableFuture<>();
+        couriers.orElseThrow()
+                .send(target, Notice.test(by + " tries whether notifications arrive", clock.now()), result);
+        return result;
     }
 
     /** How the one fares who has that name in the configuration. */

@@ -15,16 +15,17 @@ import java.util.regex.Pattern;
 /** Asks what scripts want to know. */
 final class Questions {
     private static final Duration FOR_HTTP = Duration.ofSeconds(10);
+    private final ClusterConfig config;
+    private final Checks checks;
 
-    private final Coordinator coordinator;
-
-    Questions(Coordinator coordinator) {
-        this.coordinator = coordinator;
+    Questions(ClusterConfig config, Checks checks) {
+        this.config = config;
+        this.checks = checks;
     }
 
     /** Why it cannot be asked; empty: it can. */
     Optional<String> problem(Question q) {
-        return q instanceof Question.Command c && !coordinator.commands().containsKey(c.name())
+        return q instanceof Question.Command c && !config.commands().containsKey(c.name())
                 ? Optional.of(unknown(c))
                 : Optional.empty();
     }
@@ -36,7 +37,7 @@ final class Questions {
             return;
         }
         Question.Command c = (Question.Command) q;
-        NamedCommand command = coordinator.commands().get(c.name());
+        NamedCommand command = config.commands().get(c.name());
         if (command == null) {
             answer.accept(new CheckAnswer(false, unknown(c)));
         } else {
@@ -45,8 +46,7 @@ final class Questions {
     }
 
     private void ask(Check check, Duration timeout, String what, Consumer<CheckAnswer> answer) {
-        coordinator.ask(
-                check, timeout, a -> answer.accept(a.ok() ? a : new CheckAnswer(false, what + ": " + a.said())));
+        checks.ask(check, timeout, a -> answer.accept(a.ok() ? a : new CheckAnswer(false, what + ": " + a.said())));
     }
 
     private static Check http(Question.Http h) {
@@ -60,7 +60,7 @@ final class Questions {
     }
 
     private String unknown(Question.Command c) {
-        TreeSet<String> known = new TreeSet<>(coordinator.commands().keySet());
+        TreeSet<String> known = new TreeSet<>(config.commands().keySet());
         return "there is no command '" + c.name() + "' in the coordinator's configuration; "
                 + (known.isEmpty()
                         ? "it has none: its key 'commands' names them"

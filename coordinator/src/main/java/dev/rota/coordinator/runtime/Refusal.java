@@ -16,7 +16,9 @@ public final class Refusal extends Exception {
         USAGE,
         NOT_FOUND,
         REFUSED,
-        UNAVAILABLE
+        UNAVAILABLE,
+        /** The caller lacks the role. */
+        DENIED
     }
 
     /** Creates the refusal with its stable code and sentence. */
@@ -47,7 +49,7 @@ public final class Refusal extends Exception {
         return kind;
     }
 
-    /** Stable word for scripts. */
+    /** Stable word for scripts; empty if the kind says it all. */
     public String code() {
         return code;
     }

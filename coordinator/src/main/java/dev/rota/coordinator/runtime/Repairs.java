@@ -9,14 +9,13 @@ import dev.rota.coordinator.domain.NodeObservation;
 import dev.rota.coordinator.domain.Plan;
 import dev.rota.coordinator.plan.PatchPlanner;
 import dev.rota.coordinator.plan.Repair;
-import dev.rota.coordinator.port.JournalException;
+import dev.rota.coordinator.port.Clock;
 import dev.rota.coordinator.rollout.CoordinatorState;
 import dev.rota.coordinator.rollout.Deeds;
 import dev.rota.coordinator.rollout.Entry;
 import dev.rota.coordinator.rollout.LeftOvers;
 import dev.rota.coordinator.rollout.RolloutState;
 import dev.rota.coordinator.runtime.Refusal.Kind;
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;
@@ -25,22 +24,37 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
 
 /** Undoes what rollouts left over, by rollouts of their own. */
 public final class Repairs {
-    private final Coordinator coordinator;
-    private final Operations operations;
-    private final Hindrances hindrances;
-    private final Bindings bindings;
-    private final LoopTasks tasks;
 
-    /** Creates it. */
-    public Repairs(Coordinator coordinator, Operations operations) {
-        this.coordinator = coordinator;
-        this.operations = operations;
-        this.hindrances = new Hindrances(coordinator);
-        this.bindings = new Bindings(coordinator);
-        this.tasks = new LoopTasks(coordinator);
+    private final StateReader state;
+    private final ClusterConfig config;
+    private final ClusterRecipes revisions;
+    private final Proposer proposer;
+    private final ClusterObserver observer;
+    private final Hindrances hindrances;
+    private final RolloutCommands rollouts;
+    private final Clock clock;
+
+    Repairs(
+            StateReader state,
+            ClusterConfig config,
+            ClusterRecipes revisions,
+            Proposer proposer,
+            ClusterObserver observer,
+            Hindrances hindrances,
+            RolloutCommands rollouts,
+            Clock clock) {
+        this.state = state;
+        this.config = config;
+        this.revisions = revisions;
+        this.proposer = proposer;
+        this.observer = observer;
+        this.hindrances = hindrances;
+        this.rollouts = rollouts;
+        this.clock = clock;
     }
 
     /** What is undone by which rollout, and what is not, and why. */
@@ -57,28 +71,19 @@ public final class Repairs {
      * @param ids of compensations; empty: all of the cluster
      */
     public CompletableFuture<Outcome> repair(String requestId, String clusterName, List<String> ids, String by) {
-        return tasks.onLoop(answer -> {
-            Optional<RolloutState> before = Optional.ofNullable(
-                            coordinator.state().requests().get(requestId))
-                    .flatMap(id -> coordinator.state().rollout(id));
-            if (before.isPresent()) {
-                answer.complete(new Outcome(before, List.of()));
-                return;
-            }
-            Inventory.Cluster cluster = operations.cluster(clusterName);
+        Supplier<Optional<Outcome>> earlier =
+                () -> rollouts.repeated(requestId).map(r -> new Outcome(Optional.of(r), List.of()));
+        return proposer.prepare(earlier, () -> {
+            Inventory.Cluster cluster = config.cluster(clusterName);
             hindrances.notBusy(cluster.name());
             chosen(cluster, ids);
-            coordinator
-                    .looks()
-                    .start(
-                            cluster.nodeNames(),
-                            false,
-                            view -> tasks.attempt(answer, done -> {
-                                hindrances.notBusy(cluster.name());
-                                hindrances.recipesMatch(
-                                        cluster, coordinator.recipe(cluster).digest());
-                                done.complete(begin(requestId, cluster, chosen(cluster, ids), view, by));
-                            }));
+            return () -> observer.observe(cluster.nodeNames())
+                    .thenCompose(view -> proposer.submit(earlier, () -> {
+                        hindrances.notBusy(cluster.name());
+                        hindrances.recipesMatch(
+                                cluster, revisions.product(cluster).digest());
+                        return begin(requestId, cluster, chosen(cluster, ids), view, by);
+                    }));
         });
     }
 
@@ -88,18 +93,16 @@ public final class Repairs {
             List<Compensation> chosen,
             Map<String, NodeObservation> view,
             String by)
-            throws Refusal, JournalException {
+            throws Refusal {
         Repair.Result result = plan(cluster, chosen, view, by);
         if (result.plan().isEmpty()) {
             return new Outcome(Optional.empty(), result.kept());
         }
         Plan plan = PlanCodec.address(result.plan().get());
-        tasks.commit(new Entry.PlanMade("", plan));
-        String id = operations.nextId(cluster.name());
-        Instant now = coordinator.clock().now();
+        proposer.propose(new Entry.PlanMade("", plan));
+
         List<Known> known = Known.of(cluster.nodeNames(), view, Optional.empty());
-        tasks.commit(new Entry.RolloutStarted(requestId, id, plan.id(), by, now, known, bindings.admission(plan)));
-        return new Outcome(coordinator.state().rollout(id), result.kept());
+        return new Outcome(Optional.of(rollouts.start(requestId, plan, known, by)), result.kept());
     }
 
     /** What would be undone and what not, from what is known of the nodes. */
@@ -107,25 +110,25 @@ public final class Repairs {
             Inventory.Cluster cluster, List<Compensation> chosen, Map<String, NodeObservation> view, String by) {
         Optional<Plan> cause = chosen.stream()
                 .max(Comparator.comparing(Compensation::since))
-                .flatMap(latest -> coordinator.state().rollout(latest.rollout()))
+                .flatMap(latest -> state.get().rollout(latest.rollout()))
                 .map(RolloutState::plan);
-        ClusterRecipes revisions = coordinator.revisions();
+
         Recipe recipe = PatchPlanner.merged(revisions.forRepair(cluster, cause), revisions.system(cluster.nodeNames()));
         return Repair.plan(new Repair.Inputs(
                 cluster,
                 recipe,
-                coordinator.state().releasesOf(cluster.recipe()),
+                state.get().releasesOf(cluster.recipe()),
                 chosen,
-                Deeds.untouched(coordinator.state(), chosen),
-                Deeds.installed(coordinator.state(), cluster.name()),
+                Deeds.untouched(state.get(), chosen),
+                Deeds.installed(state.get(), cluster.name()),
                 view,
-                coordinator.clock().now(),
+                clock.now(),
                 by));
     }
 
     /** All compensations of a node go together: it is not put back while it is outside the cluster. */
     private List<Compensation> chosen(Inventory.Cluster cluster, List<String> ids) throws Refusal {
-        CoordinatorState s = coordinator.state();
+        CoordinatorState s = state.get();
         List<Compensation> all = s.clusterFacts().leftOver(cluster.name());
         Set<String> unknown = new HashSet<>(ids);
         all.forEach(c -> unknown.remove(c.id()));

@@ -3,11 +3,10 @@ package dev.rota.coordinator.runtime;
 import dev.rota.coordinator.domain.Admission;
 import dev.rota.coordinator.plan.PatchPlanner;
 import dev.rota.coordinator.port.CheckAnswer;
-import dev.rota.coordinator.port.JournalException;
+import dev.rota.coordinator.port.Clock;
 import dev.rota.coordinator.rollout.CoordinatorState;
 import dev.rota.coordinator.rollout.Entry;
 import dev.rota.coordinator.rollout.Event;
-import dev.rota.coordinator.rollout.Ledger.Outcome;
 import dev.rota.coordinator.rollout.RolloutState;
 import dev.rota.coordinator.rollout.RolloutStatus;
 import dev.rota.coordinator.script.Question;
@@ -26,7 +25,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
+import java.util.concurrent.Executor;
 import java.util.function.Function;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -53,10 +52,6 @@ public final class ScriptRunner {
 
     private static final Logger LOG = LoggerFactory.getLogger(ScriptRunner.class);
 
-    private final Coordinator coordinator;
-    private final Operations operations;
-    private final StepPlans plans;
-    private final Questions questions;
     // All that follows: on the loop's thread.
     /** Runs of which something is being done. */
     private final Set<String> busy = new HashSet<>();
@@ -71,48 +66,73 @@ public final class ScriptRunner {
      */
     private record Rest(long revision, Instant first, Instant until) {}
 
-    /** Creates it; nothing is done before {@link #start}. */
-    public ScriptRunner(Coordinator coordinator, Operations operations, StayingPlans staying) {
-        this.coordinator = coordinator;
-        this.operations = operations;
-        this.plans = new StepPlans(operations, staying);
-        this.questions = new Questions(coordinator);
+    private final StateReader state;
+    private final Proposer proposer;
+    private final Executor loop;
+    private final RolloutCommands rollouts;
+    private final Operations plans;
+    private final Questions questions;
+    private final Announcements announcements;
+    private final Clock clock;
+    private final ClockWatch clocks;
+
+    ScriptRunner(
+            StateReader state,
+            Proposer proposer,
+            Executor loop,
+            RolloutCommands rollouts,
+            Operations plans,
+            Questions questions,
+            Announcements announcements,
+            Clock clock,
+            ClockWatch clocks) {
+        this.state = state;
+        this.proposer = proposer;
+        this.loop = loop;
+        this.rollouts = rollouts;
+        this.plans = plans;
+        this.questions = questions;
+        this.announcements = announcements;
+        this.clock = clock;
+        this.clocks = clocks;
     }
 
-    /** Goes to work, until the answer is closed. */
-    public AutoCloseable start() {
-        coordinator.eachTick(this::look);
-        return coordinator.watchers().watch(changed -> {
-            if (!coordinator.state().runs().unfinished().isEmpty()) {
-                coordinator.post(this::look);
-            }
-        });
+    /** A rollout or run has changed. Thread-safe. */
+    void changed() {
+        if (!state.get().runs().unfinished().isEmpty()) {
+            loop.execute(this::look);
+        }
     }
 
-    private void look() {
-        if (!coordinator.leader()) {
+    /** Advances the runs, except where a pending entry, such as a hold or an abort, may forbid their next step. */
+    void look() {
+        Optional<CoordinatorState> tip = proposer.tip();
+        if (tip.isEmpty() || !tip.get().calendar().equals(state.get().calendar())) {
             return;
         }
-        for (Run run : state().runs().unfinished()) {
+        for (Run run : state.get().runs().unfinished()) {
             Rest rest = resting.get(run.id());
             boolean rests = rest != null && rest.revision() == run.revision() && now().isBefore(rest.until());
-            if (!rests && !busy.contains(run.id()) && !heldWithAll(run)) {
+            boolean settled = tip.get().runs().find(run.id()).equals(Optional.of(run));
+            if (settled && !rests && !busy.contains(run.id()) && !heldWithAll(run)) {
                 run.work().ifPresentOrElse(w -> work(run, w), () -> open(run));
             }
         }
         resting.keySet()
-                .removeIf(id -> state().runs().find(id).filter(r -> !r.ended()).isEmpty());
+                .removeIf(id ->
+                        state.get().runs().find(id).filter(r -> !r.ended()).isEmpty());
     }
 
     /** While everything is held, no run begins anything. What it has begun is held by itself, or ends. */
     private boolean heldWithAll(Run run) {
-        return state().calendar().standstill().isPresent() && run.begins();
+        return state.get().calendar().standstill().isPresent() && run.begins();
     }
 
     private void open(Run run) {
         if (run.status() instanceof RunStatus.Waiting
-                && coordinator.clocks().problem().isEmpty()
-                && RunOpening.admission(state().calendar(), run.script(), now()).open(now())) {
+                && clocks.problem().isEmpty()
+                && RunOpening.admission(state.get().calendar(), run.script(), now())
+                        .open(now())) {
             happened(run, new RunEvent.Opened(now()));
         }
     }
@@ -141,15 +161,14 @@ public final class ScriptRunner {
         Set<String> clusters = run.script().clusters();
         String about = clusters.size() == 1 ? clusters.iterator().next() : "";
         busy.add(run.id());
-        var unused = coordinator
-                .notifications()
+        var unused = announcements
                 .announce(id(run), about, text)
-                .whenComplete((done, failure) -> coordinator.post(() -> {
+                .whenComplete((done, failure) -> loop.execute(() -> {
                     busy.remove(run.id());
                     if (failure == null) {
                         happened(run, done());
                     } else {
-                        LOG.warn("run {}: '{}' is not announced: {}", run.id(), text, LoopTasks.reason(failure));
+                        LOG.warn("run {}: '{}' is not announced: {}", run.id(), text, Futures.reason(failure));
                         rest(run);
                     }
                 }));
@@ -188,9 +207,10 @@ public final class ScriptRunner {
         } else if (run.status() instanceof RunStatus.Aborting a) {
             happened(run, ended(StepEnd.Outcome.FAILED, RunMachine.ABORTED, "ended by " + a.by()));
         } else {
-            var unused = plans.plan(what, false, run.by())
-                    .thenCompose(plan -> unlessChanged(run, () -> operations.apply(id(run), plan.id(), run.by())))
-                    .whenComplete((rollout, failure) -> coordinator.post(() -> {
+            // The plan needs no request id: only applying it must not happen twice.
+var unused = plans.plan("", what.request(), run.by())
+                    .thenCompose(plan -> unlessChanged(run, () -> rollouts.apply(id(run), plan.id(), run.by())))
+                    .whenComplete((rollout, failure) -> loop.execute(() -> {
                         busy.remove(run.id());
                         if (failure == null || begun(run).isPresent()) {
                             look();
@@ -204,7 +224,7 @@ public final class ScriptRunner {
 
     /** The rollout that this attempt of the step has led to. */
     private Optional<String> begun(Run run) {
-        return Optional.ofNullable(state().requests().get(id(run)));
+        return Optional.ofNullable(state.get().requests().get(id(run)));
     }
 
     private static String id(Run run) {
@@ -213,7 +233,8 @@ public final class ScriptRunner {
 
     /** An operator may have ended the run while the plan was made. */
     private CompletableFuture<RolloutState> unlessChanged(Run run, Apply apply) {
-        boolean same = state().runs()
+        boolean same = state.get()
+                .runs()
                 .find(run.id())
                 .filter(r -> r.revision() == run.revision())
                 .isPresent();
@@ -228,7 +249,7 @@ public final class ScriptRunner {
     }
 
     private void refused(Run run, Throwable failure) {
-        Throwable cause = failure instanceof CompletionException c && c.getCause() != null ? c.getCause() : failure;
+        Throwable cause = Futures.cause(failure);
         if (!(cause instanceof Refusal no)) {
             LOG.error("run {}: a plan failed unexpectedly", run.id(), cause);
             happened(
@@ -263,7 +284,7 @@ public final class ScriptRunner {
     }
 
     private void follow(Run run, String id) {
-        Optional<RolloutState> rollout = state().rollout(id);
+        Optional<RolloutState> rollout = state.get().rollout(id);
         if (rollout.isEmpty()) {
             happened(run, ended(StepEnd.Outcome.FAILED, ROLLOUT_FAILED, "rollout " + id + " is no longer remembered"));
         } else if (rollout.get().status() instanceof RolloutStatus.Succeeded) {
@@ -288,16 +309,15 @@ public final class ScriptRunner {
         String request = id(run) + "/abort";
         boolean decided = r.status() instanceof RolloutStatus.Held
                 || (r.status() instanceof RolloutStatus.Stopping s && s.abort())
-                || state().requests().containsKey(request);
+                || state.get().requests().containsKey(request);
         if (decided) {
             return;
         }
-        var unused = operations
-                .control(request, r.id(), Event.Control.ABORT, a.by())
-                .whenComplete((done, failure) -> coordinator.post(() -> {
+        var unused = rollouts.control(request, r.id(), Event.Control.ABORT, a.by())
+                .whenComplete((done, failure) -> loop.execute(() -> {
                     busy.remove(run.id());
                     if (failure != null) {
-                        LOG.warn("run {}: rollout {} is not aborted: {}", run.id(), r.id(), LoopTasks.reason(failure));
+                        LOG.warn("run {}: rollout {} is not aborted: {}", run.id(), r.id(), Futures.reason(failure));
                         rest(run);
                     }
                 }));
@@ -320,16 +340,25 @@ public final class ScriptRunner {
 
     /** What is not committed is seen again with the next look. */
     private void happened(Run run, RunEvent event) {
-        try {
-            if (coordinator.commit(new Entry.RunChanged("", run.id(), run.revision(), event))
-                    instanceof Outcome.Rejected no) {
-                LOG.info("run {}: {}", run.id(), no.reason());
-                return;
-            }
-        } catch (JournalException e) {
-            LOG.warn("run {}: what came of step {} is not committed: {}", run.id(), run.number(), e.getMessage());
-            return;
-        }
+        Entry entry = new Entry.RunChanged("", run.id(), run.revision(), event);
+        busy.add(run.id());
+        proposer.after(
+                proposer.runNow(() -> proposer.propose(entry)),
+                () -> {
+                    busy.remove(run.id());
+                    log(run, event);
+                },
+                failure -> {
+                    busy.remove(run.id());
+                    LOG.warn(
+                            "run {}: what came of step {} is not committed: {}",
+                            run.id(),
+                            run.number(),
+                            Futures.reason(failure));
+                });
+    }
+
+    private static void log(Run run, RunEvent event) {
         if (event instanceof RunEvent.TaskEnded e) {
             LOG.info(
                     "run {}: step {} of {} is {}{}",
@@ -342,10 +371,6 @@ public final class ScriptRunner {
     }
 
     private Instant now() {
-        return coordinator.clock().now();
-    }
-
-    private CoordinatorState state() {
-        return coordinator.state();
+        return clock.now();
     }
 }

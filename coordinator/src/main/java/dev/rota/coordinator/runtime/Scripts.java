@@ -7,8 +7,7 @@ import dev.rota.coordinator.domain.Binding;
 import dev.rota.coordinator.domain.Inventory;
 import dev.rota.coordinator.domain.Plan;
 import dev.rota.coordinator.plan.ReloadPlanner;
-import dev.rota.coordinator.port.JournalException;
-import dev.rota.coordinator.rollout.CoordinatorState;
+import dev.rota.coordinator.port.Clock;
 import dev.rota.coordinator.rollout.Entry;
 import dev.rota.coordinator.runtime.Refusal.Kind;
 import dev.rota.coordinator.script.Question;
@@ -37,21 +36,35 @@ import org.slf4j.LoggerFactory;
 public final class Scripts {
     private static final Logger LOG = LoggerFactory.getLogger(Scripts.class);
 
-    private final Coordinator coordinator;
-    private final Operations operations;
-    private final StepPlans plans;
+    private final StateReader state;
+    private final ClusterConfig config;
+    private final ClusterRecipes revisions;
+    private final Proposer proposer;
+    private final Operations plans;
     private final Questions questions;
     private final Hindrances hindrances;
-    private final LoopTasks tasks;
+    private final Admissions admissions;
+    private final Clock clock;
 
-    /** Creates them on a coordinator. */
-    public Scripts(Coordinator coordinator, Operations operations, StayingPlans staying) {
-        this.coordinator = coordinator;
-        this.operations = operations;
-        this.plans = new StepPlans(operations, staying);
-        this.questions = new Questions(coordinator);
-        this.hindrances = new Hindrances(coordinator);
-        this.tasks = new LoopTasks(coordinator);
+    Scripts(
+            StateReader state,
+            ClusterConfig config,
+            ClusterRecipes revisions,
+            Proposer proposer,
+            Operations plans,
+            Questions questions,
+            Hindrances hindrances,
+            Admissions admissions,
+            Clock clock) {
+        this.state = state;
+        this.config = config;
+        this.revisions = revisions;
+        this.proposer = proposer;
+        this.plans = plans;
+        this.questions = questions;
+        this.hindrances = hindrances;
+        this.admissions = admissions;
+        this.clock = clock;
     }
 
     /**
@@ -94,7 +107,7 @@ public final class Scripts {
             }
             if (step.task() instanceof Task.Operation o && possible(number, o, changed.isEmpty(), found)) {
                 if (changed.add(o.cluster())) {
-                    planned.put(number, plans.plan(o, true, by));
+                    planned.put(number, plans.plan("", o.request().dry(), by));
                 } else {
                     found.remarks().put(number, "planned when its turn comes: a step before it changes " + o.cluster());
                 }
@@ -114,14 +127,15 @@ public final class Scripts {
         String window = script.window();
         if (!window.isEmpty()) {
             String name = window.equals(Script.ANY_WINDOW) ? "" : window;
-            Bindings.known(state().calendar(), Optional.of(new Binding(name, Binding.AtClose.FINISH, new TreeMap<>())));
+            Bindings.known(
+                    state.get().calendar(), Optional.of(new Binding(name, Binding.AtClose.FINISH, new TreeMap<>())));
         }
     }
 
     /** As far as is known now, the calendar lets the step begin at once, counted from 1, and the first operation that comes. */
     public void atOnce(Script script, int from, Checkup found) throws Refusal {
         if (script.waitsAt(from - 1)) {
-            Admission admission = RunOpening.admission(state().calendar(), script, now());
+            Admission admission = RunOpening.admission(state.get().calendar(), script, now());
             if (!admission.open(now())) {
                 throw new Refusal(
                         Kind.REFUSED,
@@ -135,7 +149,7 @@ public final class Scripts {
         }
         Optional<Plan> first = found.plans().values().stream().findFirst();
         if (first.isPresent()) {
-            Bindings.atOnce(first.get(), new Bindings(coordinator).admission(first.get()), now());
+            Bindings.atOnce(first.get(), admissions.of(first.get()), now());
         }
     }
 
@@ -149,9 +163,9 @@ public final class Scripts {
     private boolean possible(int step, Task.Operation o, boolean first, Checkup found) {
         String key = "cluster";
         try {
-            Inventory.Cluster cluster = operations.cluster(o.cluster());
+            Inventory.Cluster cluster = config.cluster(o.cluster());
             if (o.kind() == OperationKind.RELOAD
-                    && coordinator.recipe(cluster).modules().isEmpty()) {
+                    && revisions.product(cluster).modules().isEmpty()) {
                 var no = ReloadPlanner.noModules(cluster);
                 throw new Refusal(Kind.NOT_FOUND, no.code(), no.sentence());
             }
@@ -162,7 +176,7 @@ public final class Scripts {
             Optional<Version> release =
                     o.release();
             if (release.isPresent()) {
-                Hindrances.notWithdrawn(operations.release(cluster.recipe(), release.get()));
+                Hindrances.notWithdrawn(Catalogue.release(state.get(), cluster.recipe(), release.get()));
             }
             return true;
         } catch (Refusal no) {
@@ -194,14 +208,14 @@ public final class Scripts {
      * @throws Refusal the run of its name that has not ended is in the way
      */
     public Optional<Run> before(Script script) throws Refusal {
-        if (coordinator.inventory().cluster(script.name()).isPresent()) {
+        if (config.inventory().cluster(script.name()).isPresent()) {
             throw new Refusal(
                     Kind.USAGE,
                     "NAME_TAKEN",
                     "'" + script.name()
                             + "' is a cluster: its rollouts and the runs of the script would have the same names");
         }
-        Optional<Run> run = state().runs().unfinished(script.name());
+        Optional<Run> run = state.get().runs().unfinished(script.name());
         if (run.isEmpty() || run.get().script().digest().equals(script.digest())) {
             return run;
         }
@@ -222,22 +236,23 @@ public final class Scripts {
 
     /** Begins a run, or lets the one that has stopped go on. One that is under way is left alone. */
     public CompletableFuture<Run> run(String requestId, Script script, String by) {
-        return tasks.onLoop(answer -> {
+        return proposer.submit(() -> {
             Optional<Run> repeated = repeated(requestId, script);
             Optional<Run> before = repeated.isPresent() ? repeated : before(script);
             if (repeated.isEmpty() && before.isEmpty()) {
-                Run begun = run(tasks.commit(new Entry.RunStarted(requestId, script, by, now())));
-                LOG.info("{} has script {} run, as {}", by, script.name(), begun.id());
-                answer.complete(begun);
+                Run begun = run(proposer.propose(new Entry.RunStarted(requestId, script, by, now())));
+                proposer.onCommit(() -> LOG.info("{} has script {} run, as {}", by, script.name(), begun.id()));
+                return begun;
             } else if (repeated.isEmpty() && before.get().status() instanceof RunStatus.Stopped) {
-                LOG.info(
+                Run resumed = happened(requestId, before.get(), new RunEvent.Resumed(script, by, now()));
+                proposer.onCommit(() -> LOG.info(
                         "{} lets run {} go on with step {}",
                         by,
                         before.get().id(),
-                        before.get().number());
-                answer.complete(happened(requestId, before.get(), new RunEvent.Resumed(script, by, now())));
+                        before.get().number()));
+                return resumed;
             } else {
-                answer.complete(before.get());
+                return before.get();
             }
         });
     }
@@ -253,45 +268,42 @@ public final class Scripts {
     }
 
     private CompletableFuture<Run> control(String requestId, String ref, String by, String does, RunEvent event) {
-        return tasks.onLoop(answer -> {
+        return proposer.submit(() -> {
             Optional<Run> repeated = repeated(requestId);
             if (repeated.isPresent()) {
-                answer.complete(repeated.get());
-                return;
+                return repeated.get();
             }
             Run run = run(ref);
-            answer.complete(happened(requestId, run, event));
-            LOG.info("{} {} step {} of run {}", by, does, run.number(), run.id());
+            Run changed = happened(requestId, run, event);
+            proposer.onCommit(() -> LOG.info("{} {} step {} of run {}", by, does, run.number(), run.id()));
+            return changed;
         });
     }
 
-    private Run happened(String requestId, Run run, RunEvent event) throws Refusal, JournalException {
-        return run(tasks.commit(new Entry.RunChanged(requestId, run.id(), run.revision(), event)));
+    private Run happened(String requestId, Run run, RunEvent event) throws Refusal {
+        return run(proposer.propose(new Entry.RunChanged(requestId, run.id(), run.revision(), event)));
     }
 
     /** What was done already: by a request with that id, or for what the script is to be run for. */
     public Optional<Run> repeated(String requestId, Script script) {
-        return repeated(requestId).or(() -> state().runs().done(script));
+        return repeated(requestId).or(() -> state.get().runs().done(script));
     }
 
     private Optional<Run> repeated(String requestId) {
-        return Optional.ofNullable(state().requests().get(requestId))
-                .flatMap(id -> state().runs().find(id));
+        return Optional.ofNullable(state.get().requests().get(requestId))
+                .flatMap(id -> state.get().runs().find(id));
     }
 
     /** The run with that id, or of the script with that name: the one that has not ended, or else the newest. */
     public Run run(String ref) throws Refusal {
-        return state().runs()
+        return state.get()
+                .runs()
                 .named(ref)
                 .orElseThrow(() -> new Refusal(
                         Kind.NOT_FOUND, "NO_RUN", "there is no run '" + ref + "'; 'rota run list' shows them"));
     }
 
     private Instant now() {
-        return coordinator.clock().now();
-    }
-
-    private CoordinatorState state() {
-        return coordinator.state();
+        return clock.now();
     }
 }

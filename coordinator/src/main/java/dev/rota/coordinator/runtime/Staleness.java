@@ -9,7 +9,6 @@ import dev.rota.coordinator.plan.Basis;
 import dev.rota.coordinator.plan.ClusterSurvey;
 import dev.rota.coordinator.plan.RolledOut;
 import dev.rota.coordinator.port.ClusterChecks;
-import dev.rota.coordinator.rollout.CoordinatorState;
 import dev.rota.coordinator.rollout.Deeds;
 import java.util.List;
 import java.util.Map;
@@ -19,10 +18,13 @@ import java.util.stream.Stream;
 
 /** Finds what has changed since a plan was made, so that what was approved is not what would be decided now. */
 final class Staleness {
-    private final Coordinator coordinator;
 
-    Staleness(Coordinator coordinator) {
-        this.coordinator = coordinator;
+    private final StateReader state;
+    private final ClusterConfig config;
+
+    Staleness(StateReader state, ClusterConfig config) {
+        this.state = state;
+        this.config = config;
     }
 
     /**
@@ -32,14 +34,14 @@ final class Staleness {
      * @param view of the nodes
      */
     Optional<String> basis(Plan plan, Map<String, NodeObservation> view, SortedMap<String, String> modules) {
-        Optional<Inventory.Cluster> cluster = coordinator.inventory().cluster(plan.cluster());
+        Optional<Inventory.Cluster> cluster = config.inventory().cluster(plan.cluster());
         if (cluster.isEmpty()) {
             return Optional.of("there is no cluster " + plan.cluster() + " any more");
         }
         SortedMap<String, String> now = Basis.of(
                 cluster.get(),
-                state().releasesOf(plan.product()),
-                Basis.notes(state().notes(plan.product())),
+                state.get().releasesOf(plan.product()),
+                Basis.notes(state.get().notes(plan.product())),
                 plan.from(),
                 plan.to());
         now.putAll(modules);
@@ -59,7 +61,7 @@ final class Staleness {
             return Optional.empty();
         }
         String rollout = plan.takesBack().get();
-        Optional<RolledOut> past = state().rollout(rollout).map(r -> Deeds.of(state(), r));
+        Optional<RolledOut> past = state.get().rollout(rollout).map(r -> Deeds.of(state.get(), r));
         return past.isEmpty()
                 ? Optional.of("it takes back rollout " + rollout + ", which is no longer remembered")
                 : past.get()
@@ -70,7 +72,7 @@ final class Staleness {
 
     /** What is configured otherwise than when the plan was made: the nodes, and what watches them from outside. */
     Optional<String> configured(Plan plan) {
-        Optional<Inventory.Cluster> cluster = coordinator.inventory().cluster(plan.cluster());
+        Optional<Inventory.Cluster> cluster = config.inventory().cluster(plan.cluster());
         if (cluster.isEmpty()) {
             return Optional.of("there is no cluster " + plan.cluster() + " any more");
         }
@@ -79,7 +81,7 @@ final class Staleness {
                 .equals(plan.members().stream().map(Plan.Member::node).toList())) {
             return Optional.of("the cluster's nodes are " + cluster.get().nodeNames() + " now");
         }
-        ClusterChecks checks = coordinator.outside(plan.cluster());
+        ClusterChecks checks = config.checks(plan.cluster());
         boolean alike = plan.oversight().probe().equals(checks.probePlan())
                 && plan.oversight().blockers().equals(checks.blockerPlans());
         return cluster.get().nodes().stream()
@@ -128,15 +130,12 @@ final class Staleness {
                 ? Optional.empty()
                 : hops.stream()
                         .filter(h -> !h.usesLocalRelease())
-                        .filter(h -> state().release(plan.product(), h.to())
+                        .filter(h -> state.get()
+                                .release(plan.product(), h.to())
                                 .map(Release::artifact)
                                 .filter(h.artifact()::equals)
                                 .isEmpty())
                         .map(h -> "release " + h.to() + " of " + plan.product() + " was removed or changed")
                         .findFirst();
-    }
-
-    private CoordinatorState state() {
-        return coordinator.state();
     }
 }

@@ -13,7 +13,7 @@ public final class TimeOuts {
 
     /** For an entry to be committed. */
     public static Duration commit() {
-        return Replica.COMMIT_TIMEOUT;
+        return Proposer.COMMIT_TIMEOUT;
     }
 
     /** For a majority to confirm that what is read is fresh. */
@@ -23,6 +23,6 @@ public final class TimeOuts {
 
     /** Between two looks at the deadlines. */
     public static Duration tick() {
-        return Duration.ofMillis(Coordinator.TICK_MS);
+        return Duration.ofMillis(Loops.TICK_MS);
     }
 }

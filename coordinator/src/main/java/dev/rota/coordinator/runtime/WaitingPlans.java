@@ -18,13 +18,13 @@ final class WaitingPlans {
     /** It is looked at so often. */
     private static final Duration EVERY = Duration.ofSeconds(10);
 
-    private final Coordinator coordinator;
-    private final Hindrances hindrances;
     private final Map<String, Look> looks = new HashMap<>();
+    private final AgentRegistry agents;
+    private final Hindrances hindrances;
 
-    WaitingPlans(Coordinator coordinator) {
-        this.coordinator = coordinator;
-        this.hindrances = new Hindrances(coordinator);
+    WaitingPlans(AgentRegistry agents, Hindrances hindrances) {
+        this.agents = agents;
+        this.hindrances = hindrances;
     }
 
     /** What was found last; nothing: the plan is as good as it was. */
@@ -54,7 +54,7 @@ final class WaitingPlans {
     /** Only when every node says what it is can one say that none has changed. */
     private boolean seen(Plan plan) {
         return plan.members().stream()
-                .map(m -> coordinator.node(m.node()))
+                .map(m -> agents.node(m.node()))
                 .allMatch(n -> n.connected() && n.observation().isPresent());
     }
 

@@ -3,6 +3,7 @@ package dev.rota.coordinator.app;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import com.google.common.util.concurrent.Futures;
 import com.google.protobuf.ByteString;
 import dev.rota.contract.Digest;
 import dev.rota.coordinator.config.CoordinatorConfig;
@@ -21,6 +22,7 @@ import dev.rota.wire.operator.v1.ReleaseList;
 import io.grpc.ManagedChannel;
 import io.grpc.Metadata;
 import io.grpc.StatusRuntimeException;
+import io.grpc.internal.testing.StreamRecorder;
 import io.grpc.netty.shaded.io.grpc.netty.GrpcSslContexts;
 import io.grpc.netty.shaded.io.grpc.netty.NettyChannelBuilder;
 import io.grpc.stub.StreamObserver;
@@ -34,6 +36,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
@@ -157,22 +160,9 @@ class ThreeCoordinatorsTest {
     }
 
     private NotesImport importNote(String name) {
-        CompletableFuture<NotesImport> answer = new CompletableFuture<>();
-        StreamObserver<ImportNotesRequest> to = OperatorGrpc.newStub(channel(name))
-                .importNotes(new StreamObserver<>() {
-                    @Override
-                    public void onNext(NotesImport value) {
-                        answer.complete(value);
-                    }
-
-                    @Override
-                    public void onError(Throwable thrown) {
-                        answer.completeExceptionally(thrown);
-                    }
-
-                    @Override
-                    public void onCompleted() {}
-                });
+        StreamRecorder<NotesImport> answer = StreamRecorder.create();
+        StreamObserver<ImportNotesRequest> to =
+                OperatorGrpc.newStub(channel(name)).importNotes(answer);
         to.onNext(ImportNotesRequest.newBuilder()
                 .setHeader(NotesHeader.newBuilder().setRequestId("q1").setProduct("sample"))
                 .build());
@@ -186,7 +176,7 @@ class ThreeCoordinatorsTest {
                 .setData(ByteString.copyFrom(NOTE))
                 .build());
         to.onCompleted();
-        return answer.join();
+        return Objects.requireNonNull(Futures.getUnchecked(answer.firstValue()));
     }
 
     private ManagedChannel channel(String name) {

@@ -1,5 +1,7 @@
 package dev.rota.coordinator.grpc;
 
+import static org.assertj.core.api.Assertions.assertThatCode;
+
 import com.google.protobuf.ByteString;
 import dev.rota.contract.Digest;
 import dev.rota.contract.Recipes;
@@ -12,7 +14,6 @@ import dev.rota.coordinator.runtime.Addresses;
 import dev.rota.coordinator.runtime.Catalogue;
 import dev.rota.coordinator.runtime.Coordinator;
 import dev.rota.coordinator.runtime.MemoryJournal;
-import dev.rota.coordinator.runtime.Operations;
 import dev.rota.coordinator.security.Identity;
 import dev.rota.coordinator.security.Role;
 import dev.rota.wire.operator.v1.AddReleaseRequest;
@@ -36,6 +37,7 @@ import io.grpc.ServerCallHandler;
 import io.grpc.ServerInterceptor;
 import io.grpc.inprocess.InProcessChannelBuilder;
 import io.grpc.inprocess.InProcessServerBuilder;
+import io.grpc.internal.testing.StreamRecorder;
 import io.grpc.stub.StreamObserver;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -47,8 +49,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.stream.Stream;
@@ -96,17 +96,15 @@ final class OperatorHarness implements AutoCloseable {
                 OutsideWatch.none());
         first.accept(coordinator);
         coordinator.start();
-        catalogue = new Catalogue(coordinator, store, ArtifactSpread.ALONE);
-        OperatorService service = new OperatorService(
+        catalogue = coordinator.newCatalogue(store, ArtifactSpread.ALONE);
+        OperatorService service = new OperatorService(OperatorWiring.create(
                 coordinator,
-                new Operations(coordinator, product -> List.of(), Runnable::run),
+                coordinator.newOperations(store, product -> List.of(), Runnable::run),
                 catalogue,
                 store,
-                () -> Instant.EPOCH,
                 Runnable::run,
                 Duration.ofSeconds(5),
-                "c1",
-                "1");
+                "1"));
         String name = InProcessServerBuilder.generateName();
         server = InProcessServerBuilder.forName(name)
                 .addService(service)
@@ -249,31 +247,15 @@ final class OperatorHarness implements AutoCloseable {
     }
 
     private static <Q, A> A send(Function<StreamObserver<A>, StreamObserver<Q>> call, Stream<Q> messages) {
-        CompletableFuture<A> answer = new CompletableFuture<>();
-        StreamObserver<Q> to = call.apply(new StreamObserver<>() {
-            @Override
-            public void onNext(A value) {
-                answer.complete(value);
-            }
-
-            @Override
-            public void onError(Throwable thrown) {
-                answer.completeExceptionally(thrown);
-            }
-
-            @Override
-            public void onCompleted() {}
-        });
+        StreamRecorder<A> answer = StreamRecorder.create();
+        StreamObserver<Q> to = call.apply(answer);
         messages.forEach(to::onNext);
         to.onCompleted();
-        try {
-            return answer.join();
-        } catch (CompletionException e) {
-            if (e.getCause() instanceof RuntimeException refused) {
-                throw refused;
-            }
-            throw e;
+        assertThatCode(answer::awaitCompletion).doesNotThrowAnyException();
+        if (answer.getError() instanceof RuntimeException refused) {
+            throw refused;
         }
+        return answer.getValues().get(0);
     }
 
     @Override

@@ -40,16 +40,7 @@ final class ShopCalls implements AutoCloseable {
 
     ShopCalls(Path directory) throws Exception {
         shop = new Shop(directory);
-        OperatorService service = new OperatorService(
-                shop.coordinator(),
-                shop.operations(),
-                shop.catalogue(),
-                shop.store(),
-                shop::now,
-                Runnable::run,
-                Duration.ofSeconds(5),
-                "c1",
-                "1");
+        OperatorService service = new OperatorService(api(shop));
         String name = InProcessServerBuilder.generateName();
         server = InProcessServerBuilder.forName(name)
                 .addService(service)
@@ -65,6 +56,17 @@ final class ShopCalls implements AutoCloseable {
                 ServerCall<Q, A> call, Metadata headers, ServerCallHandler<Q, A> next) {
             return Contexts.interceptCall(Context.current().withValue(Callers.IDENTITY, caller), call, headers, next);
         }
+    }
+
+    static OperatorApi api(Shop shop) {
+        return OperatorWiring.create(
+                shop.coordinator(),
+                shop.operations(),
+                shop.catalogue(),
+                shop.store(),
+                Runnable::run,
+                Duration.ofSeconds(5),
+                "1");
     }
 
     Shop shop() {

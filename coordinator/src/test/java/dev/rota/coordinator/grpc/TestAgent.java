@@ -8,21 +8,19 @@ import dev.rota.wire.agent.v1.CoordinatorMessage;
 import dev.rota.wire.agent.v1.Hello;
 import io.grpc.Channel;
 import io.grpc.Status;
+import io.grpc.internal.testing.StreamRecorder;
 import io.grpc.stub.StreamObserver;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.concurrent.atomic.AtomicReference;
+import java.util.concurrent.TimeUnit;
 
 /** The other end of a stream. */
-final class TestAgent implements StreamObserver<CoordinatorMessage> {
-    final List<CoordinatorMessage> received = new CopyOnWriteArrayList<>();
-    private final AtomicReference<Status> end = new AtomicReference<>();
-    private volatile Optional<String> leader = Optional.empty();
+final class TestAgent {
+    private final StreamRecorder<CoordinatorMessage> in = StreamRecorder.create();
     private final StreamObserver<AgentMessage> out;
 
     TestAgent(Channel channel) {
-        this.out = AgentLinkGrpc.newStub(channel).connect(this);
+        this.out = AgentLinkGrpc.newStub(channel).connect(in);
     }
 
     static TestAgent greeting(Channel channel, String node) {
@@ -54,8 +52,8 @@ final class TestAgent implements StreamObserver<CoordinatorMessage> {
     }
 
     CoordinatorMessage awaitMessage(int number) {
-        await().until(() -> received.size() >= number);
-        return received.get(number - 1);
+        await().until(() -> received().size() >= number);
+        return received().get(number - 1);
     }
 
     Status awaitEnd() {
@@ -64,27 +62,26 @@ final class TestAgent implements StreamObserver<CoordinatorMessage> {
     }
 
     Optional<Status> end() {
-        return Optional.ofNullable(end.get());
+        try {
+            if (!in.awaitCompletion(0, TimeUnit.SECONDS)) {
+                return Optional.empty();
+            }
+        } catch (Exception e) {
+            throw new IllegalStateException(e);
+        }
+        return Optional.of(
+                Optional.ofNullable(in.getError()).map(Status::fromThrowable).orElse(Status.OK));
     }
 
     /** Where the agent was sent when its stream ended. */
     Optional<String> leader() {
-        return leader;
+        return Optional.ofNullable(in.getError())
+                .map(Status::trailersFromThrowable)
+                .map(t -> t.get(Redirect.LEADER));
     }
 
-    @Override
-    public void onNext(CoordinatorMessage message) {
-        received.add(message);
-    }
-
-    @Override
-    public void onError(Throwable failure) {
-        leader = Optional.ofNullable(Status.trailersFromThrowable(failure)).map(t -> t.get(Redirect.LEADER));
-        end.set(Status.fromThrowable(failure));
-    }
-
-    @Override
-    public void onCompleted() {
-        end.set(Status.OK);
+    /** A snapshot of the messages so far. */
+    List<CoordinatorMessage> received() {
+        return List.copyOf(in.getValues());
     }
 }

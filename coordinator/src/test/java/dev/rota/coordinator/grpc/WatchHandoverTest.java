@@ -11,11 +11,11 @@ import dev.rota.wire.operator.v1.LogChunk;
 import dev.rota.wire.operator.v1.ReadLogsRequest;
 import dev.rota.wire.operator.v1.Rollout;
 import io.grpc.Status;
-import io.grpc.stub.StreamObserver;
+import io.grpc.internal.testing.StreamRecorder;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
-import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -28,33 +28,12 @@ class WatchHandoverTest {
 
     private OperatorHarness harness;
 
-    /** Remembers what came and how it ended. */
-    private static final class Watcher<T> implements StreamObserver<T> {
-        final List<T> received = new CopyOnWriteArrayList<>();
-        private volatile Optional<Throwable> failure = Optional.empty();
-
-        @Override
-        public void onNext(T value) {
-            received.add(value);
-        }
-
-        @Override
-        public void onError(Throwable thrown) {
-            failure = Optional.of(thrown);
-        }
-
-        @Override
-        public void onCompleted() {
-            failure = Optional.of(new IllegalStateException("completed"));
-        }
-
-        void awaitSentTo(String leader) {
-            await().until(() -> failure.isPresent());
-            Throwable end = failure.orElseThrow();
-            assertThat(Status.fromThrowable(end).getCode()).isEqualTo(Status.Code.UNAVAILABLE);
-            assertThat(Optional.ofNullable(Status.trailersFromThrowable(end)).map(t -> t.get(Redirect.LEADER)))
-                    .contains(leader);
-        }
+    private static void awaitRedirect(StreamRecorder<?> watcher, String leader) {
+        await().until(() -> watcher.getError() != null);
+        Throwable end = Objects.requireNonNull(watcher.getError());
+        assertThat(Status.fromThrowable(end).getCode()).isEqualTo(Status.Code.UNAVAILABLE);
+        assertThat(Optional.ofNullable(Status.trailersFromThrowable(end)).map(t -> t.get(Redirect.LEADER)))
+                .contains(leader);
     }
 
     @BeforeEach
@@ -77,20 +56,20 @@ class WatchHandoverTest {
 
     @Test
     void whoWatchesARolloutIsSentToTheNewLeader() {
-        Watcher<Rollout> watcher = new Watcher<>();
+        StreamRecorder<Rollout> watcher = StreamRecorder.create();
         harness.streams()
                 .watchRollout(GetRolloutRequest.newBuilder().setRollout("r1").build(), watcher);
-        await().until(() -> !watcher.received.isEmpty());
+        await().until(() -> !watcher.getValues().isEmpty());
 
         harness.journal().lose("c2");
 
-        watcher.awaitSentTo("c2.example.org:7443");
-        assertThat(watcher.received.get(0).getId()).isEqualTo("r1");
+        awaitRedirect(watcher, "c2.example.org:7443");
+        assertThat(watcher.getValues().get(0).getId()).isEqualTo("r1");
     }
 
     @Test
     void whoFollowsALogIsSentToTheNewLeader() {
-        Watcher<LogChunk> watcher = new Watcher<>();
+        StreamRecorder<LogChunk> watcher = StreamRecorder.create();
         harness.streams()
                 .readLogs(
                         ReadLogsRequest.newBuilder()
@@ -101,7 +80,7 @@ class WatchHandoverTest {
 
         harness.journal().lose("c2");
 
-        watcher.awaitSentTo("c2.example.org:7443");
+        awaitRedirect(watcher, "c2.example.org:7443");
     }
 
     @Test

@@ -114,7 +114,7 @@ class ArtifactCareTest {
                 new Member("c3", Role.LEADER, true, OptionalLong.empty()),
                 new Member("c4", Role.FOLLOWER, false, OptionalLong.empty())));
         journal.lose("c3");
-        care = new ArtifactCare(coordinator, store, new Others(), forgotten::add);
+        care = coordinator.newArtifactCare(store, new Others(), forgotten::add);
     }
 
     @AfterEach

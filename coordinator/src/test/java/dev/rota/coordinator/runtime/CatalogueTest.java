@@ -74,7 +74,7 @@ class CatalogueTest {
                 },
                 OutsideWatch.none());
         coordinator.start();
-        catalogue = new Catalogue(coordinator, store, ArtifactSpread.ALONE);
+        catalogue = coordinator.newCatalogue(store, ArtifactSpread.ALONE);
     }
 
     @AfterEach

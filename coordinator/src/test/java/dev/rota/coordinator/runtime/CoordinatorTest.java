@@ -129,9 +129,9 @@ final class CoordinatorTest {
         coordinator = coordinator(1);
         agents = new FakeAgents(ARTIFACT, RecipeLoader.load(RECIPE, "shop").digest(), coordinator, "1.0", NODES);
         relay.to(agents);
-        operations = new Operations(coordinator, product -> List.of(), Runnable::run);
+        operations = coordinator.newOperations(store, product -> List.of(), Runnable::run);
         agents.connectAll(coordinator);
-        catalogue = new Catalogue(coordinator, store, ArtifactSpread.ALONE);
+        catalogue = coordinator.newCatalogue(store, ArtifactSpread.ALONE);
         catalogue.add("add", release("2.0")).join();
     }
 
@@ -202,8 +202,11 @@ final class CoordinatorTest {
 
     @Test
     void upgradesNodeByNodeAndEveryStepOnce() {
-        String id =
-                operations.apply("apply", plan("plan").id(), "tester").join().id();
+        String id = coordinator
+                .rollouts()
+                .apply("apply", plan("plan").id(), "tester")
+                .join()
+                .id();
 
         awaitState(id, RolloutStatus.Succeeded.class);
 
@@ -228,8 +231,11 @@ final class CoordinatorTest {
             told.add(step.getValuesMap().getOrDefault("hop.migrations", "none"));
             return StepOutcome.STEP_OUTCOME_DONE;
         });
-        String id =
-                operations.apply("apply", plan("plan").id(), "tester").join().id();
+        String id = coordinator
+                .rollouts()
+                .apply("apply", plan("plan").id(), "tester")
+                .join()
+                .id();
 
         awaitState(id, RolloutStatus.Succeeded.class);
 
@@ -240,17 +246,30 @@ final class CoordinatorTest {
     void aRepeatedRequestIsAnsweredAsBefore() {
         Plan plan = plan("plan");
         assertThat(plan("plan")).isEqualTo(plan);
-        String first = operations.apply("apply", plan.id(), "tester").join().id();
+        String first = coordinator
+                .rollouts()
+                .apply("apply", plan.id(), "tester")
+                .join()
+                .id();
 
-        assertThat(operations.apply("apply", plan.id(), "tester").join().id()).isEqualTo(first);
+        assertThat(coordinator
+                        .rollouts()
+                        .apply("apply", plan.id(), "tester")
+                        .join()
+                        .id())
+                .isEqualTo(first);
     }
 
     @Test
     void aPlanIsAppliedOnlyOnce() {
         Plan plan = plan("plan");
-        String first = operations.apply("apply", plan.id(), "tester").join().id();
+        String first = coordinator
+                .rollouts()
+                .apply("apply", plan.id(), "tester")
+                .join()
+                .id();
 
-        refused(operations.apply("again", plan.id(), "tester"), "was applied already, as rollout " + first);
+        refused(coordinator.rollouts().apply("again", plan.id(), "tester"), "was applied already, as rollout " + first);
     }
 
     @Test
@@ -258,7 +277,9 @@ final class CoordinatorTest {
         Plan plan = plan("plan");
         agents.version("n2", "1.5");
 
-        refused(operations.apply("apply", plan.id(), "tester"), "node n2 ran 1.0 and now runs 1.5; make a new plan");
+        refused(
+                coordinator.rollouts().apply("apply", plan.id(), "tester"),
+                "node n2 ran 1.0 and now runs 1.5; make a new plan");
     }
 
     @Test
@@ -267,7 +288,7 @@ final class CoordinatorTest {
         catalogue.add("newer", release("3.0")).join();
         catalogue.add("between", release("1.5")).join();
         refused(
-                operations.apply("apply", plan.id(), "tester"),
+                coordinator.rollouts().apply("apply", plan.id(), "tester"),
                 "the catalogue's releases from 1.0 to 2.0 changed since it was made; make a new plan");
 
         Plan again = plan("again");
@@ -277,7 +298,7 @@ final class CoordinatorTest {
                 .importNotes("notes", "shop", List.of(new NoteRef("2.0.md", Digest.sha256(note), note.length)), false)
                 .join();
         refused(
-                operations.apply("apply again", again.id(), "tester"),
+                coordinator.rollouts().apply("apply again", again.id(), "tester"),
                 "the release notes of shop changed since it was made; make a new plan");
     }
 
@@ -286,11 +307,11 @@ final class CoordinatorTest {
         Plan plan = plan("plan");
         coordinator.close();
         coordinator = coordinator(2, new TreeMap<>(Map.of("storage", "sql")));
-        operations = new Operations(coordinator, product -> List.of(), Runnable::run);
+        operations = coordinator.newOperations(store, product -> List.of(), Runnable::run);
         agents.connectAll(coordinator);
 
         refused(
-                operations.apply("apply", plan.id(), "tester"),
+                coordinator.rollouts().apply("apply", plan.id(), "tester"),
                 "what the configuration says about cluster chat changed since it was made");
     }
 
@@ -303,10 +324,13 @@ final class CoordinatorTest {
         Plan shown = operations.plan("dry", dry, "viewer").join();
         assertThat(coordinator.state().plans()).isEmpty();
         assertThat(agents.prefetched()).isEmpty();
-        refused(operations.apply("apply", shown.id(), "tester"), "there is no plan");
+        refused(coordinator.rollouts().apply("apply", shown.id(), "tester"), "there is no plan");
 
-        String id =
-                operations.apply("apply", plan("plan").id(), "tester").join().id();
+        String id = coordinator
+                .rollouts()
+                .apply("apply", plan("plan").id(), "tester")
+                .join()
+                .id();
         await().until(() -> agents.ran().contains("n1.stage.1"));
         refused(operations.plan("busy", request(), "tester"), "rollout " + id + " of cluster chat is running");
         assertThat(operations.plan("dry again", dry, "viewer").join().to()).isEqualTo(Version.parse("2.0"));
@@ -320,7 +344,9 @@ final class CoordinatorTest {
                 .join();
 
         refused(operations.plan("again", request(), "tester"), "shop 2.0 was withdrawn by ann: loses carts");
-        refused(operations.apply("apply", plan.id(), "tester"), "shop 2.0 was withdrawn by ann: loses carts");
+        refused(
+                coordinator.rollouts().apply("apply", plan.id(), "tester"),
+                "shop 2.0 was withdrawn by ann: loses carts");
     }
 
     @Test
@@ -330,7 +356,11 @@ final class CoordinatorTest {
         refused(
                 catalogue.remove("remove", "shop", version, "ann"),
                 "is needed: plan " + plan.id().substring(0, 12));
-        String id = operations.apply("apply", plan.id(), "tester").join().id();
+        String id = coordinator
+                .rollouts()
+                .apply("apply", plan.id(), "tester")
+                .join()
+                .id();
         awaitState(id, RolloutStatus.Succeeded.class);
 
         assertThat(catalogue
@@ -353,15 +383,21 @@ final class CoordinatorTest {
         agents.answer(s -> s.getId().getPhase().equals("start") && s.getId().getAttempt() == 1
                 ? StepOutcome.STEP_OUTCOME_FAILED
                 : StepOutcome.STEP_OUTCOME_DONE);
-        String id =
-                operations.apply("apply", plan("plan").id(), "tester").join().id();
+        String id = coordinator
+                .rollouts()
+                .apply("apply", plan("plan").id(), "tester")
+                .join()
+                .id();
         RolloutState held = awaitState(id, RolloutStatus.Held.class);
 
         assertThat(((RolloutStatus.Held) held.status()).sentence()).isEqualTo("start of n1 failed: it broke");
         assertThat(held.facts().outOfService()).containsExactly("n1");
 
         agents.answer(s -> StepOutcome.STEP_OUTCOME_DONE);
-        operations.control("retry", id, Event.Control.RETRY, "tester").join();
+        coordinator
+                .rollouts()
+                .control("retry", id, Event.Control.RETRY, "tester")
+                .join();
         awaitState(id, RolloutStatus.Succeeded.class);
         assertThat(agents.ran()).contains("n1.start.1", "n1.start.2").doesNotHaveDuplicates();
     }
@@ -371,14 +407,17 @@ final class CoordinatorTest {
         agents.answer(s -> s.getId().getPhase().equals("stop")
                 ? StepOutcome.STEP_OUTCOME_UNSPECIFIED
                 : StepOutcome.STEP_OUTCOME_DONE);
-        String id =
-                operations.apply("apply", plan("plan").id(), "tester").join().id();
+        String id = coordinator
+                .rollouts()
+                .apply("apply", plan("plan").id(), "tester")
+                .join()
+                .id();
         await().until(() -> agents.ran().contains("n1.stop.1"));
         coordinator.close();
 
         agents.answer(s -> StepOutcome.STEP_OUTCOME_DONE);
         coordinator = coordinator(2);
-        operations = new Operations(coordinator, product -> List.of(), Runnable::run);
+        operations = coordinator.newOperations(store, product -> List.of(), Runnable::run);
         agents.connectAll(coordinator);
 
         awaitState(id, RolloutStatus.Succeeded.class);
@@ -404,10 +443,16 @@ final class CoordinatorTest {
         agents.answer(s -> s.getId().getPhase().equals("stop")
                 ? StepOutcome.STEP_OUTCOME_UNSPECIFIED
                 : StepOutcome.STEP_OUTCOME_DONE);
-        String id =
-                operations.apply("apply", plan("plan").id(), "tester").join().id();
+        String id = coordinator
+                .rollouts()
+                .apply("apply", plan("plan").id(), "tester")
+                .join()
+                .id();
         await().until(() -> agents.ran().contains("n1.stop.1"));
-        operations.control("pause", id, Event.Control.PAUSE, "tester").join();
+        coordinator
+                .rollouts()
+                .control("pause", id, Event.Control.PAUSE, "tester")
+                .join();
         agents.answer(s -> StepOutcome.STEP_OUTCOME_DONE);
         agents.disconnect("n1");
         agents.connectAll(coordinator);
@@ -416,7 +461,10 @@ final class CoordinatorTest {
         assertThat(paused.facts().outOfService()).isEmpty();
         assertThat(agents.version("n2")).isEqualTo("1.0");
 
-        operations.control("resume", id, Event.Control.RESUME, "tester").join();
+        coordinator
+                .rollouts()
+                .control("resume", id, Event.Control.RESUME, "tester")
+                .join();
         awaitState(id, RolloutStatus.Succeeded.class);
     }
 
@@ -425,17 +473,22 @@ final class CoordinatorTest {
         agents.answer(s -> s.getId().getPhase().equals("stop")
                 ? StepOutcome.STEP_OUTCOME_UNSPECIFIED
                 : StepOutcome.STEP_OUTCOME_DONE);
-        String id =
-                operations.apply("apply", plan("plan").id(), "tester").join().id();
+        String id = coordinator
+                .rollouts()
+                .apply("apply", plan("plan").id(), "tester")
+                .join()
+                .id();
         await().until(() -> agents.ran().contains("n1.stop.1"));
         RolloutState before = coordinator.state().rollout(id).orElseThrow();
 
-        coordinator.result(
-                "n2",
-                StepResult.newBuilder()
-                        .setId(StepCodec.id(new StepKey(id, "n1", Phase.STOP, 1)))
-                        .setOutcome(StepOutcome.STEP_OUTCOME_DONE)
-                        .build());
+        coordinator
+                .agentEvents()
+                .result(
+                        "n2",
+                        StepResult.newBuilder()
+                                .setId(StepCodec.id(new StepKey(id, "n1", Phase.STOP, 1)))
+                                .setOutcome(StepOutcome.STEP_OUTCOME_DONE)
+                                .build());
         settle();
 
         assertThat(coordinator.state().rollout(id)).contains(before);
@@ -447,18 +500,23 @@ final class CoordinatorTest {
         agents.answer(s -> s.getId().getPhase().equals("stop")
                 ? StepOutcome.STEP_OUTCOME_UNSPECIFIED
                 : StepOutcome.STEP_OUTCOME_DONE);
-        String id =
-                operations.apply("apply", plan("plan").id(), "tester").join().id();
+        String id = coordinator
+                .rollouts()
+                .apply("apply", plan("plan").id(), "tester")
+                .join()
+                .id();
         await().until(() -> agents.ran().contains("n1.stop.1"));
         RolloutState before = coordinator.state().rollout(id).orElseThrow();
 
-        coordinator.result(
-                "n1",
-                StepResult.newBuilder()
-                        .setId(StepCodec.id(new StepKey(id, "n1", Phase.STOP, 1)))
-                        .setOutcome(StepOutcome.STEP_OUTCOME_REFUSED)
-                        .setCode("STALE_TERM")
-                        .build());
+        coordinator
+                .agentEvents()
+                .result(
+                        "n1",
+                        StepResult.newBuilder()
+                                .setId(StepCodec.id(new StepKey(id, "n1", Phase.STOP, 1)))
+                                .setOutcome(StepOutcome.STEP_OUTCOME_REFUSED)
+                                .setCode("STALE_TERM")
+                                .build());
         settle();
 
         assertThat(coordinator.state().rollout(id)).contains(before);
@@ -531,19 +589,24 @@ final class CoordinatorTest {
     /** A rollout all of whose nodes stage, and do not say how that went. */
     private String stagingSilently() {
         agents.answer(s -> StepOutcome.STEP_OUTCOME_UNSPECIFIED);
-        String id =
-                operations.apply("apply", plan("plan").id(), "tester").join().id();
+        String id = coordinator
+                .rollouts()
+                .apply("apply", plan("plan").id(), "tester")
+                .join()
+                .id();
         await().until(() -> agents.ran().containsAll(List.of("n1.stage.1", "n2.stage.1", "n3.stage.1")));
         return id;
     }
 
     private void staged(String id, String node) {
-        coordinator.result(
-                node,
-                StepResult.newBuilder()
-                        .setId(StepCodec.id(new StepKey(id, node, Phase.STAGE, 1)))
-                        .setOutcome(StepOutcome.STEP_OUTCOME_DONE)
-                        .build());
+        coordinator
+                .agentEvents()
+                .result(
+                        node,
+                        StepResult.newBuilder()
+                                .setId(StepCodec.id(new StepKey(id, node, Phase.STAGE, 1)))
+                                .setOutcome(StepOutcome.STEP_OUTCOME_DONE)
+                                .build());
     }
 
     private void settle() {
@@ -556,13 +619,15 @@ final class CoordinatorTest {
     void admitsOnlyNodesOfItsInventoryWithTheirRecipe() {
         Hello hello = agents.hello();
 
-        assertThat(coordinator.admit("n1", hello)).isEmpty();
-        assertThat(coordinator.admit("n9", hello).orElseThrow()).contains("node 'n9' is in no cluster");
+        assertThat(coordinator.agentEvents().admit("n1", hello)).isEmpty();
+        assertThat(coordinator.agentEvents().admit("n9", hello).orElseThrow()).contains("node 'n9' is in no cluster");
         assertThat(coordinator
+                        .agentEvents()
                         .admit("n1", hello.toBuilder().setRecipe("mail").build())
                         .orElseThrow())
                 .contains("configured for recipe 'mail'");
         assertThat(coordinator
+                        .agentEvents()
                         .admit("n1", hello.toBuilder().setHighestTerm(9).build())
                         .orElseThrow())
                 .contains("has seen term 9");
@@ -592,8 +657,11 @@ final class CoordinatorTest {
         agents.answer(s -> s.getId().getPhase().equals("backup")
                 ? StepOutcome.STEP_OUTCOME_UNSPECIFIED
                 : StepOutcome.STEP_OUTCOME_DONE);
-        String id =
-                operations.apply("apply", plan("plan").id(), "tester").join().id();
+        String id = coordinator
+                .rollouts()
+                .apply("apply", plan("plan").id(), "tester")
+                .join()
+                .id();
         await().until(() -> agents.ran().stream().anyMatch(step -> step.endsWith(".backup.1")));
         return id;
     }
@@ -626,7 +694,7 @@ final class CoordinatorTest {
     void peopleAreToldOnceOfAnAgentThatStaysSilentInALongStep() throws Exception {
         String id = backingUpSilently();
         String node = lastAsked();
-        SilentAgents look = new SilentAgents(coordinator);
+        SilentAgents look = coordinator.silentAgents();
         ahead = Duration.ofMinutes(6);
         assertThat(announcedAfter(look)).as("it is there").isEmpty();
 

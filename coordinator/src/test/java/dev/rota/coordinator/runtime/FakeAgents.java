@@ -66,7 +66,7 @@ final class FakeAgents implements AgentLinks {
         coordinator = to;
         for (String n : List.copyOf(versions.keySet())) {
             connected.add(n);
-            to.connected(n, hello());
+            to.agentEvents().connected(n, hello());
         }
     }
 
@@ -85,7 +85,7 @@ final class FakeAgents implements AgentLinks {
 
     void disconnect(String node) {
         connected.remove(node);
-        coordinator.disconnected(node);
+        coordinator.agentEvents().disconnected(node);
     }
 
     synchronized List<String> ran() {
@@ -121,13 +121,15 @@ final class FakeAgents implements AgentLinks {
         }
         if (m.hasObserve()) {
             Observation seen = observe(node, m.getObserve().getRequestId());
-            coordinator.observation(
-                    node,
-                    m.getObserve().getSurvey()
-                            ? seen.toBuilder().mergeFrom(survey).build()
-                            : seen);
+            coordinator
+                    .agentEvents()
+                    .observation(
+                            node,
+                            m.getObserve().getSurvey()
+                                    ? seen.toBuilder().mergeFrom(survey).build()
+                                    : seen);
         } else if (m.hasListModules()) {
-            coordinator.modules(node, modules(node, m.getListModules()));
+            coordinator.agentEvents().modules(node, modules(node, m.getListModules()));
         } else if (m.hasRunStep()) {
             run(node, m.getRunStep());
         } else if (m.hasResultAck()) {
@@ -202,17 +204,19 @@ final class FakeAgents implements AgentLinks {
                 module(node, s);
             }
         }
-        coordinator.result(
-                executor,
-                StepResult.newBuilder()
-                        .setId(s.getId())
-                        .setOutcome(end)
-                        .setMessage(end == StepOutcome.STEP_OUTCOME_DONE ? "" : "it broke")
-                        .setStartedAt(Timestamp.getDefaultInstance())
-                        .setFinishedAt(Timestamp.getDefaultInstance())
-                        .putFacts("backup.sha256", DIGEST)
-                        .putFacts("module.carts.after", runs(node))
-                        .build());
+        coordinator
+                .agentEvents()
+                .result(
+                        executor,
+                        StepResult.newBuilder()
+                                .setId(s.getId())
+                                .setOutcome(end)
+                                .setMessage(end == StepOutcome.STEP_OUTCOME_DONE ? "" : "it broke")
+                                .setStartedAt(Timestamp.getDefaultInstance())
+                                .setFinishedAt(Timestamp.getDefaultInstance())
+                                .putFacts("backup.sha256", DIGEST)
+                                .putFacts("module.carts.after", runs(node))
+                                .build());
     }
 
     /** As recipes do it: a way back puts back what it finds. */

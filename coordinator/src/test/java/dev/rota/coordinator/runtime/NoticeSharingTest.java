@@ -62,7 +62,8 @@ class NoticeSharingTest {
                 .deliver(List.of(pager), (target, notice, answer) -> answer.accept(DOWN), new MemoryNotices(), loop);
         coordinator.start();
         members(true);
-        sharing = new NoticeSharing(coordinator, this::share);
+        sharing =
+                new NoticeSharing(coordinator.notifications(), coordinator.members(), coordinator.clock(), this::share);
     }
 
     @AfterEach

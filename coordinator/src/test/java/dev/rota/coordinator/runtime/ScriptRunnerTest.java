@@ -145,14 +145,14 @@ class ScriptRunnerTest {
             relay.to(agents);
         }
         agents.connectAll(coordinator);
-        Operations operations = new Operations(coordinator, product -> List.of(), Runnable::run);
-        StayingPlans staying = new StayingPlans(coordinator, operations, catalogue());
-        scripts = new Scripts(coordinator, operations, staying);
-        new ScriptRunner(coordinator, operations, staying).start();
+        Operations operations = coordinator.newOperations(new MemoryArtifacts(), product -> List.of(), Runnable::run);
+        
+        scripts = coordinator.newScripts(operations);
+        coordinator.startScripts(operations);
     }
 
     private Catalogue catalogue() {
-        return new Catalogue(coordinator, new MemoryArtifacts().with(ARTIFACT, new byte[1]), ArtifactSpread.ALONE);
+        return coordinator.newCatalogue(new MemoryArtifacts().with(ARTIFACT, new byte[1]), ArtifactSpread.ALONE);
     }
 
     private static NamedCommand command(String name) {
@@ -296,7 +296,7 @@ class ScriptRunnerTest {
                 Scope.ALL,
                 "ann",
                 coordinator.clock().now());
-        new CalendarChanges(coordinator).add("w", night, false).join();
+        coordinator.calendar().add("w", night, false).join();
         Script script = in("night", script("sunday", announce("it begins"), restart("chat"), check("backup")));
 
         String id = run("q1", script).id();
@@ -321,7 +321,7 @@ class ScriptRunnerTest {
 
     @Test
     void whileEverythingIsHeldNoStepBegins() {
-        CalendarChanges calendar = new CalendarChanges(coordinator);
+        CalendarChanges calendar = coordinator.calendar();
         calendar.holdAll("h", "the storage is failing", "ann").join();
         Script script = script("sunday", announce("it begins"), manual("look around"));
         String id = run("q1", script).id();
@@ -370,7 +370,8 @@ class ScriptRunnerTest {
         assertThat(coordinator.state().runs().find(id).orElseThrow().status())
                 .as("what becomes of the node is for a person to decide")
                 .isInstanceOf(RunStatus.Aborting.class);
-        new Operations(coordinator, product -> List.of(), Runnable::run)
+        coordinator
+                .rollouts()
                 .control("q3", rollout, dev.rota.coordinator.rollout.Event.Control.ABORT, "bob")
                 .join();
         Run ended = awaitRun(id, Run::ended);

@@ -10,6 +10,7 @@ import dev.rota.coordinator.domain.Release;
 import dev.rota.coordinator.fixture.Reloads;
 import dev.rota.coordinator.port.ArtifactSpread;
 import dev.rota.coordinator.port.OutsideWatch;
+import dev.rota.coordinator.rollout.Ledger;
 import dev.rota.wire.agent.v1.Heartbeat;
 import dev.rota.wire.agent.v1.StepOutcome;
 import java.nio.file.Files;
@@ -18,6 +19,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.concurrent.ScheduledExecutorService;
 
 /**
  * A coordinator whose clock is set by the test, and the cluster {@code chat} of three nodes with agents that answer at once. By the
@@ -47,6 +49,7 @@ public final class Shop implements AutoCloseable {
             """ + Reloads.MODULES;
 
     private final MemoryArtifacts store = new MemoryArtifacts().with(ARTIFACT, new byte[1]);
+    private final MemoryJournal journal = new MemoryJournal(MemoryJournal.empty(), 1);
     private final Coordinator coordinator;
     private final Operations operations;
     private final Catalogue catalogue;
@@ -55,10 +58,14 @@ public final class Shop implements AutoCloseable {
 
     /** Its recipe is written into {@code directory}. */
     public Shop(Path directory) throws Exception {
+        this(directory, Loops.engine());
+    }
+
+    Shop(Path directory, ScheduledExecutorService loop) throws Exception {
         Files.writeString(directory.resolve("shop.yaml"), RECIPE);
         CoordinatorTest.Relay relay = new CoordinatorTest.Relay();
         coordinator = new Coordinator(
-                new MemoryJournal(MemoryJournal.empty(), 1),
+                journal,
                 relay,
                 new Inventory(List.of(new Inventory.Cluster(
                         "chat",
@@ -72,13 +79,15 @@ public final class Shop implements AutoCloseable {
                 failure -> {
                     throw new AssertionError(failure);
                 },
-                OutsideWatch.none());
+                OutsideWatch.none(),
+                loop,
+                Ledger::apply);
         coordinator.start();
         agents = new FakeAgents(ARTIFACT, RecipeLoader.load(RECIPE, "shop").digest(), coordinator, "1.0", NODES);
         relay.to(agents);
-        operations = new Operations(coordinator, product -> List.of(), Runnable::run);
+        operations = coordinator.newOperations(store, product -> List.of(), Runnable::run);
         agents.connectAll(coordinator);
-        catalogue = new Catalogue(coordinator, store, ArtifactSpread.ALONE);
+        catalogue = coordinator.newCatalogue(store, ArtifactSpread.ALONE);
         catalogue.add("add 1.0", release("1.0")).join();
         catalogue.add("add 2.0", release("2.0")).join();
     }
@@ -105,6 +114,11 @@ public final class Shop implements AutoCloseable {
         return operations;
     }
 
+    /** Its journal. */
+    public MemoryJournal journal() {
+        return journal;
+    }
+
     /** Its releases. */
     public Catalogue catalogue() {
         return catalogue;
@@ -128,7 +142,10 @@ public final class Shop implements AutoCloseable {
     /** Somebody has put another version on a node, and its agent has seen that. */
     public void version(String node, String version) {
         agents.version(node, version);
-        coordinator.post(() -> coordinator.looks().survey(List.of(node), seen -> {}));
+        coordinator
+                .observer()
+                .survey(coordinator.config().inventory().clusterOf(node).orElseThrow())
+                .join();
         settle();
     }
 
@@ -137,8 +154,9 @@ public final class Shop implements AutoCloseable {
         Timestamp theirs = Times.timestamp(time);
         // The best of their last messages counts.
         for (int i = 0; i < 3; i++) {
-            NODES.forEach(n -> coordinator.heartbeat(
-                    n, Heartbeat.newBuilder().setAt(theirs).build()));
+            NODES.forEach(n -> coordinator
+                    .agentEvents()
+                    .heartbeat(n, Heartbeat.newBuilder().setAt(theirs).build()));
         }
     }
 

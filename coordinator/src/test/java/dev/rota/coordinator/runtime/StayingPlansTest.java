@@ -61,7 +61,7 @@ class StayingPlansTest {
     private Coordinator coordinator;
     private Operations operations;
     private Catalogue catalogue;
-    private StayingPlans plans;
+    
     private FakeAgents agents;
 
     @BeforeEach
@@ -87,10 +87,10 @@ class StayingPlansTest {
         coordinator.start();
         agents = new FakeAgents("", RecipeLoader.load(RECIPE, "shop").digest(), coordinator, "1.0", NODES);
         relay.to(agents);
-        operations = new Operations(coordinator, product -> List.of(), Runnable::run);
+        operations = coordinator.newOperations(store, product -> List.of(), Runnable::run);
         agents.connectAll(coordinator);
-        catalogue = new Catalogue(coordinator, store, ArtifactSpread.ALONE);
-        plans = new StayingPlans(coordinator, operations, catalogue);
+        catalogue = coordinator.newCatalogue(store, ArtifactSpread.ALONE);
+        
     }
 
     @AfterEach
@@ -103,7 +103,7 @@ class StayingPlansTest {
     }
 
     private Plan reload(String id, OperationRequest.Reload wish) throws Refusal {
-        return plans.plan(id, request(wish), "ann").join();
+        return operations.plan(id, request(wish), "ann").join();
     }
 
     private static OperationRequest.Reload all(String archive) {
@@ -111,7 +111,7 @@ class StayingPlansTest {
     }
 
     private void runs(Plan plan) {
-        String id = operations.apply("apply", plan.id(), "ann").join().id();
+        String id = coordinator.rollouts().apply("apply", plan.id(), "ann").join().id();
         await().until(() -> coordinator
                 .state()
                 .rollout(id)
@@ -147,8 +147,8 @@ class StayingPlansTest {
         Plan plan = reload("plan", all(""));
         agents.file("n2", "newer");
 
-        refused(operations.apply("apply", plan.id(), "ann"), "the modules of n2 changed since it was made");
-        assertThat(new Hindrances(coordinator).of(plan)).isEmpty();
+        refused(coordinator.rollouts().apply("apply", plan.id(), "ann"), "the modules of n2 changed since it was made");
+        assertThat(coordinator.hindrances().of(plan)).isEmpty();
     }
 
     @Test
@@ -163,7 +163,7 @@ class StayingPlansTest {
         runs(plan);
         catalogue.forget(List.of(ARCHIVE)).join();
         assertThat(store.find(ARCHIVE)).isEmpty();
-        refused(plans.plan("again", request(all(ARCHIVE)), "ann"), "send them again");
+        refused(operations.plan("again", request(all(ARCHIVE)), "ann"), "send them again");
     }
 
     /** n1 has loaded what was sent, n2 has its file and a failed load, n3 was never touched. */
@@ -173,7 +173,7 @@ class StayingPlansTest {
                 step.getId().getNode().equals("n2") && step.getId().getPhase().equals("reload")
                         ? StepOutcome.STEP_OUTCOME_FAILED
                         : StepOutcome.STEP_OUTCOME_DONE);
-        String id = operations
+        String id = coordinator.rollouts()
                 .apply("first", reload("plan", all(ARCHIVE)).id(), "ann")
                 .join()
                 .id();
@@ -182,14 +182,14 @@ class StayingPlansTest {
                 .rollout(id)
                 .filter(r -> r.status() instanceof RolloutStatus.Held)
                 .isPresent());
-        operations.control("abort", id, Event.Control.ABORT, "ann").join();
+        coordinator.rollouts().control("abort", id, Event.Control.ABORT, "ann").join();
         agents.answer(step -> StepOutcome.STEP_OUTCOME_DONE);
         assertThat(NODES).extracting(agents::runs).containsExactly("offered", "old", "old");
         return id;
     }
 
     private List<Doctor.Finding> findings() throws Refusal {
-        return new Doctor(coordinator, new Repairs(coordinator, operations)).cluster(operations.cluster("chat"));
+        return coordinator.newDoctor().cluster(coordinator.config().cluster("chat"));
     }
 
     @Test
@@ -224,7 +224,7 @@ class StayingPlansTest {
         String id = abortedHalfway();
         int before = agents.ran().size();
 
-        Plan back = plans.plan("back", request(new OperationRequest.Rollback(id, new Loss(false, false))), "ann").join();
+        Plan back = operations.plan("back", request(new OperationRequest.Rollback(id, new Loss(false, false))), "ann").join();
         runs(back);
 
         assertThat(back.operation().label()).isEqualTo("reload");
@@ -234,7 +234,7 @@ class StayingPlansTest {
                 .containsExactly(
                         "n1.install.1", "n1.reload.1", "n1.verify.1", "n2.install.1", "n2.reload.1", "n2.verify.1");
         assertThat(findings()).isEmpty();
-        refused(plans.plan("more", request(new OperationRequest.Rollback(id, new Loss(false, false))), "ann"), "there is nothing to take back");
+        refused(operations.plan("more", request(new OperationRequest.Rollback(id, new Loss(false, false))), "ann"), "there is nothing to take back");
     }
 
     @Test
@@ -242,8 +242,8 @@ class StayingPlansTest {
         String id = abortedHalfway();
         agents.cleanUp();
 
-        Plan back = plans.plan("back", request(new OperationRequest.Rollback(id, new Loss(false, false))), "ann").join();
-        String way = operations.apply("apply", back.id(), "ann").join().id();
+        Plan back = operations.plan("back", request(new OperationRequest.Rollback(id, new Loss(false, false))), "ann").join();
+        String way = coordinator.rollouts().apply("apply", back.id(), "ann").join().id();
 
         await().until(() -> coordinator
                 .state()
@@ -260,7 +260,7 @@ class StayingPlansTest {
         NODES.forEach(n -> agents.file(n, "offered"));
         NODES.forEach(agents::loadByHand);
 
-        coordinator.moduleWatch().ask(operations.cluster("chat"), List.of()).join();
+        coordinator.moduleWatch().ask(coordinator.config().cluster("chat"), List.of()).join();
 
         assertThat(findings()).extracting(Doctor.Finding::code).doesNotContain("MODULES_DIFFER");
     }
@@ -272,9 +272,9 @@ class StayingPlansTest {
                 ? StepOutcome.STEP_OUTCOME_UNSPECIFIED
                 : StepOutcome.STEP_OUTCOME_DONE);
         Plan plan = reload("plan", all(""));
-        String id = operations.apply("apply", plan.id(), "ann").join().id();
+        String id = coordinator.rollouts().apply("apply", plan.id(), "ann").join().id();
         await().until(() -> agents.ran().contains("n1.install.1"));
-        Inventory.Cluster chat = operations.cluster("chat");
+        Inventory.Cluster chat = coordinator.config().cluster("chat");
         assertThat(coordinator.moduleWatch().of(chat).stale()).isEmpty();
 
         agents.disconnect("n1");
@@ -297,7 +297,7 @@ class StayingPlansTest {
 
     @Test
     void everyNodeIsRestartedAndNothingIsInstalled() {
-        runs(plans.plan("plan", request(new OperationRequest.Restart()), "ann").join());
+        runs(operations.plan("plan", request(new OperationRequest.Restart()), "ann").join());
 
         assertThat(agents.ran())
                 .containsExactly("n1.stop.1", "n1.start.1", "n2.stop.1", "n2.start.1", "n3.stop.1", "n3.start.1");

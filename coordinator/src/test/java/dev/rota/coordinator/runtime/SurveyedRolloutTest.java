@@ -77,11 +77,10 @@ class SurveyedRolloutTest {
         });
         relay.to(agents);
         agents.connectAll(coordinator);
-        operations = new Operations(coordinator, product -> shop.inputs().notes(), Runnable::run);
-        new Catalogue(
-                        coordinator,
-                        new MemoryArtifacts().with(release.artifact().sha256(), new byte[1000]),
-                        ArtifactSpread.ALONE)
+        operations = coordinator.newOperations(new MemoryArtifacts(), product -> shop.inputs().notes(), Runnable::run);
+        coordinator
+                .newCatalogue(
+                        new MemoryArtifacts().with(release.artifact().sha256(), new byte[1000]), ArtifactSpread.ALONE)
                 .add("", release)
                 .join();
     }
@@ -97,9 +96,9 @@ class SurveyedRolloutTest {
 
     private void run(Plan plan) {
         sent.clear();
-        String id = operations.apply("", plan.id(), "ann").join().id();
-        await().untilAsserted(
-                        () -> assertThat(operations.rollout(id).status()).isInstanceOf(RolloutStatus.Succeeded.class));
+        String id = coordinator.rollouts().apply("", plan.id(), "ann").join().id();
+        await().untilAsserted(() ->
+                assertThat(coordinator.stateReader().rollout(id).status()).isInstanceOf(RolloutStatus.Succeeded.class));
     }
 
     @Test

@@ -122,6 +122,7 @@ final class Agent {
         later(1 + world.schedule().random(150), () -> {
             if (up) {
                 toCoordinator(c -> c.host.coordinator()
+                        .agentEvents()
                         .observation(
                                 node,
                                 Observations.toWire(
@@ -139,7 +140,7 @@ final class Agent {
                                 .setName(ask.getNames(0))
                                 .setLoaded(world.product().runs(node)))
                         .build();
-                toCoordinator(c -> c.host.coordinator().modules(node, answer));
+                toCoordinator(c -> c.host.coordinator().agentEvents().modules(node, answer));
             }
         });
     }
@@ -172,7 +173,7 @@ final class Agent {
         StepResult refusal = Results.of(key, StepOutcome.STEP_OUTCOME_REFUSED, "refused").toBuilder()
                 .setCode(code)
                 .build();
-        toCoordinator(c -> c.host.coordinator().result(node, refusal));
+        toCoordinator(c -> c.host.coordinator().agentEvents().result(node, refusal));
     }
 
     private void begin(Job job, Fault fault) {
@@ -260,7 +261,7 @@ final class Agent {
 
     private void tell(Job job, StepResult result) {
         toCoordinator(c -> {
-            c.host.coordinator().result(node, result);
+            c.host.coordinator().agentEvents().result(node, result);
             if (world.planted(Plant.ACKNOWLEDGES_EARLY)) {
                 c.toAgent(() -> acknowledged(result.getId()));
             }

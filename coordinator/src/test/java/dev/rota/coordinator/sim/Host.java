@@ -6,14 +6,14 @@ import dev.rota.coordinator.port.JournalException;
 import dev.rota.coordinator.rollout.CoordinatorState;
 import dev.rota.coordinator.runtime.Addresses;
 import dev.rota.coordinator.runtime.Coordinator;
-import dev.rota.coordinator.runtime.Operations;
 import dev.rota.coordinator.runtime.Repairs;
+import dev.rota.coordinator.runtime.RolloutCommands;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
 
-/** The process of one coordinator: it dies and comes back, it is stopped and goes on, it waits for its journal. */
+/** The process of one coordinator: it dies and comes back, it is stopped and goes on. */
 final class Host {
     private final World world;
     private final Inventory inventory;
@@ -24,7 +24,6 @@ final class Host {
     private final List<Runnable> unsent = new ArrayList<>();
     private Coordinator coordinator;
     private int life;
-    private long busyUntilMs;
 
     Host(World world, Scenario scenario, Member member) {
         this.world = world;
@@ -75,18 +74,12 @@ final class Host {
         public void later(long ms, Runnable task) {
             world.schedule().in(ms, () -> run(mine, task));
         }
-
-        @Override
-        public void busy(long ms) {
-            Host.this.busy(ms);
-        }
     }
 
     /** A new life begins: what is on disk is replayed. */
     void boot() {
         life++;
         member.up = true;
-        busyUntilMs = 0;
         coordinator = create();
         try {
             coordinator.start();
@@ -147,12 +140,6 @@ final class Host {
         unsent.add(send);
     }
 
-    /** The loop waits for its journal. */
-    private void busy(long forMs) {
-        busyUntilMs = world.schedule().nowMs() + forMs;
-        world.schedule().in(forMs, this::drain);
-    }
-
     /** Something reaches the process in that life. */
     void run(int inLife, Runnable task) {
         if (inLife == life && member.up) {
@@ -162,7 +149,7 @@ final class Host {
     }
 
     private void drain() {
-        while (member.up && !member.frozen && world.schedule().nowMs() >= busyUntilMs && !waiting.isEmpty()) {
+        while (member.up && !member.frozen && !waiting.isEmpty()) {
             try {
                 waiting.remove().run();
             } catch (Crash e) {
@@ -199,12 +186,12 @@ final class Host {
         return coordinator;
     }
 
-    Operations operations() {
-        return new Operations(coordinator, product -> List.of(), Runnable::run);
+    RolloutCommands operations() {
+        return coordinator.rollouts();
     }
 
     Repairs repairs() {
-        return new Repairs(coordinator, operations());
+        return coordinator.repairs();
     }
 
     CoordinatorState state() {

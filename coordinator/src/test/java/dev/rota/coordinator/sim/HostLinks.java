@@ -27,20 +27,20 @@ final class HostLinks implements AgentLinks {
 
     /** An agent says hello; the reason to turn it away, or nothing. */
     Optional<String> accept(Connection c, Hello hello) {
-        if (!host.coordinator().leader()) {
-            return Optional.of(host.coordinator().leaderName());
+        if (!host.coordinator().journal().leader()) {
+            return Optional.of(host.coordinator().journal().leaderName());
         }
-        if (host.coordinator().admit(c.agent.node(), hello).isPresent()) {
+        if (host.coordinator().agentEvents().admit(c.agent.node(), hello).isPresent()) {
             return Optional.of("");
         }
         Connection before = connections.put(c.agent.node(), c);
         if (before != null) {
             before.breaks(0);
-            host.coordinator().disconnected(c.agent.node());
+            host.coordinator().agentEvents().disconnected(c.agent.node());
         }
-        long term = host.coordinator().term();
+        long term = host.coordinator().agentEvents().term();
         c.toAgent(() -> c.agent.link().welcomed(c, term));
-        host.coordinator().connected(c.agent.node(), hello);
+        host.coordinator().agentEvents().connected(c.agent.node(), hello);
         return Optional.empty();
     }
 
@@ -51,7 +51,7 @@ final class HostLinks implements AgentLinks {
     void lost(Connection c) {
         if (current(c)) {
             connections.remove(c.agent.node());
-            host.coordinator().disconnected(c.agent.node());
+            host.coordinator().agentEvents().disconnected(c.agent.node());
         }
     }
 

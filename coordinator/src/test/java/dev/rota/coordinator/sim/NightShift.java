@@ -6,7 +6,6 @@ import dev.rota.coordinator.domain.Scope;
 import dev.rota.coordinator.rollout.Event;
 import dev.rota.coordinator.rollout.RolloutState;
 import dev.rota.coordinator.rollout.RolloutStatus;
-import dev.rota.coordinator.runtime.CalendarChanges;
 import dev.rota.coordinator.runtime.Refusal;
 import java.time.Duration;
 import java.time.Instant;
@@ -113,14 +112,14 @@ final class NightShift {
         Instant from = schedule.now().plusSeconds(schedule.random(3) * 60L);
         Freeze freeze = new Freeze(
                 "f", from, from.plusSeconds(60 + schedule.random(7_200)), Scope.ALL, "incident", "ben", schedule.now());
-        until("freeze", host -> new CalendarChanges(host.coordinator()).add("freeze", freeze, true));
+        until("freeze", host -> host.coordinator().calendar().add("freeze", freeze, true));
     }
 
     private void holdAll() {
-        until("hold", host -> new CalendarChanges(host.coordinator()).holdAll("hold", "incident", "ben"));
+        until("hold", host -> host.coordinator().calendar().holdAll("hold", "incident", "ben"));
         schedule.in(
                 1_000 + schedule.random(1_200_000),
-                () -> until("release", host -> new CalendarChanges(host.coordinator()).releaseAll("release", "ben")));
+                () -> until("release", host -> host.coordinator().calendar().releaseAll("release", "ben")));
     }
 
     /** Asks again and again until it is granted. */

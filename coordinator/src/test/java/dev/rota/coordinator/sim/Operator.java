@@ -6,8 +6,8 @@ import dev.rota.coordinator.rollout.NodeState;
 import dev.rota.coordinator.rollout.RolloutState;
 import dev.rota.coordinator.rollout.RolloutStatus;
 import dev.rota.coordinator.rollout.Why;
-import dev.rota.coordinator.runtime.Operations;
 import dev.rota.coordinator.runtime.Refusal;
+import dev.rota.coordinator.runtime.RolloutCommands;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -32,7 +32,7 @@ final class Operator {
         static final Habits BACKWARDS = new Habits(0, 0, 100);
     }
 
-    private record Request(String id, Function<Operations, CompletableFuture<RolloutState>> call) {}
+    private record Request(String id, Function<RolloutCommands, CompletableFuture<RolloutState>> call) {}
 
     Operator(World world, Habits habits) {
         this.world = world;
@@ -88,7 +88,7 @@ final class Operator {
         request(id -> o -> o.control(id, world.rolloutId(), control, "ann"));
     }
 
-    private void request(Function<String, Function<Operations, CompletableFuture<RolloutState>>> call) {
+    private void request(Function<String, Function<RolloutCommands, CompletableFuture<RolloutState>>> call) {
         String id = "op" + requests++;
         pending = Optional.of(new Request(id, call.apply(id)));
     }

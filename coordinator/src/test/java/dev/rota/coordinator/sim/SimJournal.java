@@ -9,11 +9,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import java.util.concurrent.ExecutionException;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
 
-/** The journal of one life of a coordinator. Appends are decided a little later, in their order; at once when the loop waits for one. */
+/** The journal of one life of a coordinator. Appends are decided a little later, in their order. */
 final class SimJournal implements Journal {
     private static final int AT_ONCE_PERCENT = 60;
     private static final int LONGEST_MS = 400;
@@ -33,9 +30,6 @@ final class SimJournal implements Journal {
 
         /** Has the process do something after a while, unless it is dead by then. */
         void later(long ms, Runnable task);
-
-        /** The loop waits for that long. */
-        void busy(long ms);
     }
 
     SimJournal(Cluster cluster, dev.rota.coordinator.sim.Member member, Schedule schedule, Surroundings around) {
@@ -47,30 +41,11 @@ final class SimJournal implements Journal {
 
     private static final class Append {
         private final byte[] entry;
-        private final Waited<Long> index;
+        private final CompletableFuture<Long> index;
 
-        Append(byte[] entry, Waited<Long> index) {
+        Append(byte[] entry, CompletableFuture<Long> index) {
             this.entry = entry;
             this.index = index;
-        }
-    }
-
-    /** What one that waits for, and for whatever follows from it, has decided at once. */
-    private final class Waited<T> extends CompletableFuture<T> {
-        @Override
-        public <U> CompletableFuture<U> newIncompleteFuture() {
-            return new Waited<>();
-        }
-
-        @Override
-        public T get(long timeout, TimeUnit unit) throws InterruptedException, ExecutionException, TimeoutException {
-            while (!isDone() && !undecided.isEmpty()) {
-                decide(true);
-            }
-            if (isDone()) {
-                return super.get();
-            }
-            throw new TimeoutException();
         }
     }
 
@@ -86,26 +61,23 @@ final class SimJournal implements Journal {
         if (!member.leads) {
             return CompletableFuture.failedFuture(new NotLeaderException(member.leader));
         }
-        Append append = new Append(entry, new Waited<>());
+        Append append = new Append(entry, new CompletableFuture<>());
         undecided.add(append);
         around.later(schedule.chance(AT_ONCE_PERCENT) ? 0 : schedule.random(LONGEST_MS), () -> {
             while (undecided.contains(append)) {
-                decide(false);
+                decide();
             }
         });
         return append.index;
     }
 
-    /** Decides the oldest append. One that cannot be decided is given up after a while; the loop waits for that or goes on. */
-    private void decide(boolean awaited) {
+    /** Decides the oldest append. One that cannot be decided is given up after a while. */
+    private void decide() {
         Append append = undecided.remove();
         try {
             append.index.complete(around.append(append.entry));
         } catch (JournalException e) {
             if (!e.outcomeUnknown()) {
-                append.index.completeExceptionally(e);
-            } else if (awaited) {
-                around.busy(TIMEOUT_MS);
                 append.index.completeExceptionally(e);
             } else {
                 around.later(TIMEOUT_MS, () -> append.index.completeExceptionally(e));

@@ -1,0 +1,113 @@
+package dev.rota.coordinator.runtime;
+
+import dev.rota.coordinator.domain.NodeObservation;
+import dev.rota.coordinator.port.AgentEvents;
+import dev.rota.wire.agent.v1.BackupList;
+import dev.rota.wire.agent.v1.Heartbeat;
+import dev.rota.wire.agent.v1.Hello;
+import dev.rota.wire.agent.v1.ModuleList;
+import dev.rota.wire.agent.v1.Observation;
+import dev.rota.wire.agent.v1.StepProgress;
+import dev.rota.wire.agent.v1.StepResult;
+import java.util.Optional;
+import java.util.concurrent.Executor;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Routes the messages of agents to the components that wait for them. Thread-safe and non-blocking. */
+final class AgentInbox implements AgentEvents {
+    private static final Logger LOG = LoggerFactory.getLogger(AgentInbox.class);
+
+    private final Replica replica;
+    private final LiveNodes nodes;
+    private final Looks looks;
+    private final Inquiries inquiries;
+    private final Results results;
+    private final Dispatcher dispatcher;
+    private final Runnable reconcile;
+    private final Executor loop;
+
+    AgentInbox(
+            Replica replica,
+            LiveNodes nodes,
+            Looks looks,
+            Inquiries inquiries,
+            Results results,
+            Dispatcher dispatcher,
+            Runnable reconcile,
+            Executor loop) {
+        this.replica = replica;
+        this.nodes = nodes;
+        this.looks = looks;
+        this.inquiries = inquiries;
+        this.results = results;
+        this.dispatcher = dispatcher;
+        this.reconcile = reconcile;
+        this.loop = loop;
+    }
+
+    @Override
+    public long term() {
+        return replica.term();
+    }
+
+    @Override
+    public Optional<String> admit(String node, Hello hello) {
+        return nodes.admit(node, hello, replica.term());
+    }
+
+    @Override
+    public void connected(String node, Hello hello) {
+        nodes.connected(node, hello);
+        LOG.info("agent of {} connected", node);
+        loop.execute(() -> {
+            dispatcher.connected(node);
+            reconcile.run();
+        });
+    }
+
+    @Override
+    public void disconnected(String node) {
+        nodes.disconnected(node);
+        LOG.info("agent of {} disconnected", node);
+        inquiries.gone(node);
+        loop.execute(() -> looks.gone(node));
+    }
+
+    @Override
+    public void heartbeat(String node, Heartbeat h) {
+        nodes.heartbeat(node, h);
+    }
+
+    @Override
+    public void observation(String node, Observation o) {
+        NodeObservation seen = nodes.observed(node, o);
+        if (o.getRequestId() != 0) {
+            looks.answered(o.getRequestId(), seen);
+        }
+    }
+
+    @Override
+    public void progress(String node, StepProgress p) {
+        nodes.seen(node);
+        results.progress(node, p);
+    }
+
+    @Override
+    public void backups(String node, BackupList list) {
+        nodes.seen(node);
+        inquiries.answered(node, list);
+    }
+
+    @Override
+    public void modules(String node, ModuleList list) {
+        nodes.seen(node);
+        inquiries.answered(node, list);
+    }
+
+    @Override
+    public void result(String node, StepResult r) {
+        nodes.seen(node);
+        loop.execute(() -> results.report(node, r));
+    }
+}
