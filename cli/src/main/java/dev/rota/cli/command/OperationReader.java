@@ -107,7 +107,7 @@ final class OperationReader {
                     case ROLLBACK, RESTORE, REPAIR -> throw new IllegalArgumentException("a script cannot run a " + operation.label());
                 });
         command.getCommandSpec().parser().collectErrors(true);
-        return Rota.withConverters(command);
+        return Converters.register(command);
     }
 
     private static List<String> arguments(OptionSpec option, YamlNode value) {

@@ -1,20 +1,10 @@
 package dev.rota.cli.command;
 
-import dev.rota.cli.client.Address;
-import dev.rota.cli.command.Choices.Color;
-import dev.rota.cli.command.Choices.Mode;
-import dev.rota.cli.command.Choices.OnFailure;
-import dev.rota.cli.command.Choices.Output;
 import dev.rota.cli.exit.ExitCode;
-import dev.rota.contract.OperationKind;
-import java.time.Duration;
-import java.time.LocalDate;
-import java.time.ZoneId;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import picocli.CommandLine;
 import picocli.CommandLine.Help.Ansi;
-import picocli.CommandLine.TypeConversionException;
 
 /** The whole program: every command, wired to a session. */
 public final class Rota {
@@ -98,7 +88,7 @@ public final class Rota {
                 .addSubcommand(new CompletionCommand(context))
                 .addSubcommand(new HelpCommand(context));
         FailureReport report = new FailureReport(context);
-        withConverters(rota)
+        Converters.register(rota).registerConverter(CompletionCommand.Shell.class, Choices.converter(CompletionCommand.Shell.values()))
                 .setOut(session.out())
                 .setErr(session.err())
                 .setColorScheme(CommandLine.Help.defaultColorScheme(Ansi.OFF))
@@ -111,23 +101,6 @@ public final class Rota {
                 .exitCodeList(exitCodes());
         layOutHelp(rota);
         return rota;
-    }
-
-    /** The same command, which can read all that options may be. */
-    static CommandLine withConverters(CommandLine command) {
-        return command.registerConverter(Output.class, Choices.converter(Output.values()))
-                .registerConverter(Color.class, Choices.converter(Color.values()))
-                .registerConverter(Mode.class, Choices.converter(Mode.values()))
-                .registerConverter(OnFailure.class, Choices.converter(OnFailure.values()))
-                .registerConverter(Choices.Pause.class, Choices.converter(Choices.Pause.values()))
-                .registerConverter(OperationKind.class, Choices.converter(Choices.schedulable()))
-                .registerConverter(Choices.Reboot.class, Choices.converter(Choices.Reboot.values()))
-                .registerConverter(Choices.AtClose.class, Choices.converter(Choices.AtClose.values()))
-                .registerConverter(ZoneId.class, Zones::read)
-                .registerConverter(LocalDate.class, WrittenTimes::day)
-                .registerConverter(CompletionCommand.Shell.class, Choices.converter(CompletionCommand.Shell.values()))
-                .registerConverter(Duration.class, new DurationConverter())
-                .registerConverter(Address.class, Rota::address);
     }
 
     /** Arguments and a command's own options come before the options that all commands share. */
@@ -151,13 +124,5 @@ public final class Rota {
             list.put(" " + exitCode.code(), exitCode.meaning());
         }
         return list;
-    }
-
-    private static Address address(String text) {
-        try {
-            return Address.parse(text);
-        } catch (IllegalArgumentException e) {
-            throw new TypeConversionException(e.getMessage());
-        }
     }
 }

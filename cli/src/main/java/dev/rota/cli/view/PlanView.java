@@ -48,7 +48,7 @@ public final class PlanView {
                 .line(page.paint(
                         Tone.STRONG, plan.getDryRun() ? "plan (dry run, not kept)" : "plan " + Ids.shown(plan.getId())))
                 .field("operation", operation(plan))
-                .field("cluster", RolloutView.cluster(plan.getCluster(), plan.getProduct()))
+                .field("cluster", cluster(plan.getCluster(), plan.getProduct()))
                 .field("path", path(plan))
                 .field("mode", plan.getMode(), tone(plan.getMode()));
         if (single) {
@@ -110,7 +110,7 @@ public final class PlanView {
         Text text = new Text(page)
                 .line(page.paint(Tone.STRONG, "plan " + Ids.shown(plan.getId())))
                 .field("operation", operation(plan))
-                .field("cluster", RolloutView.cluster(plan.getCluster(), plan.getProduct()))
+                .field("cluster", cluster(plan.getCluster(), plan.getProduct()))
                 .field("path", path(plan))
                 .field("estimate", estimate(plan.getEstimateMs()));
         BindingView.add(plan, text);
@@ -404,5 +404,10 @@ public final class PlanView {
             case "with-restore" -> Cell.of("restore", Tone.WARN);
             default -> Cell.of("no", Tone.WARN);
         };
+    }
+
+    /** {@code cluster (product)}. */
+    static String cluster(String cluster, String product) {
+        return product.isEmpty() ? cluster : cluster + " (" + product + ")";
     }
 }

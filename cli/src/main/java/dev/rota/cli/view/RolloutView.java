@@ -61,7 +61,7 @@ public final class RolloutView {
     private static void addFacts(Rollout rollout, Text text) {
         Page page = text.page();
         text.line(page.paint(Tone.STRONG, "rollout " + Ids.shown(rollout.getId())) + " " + state(rollout, page))
-                .field("cluster", cluster(rollout.getCluster(), rollout.getProduct()))
+                .field("cluster", PlanView.cluster(rollout.getCluster(), rollout.getProduct()))
                 .field("operation", PlanView.staysAsItIs(rollout.getOperation()) ? rollout.getOperation() : "")
                 .field("path", path(rollout))
                 .field("mode", rollout.getMode())
@@ -129,11 +129,6 @@ public final class RolloutView {
                 ? rollout.getFrom() + " -> " + rollout.getTo()
                 : String.join(" -> ", rollout.getPathList())
                         + (rollout.hasEndedAt() ? "" : ", now to " + rollout.getPath(rollout.getHop()));
-    }
-
-    /** {@code cluster (product)}. */
-    static String cluster(String cluster, String product) {
-        return product.isEmpty() ? cluster : cluster + " (" + product + ")";
     }
 
     private static String state(Rollout rollout, Page page) {

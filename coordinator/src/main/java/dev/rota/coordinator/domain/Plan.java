@@ -204,6 +204,11 @@ public record Plan(
             return lanes.stream().flatMap(l -> l.steps().stream()).anyMatch(s -> s.phase() == phase);
         }
 
+        /** Whether all its steps are compensations. */
+        public boolean undoes() {
+            return lanes.stream().flatMap(l -> l.steps().stream()).allMatch(PlannedStep::undo);
+        }
+
         /** The lane of a node, if it has one in this batch. */
         public Optional<Lane> lane(String node) {
             for (Lane l : lanes) {

@@ -1,13 +1,16 @@
 package dev.rota.coordinator.domain;
 
+import dev.rota.contract.BackupResult;
+import dev.rota.contract.StepCode;
 import java.util.Collections;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
  * An agent's answer to a step.
  *
- * @param code machine-readable cause when not done
+ * @param code the name of a {@link StepCode} when not done; text, so that the code of a newer agent is kept
  * @param message one sentence for an operator
  * @param outputTail the last part of what the commands printed
  * @param tookMs from start to end on the agent
@@ -47,5 +50,15 @@ public record StepReport(
         public String label() {
             return label;
         }
+    }
+
+    /** The verified backup that the step made. */
+    public Optional<BackupResult> backup() {
+        return BackupResult.of(facts);
+    }
+
+    /** The cause, if this version knows the code. */
+    public Optional<StepCode> cause() {
+        return StepCode.of(code);
     }
 }

@@ -14,6 +14,7 @@ import dev.rota.coordinator.domain.RolloutOptions;
 import dev.rota.coordinator.plan.Allowance;
 import dev.rota.coordinator.plan.Longest;
 import dev.rota.coordinator.rollout.Engine;
+import dev.rota.coordinator.rollout.HoldCode;
 import dev.rota.coordinator.rollout.Measured.Took;
 import dev.rota.coordinator.rollout.Stall;
 import dev.rota.coordinator.runtime.Forecasts;
@@ -120,12 +121,12 @@ public final class LimitViews {
                 .filter(Plan.PlannedStep::acts)
                 .filter(s -> planned.add(s.phase()))
                 .forEach(this::phase);
-        time("an agent's answer after that", Engine.ANSWER_GRACE, BUILT_IN, HELD + "AGENT_SILENT");
+        time("an agent's answer after that", Engine.ANSWER_GRACE, BUILT_IN, HELD + HoldCode.AGENT_SILENT);
     }
 
     private void phase(Plan.PlannedStep step) {
         boolean own = !step.within().equals(Recipe.PhaseSpec.DEFAULT_WITHIN);
-        time("phase " + step.phase().label(), step.within(), own ? RECIPE : BUILT_IN, HELD + "STEP_TIMED_OUT");
+        time("phase " + step.phase().label(), step.within(), own ? RECIPE : BUILT_IN, HELD + HoldCode.STEP_TIMED_OUT);
         modules()
                 .map(Recipe.Modules::phases)
                 .or(() -> recipe.map(Recipe::phases))

@@ -7,7 +7,6 @@ import dev.rota.coordinator.domain.Plan;
 import dev.rota.coordinator.rollout.Accounting;
 import dev.rota.coordinator.rollout.CanaryPause;
 import dev.rota.coordinator.rollout.Deeds;
-import dev.rota.coordinator.rollout.GateFacts;
 import dev.rota.coordinator.rollout.MixedVersions;
 import dev.rota.coordinator.rollout.NodeState;
 import dev.rota.coordinator.rollout.Outstanding;
@@ -194,7 +193,7 @@ public final class RolloutViews {
             public NodeProgress.Builder gating(NodeState.Gating g) {
                 String why = g.evidence().isEmpty() ? "" : ": " + g.evidence().get(0);
                 return b.setState("gate")
-                        .putAllGateFacts(GateFacts.of(g))
+                        .putAllGateFacts(g.trace().facts())
                         .setAttempt(s.tryOf(node, g.phase(), g.attempt()))
                         .setSince(Times.timestamp(g.since()))
                         .setDetail(g.purpose().label() + " gate" + why);

@@ -208,7 +208,7 @@ final class Layout {
     /** The strategy of a full stop of that many nodes. */
     static FullStop strategy(Recipe recipe, int nodes) {
         boolean canShrink =
-                recipe.phases().containsKey(Phase.LEAVE) && recipe.phases().containsKey(Phase.JOIN) && nodes > 1;
+                joins(recipe) && nodes > 1;
         return recipe.fullStop() == FullStop.SHRINK && canShrink ? FullStop.SHRINK : FullStop.STOP_ALL;
     }
 
@@ -219,5 +219,10 @@ final class Layout {
             case PATCH -> !INSTALLS.contains(phase) || Patch.PHASES.contains(phase);
             case ROLLBACK, RESTORE, RELOAD, REPAIR -> throw new IllegalStateException("a " + kind.label() + " has its own layout");
         };
+    }
+
+    /** Whether nodes of that product leave and join each other. */
+    static boolean joins(Recipe recipe) {
+        return recipe.phases().containsKey(Phase.LEAVE) && recipe.phases().containsKey(Phase.JOIN);
     }
 }

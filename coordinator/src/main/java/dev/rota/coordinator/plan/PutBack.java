@@ -42,7 +42,7 @@ final class PutBack {
 
     /** A node that leaves needs a backup of this very rollout, so it cannot do without. */
     Optional<Refused> backupNeeded() {
-        return loss.now() && Standing.joins(in.recipe())
+        return loss.now() && Layout.joins(in.recipe())
                 ? Optional.of(new Refused(
                         "BACKUP_NEEDED",
                         "nodes of " + in.recipe().name()
@@ -69,7 +69,7 @@ final class PutBack {
 
     /** Whether all nodes but one leave, and join that one again. */
     boolean canShrink() {
-        return Standing.joins(in.recipe()) && in.cluster().nodes().size() > 1;
+        return Layout.joins(in.recipe()) && in.cluster().nodes().size() > 1;
     }
 
     /** The strategy of a full stop that takes this hop back. */

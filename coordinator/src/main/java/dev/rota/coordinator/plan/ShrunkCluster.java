@@ -20,7 +20,7 @@ record ShrunkCluster(List<String> detached) {
      */
     static Optional<ShrunkCluster> of(PlanInputs in, Set<String> departed) {
         List<String> names = in.cluster().nodeNames();
-        if (!Standing.joins(in.recipe()) || !in.observations().keySet().containsAll(names)) {
+        if (!Layout.joins(in.recipe()) || !in.observations().keySet().containsAll(names)) {
             return Optional.empty();
         }
         List<NodeObservation> all = names.stream()

@@ -1,7 +1,5 @@
 package dev.rota.coordinator.plan;
 
-import dev.rota.contract.Phase;
-import dev.rota.contract.Recipe;
 import dev.rota.contract.Version;
 import dev.rota.coordinator.domain.Inventory;
 import dev.rota.coordinator.domain.NodeObservation;
@@ -35,7 +33,7 @@ final class Standing {
     /** What keeps the cluster from being planned for. */
     Optional<Refused> notReady() {
         boolean allAnswer = in.observations().keySet().containsAll(in.cluster().nodeNames());
-        if (joins(in.recipe()) || !allAnswer || stopped().isEmpty()) {
+        if (Layout.joins(in.recipe()) || !allAnswer || stopped().isEmpty()) {
             return in.notReady();
         }
         return in.cluster().nodes().stream()
@@ -76,10 +74,5 @@ final class Standing {
 
     private NodeObservation seen(String node) {
         return Objects.requireNonNull(in.observations().get(node));
-    }
-
-    /** Whether nodes of that product leave and join each other. */
-    static boolean joins(Recipe recipe) {
-        return recipe.phases().containsKey(Phase.LEAVE) && recipe.phases().containsKey(Phase.JOIN);
     }
 }

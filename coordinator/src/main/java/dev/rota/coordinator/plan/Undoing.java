@@ -95,7 +95,7 @@ final class Undoing {
         if (!recipe.rollback().containsKey(Phase.RESTORE)) {
             return "it is put back by hand, since the recipe does not say how";
         }
-        if (Standing.joins(recipe)) {
+        if (Layout.joins(recipe)) {
             return "a plan with --rollback-of restores it if needed; a node that goes back alone gets its data from its peers";
         }
         return recipe.dataShared()

@@ -58,7 +58,7 @@ final class Advance {
                 onward = true;
                 continue;
             }
-            boolean last = Compensations.undoes(batch.get());
+            boolean last = batch.get().undoes();
             Optional<String> next = last ? Optional.empty() : WayBackFrom.next(s);
             if (next.isPresent() && s.status() instanceof RolloutStatus.Running) {
                 RolloutState all = s;
@@ -101,7 +101,7 @@ final class Advance {
     /** It ends early, and all that is left to do is to undo something. */
     static boolean undoing(RolloutState s) {
         boolean early = !s.back().isEmpty() || (s.status() instanceof RolloutStatus.Stopping st && st.abort());
-        return early && s.currentBatch().filter(Compensations::undoes).isPresent();
+        return early && s.currentBatch().filter(Plan.Batch::undoes).isPresent();
     }
 
     /** Nothing new starts; but what was taken out beside the node that is stuck, and is gone, goes on until it serves again. */
@@ -208,7 +208,7 @@ final class Advance {
 
     /** Ends the rollout before its last batch, once what can be undone at any time is undone. */
     static RolloutState abort(RolloutState s, String by, Instant now) {
-        boolean tried = s.currentBatch().filter(Compensations::undoes).isPresent()
+        boolean tried = s.currentBatch().filter(Plan.Batch::undoes).isPresent()
                 && s.nodes().values().stream().anyMatch(NodeState.Stuck.class::isInstance);
         return tried || Compensations.noneOpen(s)
                 ? s.with(new RolloutStatus.Aborted(by, now))
@@ -273,7 +273,7 @@ final class Advance {
             String sentence = step.phase().label() + " of " + node + " needs a serving peer, and there is none";
             return Failures.hold(
                     t.with(node, new NodeState.Stuck(index, step.phase(), attempt, Optional.empty())),
-                    new RolloutStatus.Held(Problem.Code.NO_PEER.name(), node, step.phase(), sentence, List.of(), now));
+                    new RolloutStatus.Held(HoldCode.NO_PEER, node, step.phase(), sentence, List.of(), now));
         }
         String executor = Outstanding.onPeer(step) ? peer.orElseThrow() : node;
         Instant deadline = now.plus(step.within()).plus(Engine.ANSWER_GRACE);

@@ -1,6 +1,7 @@
 package dev.rota.coordinator.rollout;
 
 import dev.rota.contract.Phase;
+import dev.rota.contract.StepCode;
 import dev.rota.coordinator.domain.Reload;
 import dev.rota.coordinator.domain.StepKey;
 import dev.rota.coordinator.domain.StepReport;
@@ -11,8 +12,6 @@ import java.util.List;
  * nothing, changes nothing, and sees nothing wrong.
  */
 public final class BackProof {
-    /** The code of a node that runs something else. */
-    public static final String CODE = "NOT_PROVEN";
 
     private BackProof() {}
 
@@ -33,7 +32,7 @@ public final class BackProof {
                 ? report
                 : new StepReport(
                         StepReport.Outcome.FAILED,
-                        CODE,
+                        StepCode.NOT_PROVEN.name(),
                         String.join("; ", wrong) + ": the files that rollout "
                                 + s.plan().takesBack().orElseThrow() + " has replaced are not on " + key.node()
                                 + " any more",

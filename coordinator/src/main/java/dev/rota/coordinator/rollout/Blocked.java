@@ -15,7 +15,7 @@ import java.util.Optional;
  */
 public record Blocked(String node, Instant since, Instant until, List<String> said) {
     /** The code while they block, and of the hold that comes of it. */
-    public static final String CODE = Problem.Code.BLOCKED.name();
+    public static final String CODE = HoldCode.BLOCKED.name();
 
     /** Copies the list. */
     public Blocked {

@@ -19,7 +19,6 @@ import java.util.Optional;
  * service then goes on until it serves again, and nothing else begins.
  */
 final class Budgets {
-    static final String EXCEEDED = "BUDGET_EXCEEDED";
 
     private Budgets() {}
 
@@ -51,7 +50,7 @@ final class Budgets {
         Phase phase = s.nodes().get(node) instanceof NodeState.Working w
                 ? w.phase()
                 : s.nodes().get(node) instanceof NodeState.Gating g ? g.phase() : Phase.VERIFY;
-        return Failures.hold(s, new Held(EXCEEDED, node, phase, sentence, evidence(s), now));
+        return Failures.hold(s, new Held(HoldCode.BUDGET_EXCEEDED, node, phase, sentence, evidence(s), now));
     }
 
     /** The node whose turn it is. */
@@ -79,7 +78,7 @@ final class Budgets {
 
     /** Whether it is held for its budget. */
     static boolean spent(RolloutState s) {
-        return s.status() instanceof Held h && h.code().equals(EXCEEDED);
+        return s.status() instanceof Held h && h.is(HoldCode.BUDGET_EXCEEDED);
     }
 
     /** A person answered the hold: what was spent is forgiven. */

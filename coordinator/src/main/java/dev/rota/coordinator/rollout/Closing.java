@@ -98,7 +98,7 @@ final class Closing {
     }
 
     private static RolloutState heldGoesBack(RolloutState state, Held h, Instant now) {
-        Map<String, Stuck> stuck = state.stuck();
+        Map<String, Stuck> stuck = stuck(state);
         boolean stays = stuck.keySet().stream()
                 .anyMatch(n -> state.back().containsKey(n)
                         || WayBackFrom.obstacle(state, n).isPresent());
@@ -122,7 +122,7 @@ final class Closing {
         PlannedStep next = s.lane(node).get(at.step());
         String sentence = node + " is still in its turn, and " + next.title() + " comes next: " + s.closing();
         return Failures.hold(
-                s.closing(""), new Held(Admission.WINDOW_CLOSED, node, next.phase(), sentence, List.of(), now));
+                s.closing(""), new Held(HoldCode.WINDOW_CLOSED, node, next.phase(), sentence, List.of(), now));
     }
 
     /** Where the node goes on if nothing of it is under way; a health gate is. */
@@ -137,12 +137,17 @@ final class Closing {
 
     /** Whether the rollout is held because of the close. */
     static boolean holds(RolloutState s) {
-        return s.status() instanceof Held h && h.code().equals(Admission.WINDOW_CLOSED);
+        return s.status() instanceof Held h && h.is(HoldCode.WINDOW_CLOSED);
     }
 
-    /** The nodes that were stopped in the middle of their turns, as if the step that comes next had failed. */
-    static SortedMap<String, Stuck> waiting(RolloutState s) {
+    /** The nodes that wait for an operator. One that a closing window stopped mid-turn counts as if its next step had failed. */
+    static SortedMap<String, Stuck> stuck(RolloutState s) {
         SortedMap<String, Stuck> all = new TreeMap<>();
+        s.nodes().forEach((node, n) -> {
+            if (n instanceof Stuck stuck) {
+                all.put(node, stuck);
+            }
+        });
         if (holds(s)) {
             for (String node : inTurn(s)) {
                 if (s.node(node) instanceof Ready r && r.step() < s.lane(node).size()) {

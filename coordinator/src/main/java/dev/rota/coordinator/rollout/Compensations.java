@@ -111,7 +111,7 @@ final class Compensations {
     static int undoBatch(RolloutState s) {
         List<Plan.Batch> batches = s.plan().batches();
         for (int i = Math.max(0, s.batch()); i < s.plan().endOf(s.hop()); i++) {
-            if (undoes(batches.get(i))) {
+            if (batches.get(i).undoes()) {
                 return i;
             }
         }
@@ -124,10 +124,5 @@ final class Compensations {
         return batch < 0
                 || s.plan().batches().get(batch).lanes().stream()
                         .noneMatch(l -> l.steps().stream().anyMatch(p -> open(s, l.node(), p.phase())));
-    }
-
-    /** Whether all the batch does is to undo something. */
-    static boolean undoes(Plan.Batch batch) {
-        return batch.lanes().stream().flatMap(l -> l.steps().stream()).allMatch(PlannedStep::undo);
     }
 }

@@ -320,20 +320,8 @@ public final class Deeds {
         SortedMap<String, TakenBack.Backup> all = new TreeMap<>();
         ended(hop)
                 .filter(r -> r.phase() == Phase.BACKUP && r.outcome() == StepReport.Outcome.DONE)
-                .filter(r -> !fact(r, "backup.sha256").isEmpty())
-                .forEach(r -> all.put(
-                        r.node(),
-                        new TakenBack.Backup(
-                                fact(r, "backup.sha256"), r.finishedAt(), number(fact(r, "backup.bytes")))));
+                .forEach(r -> r.backup().ifPresent(b -> all.put(r.node(), new TakenBack.Backup(b.sha256(), r.finishedAt(), b.sizeBytes()))));
         return all;
-    }
-
-    private static String fact(StepRecord r, String name) {
-        return r.facts().getOrDefault(name, "");
-    }
-
-    private static long number(String text) {
-        return text.matches("\\d{1,18}") ? Long.parseLong(text) : 0;
     }
 
     /** What was confirmed before the hop changed anything, nodes of the old release have lived with. */

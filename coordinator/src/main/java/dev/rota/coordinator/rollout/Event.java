@@ -17,11 +17,43 @@ public sealed interface Event {
     /** When, by the leader's clock. */
     Instant at();
 
+    /** Calls the visitor's method for this event. */
+    <R> R accept(Visitor<R> visitor);
+
+    /** Exhaustive dispatch, returning {@code R}. */
+    interface Visitor<R> {
+        R began(Began event);
+
+        R stepReported(StepReported event);
+
+        R looked(Looked event);
+
+        R probed(Probed event);
+
+        R admitted(Admitted event);
+
+        R timePassed(TimePassed event);
+
+        R controlled(Controlled event);
+
+        R confirmed(Confirmed event);
+    }
+
     /** The rollout begins. */
-    record Began(Instant at) implements Event {}
+    record Began(Instant at) implements Event {
+        @Override
+        public <R> R accept(Visitor<R> visitor) {
+            return visitor.began(this);
+        }
+    }
 
     /** An agent answered a step. */
-    record StepReported(StepKey key, StepReport report, Instant at) implements Event {}
+    record StepReported(StepKey key, StepReport report, Instant at) implements Event {
+        @Override
+        public <R> R accept(Visitor<R> visitor) {
+            return visitor.stepReported(this);
+        }
+    }
 
     /**
      * The cluster was looked at for a node's gate.
@@ -47,6 +79,11 @@ public sealed interface Event {
                 String node, GatePurpose purpose, int attempt, SortedMap<String, NodeObservation> view, Instant at) {
             this(node, purpose, attempt, view, Sight.none(), at);
         }
+
+        @Override
+        public <R> R accept(Visitor<R> visitor) {
+            return visitor.looked(this);
+        }
     }
 
     /**
@@ -59,16 +96,36 @@ public sealed interface Event {
         public Probed {
             spans = List.copyOf(spans);
         }
+
+        @Override
+        public <R> R accept(Visitor<R> visitor) {
+            return visitor.probed(this);
+        }
     }
 
     /** The leader has read the calendar anew. */
-    record Admitted(Admission admission, Instant at) implements Event {}
+    record Admitted(Admission admission, Instant at) implements Event {
+        @Override
+        public <R> R accept(Visitor<R> visitor) {
+            return visitor.admitted(this);
+        }
+    }
 
     /** Time has passed; deadlines are looked at. */
-    record TimePassed(Instant at) implements Event {}
+    record TimePassed(Instant at) implements Event {
+        @Override
+        public <R> R accept(Visitor<R> visitor) {
+            return visitor.timePassed(this);
+        }
+    }
 
     /** An operator asked for something. */
-    record Controlled(Control control, String by, Instant at) implements Event {}
+    record Controlled(Control control, String by, Instant at) implements Event {
+        @Override
+        public <R> R accept(Visitor<R> visitor) {
+            return visitor.controlled(this);
+        }
+    }
 
     /**
      * A person says that manual steps are done or not needed.
@@ -79,6 +136,11 @@ public sealed interface Event {
         /** Copies the steps. */
         public Confirmed {
             steps = List.copyOf(steps);
+        }
+
+        @Override
+        public <R> R accept(Visitor<R> visitor) {
+            return visitor.confirmed(this);
         }
     }
 

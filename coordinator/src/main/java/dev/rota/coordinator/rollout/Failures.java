@@ -9,28 +9,11 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 
 /** What comes of a step or a health gate that has failed: the plan's policy decides. */
 final class Failures {
-    /** Codes of a failed step that may pass when it is tried again; the others say that it would not help. */
-    private static final Set<String> MAY_PASS = Set.of(
-            "EXIT_STATUS",
-            "UNEXPECTED_OUTPUT",
-            "HTTP_STATUS",
-            "NOT_PROVEN",
-            "TIMED_OUT",
-            "COMMAND_LOST",
-            "CHANGED",
-            "IO_ERROR",
-            "BUSY");
 
     private Failures() {}
-
-    /** Whether what an agent reported may pass when the step is tried again. */
-    static boolean mayPass(String hold, String code) {
-        return hold.equals("STEP_TIMED_OUT") || MAY_PASS.contains(code);
-    }
 
     /**
      * The state after the failure: the step waits to be tried again, the node's turn is taken back, or the rollout is held.
@@ -89,6 +72,6 @@ final class Failures {
     private static Held with(Held held, String line) {
         List<String> evidence = new ArrayList<>(held.evidence());
         evidence.add(line);
-        return new Held(held.code(), held.node(), held.phase(), held.sentence(), evidence, held.since());
+        return new Held(held.code(), held.node(), held.phase(), held.sentence(), evidence, held.since(), held.asked());
     }
 }

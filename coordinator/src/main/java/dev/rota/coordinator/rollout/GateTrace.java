@@ -4,6 +4,8 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
 
 /**
  * How a gate came to where it is.
@@ -50,7 +52,7 @@ public record GateTrace(int flips, List<Change> changes, Optional<Instant> sickS
     GateTrace and(Instant at, List<Problem> problems) {
         List<String> lines =
                 problems.stream().limit(PROBLEMS).map(Problem::sentence).toList();
-        boolean sick = problems.stream().anyMatch(p -> p.code() != Problem.Code.BLOCKED);
+        boolean sick = problems.stream().anyMatch(p -> p.code() != HoldCode.BLOCKED);
         Optional<Instant> since = sick ? sickSince.or(() -> Optional.of(at)) : Optional.empty();
         if (!changes.isEmpty() && changes.get(changes.size() - 1).problems().equals(lines)) {
             return new GateTrace(flips, changes, since);
@@ -60,5 +62,19 @@ public record GateTrace(int flips, List<Change> changes, Optional<Instant> sickS
         last.add(new Change(at, lines));
         return new GateTrace(
                 flip ? flips + 1 : flips, last.subList(Math.max(0, last.size() - KEPT), last.size()), since);
+    }
+
+    /** By name, as reports show it; empty when nothing ever kept it from holding. */
+    public SortedMap<String, String> facts() {
+        SortedMap<String, String> facts = new TreeMap<>();
+        if (changes.stream().allMatch(Change::holds)) {
+            return facts;
+        }
+        facts.put("flips", Integer.toString(flips));
+        for (int i = 0; i < changes.size(); i++) {
+            Change c = changes.get(i);
+            facts.put("change." + (i + 1), c.at() + " " + (c.holds() ? "holds" : String.join("; ", c.problems())));
+        }
+        return facts;
     }
 }

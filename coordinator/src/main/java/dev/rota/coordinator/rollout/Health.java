@@ -7,7 +7,6 @@ import dev.rota.coordinator.domain.NodeObservation;
 import dev.rota.coordinator.domain.Plan;
 import dev.rota.coordinator.domain.PlannedHop;
 import dev.rota.coordinator.rollout.NodeState.Gating;
-import dev.rota.coordinator.rollout.Problem.Code;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
@@ -114,7 +113,7 @@ final class Health {
     /** The joining node itself may be listed already: an earlier attempt may have got that far. */
     private void join() {
         if (Peers.candidates(state, node).isEmpty()) {
-            add(Code.NO_PEER, "no node serves that " + node + " could join");
+            add(HoldCode.NO_PEER, "no node serves that " + node + " could join");
         }
         othersServe(elsewhere);
         membersAgree(true, elsewhere, elsewhere);
@@ -123,26 +122,26 @@ final class Health {
     private void verify() {
         NodeObservation own = view.get(node);
         if (own == null) {
-            add(Code.AGENT_SILENT, "the agent of " + node + " does not answer");
+            add(HoldCode.AGENT_SILENT, "the agent of " + node + " does not answer");
             return;
         }
         Version expected = back ? state.versionBefore(node) : hop.to();
         if (!own.version().equals(Optional.of(expected))) {
             String runs = own.version().map(v -> "runs " + v).orElse("does not say its version");
-            add(Code.VERSION_WRONG, node + " " + runs + ", " + expected + " is expected");
+            add(HoldCode.VERSION_WRONG, node + " " + runs + ", " + expected + " is expected");
         }
         boolean stays = back || hop.from().equals(hop.to());
         String artifact = stays ? state.artifactBefore(node) : hop.artifact().sha256();
         if (!own.artifactSha256().equals(artifact) && !((stays || hop.usesLocalRelease()) && artifact.isEmpty())) {
             String has = own.artifactSha256().isEmpty() ? "an unknown artifact" : shortDigest(own.artifactSha256());
-            add(Code.ARTIFACT_WRONG, node + " runs from " + has + ", " + shortDigest(artifact) + " is expected");
+            add(HoldCode.ARTIFACT_WRONG, node + " runs from " + has + ", " + shortDigest(artifact) + " is expected");
         }
         if (!own.healthy()) {
-            add(Code.NODE_UNHEALTHY, node + " does not serve: " + own.unhealthyReason());
+            add(HoldCode.NODE_UNHEALTHY, node + " does not serve: " + own.unhealthyReason());
         }
         members.keySet().stream()
                 .filter(n -> !n.equals(node) && !elsewhere.contains(n) && !view.containsKey(n))
-                .forEach(n -> add(Code.AGENT_SILENT, "the agent of " + n + " does not answer"));
+                .forEach(n -> add(HoldCode.AGENT_SILENT, "the agent of " + n + " does not answer"));
         membersAgree(false, elsewhere, elsewhere);
     }
 
@@ -156,7 +155,7 @@ final class Health {
 
     /** Clients can be expected to get an answer: while all nodes are kept from them, none will before the first one is back. */
     private boolean reachable() {
-        return !Engine.comes(state, node, Phase.UNDRAIN)
+        return !state.hasAhead( node, Phase.UNDRAIN)
                 || plan.members().stream()
                         .map(Plan.Member::node)
                         .anyMatch(n -> !n.equals(node) && state.facts().serving(n));
@@ -170,7 +169,7 @@ final class Health {
         int out = absent.size();
         if (out > 0 && out + 1 > plan.maxUnavailable()) {
             add(
-                    Code.NO_SLOT,
+                    HoldCode.NO_SLOT,
                     absent + " " + (out == 1 ? "is" : "are") + " out of service already, " + plan.maxUnavailable()
                             + " at a time may be");
         }
@@ -180,12 +179,12 @@ final class Health {
         SortedSet<String> then = new TreeSet<>(absent);
         then.add(node);
         if (plan.members().size() - then.size() < plan.minServing()) {
-            add(Code.NO_SLOT, "with " + then + " out of service fewer than " + plan.minServing() + " would serve");
+            add(HoldCode.NO_SLOT, "with " + then + " out of service fewer than " + plan.minServing() + " would serve");
         }
         SortedSet<String> domains = FailureDomains.of(plan).of(then);
         if (domains.size() > 1) {
             add(
-                    Code.NO_SLOT,
+                    HoldCode.NO_SLOT,
                     "nodes of " + String.join(" and ", domains) + " would be out of service at once: " + then);
         }
     }
@@ -197,13 +196,13 @@ final class Health {
                 && o != null
                 && !o.healthy()
                 && !state.facts().upgraded().contains(n)
-                && state.overseen().known(n, Code.NODE_UNHEALTHY);
+                && state.overseen().known(n, HoldCode.NODE_UNHEALTHY);
     }
 
     /** What the node holds is not known while its agent is silent; it may be the only one that has it. */
     private void ownAnswers() {
         if (!view.containsKey(node)) {
-            add(Code.AGENT_SILENT, "the agent of " + node + " does not answer");
+            add(HoldCode.AGENT_SILENT, "the agent of " + node + " does not answer");
         }
     }
 
@@ -214,9 +213,9 @@ final class Health {
             }
             NodeObservation o = view.get(other);
             if (o == null) {
-                add(Code.AGENT_SILENT, "the agent of " + other + " does not answer");
+                add(HoldCode.AGENT_SILENT, "the agent of " + other + " does not answer");
             } else if (!o.healthy()) {
-                add(Code.NODE_UNHEALTHY, other + " does not serve: " + o.unhealthyReason());
+                add(HoldCode.NODE_UNHEALTHY, other + " does not serve: " + o.unhealthyReason());
             }
         }
     }
@@ -248,16 +247,16 @@ final class Health {
             }
             if (o == null) {
                 if (n.equals(node)) {
-                    add(Code.AGENT_SILENT, "the agent of " + n + " does not answer");
+                    add(HoldCode.AGENT_SILENT, "the agent of " + n + " does not answer");
                 }
                 continue;
             }
             Optional<TreeSet<String>> listed = o.members().map(TreeSet::new);
             if (listed.isEmpty()) {
-                add(Code.MEMBERS_DISAGREE, n + " does not list the members");
+                add(HoldCode.MEMBERS_DISAGREE, n + " does not list the members");
             } else if (!listed.get().equals(expected)
                     && !without(listed.get(), either).equals(without(expected, either))) {
-                add(Code.MEMBERS_DISAGREE, n + " lists " + listed.get() + ", expected are " + expected);
+                add(HoldCode.MEMBERS_DISAGREE, n + " lists " + listed.get() + ", expected are " + expected);
             } else {
                 right = o.members();
             }
@@ -315,7 +314,7 @@ final class Health {
                         o.replicas().get());
             }
         }
-        unknown.forEach(n -> add(Code.REPLICAS_DIFFER, n + " does not say which replicas it holds"));
+        unknown.forEach(n -> add(HoldCode.REPLICAS_DIFFER, n + " does not say which replicas it holds"));
     }
 
     private void compare(String a, SortedMap<String, String> left, String b, SortedMap<String, String> right) {
@@ -325,7 +324,7 @@ final class Health {
             String l = left.getOrDefault(name, "nothing");
             String r = right.getOrDefault(name, "nothing");
             if (!l.equals(r)) {
-                add(Code.REPLICAS_DIFFER, name + ": " + a + " has " + l + ", " + b + " has " + r);
+                add(HoldCode.REPLICAS_DIFFER, name + ": " + a + " has " + l + ", " + b + " has " + r);
                 return;
             }
         }
@@ -338,7 +337,7 @@ final class Health {
                         .filter(v -> !v.equals(hop.from()) && !v.equals(hop.to()))
                         .ifPresent(v -> strange.put(o.node(), v)));
         strange.forEach(
-                (n, v) -> add(Code.VERSION_WRONG, n + " runs " + v + ", neither " + hop.from() + " nor " + hop.to()));
+                (n, v) -> add(HoldCode.VERSION_WRONG, n + " runs " + v + ", neither " + hop.from() + " nor " + hop.to()));
     }
 
     private boolean healthy(String n) {
@@ -346,7 +345,7 @@ final class Health {
         return o != null && o.healthy();
     }
 
-    private void add(Code code, String sentence) {
+    private void add(HoldCode code, String sentence) {
         problems.add(new Problem(code, sentence));
     }
 

@@ -15,7 +15,7 @@ final class HoldAnswers {
     private HoldAnswers() {}
 
     static List<Answer> of(RolloutState s) {
-        SortedMap<String, Stuck> stuck = s.stuck();
+        SortedMap<String, Stuck> stuck = Closing.stuck(s);
         String id = s.id();
         List<Answer> answers = new ArrayList<>();
         String retry = Budgets.spent(s)
@@ -52,7 +52,7 @@ final class HoldAnswers {
 
     /** Why there is no way back, one line a node; for the evidence. */
     static List<String> noWayBack(RolloutState s) {
-        return s.stuck().keySet().stream()
+        return Closing.stuck(s).keySet().stream()
                 .filter(n -> !s.back().containsKey(n))
                 .flatMap(n -> WayBackFrom.obstacle(s, n).stream())
                 .map(why -> "no rollback: " + why)
@@ -100,7 +100,7 @@ final class HoldAnswers {
     /** Those that are upgraded and in service. */
     private static List<String> othersToGoBack(RolloutState s) {
         return s.facts().upgraded().stream()
-                .filter(n -> !s.facts().outOfService().contains(n) && !s.stuck().containsKey(n))
+                .filter(n -> !s.facts().outOfService().contains(n) && !Closing.stuck(s).containsKey(n))
                 .toList();
     }
 

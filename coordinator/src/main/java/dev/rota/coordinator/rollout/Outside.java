@@ -6,7 +6,6 @@ import dev.rota.coordinator.domain.Oversight;
 import dev.rota.coordinator.domain.ProbePlan;
 import dev.rota.coordinator.domain.ProbeSight;
 import dev.rota.coordinator.domain.Sight;
-import dev.rota.coordinator.rollout.Problem.Code;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -28,7 +27,7 @@ final class Outside {
             return List.of();
         }
         return failure(o.probe().get(), sight, holdingSince, now)
-                .map(sentence -> List.of(new Problem(Code.PROBE_FAILS, sentence)))
+                .map(sentence -> List.of(new Problem(HoldCode.PROBE_FAILS, sentence)))
                 .orElse(List.of());
     }
 
@@ -65,6 +64,6 @@ final class Outside {
     }
 
     private static Problem blocked(String name, String said) {
-        return new Problem(Code.BLOCKED, "blocker " + name + " lets no node be taken out: " + said);
+        return new Problem(HoldCode.BLOCKED, "blocker " + name + " lets no node be taken out: " + said);
     }
 }

@@ -31,7 +31,7 @@ public record Overseen(ProbeLog probe, List<Known> known) {
     }
 
     /** Whether that was broken when the rollout began. */
-    boolean known(String node, Problem.Code code) {
+    boolean known(String node, HoldCode code) {
         return known.stream().anyMatch(k -> k.node().equals(node) && k.code().equals(code.name()));
     }
 }

@@ -5,18 +5,4 @@ package dev.rota.coordinator.rollout;
  *
  * @param sentence for an operator, naming the node
  */
-record Problem(Code code, String sentence) {
-    /** Kinds of problems; the name is the hold's code. */
-    enum Code {
-        AGENT_SILENT,
-        NODE_UNHEALTHY,
-        MEMBERS_DISAGREE,
-        REPLICAS_DIFFER,
-        VERSION_WRONG,
-        ARTIFACT_WRONG,
-        NO_SLOT,
-        NO_PEER,
-        PROBE_FAILS,
-        BLOCKED
-    }
-}
+record Problem(HoldCode code, String sentence) {}

@@ -11,9 +11,11 @@ import dev.rota.coordinator.domain.PlannedHop;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Stream;
@@ -57,6 +59,20 @@ public record RolloutState(
         Overseen overseen,
         Admission admission,
         String closing) {
+    /** Phases after which a node is not what it was before its turn. */
+    private static final Set<Phase> EFFECTS = EnumSet.of(
+            Phase.DRAIN,
+            Phase.LEAVE,
+            Phase.STOP,
+            Phase.INSTALL,
+            Phase.MIGRATE,
+            Phase.RESTORE,
+            Phase.RELOAD,
+            Phase.START,
+            Phase.JOIN,
+            Phase.VERIFY,
+            Phase.UNDRAIN);
+
     /** Copies the collections. */
     public RolloutState {
         nodes = Frozen.copyOf(nodes);
@@ -143,7 +159,7 @@ public record RolloutState(
 
     /** What the node does in the current batch: its lane, or the way back, or nothing if its turn was skipped. */
     public List<Plan.PlannedStep> lane(String node) {
-        boolean undoes = currentBatch().filter(Compensations::undoes).isPresent();
+        boolean undoes = currentBatch().filter(Plan.Batch::undoes).isPresent();
         Turnback turnback = back.get(node);
         if (turnback != null && !undoes) {
             return turnback.steps();
@@ -163,7 +179,12 @@ public record RolloutState(
 
     /** Whether every node is still what it was before the rollout. */
     public boolean untouched() {
-        return hop().firstBatch() == 0 && nodes.keySet().stream().noneMatch(n -> WayBackFrom.tookEffect(this, n));
+        return hop().firstBatch() == 0 && nodes.keySet().stream().noneMatch(this::changed);
+    }
+
+    /** Whether the node may differ from what it was before its turn in this hop. */
+    boolean changed(String node) {
+        return facts.outOfService().contains(node) || EFFECTS.stream().anyMatch(phase -> begun(node, phase));
     }
 
     /** How often the phase of the node was started. */
@@ -192,18 +213,6 @@ public record RolloutState(
                         .filter(before -> before < attempt)
                         .max()
                         .orElse(0);
-    }
-
-    /** The nodes that wait for a person. */
-    SortedMap<String, NodeState.Stuck> stuck() {
-        SortedMap<String, NodeState.Stuck> stuck = new TreeMap<>();
-        nodes.forEach((node, s) -> {
-            if (s instanceof NodeState.Stuck st) {
-                stuck.put(node, st);
-            }
-        });
-        stuck.putAll(Closing.waiting(this));
-        return stuck;
     }
 
     RolloutState with(RolloutStatus s) {
@@ -373,5 +382,21 @@ public record RolloutState(
                     admission,
                     closing);
         }
+    }
+
+    /** Whether the node has that phase still before it in this hop. */
+    boolean hasAhead(String node, Phase phase) {
+        return Stream.concat(
+                        lane(node).stream(),
+                        plan.batches().subList(batch + 1, plan.endOf(hop())).stream()
+                                .filter(b -> !back.containsKey(node))
+                                .flatMap(b -> b.lane(node).stream())
+                                .flatMap(l -> l.steps().stream()))
+                .anyMatch(p -> p.phase() == phase);
+    }
+
+    /** Started in this hop: attempts of earlier hops are all in the history. */
+    boolean begun(String node, Phase phase) {
+        return attempts(node, phase) > attemptsBefore(hop().firstBatch(), node, phase);
     }
 }

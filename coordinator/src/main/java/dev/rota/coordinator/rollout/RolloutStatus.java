@@ -83,8 +83,13 @@ public sealed interface RolloutStatus {
         }
 
         /** Nobody had asked for anything. */
-        public Held(String code, String node, Phase phase, String sentence, List<String> evidence, Instant since) {
-            this(code, node, phase, sentence, evidence, since, Optional.empty());
+        public Held(HoldCode code, String node, Phase phase, String sentence, List<String> evidence, Instant since) {
+            this(code.name(), node, phase, sentence, evidence, since, Optional.empty());
+        }
+
+        /** Whether it has that code. Codes are kept as text, so a hold decided by a newer leader can still be replayed. */
+        public boolean is(HoldCode other) {
+            return code.equals(other.name());
         }
 
         /** The same hold, with what had been asked for. */

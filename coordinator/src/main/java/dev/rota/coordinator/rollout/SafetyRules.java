@@ -1,11 +1,13 @@
 package dev.rota.coordinator.rollout;
 
 import dev.rota.contract.Phase;
+import dev.rota.coordinator.domain.Compensation;
 import dev.rota.coordinator.domain.FailureDomains;
 import dev.rota.coordinator.domain.Mode;
 import dev.rota.coordinator.domain.Plan;
 import dev.rota.coordinator.domain.PlannedHop;
 import dev.rota.coordinator.domain.StepReport;
+import dev.rota.coordinator.domain.StepReport.Outcome;
 import dev.rota.coordinator.plan.Stretch;
 import dev.rota.coordinator.rollout.NodeState.Gating;
 import dev.rota.coordinator.rollout.NodeState.Working;
@@ -33,8 +35,8 @@ public final class SafetyRules {
             SafetyRules::backOnlyWhenVerified,
             Admitting::rule,
             SafetyRules::attemptsGrow,
-            CompensationRules::recordedBefore,
-            CompensationRules::dischargedByItsUndo,
+            SafetyRules::recordedBefore,
+            SafetyRules::dischargedByItsUndo,
             SafetyRules::noAccidentalDowngrade,
             SafetyRules::backOnlyWhereAsked,
             SafetyRules::twoVersions,
@@ -284,7 +286,7 @@ public final class SafetyRules {
                         15, e.getKey(), Phase.VERIFY, "rule 15: " + e.getKey() + " would go on after it went back"));
             }
         }
-        boolean goesOn = after.currentBatch().filter(Compensations::undoes).isEmpty();
+        boolean goesOn = after.currentBatch().filter(Plan.Batch::undoes).isEmpty();
         if (after.batch() > before.batch() && !after.back().isEmpty() && goesOn) {
             return broken(15, after, "the rollout would go on although a node went back");
         }
@@ -320,5 +322,45 @@ public final class SafetyRules {
                 ? after.plan().members().get(0).node()
                 : after.facts().outOfService().last();
         return Optional.of(new Violation(number, node, Phase.DRAIN, "rule " + number + ": " + sentence));
+    }
+
+    /** Rule 12: a side effect is on record before it is caused, and stays there until it is undone. */
+    static Optional<Violation> recordedBefore(RolloutState before, RolloutState after) {
+        for (Map.Entry<String, NodeState> e : after.nodes().entrySet()) {
+            String node = e.getKey();
+            if (e.getValue() instanceof Working w
+                    && !e.getValue().equals(before.node(node))
+                    && !Outstanding.undoes(after, node, w.step())
+                    && Compensations.undone(after, node, w.phase())
+                    && !Compensations.open(after, node, w.phase())) {
+                return Optional.of(new Violation(
+                        12,
+                        node,
+                        w.phase(),
+                        "rule 12: " + w.phase().label() + " of " + node + " would begin without being on record"));
+            }
+        }
+        return Optional.empty();
+    }
+
+    static Optional<Violation> dischargedByItsUndo(RolloutState before, RolloutState after) {
+        List<StepRecord> now =
+                after.history().subList(before.history().size(), after.history().size());
+        List<Compensation> gone = new ArrayList<>(before.compensations());
+        gone.removeAll(after.compensations());
+        return gone.stream()
+                .filter(c -> now.stream().noneMatch(r -> undoes(r, c)))
+                .findFirst()
+                .map(c -> new Violation(
+                        12, c.node(), c.phase(), "rule 12: " + c.id() + " would be forgotten, and nothing undid it"));
+    }
+
+    private static boolean undoes(StepRecord r, Compensation c) {
+        if (!r.node().equals(c.node()) || r.outcome() != Outcome.DONE) {
+            return false;
+        }
+        return r.gate().isPresent()
+                ? r.gate().get() == GatePurpose.VERIFY
+                : r.undo() ? r.phase() == c.phase() : r.phase() == Phase.UNDRAIN && c.phase() == Phase.DRAIN;
     }
 }

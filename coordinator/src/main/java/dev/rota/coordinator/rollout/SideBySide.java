@@ -36,7 +36,7 @@ final class SideBySide {
      */
     static boolean mayStart(RolloutState s, String node, Ready ready) {
         if (s.status() instanceof RolloutStatus.Held h) {
-            boolean all = h.code().equals("SAFETY_RULE") || Closing.holds(s);
+            boolean all = h.is(HoldCode.SAFETY_RULE) || Closing.holds(s);
             return !all
                     && several(s)
                     && isGone(s, node)
@@ -128,7 +128,7 @@ final class SideBySide {
     }
 
     private static RolloutState besideWayBack(RolloutState s, String node, Ready r, Instant now) {
-        if (!WayBackFrom.tookEffect(s, node)) {
+        if (!s.changed(node)) {
             return s.with(node, r.laneDone());
         }
         boolean all = s.back().values().stream().anyMatch(Turnback::all);

@@ -32,7 +32,7 @@ final class Skipping {
         if (s.hop().mode() != Mode.SOFT) {
             return Optional.of("in a full stop no node may stay behind");
         }
-        if (WayBackFrom.tookEffect(s, node)) {
+        if (s.changed(node)) {
             return Optional.of(node + " is no longer as it was before its turn, which "
                     + stuck.phase().label() + " is a part of");
         }

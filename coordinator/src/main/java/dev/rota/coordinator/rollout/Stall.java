@@ -65,7 +65,7 @@ public record Stall(Instant since, Optional<String> node, Optional<Phase> phase,
 
     /** From its beginning to its end, if it fails as long as it may first and then holds without a break. */
     private static Duration longest(Plan plan, GatePurpose purpose) {
-        Duration whole = GateLimits.longestFailure(plan, purpose).plus(GateLimits.stable(plan, purpose));
+        Duration whole = GateHandler.longestFailure(plan, purpose).plus(GateHandler.stable(plan, purpose));
         return purpose == GatePurpose.VERIFY ? plan.gate().initial().plus(whole) : whole;
     }
 

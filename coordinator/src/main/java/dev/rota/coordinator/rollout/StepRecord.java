@@ -1,5 +1,6 @@
 package dev.rota.coordinator.rollout;
 
+import dev.rota.contract.BackupResult;
 import dev.rota.contract.Phase;
 import dev.rota.coordinator.domain.StepReport;
 import java.time.Duration;
@@ -80,5 +81,10 @@ public record StepRecord(
     /** Milliseconds inside the product's own commands or waiting for the product, never more than it took. */
     public long productMs() {
         return Math.min(tookMs(), commandMs + waitMs);
+    }
+
+    /** The verified backup that the step made. */
+    public Optional<BackupResult> backup() {
+        return BackupResult.of(facts);
     }
 }

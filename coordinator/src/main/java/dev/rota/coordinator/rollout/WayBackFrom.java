@@ -18,19 +18,6 @@ import java.util.stream.Stream;
  * happened is finished before it is undone, so that nothing depends on how far it got, and no step needs the node to be well.
  */
 final class WayBackFrom {
-    /** Phases after which a node is not what it was before its turn. */
-    private static final Set<Phase> EFFECTS = EnumSet.of(
-            Phase.DRAIN,
-            Phase.LEAVE,
-            Phase.STOP,
-            Phase.INSTALL,
-            Phase.MIGRATE,
-            Phase.RESTORE,
-            Phase.RELOAD,
-            Phase.START,
-            Phase.JOIN,
-            Phase.VERIFY,
-            Phase.UNDRAIN);
     /** Phases in which the new release may change the node's data. */
     private static final Set<Phase> CHANGES_DATA = EnumSet.of(Phase.MIGRATE, Phase.RESTORE, Phase.START);
     /** Phases the node does not run through: it must be started anew to be what it was. */
@@ -74,11 +61,6 @@ final class WayBackFrom {
             }
         }
         return upgraded.stream().filter(n -> obstacle(state, n).isEmpty()).findFirst();
-    }
-
-    /** Whether the node is no longer what it was before its turn in this hop, or may not be. */
-    static boolean tookEffect(RolloutState state, String node) {
-        return new WayBackFrom(state, node).tookEffect();
     }
 
     private Optional<String> obstacle() {
@@ -152,12 +134,8 @@ final class WayBackFrom {
         return begun(Phase.LEAVE) && step(Phase.JOIN).isPresent();
     }
 
-    private boolean tookEffect() {
-        return facts.outOfService().contains(node) || begun(EFFECTS);
-    }
-
     private List<PlannedStep> steps() {
-        if (!tookEffect()) {
+        if (!state.changed(node)) {
             return List.of();
         }
         List<PlannedStep> way = new ArrayList<>();
@@ -197,9 +175,8 @@ final class WayBackFrom {
         return phases.stream().anyMatch(this::begun);
     }
 
-    /** Started in this hop: attempts of earlier hops are all in the history. */
     private boolean begun(Phase phase) {
-        return state.attempts(node, phase) > state.attemptsBefore(hop.firstBatch(), node, phase);
+        return state.begun(node, phase);
     }
 
     private Optional<PlannedStep> step(Phase phase) {

@@ -28,7 +28,7 @@ public record Why(
         List<Answer> answers) {
 
     /** The code of a rollout that waits for an agent that does not answer. */
-    public static final String AGENT_SILENT = "AGENT_SILENT";
+    public static final String AGENT_SILENT = HoldCode.AGENT_SILENT.name();
 
     /** The code of a rollout that waits for a confirmation. */
     public static final String MANUAL_STEP = "MANUAL_STEP";

@@ -1,9 +1,11 @@
 package dev.rota.coordinator.codec;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.rota.contract.Version;
 import dev.rota.coordinator.domain.Canaries;
+import dev.rota.coordinator.domain.CountOrPercent;
 import dev.rota.coordinator.domain.Mode;
 import dev.rota.coordinator.domain.Plan;
 import dev.rota.coordinator.fixture.Situation;
@@ -158,5 +160,20 @@ class PlanCodecTest {
             Plan p = Situation.of("shop", "23.01", "23.04", "n1", "n2").mode(m).plan();
             assertThat(PlanCodec.decode(PlanCodec.encode(p))).isEqualTo(p);
         }
+    }
+
+    @Test
+    void aRecordOfAnOldFormatKeepsItsOperationAndBounds() {
+        StoredPlans.assertOperation(plan(), "upgrade");
+        Plan old = PlanCodec.decode(PlanCodec.encode(plan()).toBuilder().clearOperation().clearRequested().build());
+        assertThat(old.options().maxUnavailable()).isEqualTo(new CountOrPercent(50, true));
+        assertThat(old.maxUnavailable()).isEqualTo(1);
+        assertThat(old.turns().pausesBefore()).isEqualTo(plan().turns().pausesBefore()).isNotEmpty();
+    }
+
+    @Test
+    void anUnknownOperationIsNotReadAsAnUpgrade() {
+        var record = PlanCodec.encode(plan()).toBuilder().setOperation("resize").build();
+        assertThatThrownBy(() -> PlanCodec.decode(record)).hasMessage("unknown operation 'resize'");
     }
 }

@@ -54,7 +54,7 @@ final class States {
                 new RolloutStatus.Running(),
                 new RolloutStatus.Stopping(true, "ann", AT),
                 new RolloutStatus.Paused("ann", AT),
-                new RolloutStatus.Held("EXIT", "n1", Phase.STOP, "it ended with 1", List.of("line 1", "line 2"), AT),
+                new RolloutStatus.Held("EXIT", "n1", Phase.STOP, "it ended with 1", List.of("line 1", "line 2"), AT, Optional.empty()),
                 new RolloutStatus.Unconfirmed(List.of("m1", "m2"), AT),
                 new RolloutStatus.Barred("OUTSIDE_WINDOW", "window sunday is closed", Optional.of(AT), AT),
                 new RolloutStatus.Succeeded(AT),

@@ -6,6 +6,7 @@ import dev.rota.contract.Phase;
 import dev.rota.contract.Recipe.FullStop;
 import dev.rota.contract.Version;
 import dev.rota.coordinator.codec.PlanCodec;
+import dev.rota.coordinator.codec.StoredPlans;
 import dev.rota.coordinator.domain.Canaries;
 import dev.rota.coordinator.domain.Mode;
 import dev.rota.coordinator.domain.Plan;
@@ -137,7 +138,7 @@ class BackPlannerTest {
                 .filteredOn(r -> r.decided())
                 .extracting(r -> r.code())
                 .containsExactly(Code.TAKES_BACK);
-        assertThat(plan.operation().label()).isEqualTo("rollback");
+        StoredPlans.assertOperation(plan, "rollback");
         assertThat(plan.batches().stream().map(Plan.Batch::title))
                 .containsSubsequence("take back n3", "take back n2", "take back n1");
         assertThat(lines(plan)).contains("take back n3: n3 backup drain leave stop install start join verify undrain");

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rota.contract.Phase;
 import dev.rota.coordinator.codec.PlanCodec;
+import dev.rota.coordinator.codec.StoredPlans;
 import dev.rota.coordinator.domain.Compensation;
 import dev.rota.coordinator.domain.Inventory;
 import dev.rota.coordinator.domain.Mode;
@@ -49,7 +50,7 @@ class PatchPlannerTest {
     void packagesAreInstalledWhileTheProductIsStopped() {
         Plan plan = shop("n1", "n2").plan(ALL);
 
-        assertThat(plan.operation().label()).isEqualTo("patch");
+        StoredPlans.assertOperation(plan, "patch");
         assertThat(plan.mode()).isEqualTo(Mode.SOFT);
         assertThat(plan.to()).isEqualTo(plan.from());
         assertThat(lines(plan))
@@ -187,6 +188,6 @@ class PatchPlannerTest {
         Plan plan = PlanCodec.address(result.plan().orElseThrow());
         assertThat(lines(plan)).containsExactly("n2 undo stage");
         assertThat(plan.bySystem(Phase.STAGE, true)).isTrue();
-        assertThat(plan.repair()).isTrue();
+        StoredPlans.assertOperation(plan, "repair");
     }
 }

@@ -2,6 +2,7 @@ package dev.rota.coordinator.plan;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.rota.coordinator.codec.StoredPlans;
 import dev.rota.coordinator.domain.Canaries;
 import dev.rota.coordinator.domain.FailurePolicy;
 import dev.rota.coordinator.domain.ModuleSeen;
@@ -45,7 +46,7 @@ class ReloadPlannerTest {
     void allPrepareThenOneAfterTheOtherLoadsAndProvesItself() {
         Plan plan = Reloads.changed("n1", "n2", "n3").plan();
 
-        assertThat(plan.operation().label()).isEqualTo("reload");
+        StoredPlans.assertOperation(plan, "reload");
         assertThat(lines(plan))
                 .containsExactly(
                         "prepare: n1 check",

@@ -6,6 +6,7 @@ import dev.rota.contract.Phase;
 import dev.rota.contract.Recipe;
 import dev.rota.contract.Version;
 import dev.rota.coordinator.codec.PlanCodec;
+import dev.rota.coordinator.codec.StoredPlans;
 import dev.rota.coordinator.domain.Compensation;
 import dev.rota.coordinator.domain.Inventory;
 import dev.rota.coordinator.domain.Mode;
@@ -111,7 +112,7 @@ class RepairTest {
         Repair.Result result = plan(shop(), d.state(), healthy());
         Plan plan = PlanCodec.address(result.plan().orElseThrow());
         assertThat(result.kept()).isEmpty();
-        assertThat(plan.repair()).isTrue();
+        StoredPlans.assertOperation(plan, "repair");
         assertThat(steps(plan)).containsExactly("n2 verify", "n2 undrain");
 
         Drive repair = Drive.at(d.state(), d.now());

@@ -3,6 +3,7 @@ package dev.rota.coordinator.plan;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rota.coordinator.codec.PlanCodec;
+import dev.rota.coordinator.codec.StoredPlans;
 import dev.rota.coordinator.domain.Canaries;
 import dev.rota.coordinator.domain.Mode;
 import dev.rota.coordinator.domain.Plan;
@@ -46,7 +47,7 @@ class RestartPlannerTest {
     void everyNodeTakesTheTurnOfAnUpgradeInWhichNothingIsInstalled() {
         Plan plan = plan(shop("n1", "n2"));
 
-        assertThat(plan.operation().label()).isEqualTo("restart");
+        StoredPlans.assertOperation(plan, "restart");
         assertThat(plan.mode()).isEqualTo(Mode.SOFT);
         assertThat(lines(plan))
                 .containsExactly(

@@ -6,6 +6,7 @@ import dev.rota.contract.Phase;
 import dev.rota.contract.Recipe.FullStop;
 import dev.rota.contract.Version;
 import dev.rota.coordinator.codec.PlanCodec;
+import dev.rota.coordinator.codec.StoredPlans;
 import dev.rota.coordinator.domain.Budget;
 import dev.rota.coordinator.domain.Known;
 import dev.rota.coordinator.domain.Mode;
@@ -91,7 +92,7 @@ class RestorePlannerTest {
     @Test
     void whereNodesJoinAllGetTheNewestBackupOfTheInstalledRelease() {
         Plan plan = plan(joining(), "n2", "", NEWEST, NEWER, OLD);
-        assertThat(plan.operation().label()).isEqualTo("restore");
+        StoredPlans.assertOperation(plan, "restore");
         assertThat(plan.takesBack()).isEmpty();
         PlannedHop hop = plan.hops().get(0);
         assertThat(hop.mode()).isEqualTo(Mode.FULL_STOP);

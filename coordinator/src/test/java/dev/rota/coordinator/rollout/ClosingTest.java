@@ -146,7 +146,7 @@ class ClosingTest {
         d.only("n2", n -> n instanceof Working w && w.phase() == Phase.INSTALL).admit(Night.closed(NEXT));
         d.answer("n2", Outcome.DONE).answer("n1", Outcome.DONE);
         assertThat(d.held().code()).isEqualTo(Admission.WINDOW_CLOSED);
-        assertThat(d.rollout().stuck()).containsOnlyKeys("n1", "n2");
+        assertThat(Closing.stuck(d.rollout())).containsOnlyKeys("n1", "n2");
 
         d.control(Control.RETRY).until(r -> r.status() instanceof Barred);
         assertThat(d.rollout().facts().upgraded()).containsExactly("n1", "n2");

@@ -87,7 +87,7 @@ class CompensationTest {
     void whatIsAnnouncedIsTakenBackWhenAllNodesServeTheLastOfItFirst() {
         Drive d = Drive.of(desk()).untilWorking("n1", Phase.INSTALL);
         assertThat(open(d)).containsExactly("r1/n1/check", "r1/n2/check", "r1/n1/announce", "r1/n1/stop");
-        d.until(r -> r.currentBatch().filter(Compensations::undoes).isPresent());
+        d.until(r -> r.currentBatch().filter(Plan.Batch::undoes).isPresent());
         assertThat(Outstanding.of(d.rollout()))
                 .anySatisfy(e -> assertThat(e).isInstanceOfSatisfying(Effect.RunStep.class, r -> {
                     assertThat(r.key().phase()).isEqualTo(Phase.ANNOUNCE);
@@ -101,7 +101,7 @@ class CompensationTest {
     @Test
     void aStepThatCannotBeTakenBackHoldsTheRollout() {
         Drive d = Drive.of(desk())
-                .until(r -> r.currentBatch().filter(Compensations::undoes).isPresent());
+                .until(r -> r.currentBatch().filter(Plan.Batch::undoes).isPresent());
         d.answer("n1", Outcome.FAILED);
         assertThat(d.held().sentence()).startsWith("undo announce of n1 failed");
         d.control(Control.RETRY).until(r -> r.status().ended());
@@ -163,7 +163,7 @@ class CompensationTest {
     @Test
     void anAbortWhileTheRolloutIsHeldTakingSomethingBackEndsIt() {
         Drive d = Drive.of(desk())
-                .until(r -> r.currentBatch().filter(Compensations::undoes).isPresent());
+                .until(r -> r.currentBatch().filter(Plan.Batch::undoes).isPresent());
         d.answer("n1", Outcome.FAILED).control(Control.ABORT);
         assertThat(d.rollout().status()).isInstanceOf(Aborted.class);
         assertThat(leftOver(d)).contains("r1/n1/announce");
@@ -185,7 +185,7 @@ class CompensationTest {
     @Test
     void anUndoThatFailsMayBeSkippedAndStaysOnRecord() {
         Drive d = Drive.of(desk())
-                .until(r -> r.currentBatch().filter(Compensations::undoes).isPresent());
+                .until(r -> r.currentBatch().filter(Plan.Batch::undoes).isPresent());
         d.answer("n1", Outcome.FAILED);
         assertThat(HoldAnswers.of(d.rollout()))
                 .extracting(Why.Answer::name)
@@ -202,7 +202,7 @@ class CompensationTest {
                 desk().plan(),
                 RolloutOptions.DEFAULT.with(new FailurePolicy(0, Duration.ofSeconds(1), FailurePolicy.Then.ROLLBACK_ALL)));
         Drive d = Drive.of(desk(), plan)
-                .until(r -> r.currentBatch().filter(Compensations::undoes).isPresent());
+                .until(r -> r.currentBatch().filter(Plan.Batch::undoes).isPresent());
         d.answer("n1", Outcome.FAILED);
         assertThat(d.rollout().status()).isInstanceOf(Held.class);
         assertThat(d.rollout().back()).isEmpty();
@@ -225,14 +225,14 @@ class CompensationTest {
         RolloutState before = d.rollout();
         d.untilWorking("n1", Phase.DRAIN);
         RolloutState forgotten = d.rollout().withCompensations(List.of());
-        assertThat(CompensationRules.recordedBefore(before, forgotten))
+        assertThat(SafetyRules.recordedBefore(before, forgotten))
                 .hasValueSatisfying(v ->
                         assertThat(v.sentence()).isEqualTo("rule 12: drain of n1 would begin without being on record"));
-        assertThat(CompensationRules.dischargedByItsUndo(d.rollout(), forgotten))
+        assertThat(SafetyRules.dischargedByItsUndo(d.rollout(), forgotten))
                 .hasValueSatisfying(v -> assertThat(v.sentence())
                         .isEqualTo("rule 12: r1/n1/drain would be forgotten, and nothing undid it"));
         Drive announcing = Drive.of(desk()).untilWorking("n1", Phase.ANNOUNCE);
-        assertThat(CompensationRules.recordedBefore(
+        assertThat(SafetyRules.recordedBefore(
                         Drive.of(desk()).untilWorking("n1", Phase.CHECK).rollout(),
                         announcing.rollout().withCompensations(List.of())))
                 .isPresent();

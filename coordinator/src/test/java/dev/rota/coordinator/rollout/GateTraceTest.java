@@ -2,15 +2,14 @@ package dev.rota.coordinator.rollout;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.rota.coordinator.rollout.Problem.Code;
 import java.time.Instant;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
 class GateTraceTest {
     private static final Instant T0 = Instant.parse("2026-03-01T12:00:00Z");
-    private static final Problem SICK = new Problem(Code.NODE_UNHEALTHY, "n2 does not serve: starting");
-    private static final Problem BLOCKED = new Problem(Code.BLOCKED, "blocker alerts: 2 fire");
+    private static final Problem SICK = new Problem(HoldCode.NODE_UNHEALTHY, "n2 does not serve: starting");
+    private static final Problem BLOCKED = new Problem(HoldCode.BLOCKED, "blocker alerts: 2 fire");
 
     @Test
     void countsHowOftenTheResultFlipsAndNotTheFirstOne() {

@@ -9,6 +9,7 @@ import dev.rota.coordinator.domain.Mode;
 import dev.rota.coordinator.domain.NodeObservation;
 import dev.rota.coordinator.domain.Plan;
 import dev.rota.coordinator.domain.RolloutOptions;
+import dev.rota.coordinator.domain.StepReport;
 import dev.rota.coordinator.domain.StepReport.Outcome;
 import dev.rota.coordinator.fixture.Drive;
 import dev.rota.coordinator.fixture.Plans;
@@ -28,6 +29,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -428,5 +430,24 @@ class RollbackTest {
                 .until(r -> r.status().ended());
         assertThat(untouched.rollout().status()).isInstanceOf(RolledBack.class);
         assertThat(FailedVersions.of(untouched.state(), "chat", "shop")).isEmpty();
+    }
+
+    private static Drive stopEndsWith(Outcome outcome, String code, Then then) {
+        return with(desk(), 2, then).untilWorking("n1", Phase.STOP).answer("n1", new StepReport(outcome, code, "no", "", "", 1, 0, 0, new TreeMap<>()));
+    }
+
+    @Test
+    void theCodeOfANewerAgentIsShownAndNotRetried() {
+        Drive d = stopEndsWith(Outcome.FAILED, "QUOTA_EXCEEDED", Then.HOLD);
+        assertThat(d.held().code()).isEqualTo("STEP_FAILED");
+        assertThat(d.held().evidence()).contains("code: QUOTA_EXCEEDED");
+    }
+
+    @Test
+    void aStepConflictHoldsWhateverThePolicy() {
+        Drive d = stopEndsWith(Outcome.REFUSED, "STEP_CONFLICT", Then.ROLLBACK_ALL);
+        assertThat(d.held().code()).isEqualTo("STEP_REFUSED");
+        assertThat(d.rollout().back()).isEmpty();
+        assertThat(stopEndsWith(Outcome.REFUSED, "NO_PHASE", Then.ROLLBACK_ALL).rollout().back()).containsKey("n1");
     }
 }

@@ -270,7 +270,7 @@ class SideBySideTest {
         d.only("n3", n -> n instanceof Gating g && g.purpose() == GatePurpose.VERIFY);
         d.look("n2", SideBySideTest::bothSick).look("n3", SideBySideTest::bothSick);
         d.wait(Duration.ofMinutes(5)).look("n2", SideBySideTest::bothSick).look("n3", SideBySideTest::bothSick);
-        assertThat(d.rollout().stuck().keySet()).containsExactly("n2", "n3");
+        assertThat(Closing.stuck(d.rollout()).keySet()).containsExactly("n2", "n3");
 
         d.control(Control.ROLLBACK);
 

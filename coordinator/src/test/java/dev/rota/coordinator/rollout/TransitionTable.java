@@ -584,7 +584,7 @@ public final class TransitionTable {
     private static Drive undoing() {
         return announced()
                 .until(r -> r.node("n1") instanceof Working
-                        && r.currentBatch().filter(Compensations::undoes).isPresent());
+                        && r.currentBatch().filter(Plan.Batch::undoes).isPresent());
     }
 
     /** n1 went back, and what was announced and checked is undone. */

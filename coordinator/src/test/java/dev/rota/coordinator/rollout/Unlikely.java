@@ -15,6 +15,6 @@ public final class Unlikely {
         Working w = (Working) s.node(node);
         Phase phase = w.phase();
         return s.with(node, new NodeState.Stuck(w.step(), phase, w.attempt(), Optional.empty()))
-                .with(new RolloutStatus.Held(code, node, phase, sentence, List.of(), now));
+                .with(new RolloutStatus.Held(HoldCode.valueOf(code), node, phase, sentence, List.of(), now));
     }
 }

@@ -117,6 +117,11 @@ final class Phrase {
         return reached;
     }
 
+    /** Whether the pattern has a negation of its own. */
+    boolean negated() {
+        return names("not") ;
+    }
+
     /** Whether a word is one of its own. */
     boolean names(String word) {
         return elements.stream().anyMatch(e -> e.words().contains(word));

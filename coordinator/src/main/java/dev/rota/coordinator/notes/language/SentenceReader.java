@@ -215,11 +215,11 @@ public final class SentenceReader {
             return demand(tokens, hit, negated);
         }
         boolean takenBack = says == Says.ALLOWS
-                && !hit.entry().phrase().toString().contains("not")
+                && !hit.entry().phrase().negated()
                 && within(tokens, hit.to(), hit.to() + BEFORE, Set.of("not", "impossible", "unsupported"));
         boolean notInside = takenBack
                 || (POSITIVE.contains(says)
-                        && !hit.entry().phrase().toString().contains("not")
+                        && !hit.entry().phrase().negated()
                         && within(tokens, hit.from() + 1, hit.to(), Set.of("not", "never")));
         if (POSITIVE.contains(says) && (notInside || (negated && !startsNegated(tokens, hit)))) {
             return Optional.empty();

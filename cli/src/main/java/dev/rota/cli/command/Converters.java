@@ -1,0 +1,43 @@
+package dev.rota.cli.command;
+
+import dev.rota.cli.client.Address;
+import dev.rota.cli.command.Choices.Color;
+import dev.rota.cli.command.Choices.Mode;
+import dev.rota.cli.command.Choices.OnFailure;
+import dev.rota.cli.command.Choices.Output;
+import dev.rota.contract.OperationKind;
+import java.time.Duration;
+import java.time.LocalDate;
+import java.time.ZoneId;
+import picocli.CommandLine;
+import picocli.CommandLine.TypeConversionException;
+
+/** Option converters shared by the command line and by scripts. */
+final class Converters {
+    private Converters() {}
+
+    /** The same command, which can read all that options may be. */
+    static CommandLine register(CommandLine command) {
+        return command.registerConverter(Output.class, Choices.converter(Output.values()))
+                .registerConverter(Color.class, Choices.converter(Color.values()))
+                .registerConverter(Mode.class, Choices.converter(Mode.values()))
+                .registerConverter(OnFailure.class, Choices.converter(OnFailure.values()))
+                .registerConverter(Choices.Pause.class, Choices.converter(Choices.Pause.values()))
+                .registerConverter(OperationKind.class, Choices.converter(Choices.schedulable()))
+                .registerConverter(Choices.Reboot.class, Choices.converter(Choices.Reboot.values()))
+                .registerConverter(Choices.AtClose.class, Choices.converter(Choices.AtClose.values()))
+                .registerConverter(ZoneId.class, Zones::read)
+                .registerConverter(LocalDate.class, WrittenTimes::day)
+                
+                .registerConverter(Duration.class, new DurationConverter())
+                .registerConverter(Address.class, Converters::address);
+    }
+
+    private static Address address(String text) {
+        try {
+            return Address.parse(text);
+        } catch (IllegalArgumentException e) {
+            throw new TypeConversionException(e.getMessage());
+        }
+    }
+}
