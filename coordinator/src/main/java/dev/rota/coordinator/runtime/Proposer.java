@@ -205,14 +205,11 @@ public final class Proposer {
                                 () -> rollout.filter(unsettled::remove)
                                         .ifPresent(id -> listeners.forEach(l -> l.rolloutSettled(id))))
                         .run();
-                if (predicted.equals(outcome)) {
+                if (failure == null) {
                     commit.complete(null);
                 } else {
                     commit.completeExceptionally(
-                            failure != null
-                                    ? failure
-                                    : JournalException.unknownOutcome(
-                                            "an earlier change did not commit as expected; try again", null));
+                            failure);
                 }
             });
         });

@@ -7,16 +7,12 @@ import dev.rota.coordinator.port.JournalException;
 import dev.rota.coordinator.rollout.CoordinatorState;
 import dev.rota.coordinator.rollout.Entry;
 import dev.rota.coordinator.rollout.Ledger.Outcome;
-import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Arrays;
 import java.util.Deque;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
-import java.util.concurrent.ExecutionException;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
 import java.util.function.BiFunction;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -28,8 +24,7 @@ import org.slf4j.LoggerFactory;
  * pipelined: each is decided on the speculative state after the pending ones, and fails if one of those does.
  */
 final class Replica implements Journal.Listener {
-    /** Longest wait for a commit; beyond it the outcome is unknown and the caller asks again. */
-    static final Duration COMMIT_TIMEOUT = Duration.ofSeconds(15);
+    
 
     private static final Logger LOG = LoggerFactory.getLogger(Replica.class);
 
@@ -209,51 +204,13 @@ final class Replica implements Journal.Listener {
         }
     }
 
-    /**
-     * Waits until nothing is pending.
-     *
-     * @throws JournalException when that takes too long
-     */
-    void awaitQuiet() throws JournalException {
-        try {
-            quiet().handle((outcome, failure) -> true).get(COMMIT_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS);
-        } catch (InterruptedException e) {
-            throw interrupted(e);
-        } catch (ExecutionException | TimeoutException e) {
-            throw late(e);
-        }
-    }
+    
 
-    /**
-     * Proposes an entry when nothing else is pending, and waits until it is committed and applied.
-     *
-     * @throws JournalException when it was not committed, or it is not known whether it was
-     */
-    Outcome propose(Entry entry) throws JournalException {
-        awaitQuiet();
-        try {
-            return offer(foresee(state(), entry)).get(COMMIT_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS);
-        } catch (ExecutionException e) {
-            if (e.getCause() instanceof JournalException j) {
-                throw j;
-            }
-            throw JournalException.unknownOutcome("the journal failed: " + e.getCause(), e.getCause());
-        } catch (TimeoutException e) {
-            throw late(e);
-        } catch (InterruptedException e) {
-            throw interrupted(e);
-        }
-    }
+    
 
-    private static JournalException late(Exception e) {
-        return JournalException.unknownOutcome(
-                "no commit within " + COMMIT_TIMEOUT.toSeconds() + " s; it may still come", e);
-    }
 
-    private static JournalException interrupted(InterruptedException e) {
-        Thread.currentThread().interrupt();
-        return JournalException.unknownOutcome("interrupted while waiting for a commit", e);
-    }
+
+
 
     @Override
     public void committed(long index, byte[] bytes) {

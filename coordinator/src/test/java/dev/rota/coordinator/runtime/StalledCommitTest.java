@@ -86,7 +86,7 @@ class StalledCommitTest {
     }
 
     @Test
-    void readersDoNotSeeAPendingWriteEvenOnTheLoop() throws Exception {
+    void readersDoNotSeeAPendingWriteEvenOnTheLoop() {
         journal.slow();
         assertThat(freeze("q1", "sale")).isNotDone();
 
