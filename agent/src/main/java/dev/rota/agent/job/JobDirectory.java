@@ -11,6 +11,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.Optional;
 import java.util.OptionalLong;
 
@@ -58,6 +59,29 @@ final class JobDirectory {
         } catch (InvalidProtocolBufferException e) {
             throw new IOException(path + " holds a broken step", e);
         }
+    }
+
+    /** Whether a request with this step's id is a resend of it, and not a new step of a coordinator that has lost its history. */
+    boolean isResentBy(RunStep request) throws IOException {
+        RunStep stored = order();
+        if (!stored.getToken().isEmpty() && !request.getToken().isEmpty()) {
+            return stored.getToken().equals(request.getToken());
+        }
+        // Without tokens: no coordinator waits again for a result that it has committed. Releases differ in which values they send.
+        return !isAcked()
+                && stored.getRecipeDigest().equals(request.getRecipeDigest())
+                && stored.getArtifact().getSha256().equals(request.getArtifact().getSha256())
+                && stored.getBack() == request.getBack()
+                && stored.getUndo() == request.getUndo()
+                && stored.getModules() == request.getModules()
+                && stored.getSqlList().equals(request.getSqlList())
+                && stored.getBackupSha256().equals(request.getBackupSha256())
+                && stored.getValuesMap().entrySet().stream()
+                        .allMatch(v -> request.getValuesOrDefault(v.getKey(), v.getValue()).equals(v.getValue()));
+    }
+
+    Instant lastWritten() throws IOException {
+        return Files.getLastModifiedTime(path.resolve("step")).toInstant();
     }
 
     /** Where the step stands; empty if it has not begun. */

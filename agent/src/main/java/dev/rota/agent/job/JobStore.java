@@ -50,7 +50,8 @@ final class JobStore {
         return open;
     }
 
-    private Map<JobId, JobDirectory> all() throws IOException {
+    /** All job directories, also those whose order was not written in full. */
+    Map<JobId, JobDirectory> all() throws IOException {
         Map<JobId, JobDirectory> all = new TreeMap<>();
         for (Path rollout : entries(root)) {
             for (Path job : entries(rollout)) {

@@ -4,6 +4,7 @@ import dev.rota.agent.action.ActionFailure;
 import dev.rota.agent.action.Actions;
 import dev.rota.agent.action.ArtifactRef;
 import dev.rota.agent.action.Context;
+import dev.rota.agent.action.Expansion;
 import dev.rota.agent.action.Places;
 import dev.rota.agent.exec.FileSystems;
 import dev.rota.agent.exec.RunAs;
@@ -19,6 +20,7 @@ import dev.rota.contract.Recipe;
 import dev.rota.contract.Values;
 import dev.rota.wire.agent.v1.Prefetch;
 import dev.rota.wire.agent.v1.RunStep;
+import dev.rota.wire.agent.v1.StepHistory;
 import dev.rota.wire.agent.v1.StepId;
 import dev.rota.wire.agent.v1.StepResult;
 import java.io.IOException;
@@ -52,6 +54,7 @@ public final class Jobs implements AutoCloseable {
 
     private final Terms terms;
     private final JobStore store;
+    private final RolloutHistory history;
     private final Actions actions = new Actions();
     private final Prefetcher prefetcher = new Prefetcher(actions);
     private final JobListener listener;
@@ -85,6 +88,7 @@ public final class Jobs implements AutoCloseable {
         this.contexts = subjects.product();
         this.terms = terms;
         this.store = new JobStore(contexts.places().jobs(), keepJobs);
+        this.history = new RolloutHistory(contexts.places(), store);
         this.listener = listener;
         this.backups = backups;
         this.stale = new StaleModules(contexts.places());
@@ -95,7 +99,7 @@ public final class Jobs implements AutoCloseable {
 
     /** Goes on with every step that an earlier agent process left unfinished. */
     public synchronized void resume() throws IOException {
-        store.prune();
+        prune();
         for (Map.Entry<JobId, JobDirectory> e : store.open().entrySet()) {
             JobDirectory directory = e.getValue();
             Optional<StepResult> result = directory.result();
@@ -117,14 +121,14 @@ public final class Jobs implements AutoCloseable {
                         text(order.getId()),
                         refusal.get().message());
                 listener.ended(Results.refused(
-                        order.getId(), refusal.get(), contexts.clock().instant()));
+                        order, refusal.get(), contexts.clock().instant()));
             }
         } catch (IOException e) {
             LOG.error("cannot record step {}", text(order.getId()), e);
             Verdict verdict =
                     Verdict.refused(Code.IO_ERROR, "the agent cannot write its job directory: " + e.getMessage());
             listener.ended(
-                    Results.refused(order.getId(), verdict, contexts.clock().instant()));
+                    Results.refused(order, verdict, contexts.clock().instant()));
         }
     }
 
@@ -158,6 +162,11 @@ public final class Jobs implements AutoCloseable {
         }
         JobDirectory directory = store.directory(id);
         if (directory.exists()) {
+            if (!directory.isResentBy(order)) {
+                return Optional.of(Verdict.refused(Code.STEP_CONFLICT,
+                        "this agent has already run another step with the id " + id
+                                + "; if the coordinator was restored from a backup, abort the rollout and make a new plan"));
+            }
             directory.result().ifPresent(listener::ended);
             return Optional.empty();
         }
@@ -172,6 +181,8 @@ public final class Jobs implements AutoCloseable {
             return refusal;
         }
         directory.create(order);
+        history.add(order, contexts.clock().instant());
+        LOG.info("accepted step {}, term {}, token {}", id, order.getTerm(), order.getToken());
         open.put(id, Optional.empty());
         start(id, directory);
         return Optional.empty();
@@ -222,20 +233,22 @@ public final class Jobs implements AutoCloseable {
     }
 
     private StepResult result(JobId id, JobDirectory directory) throws InterruptedException {
+        String token = "";
         try {
             RunStep order = directory.order();
+            token = order.getToken();
             JobState.Finished end = carryOut(id, directory, order);
-            return Results.of(order.getId(), end, contexts.clock().instant());
+            return Results.of(order.getId(), token, end, contexts.clock().instant());
         } catch (IOException e) {
             if (Thread.currentThread().isInterrupted()) {
                 // the agent is going down, which breaks reading and writing: the step has not failed
                 throw new InterruptedException(e.toString());
             }
             LOG.error("step {} cannot go on", id, e);
-            return ended(id, Code.IO_ERROR, "the agent cannot read or write the step's directory: " + e.getMessage());
+            return ended(id, token, Code.IO_ERROR, "the agent cannot read or write the step's directory: " + e.getMessage());
         } catch (RuntimeException e) {
             LOG.error("step {} met a fault of the agent", id, e);
-            return ended(id, Code.INTERNAL, "fault of the agent, see its log: " + e);
+            return ended(id, token, Code.INTERNAL, "fault of the agent, see its log: " + e);
         }
     }
 
@@ -336,9 +349,9 @@ public final class Jobs implements AutoCloseable {
         return backups;
     }
 
-    /** For the recipe's user, when the phase speaks of it (its text holds every template). */
+    /** Creates it for the recipe's user, if the phase refers to it. */
     private static void makeBackupDirectory(Context context, Recipe.PhaseSpec phase, Path backup) throws IOException {
-        if (phase.toString().contains("${" + Values.BACKUP_DIR + "}")) {
+        if (Expansion.uses(phase, Values.BACKUP_DIR)) {
             Durable.directories(backup.resolveSibling(".").normalize(), Places.BACKUPS_OF_A_HOP);
             Durable.directories(backup);
             Optional<RunAs.Ids> owner = context.user().ids();
@@ -348,10 +361,10 @@ public final class Jobs implements AutoCloseable {
         }
     }
 
-    private StepResult ended(JobId id, Code code, String message) {
+    private StepResult ended(JobId id, String token, Code code, String message) {
         Ledger ledger = Ledger.begin(contexts.clock().instant());
         JobState.Finished end = new JobState.Finished(Verdict.failed(code, message, "", ""), ledger);
-        return Results.of(id.wire(), end, contexts.clock().instant());
+        return Results.of(id.wire(), token, end, contexts.clock().instant());
     }
 
     /** A result that is not on the disk is not told: after a crash the step would be run again. */
@@ -383,8 +396,24 @@ public final class Jobs implements AutoCloseable {
         if (result.isPresent()) {
             store.directory(id).ack();
             open.remove(id);
-            store.prune();
+            prune();
         }
+    }
+
+    private void prune() throws IOException {
+        try {
+            history.save();
+        } catch (IOException e) {
+            // A full disk must not stop the agent; the directories hold the same number.
+            LOG.warn("old job directories are kept: cannot record the highest rollout number: {}", e.toString());
+            return;
+        }
+        store.prune();
+    }
+
+    /** How far this agent has come, for a coordinator to compare with its journal. */
+    public synchronized StepHistory history() {
+        return history.toWire();
     }
 
     /** Results that are not acknowledged yet. */

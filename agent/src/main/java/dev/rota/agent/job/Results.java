@@ -6,6 +6,7 @@ import dev.rota.agent.step.JobState;
 import dev.rota.agent.step.Ledger;
 import dev.rota.agent.step.Outcome;
 import dev.rota.agent.step.Verdict;
+import dev.rota.wire.agent.v1.RunStep;
 import dev.rota.wire.agent.v1.StepId;
 import dev.rota.wire.agent.v1.StepOutcome;
 import dev.rota.wire.agent.v1.StepResult;
@@ -16,9 +17,10 @@ final class Results {
     private Results() {}
 
     /** The report of a step that has run. */
-    static StepResult of(StepId id, JobState.Finished end, Instant now) {
+    static StepResult of(StepId id, String token, JobState.Finished end, Instant now) {
         Ledger ledger = end.ledger();
         return verdict(id, end.verdict())
+                .setToken(token)
                 .setStartedAt(timestamp(ledger.startedAt()))
                 .setFinishedAt(timestamp(now))
                 .setCommandMs(bounded(ledger.commandMs()))
@@ -28,8 +30,9 @@ final class Results {
     }
 
     /** The report of a step that was not started. */
-    static StepResult refused(StepId id, Verdict verdict, Instant now) {
-        return verdict(id, verdict)
+    static StepResult refused(RunStep order, Verdict verdict, Instant now) {
+        return verdict(order.getId(), verdict)
+                .setToken(order.getToken())
                 .setStartedAt(timestamp(now))
                 .setFinishedAt(timestamp(now))
                 .build();

@@ -184,7 +184,7 @@ public final class CoordinatorLink implements JobListener, AutoCloseable {
                 .setInstance(identity.instance());
         if (jobs != null) {
             hello.addAllRecipeRevisions(jobs.subjects().digests());
-            hello.addAllOpenSteps(jobs.open());
+            hello.addAllOpenSteps(jobs.open()).setHistory(jobs.history());
         }
         return AgentMessage.newBuilder().setHello(hello).build();
     }

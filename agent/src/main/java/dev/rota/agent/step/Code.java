@@ -40,6 +40,8 @@ public enum Code {
     IO_ERROR,
     /** The commanding term is lower than one seen before. */
     STALE_TERM,
+    /** The step id is known from another request: the coordinator has lost part of its history. */
+    STEP_CONFLICT,
     /** The coordinator means another recipe, or another content of it. */
     RECIPE_MISMATCH,
     /** The recipe says nothing about the phase. */

@@ -2,6 +2,7 @@ package dev.rota.coordinator.grpc;
 
 import com.google.protobuf.Timestamp;
 import dev.rota.contract.Phase;
+import dev.rota.contract.RolloutNumbers;
 import dev.rota.wire.agent.v1.AgentMessage;
 import dev.rota.wire.agent.v1.BackupList;
 import dev.rota.wire.agent.v1.Hello;
@@ -60,6 +61,14 @@ final class AgentBounds {
         text("hello.instance", hello.getInstance(), WORD);
         count("hello.open_steps", hello.getOpenStepsCount(), 64);
         hello.getOpenStepsList().forEach(id -> step("hello.open_steps", true, id));
+        long highest = hello.getHistory().getHighestRollout();
+        require(highest >= 0 && highest < RolloutNumbers.MAX, "hello.history.highest_rollout is out of range");
+        count("hello.history.steps", hello.getHistory().getStepsCount(), 256);
+        hello.getHistory().getStepsList().forEach(s -> {
+            step("hello.history.steps.id", s.hasId(), s.getId());
+            text("hello.history.steps.token", s.getToken(), WORD);
+            time("hello.history.steps.at", s.getAt());
+        });
     }
 
     private void observation(Observation o) {
@@ -115,6 +124,7 @@ final class AgentBounds {
         boolean known =
                 r.getOutcome() != StepOutcome.STEP_OUTCOME_UNSPECIFIED && r.getOutcome() != StepOutcome.UNRECOGNIZED;
         require(known, "result.outcome is missing or unknown");
+        text("result.token", r.getToken(), WORD);
         text("result.code", r.getCode(), WORD);
         text("result.message", r.getMessage(), SENTENCE);
         text("result.output_tail", r.getOutputTail(), 32_768);

@@ -149,6 +149,7 @@ public final class Coordinator implements AutoCloseable {
         this.observer = new ClusterObserver(config, looks, checks, post);
         Trigger reconcile = new Trigger();
         this.dispatcher = new Dispatcher(
+                nodes,
                 links,
                 new Assurance(journal::barrier, post::execute),
                 looks,
@@ -159,7 +160,7 @@ public final class Coordinator implements AutoCloseable {
                 changes::propose,
                 reconcile,
                 node -> revisions.system(List.of(node)).digest());
-        Results results = new Results(replica, links, logs, watchers, clock, changes::propose, post::execute);
+        Results results = new Results(nodes, replica, links, logs, watchers, clock, changes::propose, post::execute);
         this.agentEvents = new AgentInbox(replica, nodes, looks, inquiries, results, dispatcher, reconcile, post);
         this.silentAgents = new SilentAgents(state, agents, proposer, clock);
         this.moduleWatch = new ModuleWatch(inventory, replica::state, agents::node, inquiries, clock);
@@ -176,7 +177,7 @@ public final class Coordinator implements AutoCloseable {
                 changes::propose,
                 new WaitingPlans(agents, hindrances)::admission);
         this.rollouts = new RolloutCommands(
-                state, config, proposer, observer, inquiries, prober, hindrances, admissions, clock);
+                state, config, agents, proposer, observer, inquiries, prober, hindrances, admissions, clock);
         this.repairs = new Repairs(state, config, revisions, proposer, observer, hindrances, rollouts, clock);
 
         DriftWatch drift = new DriftWatch(inventory, agents::node, recipes);

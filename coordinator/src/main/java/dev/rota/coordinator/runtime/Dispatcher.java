@@ -15,6 +15,7 @@ import dev.rota.coordinator.domain.Release;
 import dev.rota.coordinator.domain.Reload;
 import dev.rota.coordinator.domain.Sight;
 import dev.rota.coordinator.domain.StepKey;
+import dev.rota.coordinator.domain.StepReport;
 import dev.rota.coordinator.port.AgentLinks;
 import dev.rota.coordinator.port.Clock;
 import dev.rota.coordinator.rollout.Effect;
@@ -27,6 +28,7 @@ import dev.rota.wire.agent.v1.Prefetch;
 import dev.rota.wire.agent.v1.RunStep;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Collection;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -41,6 +43,9 @@ import java.util.concurrent.ScheduledFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BiConsumer;
 import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Carries out what committed rollouts ask for, and goes on doing so until they no longer ask: steps are sent again to an agent
@@ -56,6 +61,9 @@ final class Dispatcher {
      */
     static final Duration SETTLING = Duration.ofSeconds(10);
 
+    private static final Logger LOG = LoggerFactory.getLogger(Dispatcher.class);
+
+    private final LiveNodes liveNodes;
     private final AgentLinks links;
     private final Assurance assurance;
     private final Looks looks;
@@ -71,6 +79,7 @@ final class Dispatcher {
     private final RecentViews recent = new RecentViews();
     private long term;
     private long settledTerm;
+    private Instant leaderSince = Instant.MIN;
 
     /**
      * Creates it.
@@ -80,6 +89,7 @@ final class Dispatcher {
      * @param systemDigest gives the digest of the system recipe to use on a node, for plans that do not name one
      */
     Dispatcher(
+            LiveNodes liveNodes,
             AgentLinks links,
             Assurance assurance,
             Looks looks,
@@ -91,6 +101,7 @@ final class Dispatcher {
             Runnable goOn,
             UnaryOperator<String> systemDigest) {
         this.systemDigest = systemDigest;
+        this.liveNodes = liveNodes;
         this.links = links;
         this.assurance = assurance;
         this.looks = looks;
@@ -120,6 +131,7 @@ final class Dispatcher {
      */
     void lead(long newTerm) {
         term = newTerm;
+        leaderSince = clock.now();
         Runnable over = () -> settledTerm = Math.max(settledTerm, newTerm);
         var unused = loop.schedule(over, SETTLING.toMillis(), TimeUnit.MILLISECONDS);
         prober.lead();
@@ -147,7 +159,38 @@ final class Dispatcher {
             }
         }
         sent.removeIf(s -> s.key().rolloutId().equals(committed.id()) && !steps.containsKey(s.key()));
-        steps.values().forEach(r -> run(committed, r));
+        steps.values().removeIf(r -> sent.contains(new Sent(r.key(), r.executor())));
+        if (!steps.isEmpty()) {
+            dispatch(committed, steps.values());
+        }
+    }
+
+    private void dispatch(RolloutState rollout, Collection<Effect.RunStep> steps) {
+        // Agents connect on other threads: those that count as heard here must be among those checked below.
+        Set<String> unheard = rollout.nodes().keySet().stream()
+                .filter(node -> liveNodes.of(node).history().isEmpty())
+                .collect(Collectors.toSet());
+        Optional<String> conflict = RestoreCheck.evidence(rollout, liveNodes::of);
+        for (Effect.RunStep step : steps) {
+            recent.done(rollout.id(), step.key().phase());
+            if (conflict.isPresent()) {
+                StepReport refusal = RestoreCheck.refusal(rollout, conflict.get());
+                LOG.warn("step {} is not dispatched: {}", step.key(), refusal.message());
+                propose.accept(rollout.id(), new Event.StepReported(step.key(), refusal, clock.now()));
+            } else if (!awaitsHistory(rollout, step, unheard)) {
+                run(rollout, step);
+            }
+        }
+    }
+
+    /**
+     * A rollout that this leader found in the journal may come from a backup, and only the agents can tell. A step always waits for the
+     * agents it involves. It waits for the others only while the leader settles, so that a dead node does not block a failover.
+     */
+    private boolean awaitsHistory(RolloutState rollout, Effect.RunStep step, Set<String> unheard) {
+        return rollout.startedAt().isBefore(leaderSince)
+                && !unheard.isEmpty()
+                && (settledTerm < term || unheard.contains(step.key().node()) || unheard.contains(step.executor()));
     }
 
     /**
@@ -211,11 +254,6 @@ final class Dispatcher {
     }
 
     private void run(RolloutState rollout, Effect.RunStep step) {
-        Sent mark = new Sent(step.key(), step.executor());
-        if (sent.contains(mark)) {
-            return;
-        }
-        recent.done(step.key().rolloutId(), step.key().phase());
         if (!links.connected(step.executor()) || !assurance.given(step.executor(), goOn)) {
             return;
         }
@@ -223,7 +261,8 @@ final class Dispatcher {
                 .setRunStep(command(rollout, step))
                 .build();
         if (links.send(step.executor(), message)) {
-            sent.add(mark);
+            sent.add(new Sent(step.key(), step.executor()));
+            LOG.info("dispatched step {} to {}, term {}, token {}", step.key(), step.executor(), term, message.getRunStep().getToken());
         }
     }
 
@@ -232,6 +271,7 @@ final class Dispatcher {
         boolean system = plan.bySystem(step.key().phase(), step.undo());
         RunStep.Builder b = RunStep.newBuilder()
                 .setId(StepCodec.id(step.key()))
+                .setToken(ExecutionTokens.awaited(rollout, step.key()).orElseThrow())
                 .setTerm(term)
                 .setRecipe(system ? Recipes.SYSTEM : plan.product())
                 .setRecipeDigest(

@@ -1,6 +1,7 @@
 package dev.rota.coordinator.runtime;
 
 import dev.rota.coordinator.domain.NodeObservation;
+import dev.rota.wire.agent.v1.StepHistory;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -12,6 +13,7 @@ import java.util.Optional;
  * @param recipeDigest of the recipe the agent would run
  * @param recipeRevisions digests of all recipe revisions it can run; empty if it does not report them
  * @param staleModules modules whose files were changed while the code of before may still run
+ * @param history what the agent had run when it last connected; empty if it has not connected to this process
  */
 public record LiveNode(
         boolean connected,
@@ -21,7 +23,8 @@ public record LiveNode(
         String recipeDigest,
         List<String> recipeRevisions,
         Optional<NodeObservation> observation,
-        List<String> staleModules) {
+        List<String> staleModules,
+        Optional<StepHistory> history) {
     /** Copies the lists. */
     public LiveNode {
         recipeRevisions = List.copyOf(recipeRevisions);
@@ -29,22 +32,26 @@ public record LiveNode(
     }
 
     static LiveNode unknown() {
-        return new LiveNode(false, Optional.empty(), "", "", "", List.of(), Optional.empty(), List.of());
+        return new LiveNode(false, Optional.empty(), "", "", "", List.of(), Optional.empty(), List.of(), Optional.empty());
     }
 
     LiveNode connected(String version, String newRecipe, String digest, List<String> revisions, Instant now) {
-        return new LiveNode(true, Optional.of(now), version, newRecipe, digest, revisions, observation, staleModules);
+        return new LiveNode(true, Optional.of(now), version, newRecipe, digest, revisions, observation, staleModules, history);
+    }
+
+    LiveNode reported(StepHistory steps) {
+        return new LiveNode(connected, lastSeen, agentVersion, recipe, recipeDigest, recipeRevisions, observation, staleModules, Optional.of(steps));
     }
 
     LiveNode disconnected() {
-        return new LiveNode(false, lastSeen, agentVersion, recipe, recipeDigest, recipeRevisions, observation, staleModules);
+        return new LiveNode(false, lastSeen, agentVersion, recipe, recipeDigest, recipeRevisions, observation, staleModules, history);
     }
 
     LiveNode seen(Instant now) {
-        return new LiveNode(connected, Optional.of(now), agentVersion, recipe, recipeDigest, recipeRevisions, observation, staleModules);
+        return new LiveNode(connected, Optional.of(now), agentVersion, recipe, recipeDigest, recipeRevisions, observation, staleModules, history);
     }
 
     LiveNode observed(NodeObservation o, List<String> stale) {
-        return new LiveNode(connected, Optional.of(o.at()), agentVersion, recipe, recipeDigest, recipeRevisions, Optional.of(o), stale);
+        return new LiveNode(connected, Optional.of(o.at()), agentVersion, recipe, recipeDigest, recipeRevisions, Optional.of(o), stale, history);
     }
 }

@@ -19,6 +19,7 @@ import java.util.concurrent.ConcurrentHashMap;
 final class LiveNodes {
     private final Map<String, Inventory.Cluster> clusterOfNode = new HashMap<>();
     private final Map<String, LiveNode> nodes = new ConcurrentHashMap<>();
+    private final Map<String, AgentClock> agentClocks = new ConcurrentHashMap<>();
     private final MemberLists memberLists = new MemberLists();
     private final Clock clock;
     private final ClockWatch clocks;
@@ -34,6 +35,10 @@ final class LiveNodes {
         return nodes.getOrDefault(name, LiveNode.unknown());
     }
 
+    AgentClock clockOf(String node) {
+        return agentClocks.computeIfAbsent(node, n -> new AgentClock());
+    }
+
     /** Why an agent may not connect to a coordinator of that term; empty: it may. */
     Optional<String> admit(String node, Hello hello, long term) {
         Optional<Inventory.Cluster> cluster = Optional.ofNullable(clusterOfNode.get(node));
@@ -46,7 +51,8 @@ final class LiveNodes {
         }
         return hello.getHighestTerm() > term
                 ? Optional.of("the agent has seen term " + hello.getHighestTerm() + ", this coordinator is at term "
-                        + term + "; is this the right coordinator, with its own data directory?")
+                        + term + "; is this the right coordinator, with its own data directory? If it was restored from a backup,"
+                        + " stop it and run 'rota-coordinator raise-term --config FILE " + hello.getHighestTerm() + "'")
                 : Optional.empty();
     }
 
@@ -55,6 +61,7 @@ final class LiveNodes {
         nodes.compute(
                 node,
                 (k, old) -> (old == null ? LiveNode.unknown() : old)
+                        .reported(hello.getHistory())
                         .connected(hello.getAgentVersion(), hello.getRecipe(), hello.getRecipeDigest(), hello.getRecipeRevisionsList(), now));
     }
 
@@ -66,6 +73,7 @@ final class LiveNodes {
     /** The agent shows that it is there; one of a version before does not say what time it is. */
     void heartbeat(String node, Heartbeat h) {
         if (h.hasAt()) {
+            clockOf(node).sample(Times.instant(h.getAt()), clock.now());
             clocks.agent(node, Times.instant(h.getAt()), Duration.ofMillis(Integer.toUnsignedLong(h.getRoundTripMs())));
         }
     }
@@ -78,6 +86,7 @@ final class LiveNodes {
     /** What the agent has seen of its node. */
     NodeObservation observed(String node, Observation o) {
         if (o.hasAt()) {
+            clockOf(node).sample(Times.instant(o.getAt()), clock.now());
             clocks.agent(node, Times.instant(o.getAt()), Duration.ZERO);
         }
         String cluster = Optional.ofNullable(clusterOfNode.get(node))

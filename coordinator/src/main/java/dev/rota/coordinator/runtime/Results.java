@@ -1,6 +1,7 @@
 package dev.rota.coordinator.runtime;
 
 import dev.rota.coordinator.codec.StepCodec;
+import dev.rota.coordinator.codec.Times;
 import dev.rota.coordinator.domain.StepKey;
 import dev.rota.coordinator.domain.StepReport;
 import dev.rota.coordinator.port.AgentLinks;
@@ -10,13 +11,17 @@ import dev.rota.coordinator.rollout.BackProof;
 import dev.rota.coordinator.rollout.CoordinatorState;
 import dev.rota.coordinator.rollout.Event;
 import dev.rota.coordinator.rollout.NodeState;
+import dev.rota.coordinator.rollout.RolloutState;
 import dev.rota.wire.agent.v1.CoordinatorMessage;
 import dev.rota.wire.agent.v1.ResultAck;
 import dev.rota.wire.agent.v1.StepProgress;
 import dev.rota.wire.agent.v1.StepResult;
 import java.time.Instant;
 import java.util.Optional;
+import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** What agents report of their steps: their output is kept, their results are committed. */
 final class Results {
@@ -26,6 +31,9 @@ final class Results {
      */
     private static final String STALE_TERM = "STALE_TERM";
 
+    private static final Logger LOG = LoggerFactory.getLogger(Results.class);
+
+    private final LiveNodes nodes;
     private final Replica replica;
     private final AgentLinks links;
     private final StepLogs logs;
@@ -35,6 +43,7 @@ final class Results {
     private final Consumer<Runnable> post;
 
     Results(
+            LiveNodes nodes,
             Replica replica,
             AgentLinks links,
             StepLogs logs,
@@ -42,6 +51,7 @@ final class Results {
             Clock clock,
             Changes changes,
             Consumer<Runnable> post) {
+        this.nodes = nodes;
         this.replica = replica;
         this.links = links;
         this.logs = logs;
@@ -79,31 +89,56 @@ final class Results {
         }
         StepKey key = StepCodec.key(r.getId());
         Optional<CoordinatorState> tip = replica.tip();
-        if (tip.isPresent() && awaited(tip.get(), node, key)) {
-            StepReport report = tip.get()
-                    .rollout(key.rolloutId())
-                    .map(s -> BackProof.checked(s, key, StepCodec.fromWire(r)))
-                    .orElseThrow();
-            Instant now = clock.now();
-            changes.change(key.rolloutId(), new Event.StepReported(key, report, now), () -> {
-                acknowledge(node, r);
-                logs.append(
-                        key, now, key.phase().label() + " " + report.outcome().label() + ending(report));
-            });
-        } else if (tip.isEmpty() || awaited(replica.state(), node, key)) {
-            var unused = replica.quiet().whenComplete((outcome, failure) -> post.accept(() -> report(node, r)));
+        Optional<RolloutState> waiting = tip.flatMap(t -> awaiting(t, node, key, r));
+        if (waiting.isPresent()) {
+            accept(waiting.get(), node, key, r);
+        } else if (tip.isEmpty() || awaiting(replica.state(), node, key, r).isPresent()) {
+            reportAfter(replica.quiet(), node, r);
         } else {
+            LOG.debug("ignored result of step {} from {}, token {}: not awaited", key, node, r.getToken());
             acknowledge(node, r);
         }
     }
 
-    private static boolean awaited(CoordinatorState state, String node, StepKey key) {
+    /** The rollout that waits for exactly this result. */
+    private static Optional<RolloutState> awaiting(CoordinatorState state, String node, StepKey key, StepResult r) {
         return state.rollout(key.rolloutId())
-                .filter(s -> s.nodes().get(key.node()) instanceof NodeState.Working w
-                        && w.executor().equals(node)
-                        && w.phase() == key.phase()
-                        && w.attempt() == key.attempt())
-                .isPresent();
+                .filter(s -> s.nodes().get(key.node()) instanceof NodeState.Working w && w.executor().equals(node))
+                .filter(s -> ExecutionTokens.awaited(s, key)
+                        .filter(token -> r.getToken().isEmpty() || r.getToken().equals(token))
+                        .isPresent());
+    }
+
+    private void accept(RolloutState rollout, String node, StepKey key, StepResult r) {
+        AgentClock agentClock = nodes.clockOf(node);
+        boolean clockKnown = agentClock.sampled().isDone();
+        Instant started = Times.instant(r.getStartedAt());
+        boolean predatesStep = r.getToken().isEmpty()
+                && started.isAfter(Instant.EPOCH)
+                && rollout.node(key.node()) instanceof NodeState.Working w
+                && agentClock.isBefore(started, w.since());
+        if (predatesStep && !clockKnown) {
+            // The agent's clock may just be behind; its first observation or heartbeat will show.
+            reportAfter(agentClock.sampled(), node, r);
+        } else if (predatesStep || r.getCode().equals(RestoreCheck.CODE)) {
+            commit(node, key, r, RestoreCheck.refusal(rollout, "the agent of " + node + " has already run another step with the id " + key));
+        } else {
+            commit(node, key, r, BackProof.checked(rollout, key, StepCodec.fromWire(r)));
+        }
+    }
+
+    private void commit(String node, StepKey key, StepResult r, StepReport report) {
+        Instant now = clock.now();
+        changes.change(key.rolloutId(), new Event.StepReported(key, report, now), () -> {
+            acknowledge(node, r);
+            String outcome = report.outcome().label();
+            LOG.info("result of step {} from {}: {} after {} ms{}", key, node, outcome, report.tookMs(), report.code().isEmpty() ? "" : ", " + report.code());
+            logs.append(key, now, key.phase().label() + " " + outcome + ending(report));
+        });
+    }
+
+    private void reportAfter(CompletionStage<?> event, String node, StepResult r) {
+        var unused = event.whenComplete((outcome, failure) -> post.accept(() -> report(node, r)));
     }
 
     private void acknowledge(String node, StepResult r) {

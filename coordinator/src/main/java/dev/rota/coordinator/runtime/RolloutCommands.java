@@ -23,6 +23,7 @@ import java.util.function.Function;
 public final class RolloutCommands {
     private final StateReader state;
     private final ClusterConfig config;
+    private final AgentRegistry agents;
     private final Proposer proposer;
     private final ClusterObserver observer;
     private final Inquiries inquiries;
@@ -34,6 +35,7 @@ public final class RolloutCommands {
     RolloutCommands(
             StateReader state,
             ClusterConfig config,
+            AgentRegistry agents,
             Proposer proposer,
             ClusterObserver observer,
             Inquiries inquiries,
@@ -43,6 +45,7 @@ public final class RolloutCommands {
             Clock clock) {
         this.state = state;
         this.config = config;
+        this.agents = agents;
         this.proposer = proposer;
         this.observer = observer;
         this.inquiries = inquiries;
@@ -81,7 +84,7 @@ public final class RolloutCommands {
 
     /** Starts the rollout of a stored plan, inside the transaction that checked it. */
     RolloutState start(String requestId, Plan plan, List<Known> known, String by) throws Refusal {
-        String id = nextId(plan.cluster());
+        String id = RolloutIds.next(state.get(), plan.cluster(), agents::node);
         proposer.propose(
                 new Entry.RolloutStarted(requestId, id, plan.id(), by, clock.now(), known, admissions.of(plan)));
         return state.rollout(id);
@@ -126,13 +129,5 @@ public final class RolloutCommands {
     Optional<RolloutState> repeated(String requestId) {
         return Optional.ofNullable(state.get().requests().get(requestId))
                 .map(id -> state.get().rollouts().get(id));
-    }
-
-    private String nextId(String cluster) {
-        int n = state.get().rollouts().size() + 1;
-        while (state.get().rollouts().containsKey(cluster + "-" + n)) {
-            n++;
-        }
-        return cluster + "-" + n;
     }
 }

@@ -3,13 +3,20 @@ package dev.rota.coordinator.runtime;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rota.contract.Phase;
+import dev.rota.coordinator.codec.StepCodec;
+import dev.rota.coordinator.codec.Times;
+import dev.rota.coordinator.domain.StepKey;
 import dev.rota.coordinator.fixture.Drive;
 import dev.rota.coordinator.fixture.Situation;
 import dev.rota.coordinator.port.AgentLinks;
 import dev.rota.coordinator.port.Clock;
 import dev.rota.coordinator.port.ClusterChecks;
 import dev.rota.coordinator.port.OutsideWatch;
+import dev.rota.coordinator.rollout.Event;
+import dev.rota.wire.agent.v1.AcceptedStep;
 import dev.rota.wire.agent.v1.CoordinatorMessage;
+import dev.rota.wire.agent.v1.Hello;
+import dev.rota.wire.agent.v1.StepHistory;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -22,6 +29,7 @@ import org.junit.jupiter.api.Test;
 /** Orders are given by a leader only, in the term it was told that it leads. */
 class DispatcherTest {
     private final List<Long> terms = new ArrayList<>();
+    private final List<String> tokens = new ArrayList<>();
     private final Set<String> away = new HashSet<>();
     private final List<String> looked = new ArrayList<>();
     private final TimersByHand loop = new TimersByHand();
@@ -37,18 +45,22 @@ class DispatcherTest {
                 looked.add(node);
             } else {
                 terms.add(message.getRunStep().getTerm());
+                tokens.add(message.getRunStep().getToken());
             }
             return !away.contains(node);
         }
     };
 
     private final Drive drive = Drive.of(Situation.of("shop", "23.01", "23.04", "n1", "n2"));
+    private final LiveNodes nodes = new LiveNodes(drive.state().inventory(), drive::now, new ClockWatch("c1", drive::now));
+    private final List<Event> proposed = new ArrayList<>();
     private final Dispatcher dispatcher = dispatcher();
 
     private Dispatcher dispatcher() {
         Checks checks = new Checks(OutsideWatch.none().checks(), loop);
         Clock clock = drive::now;
         return new Dispatcher(
+                nodes,
                 links,
                 new Assurance(() -> CompletableFuture.completedFuture(null), Runnable::run),
                 new Looks(links, loop, loop, node -> ""),
@@ -56,7 +68,7 @@ class DispatcherTest {
                 new Blockers(checks, c -> ClusterChecks.none(), clock),
                 loop,
                 clock,
-                (rollout, event) -> {},
+                (rollout, event) -> proposed.add(event),
                 () -> {},
                 node -> "");
     }
@@ -119,6 +131,70 @@ class DispatcherTest {
         reconcile();
         loop.pass(Duration.ofSeconds(5));
         assertThat(looked).contains("n1");
+    }
+
+    private void takeOver(long term) {
+        dispatcher.stop();
+        drive.wait(Duration.ofSeconds(1));
+        dispatcher.lead(term);
+    }
+
+    private void connect(String node, AcceptedStep... steps) {
+        nodes.connected(node, Hello.newBuilder().setHistory(StepHistory.newBuilder().addAllSteps(List.of(steps))).build());
+    }
+
+    private AcceptedStep ran(String rollout, Phase phase, String token, long secondsAfterStart) {
+        return AcceptedStep.newBuilder()
+                .setId(StepCodec.id(new StepKey(rollout, "n2", phase, 1)))
+                .setToken(token)
+                .setAt(Times.timestamp(drive.rollout().startedAt().plusSeconds(secondsAfterStart)))
+                .build();
+    }
+
+    @Test
+    void theNextLeaderResendsAStepWithTheSameToken() {
+        dispatcher.lead(3);
+        reconcile();
+        takeOver(4);
+        connect("n1");
+        connect("n2", ran(Drive.ID, Phase.STAGE, tokens.get(1), 0));
+        reconcile();
+        assertThat(tokens).hasSize(4).doesNotContain("");
+        assertThat(tokens.subList(2, 4)).isEqualTo(tokens.subList(0, 2));
+    }
+
+    @Test
+    void anInheritedRolloutWaitsForAllAgentsUntilTheLeaderHasSettled() {
+        takeOver(3);
+        connect("n1");
+        reconcile();
+        assertThat(terms).isEmpty();
+        loop.pass(Dispatcher.SETTLING);
+        reconcile();
+        assertThat(terms).as("the step of n1 only").hasSize(1);
+    }
+
+    @Test
+    void oneAgentThatIsAheadStopsTheStepsOfAllNodes() {
+        takeOver(3);
+        connect("n1");
+        for (AcceptedStep ahead : List.of(
+                ran(Drive.ID, Phase.STOP, "", 0), ran(Drive.ID, Phase.STAGE, "another-1", 0), ran("chat-2", Phase.STAGE, "", 60))) {
+            proposed.clear();
+            connect("n2", ahead);
+            reconcile();
+            assertThat(proposed).hasSize(2).allMatch(e -> e instanceof Event.StepReported r && r.report().message().contains("rota rollouts abort r1"));
+        }
+        assertThat(terms).isEmpty();
+    }
+
+    @Test
+    void anEarlierRolloutWithAHigherNumberIsNoConflict() {
+        takeOver(3);
+        connect("n1");
+        connect("n2", ran("chat-400", Phase.STOP, "", -60));
+        reconcile();
+        assertThat(terms).hasSize(2);
     }
 
     @Test

@@ -6,6 +6,7 @@ import dev.rota.contract.Phase;
 import dev.rota.coordinator.domain.BlockerAnswer;
 import dev.rota.coordinator.domain.BlockerPlan;
 import dev.rota.coordinator.domain.Budget;
+import dev.rota.coordinator.domain.Inventory;
 import dev.rota.coordinator.domain.NodeObservation;
 import dev.rota.coordinator.domain.Oversight;
 import dev.rota.coordinator.fixture.Drive;
@@ -83,6 +84,7 @@ class GateLooksTest {
         Clock clock = () -> now;
         Checks checks = new Checks((check, timeout, answer) -> alerts.add(answer), loop);
         return new Dispatcher(
+                new LiveNodes(new Inventory(List.of()), clock, new ClockWatch("c1", clock)),
                 links(),
                 new Assurance(() -> CompletableFuture.completedFuture(null), Runnable::run),
                 looks,

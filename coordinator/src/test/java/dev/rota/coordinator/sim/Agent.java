@@ -1,8 +1,13 @@
 package dev.rota.coordinator.sim;
 
+import com.google.protobuf.Timestamp;
+import dev.rota.contract.RolloutNumbers;
 import dev.rota.contract.Values;
 import dev.rota.coordinator.codec.StepCodec;
+import dev.rota.coordinator.codec.Times;
 import dev.rota.coordinator.domain.StepKey;
+import dev.rota.coordinator.fixture.Situation;
+import dev.rota.wire.agent.v1.AcceptedStep;
 import dev.rota.wire.agent.v1.CoordinatorMessage;
 import dev.rota.wire.agent.v1.Hello;
 import dev.rota.wire.agent.v1.ListModules;
@@ -10,6 +15,7 @@ import dev.rota.wire.agent.v1.Module;
 import dev.rota.wire.agent.v1.ModuleList;
 import dev.rota.wire.agent.v1.Observe;
 import dev.rota.wire.agent.v1.RunStep;
+import dev.rota.wire.agent.v1.StepHistory;
 import dev.rota.wire.agent.v1.StepId;
 import dev.rota.wire.agent.v1.StepOutcome;
 import dev.rota.wire.agent.v1.StepResult;
@@ -55,6 +61,7 @@ final class Agent {
     private final World world;
     private final AgentLink link;
     private final SortedMap<String, Job> jobs = new TreeMap<>();
+    private final StepHistory.Builder history = StepHistory.newBuilder();
     private long highestTerm;
     private boolean up = true;
     private int life = 1;
@@ -87,12 +94,23 @@ final class Agent {
     }
 
     Hello hello() {
-        return Hello.newBuilder()
+        Hello.Builder hello = Hello.newBuilder()
                 .setNode(node)
                 .setRecipe(world.plan().product())
                 .setRecipeDigest(world.plan().recipeDigest())
-                .setHighestTerm(world.planted(Plant.NO_FENCING) ? 0 : highestTerm)
-                .build();
+                .setHighestTerm(world.planted(Plant.NO_FENCING) ? 0 : highestTerm);
+        boolean silent = world.planted(Plant.HISTORY_NOT_REPORTED)
+                || world.planted(Plant.TOKEN_NOT_COMPARED)
+                || world.planted(Plant.AGENTS_WITHOUT_TOKENS);
+        return (silent ? hello : hello.setHistory(history)).build();
+    }
+
+    private void remember(RunStep order) {
+        long number = RolloutNumbers.of(order.getId().getRolloutId());
+        if (number > history.getHighestRollout()) {
+            history.setHighestRollout(number).clearSteps();
+        }
+        history.addSteps(AcceptedStep.newBuilder().setId(order.getId()).setToken(order.getToken()));
     }
 
     /** Whether the term is not over. */
@@ -110,7 +128,11 @@ final class Agent {
             return;
         }
         switch (message.getBodyCase()) {
-            case RUN_STEP -> order(message.getRunStep());
+            case RUN_STEP ->
+                order(world.planted(Plant.AGENTS_WITHOUT_TOKENS)
+                        ? message.getRunStep().toBuilder().clearToken().build()
+                        : message.getRunStep());
+            case PREFETCH -> {}
             case RESULT_ACK -> acknowledged(message.getResultAck().getId());
             case OBSERVE -> observe(message.getObserve());
             case LIST_MODULES -> list(message.getListModules());
@@ -149,29 +171,36 @@ final class Agent {
         StepKey key = StepCodec.key(order.getId());
         if (!admit(order.getTerm())) {
             world.trace(() -> node + " refuses " + key + " of term " + order.getTerm());
-            refuse(key, "STALE_TERM");
+            refuse(order, "STALE_TERM");
             return;
         }
         Job known = jobs.get(key.toString());
         if (known != null) {
-            known.result.ifPresent(r -> tell(known, r));
+            if (known.order.getToken().equals(order.getToken()) || world.planted(Plant.TOKEN_NOT_COMPARED)) {
+                known.result.ifPresent(r -> tell(known, r.toBuilder().setToken(order.getToken()).build()));
+            } else {
+                refuse(order, "STEP_CONFLICT");
+            }
             return;
         }
         Fault fault = world.chaos().of(key);
         if (fault == Fault.REFUSED) {
-            refuse(key, "DISK_FULL");
+            refuse(order, "DISK_FULL");
             return;
         }
-        world.invariants().begins(key);
+        world.begins(key);
+        remember(order);
         Job job = new Job(key, order, world.schedule().nowMs());
         jobs.put(key.toString(), job);
         world.trace(() -> node + " begins " + key + (fault == Fault.NONE ? "" : " " + fault));
         begin(job, fault);
     }
 
-    private void refuse(StepKey key, String code) {
+    private void refuse(RunStep order, String code) {
+        StepKey key = StepCodec.key(order.getId());
         StepResult refusal = Results.of(key, StepOutcome.STEP_OUTCOME_REFUSED, "refused").toBuilder()
                 .setCode(code)
+                .setToken(order.getToken())
                 .build();
         toCoordinator(c -> c.host.coordinator().agentEvents().result(node, refusal));
     }
@@ -231,7 +260,12 @@ final class Agent {
     }
 
     private void finish(Job job, StepResult result) {
-        job.result = Optional.of(result);
+        Timestamp started = Times.timestamp(Situation.T0.plusMillis(job.startedMs));
+        job.result = Optional.of(result.toBuilder()
+                .setToken(job.order.getToken())
+                .setStartedAt(started)
+                .setFinishedAt(Times.timestamp(world.schedule().now()))
+                .build());
         send(job);
     }
 

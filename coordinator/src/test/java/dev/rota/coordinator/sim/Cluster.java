@@ -15,6 +15,8 @@ final class Cluster {
     private static final int STEP_DOWN_MS = 10_000;
     private static final int PROMPT_PERCENT = 85;
     private static final int SNAPSHOT_EVERY = 40;
+    /** Beyond this many entries snapshots are large, and are taken only this often. */
+    private static final int LONG_JOURNAL = 1_000;
     /** A member that lacks more entries than this gets the leader's state instead. */
     private static final int INSTALLED_BEHIND = 12;
 
@@ -253,7 +255,7 @@ final class Cluster {
                 delivering = false;
                 applied.accept(m, m.delivered);
             }
-            if (m.delivered % SNAPSHOT_EVERY == 0) {
+            if (m.delivered % (m.delivered < LONG_JOURNAL ? SNAPSHOT_EVERY : LONG_JOURNAL) == 0) {
                 m.snapshot();
             }
         }

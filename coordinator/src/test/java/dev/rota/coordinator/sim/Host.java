@@ -2,16 +2,20 @@ package dev.rota.coordinator.sim;
 
 import dev.rota.contract.Recipes;
 import dev.rota.coordinator.domain.Inventory;
+import dev.rota.coordinator.plan.PlanRequest;
 import dev.rota.coordinator.port.JournalException;
 import dev.rota.coordinator.rollout.CoordinatorState;
+import dev.rota.coordinator.rollout.RolloutState;
 import dev.rota.coordinator.runtime.Addresses;
 import dev.rota.coordinator.runtime.Coordinator;
+import dev.rota.coordinator.runtime.MemoryArtifacts;
 import dev.rota.coordinator.runtime.Repairs;
 import dev.rota.coordinator.runtime.RolloutCommands;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 
 /** The process of one coordinator: it dies and comes back, it is stopped and goes on. */
 final class Host {
@@ -188,6 +192,13 @@ final class Host {
 
     RolloutCommands operations() {
         return coordinator.rollouts();
+    }
+
+    /** Makes a plan and applies it. */
+    CompletableFuture<RolloutState> planAndApply(PlanRequest request) {
+        return coordinator.newOperations(new MemoryArtifacts(), product -> List.of(), Runnable::run)
+                .plan("", request, "ann")
+                .thenCompose(plan -> operations().apply("", plan.id(), "ann"));
     }
 
     Repairs repairs() {

@@ -77,6 +77,15 @@ final class Member {
         delivered = s.delivered();
     }
 
+    /** Replaces the disk of a stopped member with a copy of committed entries, and sets its term. */
+    void replaceDisk(List<LogEntry> copy, long raisedTerm) {
+        log.clear();
+        log.addAll(copy);
+        committed = copy.size();
+        term = Math.max(last(), raisedTerm);
+        snapshot = snapshot.filter(s -> s.delivered() <= committed);
+    }
+
     /** The process is gone; what is on disk stays. */
     void dies() {
         up = false;

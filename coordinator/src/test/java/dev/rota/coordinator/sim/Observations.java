@@ -1,6 +1,7 @@
 package dev.rota.coordinator.sim;
 
 import dev.rota.contract.Version;
+import dev.rota.coordinator.codec.Times;
 import dev.rota.coordinator.domain.NodeObservation;
 import dev.rota.wire.agent.v1.Observation;
 import java.util.List;
@@ -15,6 +16,7 @@ final class Observations {
         SortedMap<String, String> none = new TreeMap<>();
         return Observation.newBuilder()
                 .setRequestId(request)
+                .setAt(Times.timestamp(o.at()))
                 .setMember(o.member())
                 .setRunningVersion(o.version().map(Version::text).orElse(""))
                 .setArtifactSha256(o.artifactSha256())

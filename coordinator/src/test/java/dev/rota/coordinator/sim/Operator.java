@@ -7,6 +7,7 @@ import dev.rota.coordinator.rollout.RolloutState;
 import dev.rota.coordinator.rollout.RolloutStatus;
 import dev.rota.coordinator.rollout.Why;
 import dev.rota.coordinator.runtime.Refusal;
+import dev.rota.coordinator.runtime.RestoreCheck;
 import dev.rota.coordinator.runtime.RolloutCommands;
 import java.util.List;
 import java.util.Optional;
@@ -56,10 +57,13 @@ final class Operator {
 
     private void decide(RolloutStatus status) {
         int abort = habits.abortPercent() * (status.waitsSince().isPresent() ? 4 : 1);
-        if (!status.ended() && schedule.chance(abort)) {
+        boolean toldToAbort = status instanceof RolloutStatus.Held && world.restored() && conflictShown();
+        if (!status.ended() && schedule.chance(toldToAbort ? 50 : abort)) {
             control(Control.ABORT);
         } else if (status instanceof RolloutStatus.Held) {
-            removeCause();
+            if (!toldToAbort) {
+                removeCause();
+            }
             control(answer());
         } else if (status instanceof RolloutStatus.Unconfirmed) {
             request(id -> o -> o.confirm(id, world.rolloutId(), List.of(), "ann"));
@@ -69,6 +73,13 @@ final class Operator {
         } else if (status instanceof RolloutStatus.Running && schedule.chance(habits.pausePercent())) {
             control(Control.PAUSE);
         }
+    }
+
+    /** Whether {@code rota why} says that the journal is outdated. The operator may still try other answers first. */
+    private boolean conflictShown() {
+        return world.hosts().stream()
+                .filter(h -> h.member().leads)
+                .anyMatch(h -> RestoreCheck.conflict(world.rollout(), h.coordinator().agents()::node).isPresent());
     }
 
     private Control answer() {

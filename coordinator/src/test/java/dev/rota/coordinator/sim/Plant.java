@@ -10,6 +10,12 @@ enum Plant {
     TIME_OUT_FREES_SLOT,
     /** Agents forget in a crash which steps they have begun: a step is redone after a restart. */
     FORGETFUL_AGENT,
+    /** Agents do not report which steps they have accepted. */
+    HISTORY_NOT_REPORTED,
+    /** Agents report no history, and answer a known step id with the stored result under the token of the new request. */
+    TOKEN_NOT_COMPARED,
+    /** Agents are of a release that knows neither history nor tokens. Not a mistake: the coordinator must cope with it. */
+    AGENTS_WITHOUT_TOKENS,
     /** Agents obey a leader of an older term. */
     NO_FENCING,
     /** The clock of an open gate begins anew with every leader. */

@@ -33,6 +33,9 @@ final class Promises {
     /** An agent was told that it may forget its result. */
     void acknowledged(StepKey key, Outcome outcome) {
         RolloutState r = world.rollout();
+        if (world.restored() || !r.id().equals(key.rolloutId())) {
+            return;
+        }
         if (r.node(key.node()) instanceof NodeState.Working w
                 && w.phase() == key.phase()
                 && w.attempt() == key.attempt()) {

@@ -12,6 +12,7 @@ import dev.rota.coordinator.rollout.RolloutState;
 import dev.rota.coordinator.rollout.TransitionTable;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -46,6 +47,7 @@ final class World {
     private final Set<Plant> plants;
     private final Product product;
     private Invariants invariants;
+    private final ExecutionAudit audit;
     private final Onlooker onlooker;
     private final Promises promises = new Promises(this);
     private final Cluster cluster;
@@ -62,6 +64,8 @@ final class World {
     private Optional<RolloutState> rollout = Optional.empty();
     private String rolloutId = ROLLOUT;
     private Optional<NightShift> night = Optional.empty();
+    private boolean restored;
+    private long rolloutStartedMs;
     private int committedIndex;
     private int checkedIndex;
     private int checkedChanges = -1;
@@ -73,6 +77,7 @@ final class World {
         this.plants = plants;
         this.product = new Product(plan, schedule);
         this.invariants = new Invariants(plan, product, schedule, !plants.isEmpty());
+        this.audit = new ExecutionAudit(plants.contains(Plant.AGENTS_WITHOUT_TOKENS) || plants.contains(Plant.TOKEN_NOT_COMPARED));
         this.onlooker = new Onlooker(this);
         List<Member> members = new ArrayList<>();
         COORDINATORS.forEach(name -> members.add(new Member(name, s.history())));
@@ -102,7 +107,8 @@ final class World {
         return LoopFailures.watch(this::rollOut);
     }
 
-    private List<String> rollOut() {
+    /** Starts all processes and people; {@link #step} lets time pass. */
+    void start() {
         hosts.forEach(Host::boot);
         cluster.changed();
         agents.values().forEach(a -> a.link().connect());
@@ -111,6 +117,10 @@ final class World {
         operator.look();
         nemesis.roam();
         onlooker.roam();
+    }
+
+    private List<String> rollOut() {
+        start();
         while (!rollout().status().ended()) {
             night.ifPresent(NightShift::idle);
             step();
@@ -147,10 +157,10 @@ final class World {
 
     void step() {
         long longest = night.isPresent() ? LONGEST_NIGHTS_MS : LONGEST_MS;
-        if (schedule.nowMs() > longest || !schedule.step()) {
+        if (schedule.nowMs() - rolloutStartedMs > longest || !schedule.step()) {
             throw new Breach("ends", "still " + rollout.map(RolloutState::status) + " after " + longest + " ms");
         }
-        if (rollout.isEmpty()) {
+        if (rollout.isEmpty() || restored) {
             return;
         }
         if (checkedIndex != committedIndex || checkedChanges != product.changes()) {
@@ -171,11 +181,15 @@ final class World {
                 .findFirst()
                 .orElseThrow()
                 .state();
-        repairBegins();
+        followNextRollout();
         Optional<RolloutState> before = rollout;
         rollout = committed.rollout(rolloutId);
         rollout.ifPresent(after -> {
-            if (before.isPresent() && !before.get().equals(after)) {
+            audit.committed(before, after, index);
+            if (restored) {
+                invariants.intend(after);
+                trace(() -> m.name + " commits " + after.id() + " " + after.status());
+            } else if (before.isPresent() && !before.get().equals(after)) {
                 changed(m, before.get(), after, m.log.get(index - 1));
             } else if (before.isEmpty()) {
                 invariants.begun(after);
@@ -184,16 +198,17 @@ final class World {
         });
     }
 
-    /** From now on what is looked at is the rollout that undoes what the one before has left over. */
-    private void repairBegins() {
+    /** Switches to a rollout that has just started, such as a repair. */
+    private void followNextRollout() {
         Optional<RolloutState> next = committed
                 .active(plan.cluster())
-                .filter(r -> !r.id().equals(rolloutId) && r.plan().repair());
+                .filter(r -> !r.id().equals(rolloutId));
         next.ifPresent(r -> {
             rolloutId = r.id();
+            rolloutStartedMs = schedule.nowMs();
             rollout = Optional.empty();
             invariants = invariants.of(r.plan());
-            trace(() -> r.id() + " undoes " + r.compensations());
+            trace(() -> r.id() + " starts and takes over " + r.compensations());
         });
     }
 
@@ -227,6 +242,49 @@ final class World {
         return r.status().ended()
                 ? TamperedRecord.with(r, committed.clusterFacts().leftOver(plan.cluster()))
                 : r;
+    }
+
+    /** An agent starts a step. */
+    void begins(StepKey key) {
+        if (!restored) {
+            invariants.begins(key);
+        }
+        audit.begins(key);
+    }
+
+    /** A backup of the coordinators: the committed entries and the state they lead to. */
+    record Backup(List<LogEntry> log, CoordinatorState state, String rolloutId) {}
+
+    Backup backup() {
+        Member newest = hosts.stream().map(Host::member).max(Comparator.comparingInt(m -> m.committed)).orElseThrow();
+        return new Backup(List.copyOf(newest.log.subList(0, committedIndex)), committed, rolloutId);
+    }
+
+    /**
+     * Stops all coordinators, restores the backup, raises the term to that of the agents and starts them again. The journal no longer
+     * describes the product, so from here on the audit and the product's own checks take the place of the invariants.
+     */
+    void restore(Backup backup, long downMs) {
+        trace(() -> "the journal is restored from entry " + committedIndex + " to " + backup.log().size());
+        long term = agents.values().stream().mapToLong(Agent::highestTerm).max().orElseThrow();
+        for (Host host : hosts) {
+            host.crash(downMs);
+            host.member().replaceDisk(backup.log(), term);
+        }
+        restored = true;
+        committed = backup.state();
+        committedIndex = backup.log().size();
+        rolloutId = backup.rolloutId();
+        rollout = committed.rollout(rolloutId);
+        audit.restored(committedIndex, committed.active(plan.cluster()));
+    }
+
+    boolean restored() {
+        return restored;
+    }
+
+    ExecutionAudit audit() {
+        return audit;
     }
 
     /** A coordinator has come back and replayed its journal. */
