@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.IntStream;
-import java.util.stream.LongStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Whole rollouts that are taken back: whatever goes wrong, no rule is broken, and where data is put back it is what was saved. */
@@ -23,8 +23,17 @@ class BackwardsSimulationTest {
             .toList();
 
     @Test
+    void noSampledSeedBreaksARule() {
+        check(Runs.sample(Runs.seeds(SEEDS)));
+    }
+
+    @Test
+    @Tag("soak")
     void noSeedBreaksARule() {
-        List<Long> seeds = LongStream.rangeClosed(1, SEEDS).boxed().toList();
+        check(Runs.seeds(SEEDS));
+    }
+
+    private static void check(List<Long> seeds) {
         List<String> broken = Runs.inParallel("backwards", seeds, BackwardsSimulationTest::broken).stream()
                 .filter(b -> !b.isEmpty())
                 .toList();

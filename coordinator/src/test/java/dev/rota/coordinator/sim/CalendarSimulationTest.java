@@ -25,7 +25,7 @@ import java.util.TreeSet;
 import java.util.concurrent.ConcurrentSkipListSet;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
-import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Plans that are carried out in windows: nothing begins outside of one or in a freeze, none is missed, and nothing is left half done. */
@@ -41,7 +41,7 @@ class CalendarSimulationTest {
 
     private final Set<Edge> taken = new ConcurrentSkipListSet<>();
 
-    /** {@code -Dsim.nights=10000} runs so many plans, {@code -Dsim.night=N} repeats one and prints all that happens. */
+    /** {@code -Dsim.night=N} repeats one plan and prints all that happens. */
     @Test
     void noPlanLeavesItsWindows() {
         Long one = Long.getLong("sim.night");
@@ -49,17 +49,27 @@ class CalendarSimulationTest {
             run(one, Integer.MAX_VALUE).forEach(System.out::println);
             return;
         }
-        List<Long> seeds = LongStream.rangeClosed(1, Integer.getInteger("sim.nights", SEEDS))
-                .boxed()
-                .toList();
-        Runs.inParallel("in windows", seeds, seed -> {
-            run(seed, LAST_LINES);
-            return "";
-        });
+        check(Runs.sample(Runs.seeds(SEEDS)));
+        rareMoments(1);
+        onlyTransitionsOfTheTablesAreTaken();
+    }
+
+    /** {@code -Dsim.nights=10000} runs that many plans. */
+    @Test
+    @Tag("soak")
+    void noPlanLeavesItsWindowsAndEveryTransitionIsTaken() {
+        check(Runs.seeds(Integer.getInteger("sim.nights", SEEDS)));
         for (long seed = 1; seed <= 10; seed++) {
             rareMoments(seed);
         }
         everyTransitionIsTaken();
+    }
+
+    private void check(List<Long> seeds) {
+        Runs.inParallel("in windows", seeds, seed -> {
+            run(seed, LAST_LINES);
+            return "";
+        });
     }
 
     /** What chance finds too seldom. */
@@ -123,16 +133,25 @@ class CalendarSimulationTest {
         taken.addAll(world.taken());
     }
 
-    private void everyTransitionIsTaken() {
+    private static SortedSet<Edge> calendarTable() {
         SortedSet<Edge> added = new TreeSet<>(CalendarTable.ofNodes());
         added.addAll(CalendarTable.ofRollouts());
+        return added;
+    }
+
+    private void onlyTransitionsOfTheTablesAreTaken() {
         SortedSet<Edge> strange = new TreeSet<>(taken);
-        strange.removeAll(added);
+        strange.removeAll(calendarTable());
         strange.removeAll(TransitionTable.ofNodes());
         strange.removeAll(TransitionTable.ofRollouts());
         assertThat(strange)
                 .as("transitions that are taken and missing in the table")
                 .isEmpty();
+    }
+
+    private void everyTransitionIsTaken() {
+        onlyTransitionsOfTheTablesAreTaken();
+        SortedSet<Edge> added = calendarTable();
         if (Integer.getInteger("sim.nights", SEEDS) < ALL_SEEN) {
             added.removeIf(e -> e.event().equals(CalendarTable.OTHERWISE));
         }

@@ -11,7 +11,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Named;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /**
  * The small scope as a whole: three nodes, every step and gate, every fault, one at a time. By default the four basic layouts; all of
@@ -19,8 +22,10 @@ import org.junit.jupiter.api.Test;
  */
 class ExhaustiveTest {
     private static final int BASIC_LAYOUTS = 4;
+    /** A prime above the number of faults, so that the sample moves through steps and faults alike. */
+    private static final int SAMPLE_EVERY = 67;
 
-    private record Case(Scenario scenario, StepKey key, Fault fault, Operator.Habits habits) {
+    record Case(Scenario scenario, StepKey key, Fault fault, Operator.Habits habits) {
         String broken() {
             Plan plan = scenario.plan();
             World world = new World(scenario, 7, s -> Chaos.at(plan.mode(), s, key, fault), Set.of(), habits);
@@ -34,39 +39,34 @@ class ExhaustiveTest {
         }
     }
 
-    @Test
-    void everyFaultAtEveryStepEndsWell() {
-        boolean all = "all".equals(System.getProperty("sim.scope"));
-        List<Case> cases = Stream.concat(
-                        Scenario.all(3).stream().limit(all ? Long.MAX_VALUE : BASIC_LAYOUTS),
-                        all ? Stream.empty() : Stream.of(Scenario.beside("n1", "n2", "n3")))
-                .flatMap(s -> cases(s, Operator.Habits.CALM))
-                .toList();
-        assertThat(broken(cases)).isEmpty();
+    @ParameterizedTest
+    @MethodSource("matrices")
+    void sampledFaultsEndWell(List<Case> matrix) {
+        assertThat(broken(Runs.sample(matrix, SAMPLE_EVERY))).isEmpty();
     }
 
-    @Test
-    void everyFaultAtEveryStepEndsWellWhenItIsAnsweredByGoingBack() {
-        List<Case> cases = Scenario.backwards().stream()
-                .flatMap(s -> cases(s, Operator.Habits.BACKWARDS))
-                .toList();
-        assertThat(broken(cases)).isEmpty();
+    @ParameterizedTest
+    @MethodSource("matrices")
+    @Tag("soak")
+    void everyFaultAtEveryStepEndsWell(List<Case> matrix) {
+        assertThat(broken(matrix)).isEmpty();
     }
 
-    @Test
-    void everyFaultAtEveryStepIsUndone() {
-        List<Case> cases = Scenario.undoing().stream()
-                .flatMap(s -> cases(s, Operator.Habits.CALM))
-                .toList();
-        assertThat(broken(cases)).isEmpty();
+    static Stream<Named<List<Case>>> matrices() {
+        Stream<Scenario> layouts = "all".equals(System.getProperty("sim.scope"))
+                ? Scenario.all(3).stream()
+                : Stream.concat(Scenario.all(3).stream().limit(BASIC_LAYOUTS), Stream.of(Scenario.beside("n1", "n2", "n3")));
+        List<Scenario> backwards = Scenario.backwards();
+        List<Scenario> undoing = Scenario.undoing();
+        return Stream.of(
+                matrix("retry", layouts, Operator.Habits.CALM),
+                matrix("rollback", backwards.stream(), Operator.Habits.BACKWARDS),
+                matrix("compensations", undoing.stream(), Operator.Habits.CALM),
+                matrix("abort", Stream.concat(undoing.stream(), backwards.stream()), new Operator.Habits(0, 20, 0)));
     }
 
-    @Test
-    void everyFaultAtEveryStepIsUndoneAfterAnAbort() {
-        List<Case> cases = Stream.concat(Scenario.undoing().stream(), Scenario.backwards().stream())
-                .flatMap(s -> cases(s, new Operator.Habits(0, 20, 0)))
-                .toList();
-        assertThat(broken(cases)).isEmpty();
+    private static Named<List<Case>> matrix(String name, Stream<Scenario> scenarios, Operator.Habits habits) {
+        return Named.of(name, scenarios.flatMap(s -> cases(s, habits)).toList());
     }
 
     private static List<String> broken(List<Case> cases) {

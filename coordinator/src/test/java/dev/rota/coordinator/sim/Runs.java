@@ -8,12 +8,31 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.function.Function;
+import java.util.stream.IntStream;
+import java.util.stream.LongStream;
 
 /** Many runs, each alone in its thread, as many at once as there are processors. */
 final class Runs {
     private static final double NANOS_PER_SECOND = 1e9;
 
+    /** A prime that divides none of the periods by which seeds choose their scenario and habits. */
+    private static final int SAMPLE_EVERY = 11;
+
     private Runs() {}
+
+    /** The seeds from 1 to this one. */
+    static List<Long> seeds(int count) {
+        return LongStream.rangeClosed(1, count).boxed().toList();
+    }
+
+    /** The share of a soak test's runs that every build makes: always the same, spread evenly. */
+    static <T> List<T> sample(List<T> all) {
+        return sample(all, SAMPLE_EVERY);
+    }
+
+    static <T> List<T> sample(List<T> all, int every) {
+        return IntStream.iterate(0, i -> i < all.size(), i -> i + every).mapToObj(all::get).toList();
+    }
 
     /** What became of each, in their order; prints how many there were and how quick they were. */
     static <T> List<String> inParallel(String name, List<T> runs, Function<T, String> run) {

@@ -22,6 +22,7 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Seeds: whatever goes wrong, no rule is broken and the rollout ends as it should once the causes are removed. */
@@ -47,24 +48,22 @@ class SimulationTest {
 
     /** {@code -Dsim.seed=N} repeats one seed and prints all that happens, {@code -Dsim.seeds=N} runs more of them. */
     @Test
-    void noSeedBreaksARuleAndEveryTransitionIsTaken() {
+    void noSampledSeedBreaksARule() {
         Long one = Long.getLong("sim.seed");
         if (one != null) {
             run(one, Integer.MAX_VALUE).forEach(System.out::println);
             return;
         }
-        List<Long> seeds = LongStream.rangeClosed(1, Integer.getInteger("sim.seeds", SEEDS))
-                .boxed()
-                .toList();
-        // Some twice, far apart from each other: what happens depends on nothing else.
-        List<Long> again = seeds.stream().filter(seed -> seed % ONCE_MORE == 0).toList();
-        List<Long> all = Stream.concat(seeds.stream(), again.stream()).toList();
-        List<String> traces = Runs.inParallel("simulation", all, seed -> String.join("\n", run(seed, LAST_LINES)));
-        for (int i = 0; i < again.size(); i++) {
-            assertThat(traces.get(seeds.size() + i))
-                    .as("seed %d, run twice", again.get(i))
-                    .isEqualTo(traces.get(seeds.indexOf(again.get(i))));
-        }
+        Integer count = Integer.getInteger("sim.seeds");
+        check(count == null ? Runs.sample(Runs.seeds(SEEDS)) : Runs.seeds(count));
+        rareMoments(1);
+        onlyTransitionsOfTheTableAreTaken();
+    }
+
+    @Test
+    @Tag("soak")
+    void noSeedBreaksARuleAndEveryTransitionIsTaken() {
+        check(Runs.seeds(SEEDS));
         inParallel("rare moments", LongStream.rangeClosed(1, 20), this::rareMoments);
         inParallel("watched from outside", LongStream.rangeClosed(1, WATCHED), seed -> {
             World world = WatchedTest.world(seed);
@@ -77,6 +76,18 @@ class SimulationTest {
                 LongStream.rangeClosed(41, 100),
                 seed -> pausedWhileAllFail(Fault.REFUSED, seed));
         everyTransitionIsTaken();
+    }
+
+    private void check(List<Long> seeds) {
+        // Some twice, far apart from each other: what happens depends on nothing else.
+        List<Long> again = seeds.stream().filter(seed -> seed % ONCE_MORE == 0).toList();
+        List<Long> all = Stream.concat(seeds.stream(), again.stream()).toList();
+        List<String> traces = Runs.inParallel("simulation", all, seed -> String.join("\n", run(seed, LAST_LINES)));
+        for (int i = 0; i < again.size(); i++) {
+            assertThat(traces.get(seeds.size() + i))
+                    .as("seed %d, run twice", again.get(i))
+                    .isEqualTo(traces.get(seeds.indexOf(again.get(i))));
+        }
     }
 
     private static void inParallel(String name, LongStream seeds, LongConsumer run) {
@@ -252,16 +263,24 @@ class SimulationTest {
         return new World(s, seed, schedule -> Chaos.at(s.plan().mode(), schedule, faults), Set.of(), habits);
     }
 
-    private void everyTransitionIsTaken() {
+    private static SortedSet<Edge> table() {
         SortedSet<Edge> table = new TreeSet<>(TransitionTable.ofNodes());
         table.addAll(TransitionTable.ofRollouts());
+        return table;
+    }
+
+    private void onlyTransitionsOfTheTableAreTaken() {
         SortedSet<Edge> strange = new TreeSet<>(taken);
-        strange.removeAll(table);
+        strange.removeAll(table());
         assertThat(strange)
                 .as("transitions that are taken and missing in the table")
                 .isEmpty();
+    }
+
+    private void everyTransitionIsTaken() {
+        onlyTransitionsOfTheTableAreTaken();
         SortedSet<String> missing = new TreeSet<>();
-        table.stream().filter(e -> !taken.contains(e)).forEach(e -> missing.add(e.toString()));
+        table().stream().filter(e -> !taken.contains(e)).forEach(e -> missing.add(e.toString()));
         assertThat(missing).as("transitions of the table that no run takes").isEqualTo(NOT_TAKEN.keySet());
     }
 

@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.IntStream;
-import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Restarts, and modules that are loaded again: whatever goes wrong, no rule is broken, and no node is left half changed without a hold. */
@@ -36,8 +36,17 @@ class StayingSimulationTest {
     }
 
     @Test
+    void noSampledSeedBreaksARule() {
+        check(Runs.sample(Runs.seeds(SEEDS)));
+    }
+
+    @Test
+    @Tag("soak")
     void noSeedBreaksARule() {
-        List<Long> seeds = LongStream.rangeClosed(1, SEEDS).boxed().toList();
+        check(Runs.seeds(SEEDS));
+    }
+
+    private static void check(List<Long> seeds) {
         assertThat(broken(Runs.inParallel("restarts and reloads", seeds, StayingSimulationTest::broken)))
                 .isEmpty();
     }
@@ -57,7 +66,21 @@ class StayingSimulationTest {
     }
 
     @Test
+    void sampledFaultsOfAReloadEndWell() {
+        checkCases(Runs.sample(reloadCases()));
+    }
+
+    @Test
+    @Tag("soak")
     void everyFaultAtEveryStepOfAReloadEndsWell() {
+        checkCases(reloadCases());
+    }
+
+    private static void checkCases(List<Case> cases) {
+        assertThat(broken(Runs.inParallel("faults of a reload", cases, Case::broken))).isEmpty();
+    }
+
+    private static List<Case> reloadCases() {
         List<Case> cases = new ArrayList<>();
         Scenario reload = Scenario.staying(3).get(0);
         for (Then then : List.of(Then.ROLLBACK_NODE, Then.HOLD)) {
@@ -69,8 +92,7 @@ class StayingSimulationTest {
                 }
             }
         }
-        assertThat(broken(Runs.inParallel("every fault of a reload", cases, Case::broken)))
-                .isEmpty();
+        return cases;
     }
 
     private static List<String> broken(List<String> results) {

@@ -15,7 +15,7 @@ import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.concurrent.ConcurrentSkipListSet;
 import java.util.stream.IntStream;
-import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Seeds with an outside probe, a budget and a blocker: what is measured is the truth, whatever happens to the coordinators. */
@@ -52,12 +52,21 @@ class WatchedTest {
             run(one, Integer.MAX_VALUE).forEach(System.out::println);
             return;
         }
-        List<Long> seeds = LongStream.rangeClosed(1, SEEDS).boxed().toList();
+        check(Runs.sample(Runs.seeds(SEEDS)));
+    }
+
+    @Test
+    @Tag("soak")
+    void noSeedBreaksARuleAndEveryHoldOccurs() {
+        check(Runs.seeds(SEEDS));
+        assertThat(holds).contains("BUDGET_EXCEEDED", "BLOCKED", "PROBE_FAILS");
+    }
+
+    private void check(List<Long> seeds) {
         List<String> first = Runs.inParallel("watched", seeds, seed -> String.join("\n", run(seed, LAST_LINES)));
-        List<Long> some = seeds.subList(0, SEEDS / 4);
+        List<Long> some = seeds.subList(0, seeds.size() / 4);
         assertThat(Runs.inParallel("watched again", some, seed -> String.join("\n", run(seed, LAST_LINES))))
                 .isEqualTo(first.subList(0, some.size()));
-        assertThat(holds).contains("BUDGET_EXCEEDED", "BLOCKED", "PROBE_FAILS");
         SortedSet<Edge> strange = new TreeSet<>(taken);
         strange.removeAll(TransitionTable.ofNodes());
         strange.removeAll(TransitionTable.ofRollouts());
