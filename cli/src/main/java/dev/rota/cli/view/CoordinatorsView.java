@@ -43,9 +43,28 @@ public final class CoordinatorsView {
                 "leader",
                 list.getLeaderName().isEmpty() ? "none" : list.getLeaderName(),
                 list.getLeaderName().isEmpty() ? Tone.BAD : Tone.PLAIN);
-        text.field("journal", "term " + list.getTerm() + ", index " + list.getCommittedIndex());
+        text.field("journal", "term " + list.getTerm() + ", index " + list.getCommittedIndex() + featureLevel(list));
         text.field("seen by", Words.orDash(list.getCoordinator()));
         return problems(text, list.getCoordinatorsList()).toString();
+    }
+
+    /** The committed level, and the coordinators that keep it from being raised. */
+    private static String featureLevel(CoordinatorList list) {
+        if (!list.hasFeatureLevel()) {
+            return "";
+        }
+        int highest = list.getCoordinatorsList().stream()
+                .mapToInt(Coordinator::getSupportedFeatureLevel)
+                .max()
+                .orElse(0);
+        String lacking = list.getCoordinatorsList().stream()
+                .filter(c -> c.getSupportedFeatureLevel() < highest)
+                .map(Coordinator::getName)
+                .collect(Collectors.joining(", "));
+        return ", feature level " + list.getFeatureLevel()
+                + (highest > list.getFeatureLevel() && !lacking.isEmpty()
+                        ? " (level " + highest + " waits for " + lacking + ")"
+                        : "");
     }
 
     /** What is not as it should be with coordinators, below a heading of its own. */

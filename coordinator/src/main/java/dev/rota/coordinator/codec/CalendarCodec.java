@@ -12,14 +12,11 @@ import dev.rota.coordinator.domain.Standstill;
 import dev.rota.coordinator.domain.Window;
 import dev.rota.coordinator.rollout.Entry;
 import dev.rota.wire.journal.v1.AdmissionRecord;
-import dev.rota.wire.journal.v1.AllReleasedRecord;
 import dev.rota.wire.journal.v1.BindingRecord;
-import dev.rota.wire.journal.v1.CalendarChangedRecord;
 import dev.rota.wire.journal.v1.CalendarRecord;
 import dev.rota.wire.journal.v1.EntryRecord;
 import dev.rota.wire.journal.v1.FreezeRecord;
 import dev.rota.wire.journal.v1.OriginRecord;
-import dev.rota.wire.journal.v1.RemovedRecord;
 import dev.rota.wire.journal.v1.RolloutStartedRecord;
 import dev.rota.wire.journal.v1.ScopeRecord;
 import dev.rota.wire.journal.v1.StandstillRecord;
@@ -39,35 +36,6 @@ import java.util.stream.Collectors;
 /** The calendar, and what it lets rollouts do, to and from the journal. */
 final class CalendarCodec {
     private CalendarCodec() {}
-
-    /** Writes the entry if it is one about the calendar. */
-    static boolean encode(Entry entry, EntryRecord.Builder b) {
-        if (entry instanceof Entry.WindowAdded e) {
-            b.setWindowAdded(encode(e.window()));
-        } else if (entry instanceof Entry.WindowRemoved e) {
-            b.setWindowRemoved(
-                    RemovedRecord.newBuilder().setName(e.name()).setBy(e.by()).setAtUs(Times.micros(e.at())));
-        } else if (entry instanceof Entry.FreezeAdded e) {
-            b.setFreezeAdded(encode(e.freeze()));
-        } else if (entry instanceof Entry.FreezeRemoved e) {
-            b.setFreezeRemoved(
-                    RemovedRecord.newBuilder().setName(e.name()).setBy(e.by()).setAtUs(Times.micros(e.at())));
-        } else if (entry instanceof Entry.CalendarChanged e) {
-            CalendarChangedRecord.Builder changes = CalendarChangedRecord.newBuilder();
-            for (Entry change : e.changes()) {
-                encode(change, changes.addChangesBuilder());
-            }
-            b.setCalendarChanged(changes);
-        } else if (entry instanceof Entry.AllHeld e) {
-            b.setAllHeld(encode(e.standstill()));
-        } else if (entry instanceof Entry.AllReleased e) {
-            b.setAllReleased(AllReleasedRecord.newBuilder().setBy(e.by()).setAtUs(Times.micros(e.at())));
-        } else {
-            return false;
-        }
-        b.setRequestId(entry.requestId());
-        return true;
-    }
 
     static Entry decode(String request, EntryRecord r) {
         return switch (r.getBodyCase()) {
@@ -159,7 +127,7 @@ final class CalendarCodec {
                 new TreeMap<>(atMost));
     }
 
-    private static WindowRecord encode(Window w) {
+    static WindowRecord encode(Window w) {
         WindowRecord.Builder b = WindowRecord.newBuilder()
                 .setName(w.name())
                 .setZone(w.zone())
@@ -209,7 +177,7 @@ final class CalendarCodec {
         }
     }
 
-    private static FreezeRecord encode(Freeze f) {
+    static FreezeRecord encode(Freeze f) {
         FreezeRecord.Builder b = FreezeRecord.newBuilder()
                 .setName(f.name())
                 .setFromUs(Times.micros(f.from()))
@@ -233,7 +201,7 @@ final class CalendarCodec {
                 decode(r.getOrigin()));
     }
 
-    private static StandstillRecord encode(Standstill s) {
+    static StandstillRecord encode(Standstill s) {
         return StandstillRecord.newBuilder()
                 .setReason(s.reason())
                 .setBy(s.by())

@@ -9,10 +9,8 @@ import dev.rota.coordinator.legacy.LegacyState;
 import dev.rota.coordinator.rollout.Entry;
 import dev.rota.coordinator.rollout.Event;
 import dev.rota.coordinator.rollout.GatePurpose;
-import dev.rota.wire.journal.v1.AnnouncedRecord;
 import dev.rota.wire.journal.v1.ConfirmedRecord;
 import dev.rota.wire.journal.v1.ControlledRecord;
-import dev.rota.wire.journal.v1.CoordinatorRecord;
 import dev.rota.wire.journal.v1.EntryRecord;
 import dev.rota.wire.journal.v1.LookedRecord;
 import dev.rota.wire.journal.v1.RolloutChangedRecord;
@@ -35,52 +33,7 @@ public final class EntryCodec {
 
     /** The whole entry. */
     static EntryRecord record(Entry entry) {
-        EntryRecord.Builder b = EntryRecord.newBuilder();
-        if (entry instanceof Entry.InventoryDeclared e) {
-            b.setInventoryDeclared(InventoryCodec.encode(e.inventory()));
-        } else if (entry instanceof Entry.NodesRecorded e) {
-            b.setInventoryDeclared(InventoryCodec.encode(e.inventory()))
-                    .setNodesRecorded(RecordedCodec.encode(e.nodes()));
-        } else if (entry instanceof Entry.UndoneByHand e) {
-            b.setRequestId(e.requestId())
-                    .setUndoneByHand(UndoneByHandRecord.newBuilder()
-                            .setCluster(e.cluster())
-                            .addAllIds(e.ids())
-                            .setBy(e.by())
-                            .setReason(e.reason()));
-        } else if (entry instanceof Entry.CoordinatorDeclared e) {
-            b.setRequestId(e.requestId())
-                    .setCoordinatorDeclared(
-                            CoordinatorRecord.newBuilder().setName(e.name()).setAddress(e.address()));
-        } else if (entry instanceof Entry.ReleaseAdded e) {
-            b.setRequestId(e.requestId()).setReleaseAdded(CatalogueCodec.encode(e.release()));
-        } else if (entry instanceof Entry.PlanMade e) {
-            b.setRequestId(e.requestId()).setPlanMade(PlanCodec.encode(e.plan()));
-        } else if (entry instanceof Entry.RolloutStarted e) {
-            b.setRequestId(e.requestId())
-                    .setRolloutStarted(RolloutStartedRecord.newBuilder()
-                            .setRolloutId(e.rolloutId())
-                            .setPlanId(e.planId())
-                            .setBy(e.by())
-                            .setAtUs(Times.micros(e.at()))
-                            .addAllKnown(OversightCodec.encodeKnown(e.known()))
-                            .mergeFrom(CalendarCodec.started(e.admission())));
-        } else if (entry instanceof Entry.RolloutChanged e) {
-            b.setRequestId(e.requestId()).setRolloutChanged(encode(e));
-        } else if (entry instanceof Entry.Announced e) {
-            b.setRequestId(e.requestId())
-                    .setAnnounced(AnnouncedRecord.newBuilder()
-                            .setCluster(e.cluster())
-                            .setText(e.text())
-                            .setAtUs(Times.micros(e.at()))
-                            .setSilentInRollout(
-                                    e.silent().map(Entry.SilentAgent::rolloutId).orElse(""))
-                            .setSilentNode(
-                                    e.silent().map(Entry.SilentAgent::node).orElse("")));
-        } else if (!CalendarCodec.encode(entry, b) && !RunCodec.encode(entry, b)) {
-            CatalogueCodec.encode(entry, b);
-        }
-        return b.build();
+        return entry.accept(new EntryEncoder()).setRequestId(entry.requestId()).build();
     }
 
     /**
@@ -157,7 +110,7 @@ public final class EntryCodec {
         };
     }
 
-    private static RolloutChangedRecord encode(Entry.RolloutChanged e) {
+    static RolloutChangedRecord encode(Entry.RolloutChanged e) {
         Event event = e.event();
         RolloutChangedRecord.Builder b = RolloutChangedRecord.newBuilder()
                 .setRolloutId(e.rolloutId())

@@ -25,22 +25,6 @@ import java.time.Instant;
 final class RunCodec {
     private RunCodec() {}
 
-    /** Writes the entry if it is one about a run. */
-    static boolean encode(Entry entry, EntryRecord.Builder b) {
-        if (entry instanceof Entry.RunStarted e) {
-            b.setRequestId(e.requestId())
-                    .setRunStarted(RunStartedRecord.newBuilder()
-                            .setScript(ScriptCodec.encode(e.script()))
-                            .setBy(e.by())
-                            .setAtUs(Times.micros(e.at())));
-            return true;
-        } else if (entry instanceof Entry.RunChanged e) {
-            b.setRequestId(e.requestId()).setRunChanged(encode(e));
-            return true;
-        }
-        return false;
-    }
-
     static Entry decode(String request, EntryRecord r) {
         if (r.hasRunStarted()) {
             RunStartedRecord s = r.getRunStarted();
@@ -51,7 +35,7 @@ final class RunCodec {
         return new Entry.RunChanged(request, c.getRun(), c.getExpectedRevision(), decode(c));
     }
 
-    private static RunChangedRecord encode(Entry.RunChanged e) {
+    static RunChangedRecord encode(Entry.RunChanged e) {
         RunChangedRecord.Builder b = RunChangedRecord.newBuilder()
                 .setRun(e.runId())
                 .setExpectedRevision(e.expectedRevision())

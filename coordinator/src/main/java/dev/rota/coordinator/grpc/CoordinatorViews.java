@@ -27,6 +27,7 @@ final class CoordinatorViews {
                 .setCommittedIndex(journal.committedIndex())
                 .addAllCoordinators(all())
                 .setMayBeOld(!confirmed)
+                .setFeatureLevel(members.featureLevel())
                 .build();
     }
 
@@ -43,6 +44,7 @@ final class CoordinatorViews {
                 .setAddress(members.address(m.name()));
         m.behind().ifPresent(b::setBehind);
         members.clustersAgree(m.name()).ifPresent(b::setClustersAgree);
+        members.supportedLevel(m.name()).ifPresent(b::setSupportedFeatureLevel);
         return b.build();
     }
 }

@@ -18,36 +18,29 @@ import java.util.function.Function;
 final class CalendarEntries {
     private CalendarEntries() {}
 
-    static Outcome apply(CoordinatorState s, Entry entry) {
-        if (entry instanceof Entry.WindowAdded e) {
-            return added(s, e);
-        } else if (entry instanceof Entry.WindowRemoved e) {
-            return removed(s, e);
-        } else if (entry instanceof Entry.FreezeAdded e) {
-            return added(s, e);
-        } else if (entry instanceof Entry.FreezeRemoved e) {
-            SortedMap<String, Freeze> freezes = new TreeMap<>(s.calendar().freezes());
-            return freezes.remove(e.name()) == null
-                    ? new Outcome.Rejected("NO_FREEZE", "there is no freeze " + e.name())
-                    : Ledger.accepted(s.with(s.calendar().withFreezes(freezes)), e.requestId(), e.name());
-        } else if (entry instanceof Entry.CalendarChanged e) {
-            return changed(s, e);
-        } else if (entry instanceof Entry.AllHeld e) {
-            Admission held = Admission.closed(Admission.ALL_HELD, e.standstill().sentence(), Optional.empty());
-            CoordinatorState still = s.with(s.calendar().with(Optional.of(e.standstill())));
-            return Ledger.accepted(admitting(still, e.standstill().at(), r -> held), e.requestId(), "all");
-        } else {
-            Entry.AllReleased e = (Entry.AllReleased) entry;
-            return s.calendar().standstill().isEmpty()
-                    ? new Outcome.Rejected("NOT_HELD", "nothing is held by 'rota hold --all'")
-                    : Ledger.accepted(s.with(s.calendar().with(Optional.empty())), e.requestId(), "all");
-        }
+    static Outcome removed(CoordinatorState s, Entry.FreezeRemoved e) {
+        SortedMap<String, Freeze> freezes = new TreeMap<>(s.calendar().freezes());
+        return freezes.remove(e.name()) == null
+                ? new Outcome.Rejected("NO_FREEZE", "there is no freeze " + e.name())
+                : Ledger.accepted(s.with(s.calendar().withFreezes(freezes)), e.requestId(), e.name());
     }
 
-    private static Outcome changed(CoordinatorState before, Entry.CalendarChanged e) {
+    static Outcome held(CoordinatorState s, Entry.AllHeld e) {
+        Admission held = Admission.closed(Admission.ALL_HELD, e.standstill().sentence(), Optional.empty());
+        CoordinatorState still = s.with(s.calendar().with(Optional.of(e.standstill())));
+        return Ledger.accepted(admitting(still, e.standstill().at(), r -> held), e.requestId(), "all");
+    }
+
+    static Outcome released(CoordinatorState s, Entry.AllReleased e) {
+        return s.calendar().standstill().isEmpty()
+                ? new Outcome.Rejected("NOT_HELD", "nothing is held by 'rota hold --all'")
+                : Ledger.accepted(s.with(s.calendar().with(Optional.empty())), e.requestId(), "all");
+    }
+
+    static Outcome changed(CoordinatorState before, Entry.CalendarChanged e) {
         CoordinatorState s = before;
         for (Entry change : e.changes()) {
-            Outcome outcome = apply(s, change);
+            Outcome outcome = Ledger.apply(s, change);
             if (!(outcome instanceof Outcome.Accepted done)) {
                 return outcome;
             }
@@ -56,7 +49,7 @@ final class CalendarEntries {
         return Ledger.accepted(s, e.requestId(), "calendar");
     }
 
-    private static Outcome added(CoordinatorState s, Entry.WindowAdded e) {
+    static Outcome added(CoordinatorState s, Entry.WindowAdded e) {
         SortedMap<String, Window> windows = new TreeMap<>(s.calendar().windows());
         windows.put(e.window().name(), e.window());
         return windows.size() > Calendar.MAX_WINDOWS
@@ -68,7 +61,7 @@ final class CalendarEntries {
                         e.window().name());
     }
 
-    private static Outcome removed(CoordinatorState s, Entry.WindowRemoved e) {
+    static Outcome removed(CoordinatorState s, Entry.WindowRemoved e) {
         SortedMap<String, Window> windows = new TreeMap<>(s.calendar().windows());
         if (windows.remove(e.name()) == null) {
             return new Outcome.Rejected(Admission.NO_WINDOW, "there is no window " + e.name());
@@ -90,7 +83,7 @@ final class CalendarEntries {
                 .orElseGet(() -> Ledger.accepted(s.with(s.calendar().withWindows(windows)), e.requestId(), e.name()));
     }
 
-    private static Outcome added(CoordinatorState s, Entry.FreezeAdded e) {
+    static Outcome added(CoordinatorState s, Entry.FreezeAdded e) {
         Freeze f = e.freeze();
         SortedMap<String, Freeze> freezes = new TreeMap<>(s.calendar().freezes());
         freezes.values().removeIf(old -> !old.to().isAfter(f.at()));

@@ -20,15 +20,70 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/** One entry of the journal: what the leader decided, before anything is done about it. */
+/** A command for the state machine. The leader decides it and journals the resulting state change. */
 public sealed interface Entry {
+    /** Handles every kind of entry, so that a missing case does not compile. */
+    interface Visitor<R> {
+        R visit(InventoryDeclared e);
+
+        R visit(NodesRecorded e);
+
+        R visit(UndoneByHand e);
+
+        R visit(CoordinatorDeclared e);
+
+        R visit(ReleaseAdded e);
+
+        R visit(ReleaseWithdrawn e);
+
+        R visit(ReleaseRemoved e);
+
+        R visit(NotesImported e);
+
+        R visit(NotesRemoved e);
+
+        R visit(PlanMade e);
+
+        R visit(RolloutStarted e);
+
+        R visit(WindowAdded e);
+
+        R visit(WindowRemoved e);
+
+        R visit(FreezeAdded e);
+
+        R visit(FreezeRemoved e);
+
+        R visit(CalendarChanged e);
+
+        R visit(AllHeld e);
+
+        R visit(AllReleased e);
+
+        R visit(RunStarted e);
+
+        R visit(RunChanged e);
+
+        R visit(Announced e);
+
+        R visit(RolloutChanged e);
+    }
+
+    /** Calls the visitor's method for this kind. */
+    <R> R accept(Visitor<R> visitor);
+
     /** Id of the operator's request that led to it; empty when no operator asked. */
     default String requestId() {
         return "";
     }
 
     /** The clusters as the configuration declares them now. */
-    record InventoryDeclared(Inventory inventory) implements Entry {}
+    record InventoryDeclared(Inventory inventory) implements Entry {
+        @Override
+        public <R> R accept(Visitor<R> visitor) {
+            return visitor.visit(this);
+        }
+    }
 
     /**
      * What nodes should run. Saying it again does no harm, so it needs no request's id.
@@ -40,6 +95,11 @@ public sealed interface Entry {
         /** Copies the map. */
         public NodesRecorded {
             nodes = Collections.unmodifiableSortedMap(new TreeMap<>(nodes));
+        }
+
+        @Override
+        public <R> R accept(Visitor<R> visitor) {
+            return visitor.visit(this);
         }
     }
 
@@ -54,6 +114,11 @@ public sealed interface Entry {
         public UndoneByHand {
             ids = List.copyOf(ids);
         }
+
+        @Override
+        public <R> R accept(Visitor<R> visitor) {
+            return visitor.visit(this);
+        }
     }
 
     /**
@@ -61,23 +126,48 @@ public sealed interface Entry {
      *
      * @param address {@code host:port}; empty when the coordinator was removed
      */
-    record CoordinatorDeclared(String requestId, String name, String address) implements Entry {}
+    record CoordinatorDeclared(String requestId, String name, String address) implements Entry {
+        @Override
+        public <R> R accept(Visitor<R> visitor) {
+            return visitor.visit(this);
+        }
+    }
 
     /** A release was added to the catalogue; its artifact is stored already. */
-    record ReleaseAdded(String requestId, Release release) implements Entry {}
+    record ReleaseAdded(String requestId, Release release) implements Entry {
+        @Override
+        public <R> R accept(Visitor<R> visitor) {
+            return visitor.visit(this);
+        }
+    }
 
     /** A release may no longer be planned for. */
     record ReleaseWithdrawn(String requestId, String product, Version version, String reason, String by, Instant at)
-            implements Entry {}
+            implements Entry {
+        @Override
+        public <R> R accept(Visitor<R> visitor) {
+            return visitor.visit(this);
+        }
+    }
 
     /** A release was taken out of the catalogue. */
-    record ReleaseRemoved(String requestId, String product, Version version, String by, Instant at) implements Entry {}
+    record ReleaseRemoved(String requestId, String product, Version version, String by, Instant at) implements Entry {
+        @Override
+        public <R> R accept(Visitor<R> visitor) {
+            return visitor.visit(this);
+        }
+    }
 
     /** Notes of a product were added or replaced, by path; their bytes are stored already. */
     record NotesImported(String requestId, String product, List<NoteRef> notes) implements Entry {
         /** Copies the list. */
         public NotesImported {
             notes = List.copyOf(notes);
+        }
+
+        @Override
+        public <R> R accept(Visitor<R> visitor) {
+            return visitor.visit(this);
         }
     }
 
@@ -87,10 +177,20 @@ public sealed interface Entry {
         public NotesRemoved {
             paths = List.copyOf(paths);
         }
+
+        @Override
+        public <R> R accept(Visitor<R> visitor) {
+            return visitor.visit(this);
+        }
     }
 
     /** A plan was made. */
-    record PlanMade(String requestId, Plan plan) implements Entry {}
+    record PlanMade(String requestId, Plan plan) implements Entry {
+        @Override
+        public <R> R accept(Visitor<R> visitor) {
+            return visitor.visit(this);
+        }
+    }
 
     /**
      * A plan is carried out.
@@ -122,19 +222,44 @@ public sealed interface Entry {
                 String requestId, String rolloutId, String planId, String by, Instant at, List<Known> known) {
             this(requestId, rolloutId, planId, by, at, known, Admission.FREE);
         }
+
+        @Override
+        public <R> R accept(Visitor<R> visitor) {
+            return visitor.visit(this);
+        }
     }
 
     /** A window was added, or another one takes its place. */
-    record WindowAdded(String requestId, Window window) implements Entry {}
+    record WindowAdded(String requestId, Window window) implements Entry {
+        @Override
+        public <R> R accept(Visitor<R> visitor) {
+            return visitor.visit(this);
+        }
+    }
 
     /** A window is no more. */
-    record WindowRemoved(String requestId, String name, String by, Instant at) implements Entry {}
+    record WindowRemoved(String requestId, String name, String by, Instant at) implements Entry {
+        @Override
+        public <R> R accept(Visitor<R> visitor) {
+            return visitor.visit(this);
+        }
+    }
 
     /** A freeze was added, or another one takes its place. */
-    record FreezeAdded(String requestId, Freeze freeze) implements Entry {}
+    record FreezeAdded(String requestId, Freeze freeze) implements Entry {
+        @Override
+        public <R> R accept(Visitor<R> visitor) {
+            return visitor.visit(this);
+        }
+    }
 
     /** A freeze is no more. */
-    record FreezeRemoved(String requestId, String name, String by, Instant at) implements Entry {}
+    record FreezeRemoved(String requestId, String name, String by, Instant at) implements Entry {
+        @Override
+        public <R> R accept(Visitor<R> visitor) {
+            return visitor.visit(this);
+        }
+    }
 
     /**
      * Several changes of the calendar: all of them, or none.
@@ -146,23 +271,48 @@ public sealed interface Entry {
         public CalendarChanged {
             changes = List.copyOf(changes);
         }
+
+        @Override
+        public <R> R accept(Visitor<R> visitor) {
+            return visitor.visit(this);
+        }
     }
 
     /** Everything stops at its next safe point. */
-    record AllHeld(String requestId, Standstill standstill) implements Entry {}
+    record AllHeld(String requestId, Standstill standstill) implements Entry {
+        @Override
+        public <R> R accept(Visitor<R> visitor) {
+            return visitor.visit(this);
+        }
+    }
 
     /** Everything may go on. */
-    record AllReleased(String requestId, String by, Instant at) implements Entry {}
+    record AllReleased(String requestId, String by, Instant at) implements Entry {
+        @Override
+        public <R> R accept(Visitor<R> visitor) {
+            return visitor.visit(this);
+        }
+    }
 
     /** A script begins to be carried out. */
-    record RunStarted(String requestId, Script script, String by, Instant at) implements Entry {}
+    record RunStarted(String requestId, Script script, String by, Instant at) implements Entry {
+        @Override
+        public <R> R accept(Visitor<R> visitor) {
+            return visitor.visit(this);
+        }
+    }
 
     /**
      * Something happened to a run of a script.
      *
      * @param expectedRevision of the run when the entry was proposed; another one means rejection
      */
-    record RunChanged(String requestId, String runId, long expectedRevision, RunEvent event) implements Entry {}
+    record RunChanged(String requestId, String runId, long expectedRevision, RunEvent event) implements Entry {
+        @Override
+        public <R> R accept(Visitor<R> visitor) {
+            return visitor.visit(this);
+        }
+    }
 
     /**
      * Somebody has something to say to people and programs outside. It changes nothing else.
@@ -176,6 +326,11 @@ public sealed interface Entry {
         public Announced(String requestId, String cluster, String text, Instant at) {
             this(requestId, cluster, text, at, Optional.empty());
         }
+
+        @Override
+        public <R> R accept(Visitor<R> visitor) {
+            return visitor.visit(this);
+        }
     }
 
     /** The agent of a node that carries out a step of a rollout. */
@@ -186,5 +341,10 @@ public sealed interface Entry {
      *
      * @param expectedRevision of the rollout when the entry was proposed; another one means rejection
      */
-    record RolloutChanged(String requestId, String rolloutId, long expectedRevision, Event event) implements Entry {}
+    record RolloutChanged(String requestId, String rolloutId, long expectedRevision, Event event) implements Entry {
+        @Override
+        public <R> R accept(Visitor<R> visitor) {
+            return visitor.visit(this);
+        }
+    }
 }

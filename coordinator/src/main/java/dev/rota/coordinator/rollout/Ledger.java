@@ -11,7 +11,7 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/** The one way committed entries change the state: the same on every member, at any time. Total. */
+/** Decides what an entry does to the state. Pure and total. Only the leader runs it: replay applies the recorded outcome. */
 public final class Ledger {
     private Ledger() {}
 
@@ -26,47 +26,123 @@ public final class Ledger {
 
     /** Applies an entry. */
     public static Outcome apply(CoordinatorState s, Entry entry) {
-        Optional<Outcome> repeated = repeated(s, entry.requestId());
-        if (repeated.isPresent()) {
-            return repeated.get();
-        }
-        if (entry instanceof Entry.InventoryDeclared e) {
+        return repeated(s, entry.requestId()).orElseGet(() -> entry.accept(new Decider(s)));
+    }
+
+    private record Decider(CoordinatorState s) implements Entry.Visitor<Outcome> {
+        @Override
+        public Outcome visit(Entry.InventoryDeclared e) {
             return accepted(
                     s.with(e.inventory()).withClusterFacts(s.clusterFacts().of(e.inventory())), "", "");
-        } else if (entry instanceof Entry.NodesRecorded e) {
+        }
+
+        @Override
+        public Outcome visit(Entry.NodesRecorded e) {
             SortedMap<String, RecordedNode> recorded =
                     new TreeMap<>(s.clusterFacts().recorded());
             recorded.putAll(e.nodes());
             return accepted(
                     s.with(e.inventory()).withClusterFacts(s.clusterFacts().withRecorded(recorded)), "", "");
-        } else if (entry instanceof Entry.UndoneByHand e) {
+        }
+
+        @Override
+        public Outcome visit(Entry.UndoneByHand e) {
             return undone(s, e);
-        } else if (entry instanceof Entry.CoordinatorDeclared e) {
+        }
+
+        @Override
+        public Outcome visit(Entry.CoordinatorDeclared e) {
             return declared(s, e);
-        } else if (entry instanceof Entry.ReleaseAdded e) {
+        }
+
+        @Override
+        public Outcome visit(Entry.ReleaseAdded e) {
             return CatalogueEntries.added(s, e);
-        } else if (entry instanceof Entry.ReleaseWithdrawn e) {
+        }
+
+        @Override
+        public Outcome visit(Entry.ReleaseWithdrawn e) {
             return CatalogueEntries.withdrawn(s, e);
-        } else if (entry instanceof Entry.ReleaseRemoved e) {
+        }
+
+        @Override
+        public Outcome visit(Entry.ReleaseRemoved e) {
             return CatalogueEntries.removed(s, e);
-        } else if (entry instanceof Entry.NotesImported e) {
+        }
+
+        @Override
+        public Outcome visit(Entry.NotesImported e) {
             return CatalogueEntries.imported(s, e);
-        } else if (entry instanceof Entry.NotesRemoved e) {
+        }
+
+        @Override
+        public Outcome visit(Entry.NotesRemoved e) {
             return CatalogueEntries.removed(s, e);
-        } else if (entry instanceof Entry.PlanMade e) {
+        }
+
+        @Override
+        public Outcome visit(Entry.PlanMade e) {
             return plan(s, e);
-        } else if (entry instanceof Entry.RolloutStarted e) {
+        }
+
+        @Override
+        public Outcome visit(Entry.RolloutStarted e) {
             return start(s, e);
-        } else if (entry instanceof Entry.RolloutChanged e) {
-            return change(s, e);
-        } else if (entry instanceof Entry.RunStarted e) {
+        }
+
+        @Override
+        public Outcome visit(Entry.WindowAdded e) {
+            return CalendarEntries.added(s, e);
+        }
+
+        @Override
+        public Outcome visit(Entry.WindowRemoved e) {
+            return CalendarEntries.removed(s, e);
+        }
+
+        @Override
+        public Outcome visit(Entry.FreezeAdded e) {
+            return CalendarEntries.added(s, e);
+        }
+
+        @Override
+        public Outcome visit(Entry.FreezeRemoved e) {
+            return CalendarEntries.removed(s, e);
+        }
+
+        @Override
+        public Outcome visit(Entry.CalendarChanged e) {
+            return CalendarEntries.changed(s, e);
+        }
+
+        @Override
+        public Outcome visit(Entry.AllHeld e) {
+            return CalendarEntries.held(s, e);
+        }
+
+        @Override
+        public Outcome visit(Entry.AllReleased e) {
+            return CalendarEntries.released(s, e);
+        }
+
+        @Override
+        public Outcome visit(Entry.RunStarted e) {
             return RunEntries.apply(s, e);
-        } else if (entry instanceof Entry.RunChanged e) {
+        }
+
+        @Override
+        public Outcome visit(Entry.RunChanged e) {
             return RunEntries.apply(s, e);
-        } else if (entry instanceof Entry.Announced e) {
+        }
+
+        @Override
+        public Outcome visit(Entry.Announced e) {
             return accepted(s, e.requestId(), e.cluster());
-        } else {
-            return CalendarEntries.apply(s, entry);
+        }
+
+        @Override
+        public Outcome visit(Entry.RolloutChanged e) {
+            return change(s, e);
         }
     }
 

@@ -60,7 +60,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class EntryCodecTest {
     private static final Instant AT = Instant.parse("2026-01-05T22:00:00.123456Z");
 
-    private static Map<String, Entry> samples() {
+    static Map<String, Entry> samples() {
         Situation shop = Situation.of("shop", "23.01", "23.04", "n1", "n2").zone("n2", "east");
         Map<String, Entry> all = new LinkedHashMap<>();
         all.put("inventory", new Entry.InventoryDeclared(shop.inventory()));
@@ -159,8 +159,8 @@ class EntryCodecTest {
     }
 
     private static Script.Step patch() {
-        Task patch = new Task.Operation(
-                PlanRequests.of("chat", new OperationRequest.Patch(Patch.Reboot.NEVER, true)).request());
+        Task patch = new Task.Operation(PlanRequests.of("chat", new OperationRequest.Patch(Patch.Reboot.NEVER, true))
+                .request());
         return new Script.Step("", patch, false, Optional.empty());
     }
 
@@ -218,15 +218,15 @@ class EntryCodecTest {
     /** With everything that may watch over it. */
     private static Plan watched(Plan p) {
         Plan plan = fixed(p);
-        return plan.with(
-                RolloutOptions.DEFAULT.with(new Oversight(
+        return plan.with(RolloutOptions.DEFAULT.with(new Oversight(
                         Optional.of(new ProbePlan(
                                 "GET http://127.0.0.1:8080/", Duration.ofMillis(500), Duration.ofSeconds(2))),
                         new Budget(Optional.of(Duration.ofSeconds(5)), Optional.of(10L)),
                         List.of(new BlockerPlan("alerts", "run may-i chat")),
                         Duration.ofMinutes(20),
                         Optional.of(Duration.ofSeconds(30)),
-                        List.of(new Known("", Known.PROBE_FAILS, "the outside probe fails: no connection"))))).withId(plan.id());
+                        List.of(new Known("", Known.PROBE_FAILS, "the outside probe fails: no connection")))))
+                .withId(plan.id());
     }
 
     private static Event lookedFromOutside() {

@@ -37,7 +37,7 @@ class SnapshotCodecTest {
     private static final int SEEDS = 8;
     private static final int BIGGEST_COMPRESSED_BYTES = 16 << 20;
 
-    private static List<Situation> situations() {
+    static List<Situation> situations() {
         return List.of(
                 shop("23.04"),
                 shop("23.04").bounds(2, 1).canaries(new Canaries(1, List.of(), true)),

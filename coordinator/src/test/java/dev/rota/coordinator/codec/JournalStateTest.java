@@ -1,0 +1,119 @@
+package dev.rota.coordinator.codec;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.rota.coordinator.fixture.Drive;
+import dev.rota.coordinator.fixture.RandomRun;
+import dev.rota.coordinator.fixture.Situation;
+import dev.rota.coordinator.rollout.CoordinatorState;
+import dev.rota.coordinator.rollout.Entry;
+import dev.rota.coordinator.rollout.Ledger;
+import dev.rota.wire.journal.v1.EntryRecord;
+import dev.rota.wire.journal.v1.OutcomeRecord;
+import dev.rota.wire.journal.v1.StateChangeRecord;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Random;
+import java.util.TreeMap;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+
+/** What is written at each feature level, and what becomes of records that do not fit. */
+class JournalStateTest {
+    private static final Entry C1 = new Entry.CoordinatorDeclared("q1", "c1", "c1.example:7443");
+    private static final Entry C2 = new Entry.CoordinatorDeclared("q2", "c2", "c2.example:7443");
+
+    private final JournalState initial = JournalState.empty();
+    private final JournalState raised = initial.apply(JournalState.activation()).next();
+
+    private static byte[] record(JournalState state, Entry entry) {
+        return state.decide(entry, Ledger::apply).bytes().toByteArray();
+    }
+
+    @Test
+    void belowTheLevelTheReleasedEngineDecidesInItsOwnFormats() {
+        EntryCodecTest.samples().forEach((name, entry) -> {
+            JournalState.Decision decision = initial.decide(entry, (s, e) -> {
+                throw new AssertionError("the live engine decides " + name);
+            });
+            boolean refusedForLevel = decision.outcome() instanceof Ledger.Outcome.Rejected r
+                    && r.reason().contains("needs feature level 7");
+            int format = JournalState.parse(EntryCodec.encode(entry)).getFormat();
+
+            assertThat(refusedForLevel)
+                    .as(name)
+                    .isEqualTo(format > FeatureLevel.INITIAL && entry instanceof Entry.PlanMade);
+            assertThat(SnapshotCodec.parse(decision.next().snapshot()).getFormat())
+                    .as(name)
+                    .isLessThanOrEqualTo(FeatureLevel.INITIAL);
+        });
+    }
+
+    @Test
+    void anOlderCoordinatorSeesTheFormatNumber() throws IOException {
+        assertThat(EntryRecord.parseFrom(JournalState.activation()).getFormat()).isEqualTo(7);
+        assertThat(EntryRecord.parseFrom(record(raised, C1)).getFormat()).isEqualTo(7);
+        assertThat(SnapshotCodec.parse(raised.snapshot()).getFormat()).isEqualTo(7);
+    }
+
+    @Test
+    void recordsThatLostARaceAreSkippedWithAReason() {
+        JournalState current = raised.apply(record(raised, C1)).next();
+
+        for (byte[] late : List.of(record(initial, C2), record(raised, C2), JournalState.activation())) {
+            assertThat(current.apply(late).next()).isSameAs(current);
+            assertThat(current.apply(late).skipped()).isPresent();
+        }
+    }
+
+    @Test
+    void aRecordAboveTheLevelIsAnError() {
+        assertThatThrownBy(() -> initial.apply(record(raised, C1))).hasMessage("it has format 7 at feature level 5");
+        assertThatThrownBy(() -> raised.apply(
+                        OutcomeRecord.newBuilder().setFormat(8).build().toByteArray()))
+                .hasMessage("journal entry of format 8, this version reads up to 7");
+    }
+
+    @Test
+    void aChangeLeadsBetweenAnyTwoStatesOfARun() {
+        for (Situation situation : SnapshotCodecTest.situations()) {
+            List<CoordinatorState> states = new ArrayList<>();
+            RandomRun.run(situation, 1, states::add);
+            states.removeIf(s -> s.rollouts().isEmpty());
+            Random random = new Random(1);
+            for (CoordinatorState from : states) {
+                leads(from, states.get(random.nextInt(states.size())));
+            }
+        }
+        leads(States.full().with(CoordinatorState.empty().runs()), CoordinatorState.empty());
+        leads(CoordinatorState.empty(), States.full().withRollouts(new TreeMap<>(), List.of()));
+    }
+
+    private static void leads(CoordinatorState from, CoordinatorState to) {
+        assertThat(StateChangeCodec.apply(from, StateChangeCodec.diff(from, to)))
+                .isEqualTo(to);
+    }
+
+    @Test
+    void mostChangesKeepTheirSizeAndNoneGrowsFasterThanTheCluster() {
+        List<Integer> small = changeSizes(3);
+        List<Integer> large = changeSizes(30);
+
+        assertThat(large.get(large.size() * 9 / 10)).isLessThan(2 * small.get(small.size() * 9 / 10));
+        assertThat(large.get(large.size() - 1)).isLessThan(10 * small.get(small.size() - 1));
+    }
+
+    private static List<Integer> changeSizes(int nodes) {
+        String[] names = IntStream.rangeClosed(1, nodes).mapToObj(i -> "n" + i).toArray(String[]::new);
+        Drive d = Drive.of(Situation.of("shop", "23.01", "23.04", names))
+                .until(r -> r.status().ended());
+        return RecordedHistory.of(d.entries()).stream()
+                .map(r -> JournalState.parse(r).getChange())
+                .filter(c -> c.getRolloutsCount() > 0)
+                .map(StateChangeRecord::getSerializedSize)
+                .sorted()
+                .toList();
+    }
+}
