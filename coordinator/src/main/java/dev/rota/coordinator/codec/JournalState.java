@@ -1,5 +1,6 @@
 package dev.rota.coordinator.codec;
 
+import dev.rota.wire.journal.v1.EntryRecord;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.InvalidProtocolBufferException;
 import dev.rota.contract.Digest;
@@ -140,7 +141,7 @@ public final class JournalState {
     private Decision decideLegacy(Entry entry) {
         byte[] bytes = EntryCodec.encode(entry);
         boolean tooNew = entry instanceof Entry.PlanMade && parse(bytes).getFormat() > featureLevel;
-        if (tooNew || !EntryCodec.record(EntryCodec.decode(bytes)).equals(EntryCodec.record(entry))) {
+        if (tooNew || !effective(EntryCodec.decode(bytes)).equals(effective(entry))) {
             return rejected(
                     "FEATURE_LEVEL",
                     "this request needs feature level " + FeatureLevel.SUPPORTED
@@ -148,6 +149,12 @@ public final class JournalState {
                             + "; upgrade and start every coordinator, or remove those that are gone ('rota coordinators list')");
         }
         return translate(bytes);
+    }
+
+    /** An entry without the options that were only input to the planner: the older formats may drop those. */
+    private static EntryRecord effective(Entry entry) {
+        EntryRecord record = EntryCodec.record(entry);
+        return record.hasPlanMade() ? record.toBuilder().setPlanMade(record.getPlanMade().toBuilder().clearRequested()).build() : record;
     }
 
     private Decision translate(byte[] entry) {

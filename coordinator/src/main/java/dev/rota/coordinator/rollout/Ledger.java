@@ -324,12 +324,11 @@ public final class Ledger {
         if (requestId.isEmpty()) {
             return new Outcome.Accepted(s, subject);
         }
-        SortedMap<String, String> requests = new TreeMap<>(s.requests());
-        requests.put(requestId, subject);
+        SortedMap<String, String> requests = Frozen.with(s.requests(), requestId, subject);
         List<String> order = new ArrayList<>(s.requestOrder());
         order.add(requestId);
         if (order.size() > CoordinatorState.MAX_REQUESTS) {
-            requests.remove(order.remove(0));
+            requests = Frozen.copyOf(requests).minus(order.remove(0));
         }
         return new Outcome.Accepted(s.withRequests(requests, order), subject);
     }

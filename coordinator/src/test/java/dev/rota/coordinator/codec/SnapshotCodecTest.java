@@ -191,7 +191,7 @@ class SnapshotCodecTest {
                 .hasMessage("snapshot of format 8, this version reads up to 7");
         assertThatThrownBy(() -> SnapshotCodec.decode(new byte[0]))
                 .isInstanceOf(IllegalArgumentException.class)
-                .hasMessage("snapshot of format 0, this version reads up to 6");
+                .hasMessage("snapshot of format 0, this version reads up to 7");
     }
 
     @Test

@@ -1,0 +1,163 @@
+package dev.rota.e2e;
+
+import java.time.Duration;
+import java.nio.file.Files;
+import java.io.IOException;
+import com.google.gson.JsonElement;
+import com.google.gson.JsonObject;
+import java.util.List;
+import java.util.Map;
+import dev.rota.demo.Network;
+import java.util.Optional;
+import java.nio.file.Path;
+import dev.rota.demo.Processes;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.Test;
+import dev.rota.demo.Unavailable;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+import static org.junit.jupiter.api.Assumptions.assumeFalse;
+import org.junit.jupiter.api.Tag;
+import dev.rota.demo.Stage;
+import dev.rota.demo.Installation;
+import dev.rota.demo.Json;
+
+/** Upgrades Rota itself, process by process, from a build of release d9bb2f7 that has a rollout held. */
+@Tag("e2e")
+class ReleasedVersionIT {
+    private static final int UNAVAILABLE = 77;
+
+    private final Path current = Path.of(System.getProperty("rota.repository")).toAbsolutePath();
+
+    @TempDir
+    private Path directory;
+
+    /** A repository of links, whose launchers lead to either version. */
+    @TempDir
+    private Path installed;
+
+    @Test
+    void everyMixOfVersionsWorks() throws IOException, InterruptedException, Unavailable {
+        Path released = released();
+        linkRepository();
+        for (String program : List.of("rota", "rota-agent", "rota-coordinator")) {
+            install(released, program);
+        }
+        try (Stage stage = new Stage(installed, directory, "sample", 2, Optional.empty(), 3, Network.LOOPBACK)) {
+            Installation rota = stage.rota();
+            stage.bringUp();
+            rota.addReleases();
+            stage.product().injectFault("start", "n2", "1.1");
+            apply(rota, Scene.HELD, "plan", "shop", "--to", "1.1");
+            JsonObject held = rota.rollout();
+
+            install(current, "rota-coordinator");
+            restart(rota, "c1");
+            restart(rota, "c2");
+            lead(rota, Set.of("c1", "c2"));
+            assertSameRollout(rota.rollout(), held);
+            install(current, "rota-agent");
+            restartAgent(rota, "n2");
+            stage.product().heal();
+            rota.rota("rollouts", "retry", "shop").orThrow("retry");
+            rota.rota("rollouts", "watch", "shop").orThrow("watch");
+            assertThat(stage.product().verify("1.1")).isEmpty();
+            String restart = plan(rota, "restart", "shop");
+            JsonObject finished = rota.rollout();
+            assertThat(Json.number(coordinators(rota), "featureLevel")).isEqualTo(5);
+
+            // The released coordinator has read everything that the new ones wrote.
+            lead(rota, Set.of("c3"));
+            assertSameRollout(rota.rollout(), finished);
+            restart(rota, "c3");
+            await("feature level 7").atMost(Scene.LONG).until(() -> Json.number(coordinators(rota), "featureLevel") == 7);
+            rota.awaitServing();
+            assertSameRollout(rota.rollout(), finished);
+            rota.rota("apply", restart, "--wait").orThrow("restart");
+
+            restartAgent(rota, "n1");
+            apply(rota, Scene.DONE, "plan", "shop", "--rollback-of", Json.text(held, "id"));
+            assertThat(stage.product().verify("1.0")).isEmpty();
+        }
+    }
+
+    private static void assertSameRollout(JsonObject actual, JsonObject expected) {
+        for (String field : List.of("id", "state", "nodes", "path")) {
+            assertThat(actual.get(field)).as(field).isNotNull().isEqualTo(expected.get(field));
+        }
+    }
+
+    private static String plan(Installation rota, String... words) throws IOException, InterruptedException {
+        String[] all = Stream.concat(Stream.of(words), Stream.of("--stable", "0s", "--gate-every", "200ms", "--output", "json")).toArray(String[]::new);
+        return Json.text(Json.parse(rota.rota(all).orThrow(words[0])), "id");
+    }
+
+    private static void apply(Installation rota, int exit, String... words) throws IOException, InterruptedException {
+        Processes.Outcome outcome = rota.rota("apply", plan(rota, words), "--wait");
+        assertThat(outcome.exit()).as(outcome.output()).isEqualTo(exit);
+    }
+
+    private void restart(Installation rota, String coordinator) throws IOException, InterruptedException {
+        rota.coordinators().kill(coordinator);
+        rota.coordinators().start(coordinator);
+        await(coordinator + " catches up").atMost(Scene.LONG).until(() -> caughtUp(coordinators(rota)));
+    }
+
+    private static boolean caughtUp(JsonObject list) {
+        return !Json.text(list, "leaderName").isEmpty() && !Json.flag(list, "mayBeOld")
+                && Json.list(list, "coordinators").asList().stream().map(JsonElement::getAsJsonObject).allMatch(c -> Json.flag(c, "connected") && Json.number(c, "behind") == 0);
+    }
+
+    private static void restartAgent(Installation rota, String node) throws IOException, InterruptedException {
+        rota.stopAgent(node);
+        rota.startAgent(node);
+        await("the agents connect").atMost(Scene.LONG).until(() -> Json.list(Json.parse(rota.rota("nodes", "shop", "--output", "json").orThrow("nodes")), "nodes").asList().stream().allMatch(n -> Json.flag(n.getAsJsonObject(), "connected")));
+    }
+
+    private void lead(Installation rota, Set<String> wanted) {
+        await("one of " + wanted + " leads").atMost(Scene.LONG).until(() -> {
+            JsonObject list = coordinators(rota);
+            boolean leads = wanted.contains(Json.text(list, "leaderName"));
+            if (caughtUp(list) && !leads) {
+                rota.rota("coordinators", "step-down").orThrow("step-down");
+            }
+            return leads && caughtUp(list);
+        });
+    }
+
+    /** Asks with the current command line, which knows the feature level. Everything else uses the released one. */
+    private JsonObject coordinators(Installation rota) throws IOException, InterruptedException {
+        Processes.Outcome outcome = run(rota.environment(), current.resolve("deploy/bin/rota").toString(), "coordinators", "list", "--output", "json");
+        return outcome.exit() == 0 ? Json.parse(outcome.output()) : new JsonObject();
+    }
+
+    private Path released() throws IOException, InterruptedException {
+        Processes.Outcome built = run(Map.of(), current.resolve("deploy/lib/released.sh").toString());
+        assumeFalse(built.exit() == UNAVAILABLE, built.output());
+        return Path.of(built.orThrow("released.sh").lines().reduce((a, b) -> b).orElseThrow());
+    }
+
+    private Processes.Outcome run(Map<String, String> environment, String... command) throws IOException, InterruptedException {
+        try (Processes processes = new Processes(installed)) {
+            return processes.run(List.of(command), environment, installed, Duration.ofMinutes(15), line -> {});
+        }
+    }
+
+    private void linkRepository() throws IOException {
+        Files.createDirectories(installed.resolve("deploy/bin"));
+        try (Stream<Path> entries = Files.list(current.resolve("deploy"))) {
+            for (Path entry : entries.filter(e -> !e.endsWith("bin")).toList()) {
+                Files.createSymbolicLink(installed.resolve("deploy").resolve(entry.getFileName()), entry);
+            }
+        }
+    }
+
+    /** Processes that start from now on run this version. */
+    private void install(Path version, String program) throws IOException {
+        Path launcher = Path.of("deploy/bin", program);
+        Files.deleteIfExists(installed.resolve(launcher));
+        Files.createSymbolicLink(installed.resolve(launcher), version.resolve(launcher));
+    }
+}
