@@ -19,6 +19,8 @@ import java.util.zip.ZipEntry;
 import java.util.zip.ZipInputStream;
 import org.apache.commons.compress.archivers.tar.TarArchiveEntry;
 import org.apache.commons.compress.archivers.tar.TarArchiveOutputStream;
+import org.apache.commons.io.IOUtils;
+import org.apache.commons.lang3.StringUtils;
 import org.jgroups.JChannel;
 
 /** Builds the sample product's release artifacts from the classes this program itself runs with. */
@@ -44,7 +46,10 @@ final class SampleReleases {
                 add(tar, "modules/" + module + ".class", SampleModules.original(module), false);
             }
             add(tar, "lib/sample.jar", productJar(), false);
-            add(tar, "lib/jgroups.jar", Files.readAllBytes(origin(JChannel.class)), false);
+            for (Class<?> library : List.of(JChannel.class, TarArchiveEntry.class, IOUtils.class, StringUtils.class)) {
+                Path jar = origin(library);
+                add(tar, "lib/" + jar.getFileName(), Files.readAllBytes(jar), false);
+            }
         }
         return file;
     }

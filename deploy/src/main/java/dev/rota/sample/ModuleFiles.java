@@ -2,8 +2,6 @@ package dev.rota.sample;
 
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
-import java.io.InputStream;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
@@ -15,15 +13,12 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 import java.util.zip.GZIPInputStream;
+import org.apache.commons.compress.archivers.tar.TarArchiveEntry;
+import org.apache.commons.compress.archivers.tar.TarArchiveInputStream;
 
 /** Class files of modules: in a directory, where each is replaced as a whole, or in an archive (tar.gz), whatever directories that has. */
 final class ModuleFiles {
     private static final String SUFFIX = ".class";
-    private static final int BLOCK = 512;
-    private static final int NAME_BYTES = 100;
-    private static final int SIZE_AT = 124;
-    private static final int SIZE_BYTES = 12;
-    private static final int TYPE_AT = 156;
 
     private ModuleFiles() {}
 
@@ -43,28 +38,16 @@ final class ModuleFiles {
     /** The files of an archive. */
     static Map<String, ModuleFile> inArchive(Path archive) throws IOException {
         Map<String, ModuleFile> files = new TreeMap<>();
-        try (InputStream in = new GZIPInputStream(Files.newInputStream(archive))) {
-            for (byte[] header = in.readNBytes(BLOCK);
-                    header.length == BLOCK && header[0] != 0;
-                    header = in.readNBytes(BLOCK)) {
-                String name = text(header, 0, NAME_BYTES);
-                int size = Integer.parseInt(text(header, SIZE_AT, SIZE_BYTES).strip(), 8);
-                boolean wanted = name.endsWith(SUFFIX) && (header[TYPE_AT] == '0' || header[TYPE_AT] == 0);
-                if (wanted) {
-                    add(files, name.substring(name.lastIndexOf('/') + 1), in.readNBytes(size));
-                } else {
-                    in.skipNBytes(size);
+        try (TarArchiveInputStream tar =
+                new TarArchiveInputStream(new GZIPInputStream(Files.newInputStream(archive)))) {
+            for (TarArchiveEntry entry = tar.getNextEntry(); entry != null; entry = tar.getNextEntry()) {
+                String name = entry.getName();
+                if (name.endsWith(SUFFIX) && !entry.isLink() && !entry.isSymbolicLink()) {
+                    add(files, name.substring(name.lastIndexOf('/') + 1), tar.readAllBytes());
                 }
-                in.skipNBytes((BLOCK - size % BLOCK) % BLOCK);
             }
         }
         return files;
-    }
-
-    private static String text(byte[] header, int from, int length) {
-        String text = new String(header, from, length, StandardCharsets.US_ASCII);
-        int end = text.indexOf('\0');
-        return end < 0 ? text : text.substring(0, end);
     }
 
     private static void add(Map<String, ModuleFile> files, String fileName, byte[] bytes) {

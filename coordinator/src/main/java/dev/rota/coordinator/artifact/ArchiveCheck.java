@@ -5,22 +5,22 @@ import java.io.BufferedInputStream;
 import java.io.EOFException;
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.OutputStream;
+import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
-import java.nio.charset.StandardCharsets;
 import java.util.Optional;
 import java.util.zip.GZIPInputStream;
 import java.util.zip.ZipException;
 import java.util.zip.ZipInputStream;
+import org.apache.commons.compress.archivers.tar.TarArchiveEntry;
+import org.apache.commons.compress.archivers.tar.TarArchiveInputStream;
+import org.apache.commons.compress.archivers.tar.TarConstants;
+import org.apache.commons.io.input.ProxyInputStream;
+import org.jspecify.annotations.Nullable;
 
 /** Reads an archive from its first byte to its last, so that a damaged one is refused before any node gets it. */
 public final class ArchiveCheck {
-    private static final int BLOCK = 512;
     private static final int BUFFER = 256 << 10;
-    private static final int CHECKSUM_AT = 148;
-    private static final int CHECKSUM_BYTES = 8;
-    private static final int SIZE_AT = 124;
-    private static final int SIZE_BYTES = 12;
-    private static final int NAME_BYTES = 100;
 
     private ArchiveCheck() {}
 
@@ -63,92 +63,85 @@ public final class ArchiveCheck {
     }
 
     private static Optional<String> tar(InputStream in) throws IOException {
-        int entries = 0;
-        while (true) {
-            byte[] header = in.readNBytes(BLOCK);
-            if ((header.length == 0 && entries > 0) || (header.length == BLOCK && isZero(header))) {
-                break;
+        TarSource source = new TarSource(in);
+        try (TarArchiveInputStream tar = new TarArchiveInputStream(source, "UTF-8")) {
+            Optional<String> problem = entries(tar, source);
+            if (problem.isEmpty()) {
+                // The gzip checksum follows the padding.
+                in.transferTo(OutputStream.nullOutputStream());
             }
-            if (header.length < BLOCK || !checksumHolds(header)) {
-                return Optional.of(
-                        entries == 0 ? "it is no tar, tar.gz or zip" : "entry " + (entries + 1) + " is damaged");
-            }
-            entries++;
-            long size = size(header);
-            long padded = size < 0 ? -1 : (size + BLOCK - 1) / BLOCK * BLOCK;
-            if (padded < 0 || !skipped(in, padded)) {
-                return Optional.of("it ends in the middle of entry " + name(header));
-            }
+            return problem;
+        } catch (UncheckedIOException e) {
+            throw e.getCause();
         }
-        byte[] rest = new byte[BUFFER];
-        while (in.read(rest) >= 0) {
-            // what follows is padding; a compressed archive is checked to its end
-        }
-        return entries > 0 ? Optional.empty() : Optional.of("it is an archive without entries");
     }
 
-    private static boolean skipped(InputStream in, long bytes) throws IOException {
-        byte[] buffer = new byte[BLOCK];
-        long left = bytes;
-        while (left > 0) {
-            long step = in.skip(left);
-            if (step == 0) {
-                int read = in.read(buffer, 0, (int) Math.min(buffer.length, left));
-                if (read < 0) {
-                    return false;
-                }
-                step = read;
+    private static Optional<String> entries(TarArchiveInputStream tar, TarSource source) {
+        for (int number = 1; ; number++) {
+            TarArchiveEntry entry;
+            try {
+                entry = source.nextEntry(tar);
+            } catch (IOException malformed) {
+                return Optional.of(number == 1 ? "it is no tar, tar.gz or zip" : "entry " + number + " is damaged");
             }
-            left -= step;
-        }
-        return true;
-    }
-
-    private static boolean isZero(byte[] block) {
-        for (byte b : block) {
-            if (b != 0) {
-                return false;
+            if (entry == null) {
+                return number == 1 ? Optional.of("it is an archive without entries") : Optional.empty();
+            }
+            try {
+                tar.skipNBytes(entry.isDirectory() ? 0 : entry.getRealSize());
+            } catch (IOException truncated) {
+                return Optional.of("it ends in the middle of entry " + entry.getName());
             }
         }
-        return true;
     }
 
-    private static boolean checksumHolds(byte[] header) {
-        long sum = 0;
-        for (int i = 0; i < BLOCK; i++) {
-            boolean own = i >= CHECKSUM_AT && i < CHECKSUM_AT + CHECKSUM_BYTES;
-            sum += own ? ' ' : header[i] & 0xff;
+    /**
+     * The input of the tar reader, with the checks that the library omits. Failures of the underlying stream are unchecked, to tell them
+     * from a malformed tar.
+     */
+    private static final class TarSource extends ProxyInputStream {
+        private static final int RECORD = TarConstants.DEFAULT_RCDSIZE;
+        /** The library reads long names and extended headers into memory. */
+        private static final int MAX_HEADER_BYTES = 1 << 20;
+
+        private long position;
+        private long limit = Long.MAX_VALUE;
+
+        TarSource(InputStream in) {
+            super(in);
         }
-        return octal(header, CHECKSUM_AT, CHECKSUM_BYTES) == sum;
-    }
 
-    /** In octal digits, or in base 256 when the first bit is set. */
-    private static long size(byte[] header) {
-        if ((header[SIZE_AT] & 0x80) == 0) {
-            return octal(header, SIZE_AT, SIZE_BYTES);
-        }
-        return ByteBuffer.wrap(header, SIZE_AT + SIZE_BYTES - Long.BYTES, Long.BYTES)
-                .getLong();
-    }
-
-    private static long octal(byte[] header, int from, int length) {
-        long value = 0;
-        for (int i = from; i < from + length; i++) {
-            if (header[i] >= '0' && header[i] <= '7') {
-                value = value * 8 + header[i] - '0';
-            } else if (header[i] != ' ' && header[i] != 0) {
-                return -1;
+        @Nullable
+        TarArchiveEntry nextEntry(TarArchiveInputStream tar) throws IOException {
+            long header = (position + RECORD - 1) / RECORD * RECORD;
+            limit = header + MAX_HEADER_BYTES;
+            TarArchiveEntry entry = tar.getNextEntry();
+            limit = Long.MAX_VALUE;
+            // The library takes a partial header for the end of the archive.
+            boolean partial = position == 0 || (position > header && position < header + RECORD);
+            if (entry == null ? partial : !entry.isCheckSumOK()) {
+                throw new IOException("damaged header");
             }
+            return entry;
         }
-        return value;
-    }
 
-    private static String name(byte[] header) {
-        int end = 0;
-        while (end < NAME_BYTES && header[end] != 0) {
-            end++;
+        @Override
+        public int read(byte[] into, int from, int length) throws IOException {
+            if (position > limit) {
+                throw new IOException("oversized header");
+            }
+            return super.read(into, from, length);
         }
-        return new String(header, 0, end, StandardCharsets.UTF_8);
+
+        @Override
+        protected void afterRead(int bytes) {
+            position += Math.max(0, bytes);
+        }
+
+        @Override
+        protected void handleIOException(IOException e) {
+            throw new UncheckedIOException(e);
+        }
     }
 
     /** Reads the content in order; closing it is for whoever has opened it. */

@@ -1,13 +1,15 @@
 package dev.rota.coordinator.codec;
 
-import java.util.Iterator;
+import com.google.gson.Gson;
+import com.google.gson.GsonBuilder;
 import java.util.LinkedHashMap;
-import java.util.List;
 import java.util.Map;
+import java.util.stream.Collectors;
 
-/** Writes maps, lists, strings, numbers and truth values as indented JSON. */
+/** The Gson settings of the coordinator's JSON output: indented, and without HTML escapes. */
 public final class JsonText {
-    private final StringBuilder out = new StringBuilder();
+    private static final Gson GSON =
+            new GsonBuilder().setPrettyPrinting().disableHtmlEscaping().create();
 
     private JsonText() {}
 
@@ -18,84 +20,21 @@ public final class JsonText {
 
     /** The document, ended by a line feed. */
     public static String of(Object value) {
-        JsonText json = new JsonText();
-        json.write(value, 0);
-        return json.out.append('\n').toString();
+        return json(value) + "\n";
     }
 
-    private void write(Object value, int depth) {
-        if (value instanceof Map<?, ?> map) {
-            map(map, depth);
-        } else if (value instanceof List<?> list) {
-            list(list, depth);
-        } else if (value instanceof Number || value instanceof Boolean) {
-            out.append(value);
-        } else {
-            string(value.toString());
-        }
-    }
-
-    private void map(Map<?, ?> map, int depth) {
-        if (map.isEmpty()) {
-            out.append("{}");
-            return;
-        }
-        out.append('{');
-        for (Iterator<? extends Map.Entry<?, ?>> i = map.entrySet().iterator(); i.hasNext(); ) {
-            Map.Entry<?, ?> entry = i.next();
-            line(depth + 1);
-            string(entry.getKey().toString());
-            out.append(": ");
-            write(entry.getValue(), depth + 1);
-            out.append(i.hasNext() ? "," : "");
-        }
-        line(depth);
-        out.append('}');
-    }
-
-    private void list(List<?> list, int depth) {
-        if (list.isEmpty()) {
-            out.append("[]");
-            return;
-        }
-        out.append('[');
-        for (int i = 0; i < list.size(); i++) {
-            line(depth + 1);
-            write(list.get(i), depth + 1);
-            out.append(i + 1 < list.size() ? "," : "");
-        }
-        line(depth);
-        out.append(']');
-    }
-
-    private void line(int depth) {
-        out.append('\n').append("  ".repeat(depth));
-    }
-
-    private void string(String text) {
-        out.append('"').append(escaped(text)).append('"');
-    }
-
-    /** Text as it stands in a string, between the quotes. */
+    /** The text as a JSON string, without the quotes. */
     static String escaped(String text) {
-        StringBuilder out = new StringBuilder(text.length());
-        for (int i = 0; i < text.length(); i++) {
-            char c = text.charAt(i);
-            switch (c) {
-                case '"' -> out.append("\\\"");
-                case '\\' -> out.append("\\\\");
-                case '\n' -> out.append("\\n");
-                case '\r' -> out.append("\\r");
-                case '\t' -> out.append("\\t");
-                default -> {
-                    if (c < ' ' || c == '\u007f' || c == '\u2028' || c == '\u2029' || Character.isSurrogate(c)) {
-                        out.append(String.format("\\u%04x", (int) c));
-                    } else {
-                        out.append(c);
-                    }
-                }
-            }
-        }
-        return out.toString();
+        String quoted = json(text);
+        return quoted.substring(1, quoted.length() - 1);
+    }
+
+    /** Also escapes DEL and surrogates: text that was cut inside a surrogate pair has no UTF-8 encoding. */
+    private static String json(Object value) {
+        return GSON.toJson(value)
+                .chars()
+                .mapToObj(c ->
+                        c == 0x7f || Character.isSurrogate((char) c) ? "\\u%04x".formatted(c) : Character.toString(c))
+                .collect(Collectors.joining());
     }
 }

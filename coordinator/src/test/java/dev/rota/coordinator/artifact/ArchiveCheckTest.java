@@ -1,10 +1,14 @@
 package dev.rota.coordinator.artifact;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.rota.coordinator.port.ArtifactStore.Content;
+import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.io.InputStream;
+import java.io.SequenceInputStream;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
@@ -12,6 +16,10 @@ import java.util.Optional;
 import java.util.zip.GZIPOutputStream;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipOutputStream;
+import org.apache.commons.compress.archivers.tar.TarArchiveEntry;
+import org.apache.commons.compress.archivers.tar.TarArchiveOutputStream;
+import org.apache.commons.io.input.BrokenInputStream;
+import org.apache.commons.io.input.CloseShieldInputStream;
 import org.junit.jupiter.api.Test;
 
 class ArchiveCheckTest {
@@ -123,6 +131,47 @@ class ArchiveCheckTest {
         }) {
             assertThat(problem(bytes)).isPresent();
         }
+    }
+
+    @Test
+    void aTruncatedOrAlteredHeaderIsRefused() throws IOException {
+        int second = 512 + 1024;
+        assertThat(problem(Arrays.copyOf(tar(), second + 100))).contains("entry 2 is damaged");
+        byte[] altered = tar();
+        altered[second] ^= 1;
+        assertThat(problem(altered)).contains("entry 2 is damaged");
+    }
+
+    @Test
+    void theEndMarkerIsOptional() throws IOException {
+        assertThat(problem(Arrays.copyOf(tar(), tar().length - 1024))).isEmpty();
+    }
+
+    @Test
+    void extendedHeadersAreReadUpToALimit() throws IOException {
+        assertThat(problem(withComment(300))).isEmpty();
+        assertThat(problem(withComment(2 << 20))).isPresent();
+    }
+
+    private static byte[] withComment(int length) throws IOException {
+        ByteArrayOutputStream out = new ByteArrayOutputStream();
+        try (TarArchiveOutputStream tar = new TarArchiveOutputStream(out)) {
+            tar.setLongFileMode(TarArchiveOutputStream.LONGFILE_GNU);
+            TarArchiveEntry entry = new TarArchiveEntry("n".repeat(300));
+            entry.addPaxHeader("comment", "c".repeat(length));
+            tar.putArchiveEntry(entry);
+            tar.closeArchiveEntry();
+        }
+        return out.toByteArray();
+    }
+
+    @Test
+    void aFailingStoreIsNotReportedAsADamagedArchive() {
+        IOException failure = new IOException("disk");
+        InputStream in =
+                new SequenceInputStream(new ByteArrayInputStream(tar(), 0, 600), new BrokenInputStream(() -> failure));
+        assertThatThrownBy(() -> ArchiveCheck.problem(CloseShieldInputStream.wrap(in)))
+                .isSameAs(failure);
     }
 
     @Test
