@@ -44,6 +44,13 @@
     <protobuf.version>4.36.1</protobuf.version>
     <slf4j.version>2.0.20</slf4j.version>
     <snakeyaml.version>3.2</snakeyaml.version>
+    <!--
+      JUnit tags. Untagged tests always run.
+        e2e       starts real programs or downloads packages  (profiles ci and all)
+        soak      many seeds, or very large inputs            (profiles ci and all)
+        extended  further end-to-end scenarios                (profile all)
+    -->
+    <excludedGroups>e2e,soak,extended</excludedGroups>
   </properties>
   <dependencyManagement>
     <dependencies>
@@ -260,6 +267,11 @@
           <artifactId>protobuf-maven-plugin</artifactId>
           <version>3.10.3</version>
         </plugin>
+        <plugin>
+          <groupId>org.codehaus.mojo</groupId>
+          <artifactId>exec-maven-plugin</artifactId>
+          <version>3.6.4</version>
+        </plugin>
       </plugins>
     </pluginManagement>
     <plugins>
@@ -352,4 +364,18 @@
       </plugin>
     </plugins>
   </build>
+  <profiles>
+    <profile>
+      <id>ci</id>
+      <properties>
+        <excludedGroups>extended</excludedGroups>
+      </properties>
+    </profile>
+    <profile>
+      <id>all</id>
+      <properties>
+        <excludedGroups/>
+      </properties>
+    </profile>
+  </profiles>
 </project>

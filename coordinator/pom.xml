@@ -112,14 +112,6 @@
             <goals>
               <goal>test-jar</goal>
             </goals>
-            <configuration>
-              <includes>
-                <include>dev/rota/coordinator/fixture/**</include>
-                <include>dev/rota/coordinator/rollout/Observations.class</include>
-                <include>dev/rota/coordinator/rollout/Unlikely.class</include>
-                <include>recipes/**</include>
-              </includes>
-            </configuration>
           </execution>
         </executions>
       </plugin>

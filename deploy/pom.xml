@@ -8,10 +8,6 @@
   </parent>
   <artifactId>rota-deploy</artifactId>
   <name>Rota deploy</name>
-  <properties>
-    <!-- deploy/test.sh runs the long ones as well -->
-    <e2e.excluded>%regex[.*/(Kill|Fault|Hops|Rollback|Back|Restore|Reload|Doctor|Order|Watch|Script|Window|Patch|Rabbit|Proxy|Databases|Seafile|Nextcloud|Mattermost|Appcircle|Packaged[A-Za-z0-9]*)IT.*]</e2e.excluded>
-  </properties>
   <dependencies>
     <dependency>
       <groupId>com.google.code.gson</groupId>
@@ -69,9 +65,6 @@
         <configuration>
           <trimStackTrace>false</trimStackTrace>
           <argLine>-Xmx256m -XX:+UseSerialGC -XX:TieredStopAtLevel=1</argLine>
-          <excludes>
-            <exclude>${e2e.excluded}</exclude>
-          </excludes>
           <systemPropertyVariables>
             <rota.repository>${project.basedir}/..</rota.repository>
           </systemPropertyVariables>
@@ -98,6 +91,22 @@
               <includeScope>runtime</includeScope>
               <outputDirectory>${project.build.directory}/lib</outputDirectory>
               <overWriteSnapshots>true</overWriteSnapshots>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
+      <plugin>
+        <groupId>org.codehaus.mojo</groupId>
+        <artifactId>exec-maven-plugin</artifactId>
+        <executions>
+          <execution>
+            <id>class-data</id>
+            <goals>
+              <goal>exec</goal>
+            </goals>
+            <phase>package</phase>
+            <configuration>
+              <executable>${project.basedir}/lib/class-data.sh</executable>
             </configuration>
           </execution>
         </executions>

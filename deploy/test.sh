@@ -1,6 +1,6 @@
 #!/bin/sh
-# What proves Rota: the build with its unit and end-to-end tests, then the demonstrations with what they must show.
-# Prints what ran and what was skipped and why; the last line counts. With --all also what takes long and rarely finds anything.
+# Runs the build with its unit, soak and end-to-end tests, then the demonstrations, and checks their reports. Prints what ran, what was
+# skipped and why, and the slowest test classes. --all adds the tests tagged "extended" and every variant of the demonstrations.
 set -u
 all=
 case ${1:-} in
@@ -72,21 +72,53 @@ finish() {
   exit 0
 }
 
+# Lists the tests that the profile "ci" excludes.
+extended_tests() {
+  find "$repo"/*/src/test -name '*.java' -exec awk '
+    FNR == 1 { class = FILENAME; gsub(/.*\/|\.java$/, "", class) }
+    /^@Tag\("extended"\)/ { print class }
+    /^ +@Tag\("extended"\)/ { print class " (in part)" }' {} + | sort -u | paste -sd , - | sed 's/,/, /g'
+}
+
+# From the JUnit reports of this run: the tests that skipped themselves, and the slowest classes.
+summarize_tests() {
+  find "$repo"/*/target/*-reports -name 'TEST-*.xml' -newer "$work/started" -exec awk '
+    function attribute(key) {
+      return match($0, " " key "=\"[^\"]*") ? substr($0, RSTART + length(key) + 3, RLENGTH - length(key) - 3) : ""
+    }
+    /<testsuite / { class = attribute("name"); print "time", attribute("time"), class }
+    /<skipped/ {
+      reason = attribute("message")
+      if (reason == "") { reason = $0; sub(/.*Exception: /, "", reason) }
+      print "skip", class, reason
+    }' {} + 2>/dev/null | sort -u >"$work/tests"
+  while read -r kind class reason; do
+    [ "$kind" != skip ] || skip "tests of $class" "$reason"
+  done <"$work/tests"
+  echo "      slowest test classes:"
+  grep '^time' "$work/tests" | LC_ALL=C sort -k2,2nr | awk 'NR <= 20 { printf "      %5d s  %s\n", $2, $3 }'
+}
+
 need_jdk || { fail "JDK" "not found"; finish; }
 check "ShellCheck" 0 "$repo/deploy/lib/shellcheck.sh"
-if [ -n "$all" ]; then
-  excluded=none
-else
-  excluded='%regex[.*/(Appcircle|Back|Doctor|Fault|Hops|Kill|Mattermost|Nextcloud|Order|Packaged[A-Za-z0-9]*|Rabbit|Reload|Restore|Rollback|Script|Seafile|Watch|Window)IT.*]'
-  skip "AppcircleIT, BackIT, DoctorIT, FaultIT, HopsIT, KillIT, MattermostIT, NextcloudIT, OrderIT, Packaged*IT, RabbitIT, ReloadIT, RestoreIT, RollbackIT, ScriptIT, SeafileIT, WatchIT, WindowIT" "they take long: deploy/test.sh --all runs them"
+profile=all
+if [ -z "$all" ]; then
+  profile=ci
+  skip "$(extended_tests)" "tagged extended: deploy/test.sh --all runs them"
 fi
 check "test hosts: base image" 0 "$repo/deploy/hosts/hosts.sh" image bookworm
+check "build of the last release" 0 "$repo/deploy/lib/released.sh"
 # shellcheck disable=SC2317 # called through check
-verify() { (cd "$repo" && maven "-De2e.excluded=$excluded" verify); }
-if check "mvn verify" 0 verify; then
+verify() { (cd "$repo" && maven "-P$profile" verify); }
+touch "$work/started"
+if check "mvn -P$profile verify" 0 verify; then
   sed -n 's/.*\(Tests run: [0-9]*, Failures: [0-9]*, Errors: [0-9]*, Skipped: [0-9]*\)$/      \1/p' "$work/out"
+  summarize_tests
   touch "$repo/deploy/target/built"
 else
+  # Modules are built in parallel, so the failure may precede the end of the log.
+  grep '^\[ERROR\]' "$work/out" | head -n 60
+  summarize_tests
   finish
 fi
 

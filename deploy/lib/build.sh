@@ -28,6 +28,15 @@ maven() {
   fi
 }
 
+# Where downloads and the build of the last release are kept; the same directory as Site.cache().
+cache_directory() {
+  if [ "$(id -u)" = 0 ]; then
+    echo "${ROTA_CACHE:-/var/cache/rota-tests}"
+  else
+    echo "${ROTA_CACHE:-$HOME/.cache/rota-tests}"
+  fi
+}
+
 # Builds the jars unless they are newer than every source.
 build() {
   stamp=$repo/deploy/target/built

@@ -77,6 +77,7 @@ public final class Hosts {
                                 node,
                                 site.repository().toString(),
                                 site.directory().toString(),
+                                Files.createDirectories(site.cache()).toString(),
                                 System.getProperty("java.home")),
                         Map.of(),
                         site.directory());

@@ -11,4 +11,16 @@ import java.nio.file.Path;
  * @param ports loopback ports that were free when the run began
  * @param processes starts and stops child processes
  */
-public record Site(Path repository, Path directory, int nodeCount, Ports ports, Processes processes) {}
+public record Site(Path repository, Path directory, int nodeCount, Ports ports, Processes processes) {
+    /** Where downloaded packages are kept between builds; the same directory as {@code cache_directory} in {@code lib/build.sh}. */
+    public Path cache() {
+        String chosen = System.getenv().getOrDefault("ROTA_CACHE", "");
+        if (!chosen.isEmpty()) {
+            return Path.of(chosen).toAbsolutePath();
+        }
+        // Servers that drop root's privileges could not read its home directory.
+        return "root".equals(System.getProperty("user.name"))
+                ? Path.of("/var/cache/rota-tests")
+                : Path.of(System.getProperty("user.home"), ".cache/rota-tests");
+    }
+}

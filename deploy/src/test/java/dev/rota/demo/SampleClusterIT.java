@@ -17,10 +17,12 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What the other tests rely on: the sample product keeps the promises of a cluster. */
+@Tag("e2e")
 class SampleClusterIT {
     private static final Duration SOON = Duration.ofSeconds(20);
 

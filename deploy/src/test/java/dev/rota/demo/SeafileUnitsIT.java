@@ -4,10 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
 import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A Seafile that has units is started in them, and not inside the agent's unit. */
+@Tag("e2e")
 class SeafileUnitsIT {
     @Test
     void theUnitsOfThisInstallationAreFound(@TempDir Path directory) throws IOException, InterruptedException {

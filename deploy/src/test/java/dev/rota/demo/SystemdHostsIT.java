@@ -9,9 +9,11 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+@Tag("e2e")
 class SystemdHostsIT {
     private static final Path REPOSITORY = Path.of(System.getProperty("rota.repository", ".."));
     private static final String BOOT_ID = "cat /proc/sys/kernel/random/boot_id";

@@ -4,10 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
 import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Upgrades from a .deb file that no repository offers, with real apt and dpkg. {@link PackagedAptIT} has the longer cases. */
+@Tag("e2e")
 class AptUpgradeIT extends PackageHost {
     AptUpgradeIT(@TempDir Path directory) throws IOException {
         super(directory, "bookworm", "apt");

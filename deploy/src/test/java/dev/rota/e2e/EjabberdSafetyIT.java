@@ -7,10 +7,12 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Debian's ejabberd under systemd: what would lose data or leave nodes down is secured or refused before a node is drained. */
+@Tag("e2e")
 class EjabberdSafetyIT {
     private final PackagedCluster cluster;
     private final EjabberdOperator operator;

@@ -12,6 +12,7 @@ import java.util.Optional;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.TestMethodOrder;
@@ -23,6 +24,7 @@ import org.junit.jupiter.api.io.TempDir;
  */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
+@Tag("e2e")
 class KillIT {
     private static final String NODE = "n2";
     private static final List<String> PHASES = List.of(
@@ -62,6 +64,7 @@ class KillIT {
 
     @Test
     @Order(2)
+    @Tag("extended")
     void theCoordinatorIsKilledAndTheStepGoesOnWithoutIt() throws IOException, InterruptedException {
         upgradeKilling("1.2", PHASES, Points.BEGIN, (executor, phase) -> {
             scene.rota().killCoordinator();
@@ -72,6 +75,7 @@ class KillIT {
 
     @Test
     @Order(3)
+    @Tag("extended")
     void bothAreKilledAfterAnEffect() throws IOException, InterruptedException {
         upgradeKilling("2.0", EFFECTS, Points.END, (executor, phase) -> {
             scene.rota().killAgent(executor);

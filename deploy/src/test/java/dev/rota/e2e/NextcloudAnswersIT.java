@@ -12,10 +12,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Nextcloud's recipe takes nothing for an answer that is none: real PHP, the stand-in's occ on SQLite, and each call failing in turn. */
+@Tag("e2e")
 class NextcloudAnswersIT {
     private static final String STAFF = "[\"staff\",\"board of five\"]";
     private static final String UPDATE = "keep the apps as they are, and update them";

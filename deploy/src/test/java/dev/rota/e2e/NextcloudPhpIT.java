@@ -11,10 +11,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What Nextcloud's recipe leaves to PHP: about releases and apps. */
+@Tag("e2e")
 class NextcloudPhpIT {
     @TempDir
     private Path directory;

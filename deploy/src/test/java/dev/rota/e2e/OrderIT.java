@@ -21,6 +21,7 @@ import java.util.Optional;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.TestMethodOrder;
@@ -29,6 +30,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Five nodes in two zones: a canary and a pause, nodes side by side, the one that leads last; under load, and nobody notices. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
+@Tag("extended")
 class OrderIT {
     private static final int ENDED_BADLY = 6;
     private static final Map<String, String> ZONES = Map.of("n1", "a", "n2", "b", "n3", "a", "n4", "b", "n5", "b");

@@ -9,11 +9,13 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** ProcessOne's package and installer layouts, made from Debian's binaries by {@code deploy/hosts/images/bookworm-processone.sh}. */
+@Tag("extended")
 class PackagedProcessOneIT {
     @ParameterizedTest(name = "{0}")
     @CsvSource({"deb, dpkg --install", "run, sh"})

@@ -16,6 +16,7 @@ import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -23,6 +24,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Upgrades two nodes on PostgreSQL from 23.10 to 24.02, which adds {@code archive.origin_id}. The releases are Debian's 23.01 and 24.12,
  * relabelled by {@code deploy/hosts/ejabberd-relabel.sh}.
  */
+@Tag("extended")
 class PackagedSqlIT {
     private static final String SERVICES = "services";
     private static final String ORIGIN_ID_DEFAULT =

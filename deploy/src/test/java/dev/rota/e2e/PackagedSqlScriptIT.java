@@ -11,11 +11,13 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Nested;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The ejabberd recipe's {@code database.sh} against real ejabberd, PostgreSQL, MariaDB and SQLite. */
+@Tag("extended")
 class PackagedSqlScriptIT {
     private static final String INCREMENT = "UPDATE counter SET n = n + 1";
 

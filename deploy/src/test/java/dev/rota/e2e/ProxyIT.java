@@ -29,10 +29,12 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The action {@code proxy} with real proxies, and clients that notice everything. */
+@Tag("e2e")
 class ProxyIT {
     private static final Duration WITHIN = Duration.ofSeconds(30);
     private static final String PAGE = "<p>Back at noon.</p>";

@@ -11,6 +11,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedClass;
@@ -24,6 +25,7 @@ import org.junit.jupiter.params.provider.CsvSource;
             "nextcloud | put database, configuration, themes and files back, what is shared only once",
             "seafile   | put databases, configuration and libraries back, what is shared only once"
         })
+@Tag("e2e")
 class PuttingBackIT {
     private final String recipe;
     private final String title;

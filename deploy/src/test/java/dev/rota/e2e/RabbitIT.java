@@ -16,10 +16,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A product that Rota does not know: real RabbitMQ nodes, with the recipe that the guide writes. */
+@Tag("extended")
 class RabbitIT {
     private static final Path REPOSITORY = Path.of(System.getProperty("rota.repository", ".."));
 

@@ -12,10 +12,12 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeSet;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Backups are put back: of one node under the release that runs, and of a cluster whose new release does not start. */
+@Tag("extended")
 class RestoreIT {
     @Test
     void theDataOfABackupIsPutBackAndWhatWasThereCanBePutBackAgain(@TempDir Path directory)

@@ -13,6 +13,7 @@ import java.util.Optional;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.TestMethodOrder;
@@ -21,6 +22,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** A new release that fails on a node is taken back, under load, and nobody notices; what was rolled back is not tried again unawares. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
+@Tag("e2e")
 class RollbackIT {
     private static final int ENDED_BADLY = 6;
 
@@ -58,6 +60,7 @@ class RollbackIT {
 
     @Test
     @Order(3)
+    @Tag("extended")
     void aPersonTakesTheNodeBackThatHoldsTheRollout() throws IOException, InterruptedException {
         scene.product().heal();
         scene.product().injectFault("join", "n2", "1.1");
@@ -76,6 +79,7 @@ class RollbackIT {
 
     @Test
     @Order(4)
+    @Tag("extended")
     void theOthersFollowOnceTheCauseIsGone() throws IOException, InterruptedException {
         scene.product().heal();
         scene.product().startLoad();

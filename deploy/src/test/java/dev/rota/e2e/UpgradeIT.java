@@ -1,7 +1,9 @@
 package dev.rota.e2e;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
+import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
 import dev.rota.demo.Json;
 import dev.rota.demo.LoadFigures;
@@ -10,11 +12,19 @@ import dev.rota.demo.Unavailable;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.LocalDateTime;
+import java.time.ZoneOffset;
+import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.TestMethodOrder;
@@ -23,6 +33,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** The main job on the sample product, with the recipe that comes with Rota: one cluster goes through every release. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
+@Tag("e2e")
 class UpgradeIT {
     private final Scene scene;
 
@@ -89,6 +100,39 @@ class UpgradeIT {
 
     @Test
     @Order(4)
+    void aRolloutStartsWhenItsWindowOpens() throws IOException, InterruptedException {
+        Map<String, Integer> before = scene.counted();
+        addWindow(Instant.now().plus(Duration.ofDays(1)));
+        String plan = scene.rota()
+                .rota("restart", scene.cluster(), "--in-window", "night", "--stable", "0s", "--output", "json")
+                .orThrow("rota restart");
+        scene.begin(Json.text(Json.parse(plan), "id"));
+        await().atMost(Scene.LONG).until(scene::why, why -> why.contains("OUTSIDE_WINDOW"));
+        assertThat(scene.counted()).isEqualTo(before);
+
+        Instant opens = Instant.now().plusSeconds(4).truncatedTo(ChronoUnit.SECONDS);
+        addWindow(opens, "--replace");
+        JsonObject rollout = scene.awaitSucceeded();
+
+        assertThat(Json.list(rollout, "nodes").asList().stream()
+                        .flatMap(node -> Json.list(node.getAsJsonObject(), "steps").asList().stream())
+                        .map(JsonElement::getAsJsonObject)
+                        .filter(step -> Json.text(step, "phase").equals("drain"))
+                        .map(step -> Instant.parse(Json.text(step, "startedAt"))))
+                .hasSize(3)
+                .noneMatch(opens::isAfter);
+        scene.assertRuns("1.2");
+    }
+
+    private void addWindow(Instant opens, String... more) throws IOException, InterruptedException {
+        List<String> words = new ArrayList<>(List.of("windows", "add", "night", "--zone", "UTC", "--duration", "12h"));
+        words.add("--start=" + LocalDateTime.ofEpochSecond(opens.getEpochSecond(), 0, ZoneOffset.UTC));
+        words.addAll(List.of(more));
+        scene.rota().rota(words.toArray(String[]::new)).orThrow("rota windows add");
+    }
+
+    @Test
+    @Order(5)
     void notesDecideAndAPersonConfirmsWhatOnlyAPersonCanDo(@TempDir Path notes)
             throws IOException, InterruptedException {
         Files.writeString(notes.resolve("upgrade_to_2.0.md"), """

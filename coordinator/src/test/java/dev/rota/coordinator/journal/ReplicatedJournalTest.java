@@ -23,6 +23,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -128,6 +129,7 @@ class ReplicatedJournalTest {
 
     /** Each may be holding an election when it is closed, among members that do not answer any more. */
     @Test
+    @Tag("soak")
     void noElectionGoesOnOnceAllAreClosed() throws Exception {
         for (int i = 0; i < 5; i++) {
             cluster.startAll();

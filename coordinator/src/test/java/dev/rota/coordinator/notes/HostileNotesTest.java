@@ -3,6 +3,7 @@ package dev.rota.coordinator.notes;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assertions.assertTimeoutPreemptively;
 
+import com.sun.management.ThreadMXBean;
 import dev.rota.contract.Version;
 import dev.rota.coordinator.notes.NotesVerdict.Outcome;
 import dev.rota.coordinator.notes.language.Assumptions;
@@ -10,11 +11,13 @@ import dev.rota.coordinator.notes.language.Hop;
 import dev.rota.coordinator.notes.text.Note;
 import dev.rota.coordinator.notes.text.NoteBytes;
 import dev.rota.coordinator.notes.text.Source;
+import java.lang.management.ManagementFactory;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Random;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -26,9 +29,12 @@ class HostileNotesTest {
             new NotesReader(new Phrases(java.util.Set.of("demo"), List.of(), List.of(), true));
     private static final Duration ENOUGH = Duration.ofSeconds(60);
     private static final int MEGABYTE = 1 << 20;
+    private static final String ROW =
+            "| v2.1 | Stop all nodes if you must, or not; see [this](http://x). ``ALTER TABLE a`` |\n";
 
     @ParameterizedTest
     @ValueSource(strings = {"a.md", "a.rst", "a.txt"})
+    @Tag("soak")
     void tenMegabytesAreRead(String name) {
         String part =
                 "# Version 2.1\n\nSome text about the cluster and its nodes, and a table.\n\n- an item\n\n```sql\nDROP TABLE a;\n```\n\n";
@@ -132,13 +138,17 @@ class HostileNotesTest {
     }
 
     @Test
-    void theTimeIsProportionalToTheLength() {
-        String part = "| v2.1 | Stop all nodes if you must, or not; see [this](http://x). ``ALTER TABLE a`` |\n";
-        read("a.rst", part.repeat(6_000));
-        long one = time(part.repeat(6_000));
-        long four = time(part.repeat(24_000));
+    void allocationGrowsLinearly() {
+        read("a.rst", ROW);
+        assertThat(allocatedBytes(ROW.repeat(4_000))).isLessThan(6 * allocatedBytes(ROW.repeat(1_000)));
+    }
 
-        assertThat(four).isLessThan(16 * Math.max(one, 20_000_000L));
+    /** At this size a quadratic reader would not finish. */
+    @Test
+    @Tag("soak")
+    void aTableOfTenMegabytesIsRead() {
+        assertThat(read("a.rst", ROW.repeat(10 * MEGABYTE / ROW.length())).verdict().forbidsSoft())
+                .isTrue();
     }
 
     @Test
@@ -181,10 +191,11 @@ class HostileNotesTest {
         assertThat(read("a.md", note)).isEqualTo(read("a.md", note));
     }
 
-    private static long time(String text) {
-        long start = System.nanoTime();
-        read("a.rst", text);
-        return System.nanoTime() - start;
+    private static long allocatedBytes(String text) {
+        ThreadMXBean threads = ManagementFactory.getPlatformMXBean(ThreadMXBean.class);
+        long before = threads.getCurrentThreadAllocatedBytes();
+        READER.read(List.of(Source.of("a.rst", text)), HOP, Assumptions.none());
+        return threads.getCurrentThreadAllocatedBytes() - before;
     }
 
     private static NotesReading read(String name, String text) {

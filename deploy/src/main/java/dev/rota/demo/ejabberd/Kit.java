@@ -24,7 +24,7 @@ final class Kit {
 
     Kit(Site site) {
         this.directory = site.repository().resolve("deploy/ejabberd").toAbsolutePath();
-        this.cache = site.repository().resolve("deploy/target/ejabberd").toAbsolutePath();
+        this.cache = site.cache().resolve("ejabberd");
         this.processes = site.processes();
     }
 

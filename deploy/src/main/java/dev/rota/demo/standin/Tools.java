@@ -14,7 +14,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** Programs of Debian's packages, unpacked below {@code deploy/target} and kept from run to run. */
+/** Programs of Debian's packages, unpacked in {@link Site#cache} and kept from run to run. */
 public final class Tools {
     private static final List<String> PACKAGES = List.of(
             "php8.2-cli",
@@ -35,16 +35,15 @@ public final class Tools {
     private final Path tree;
     private final List<String> packages;
 
-    /** Databases, PHP and proxies, below that repository; nothing is fetched yet. */
+    /** Databases, PHP and proxies; nothing is fetched yet. */
     public Tools(Site site) {
         this(site, "standin", PACKAGES);
     }
 
-    /** These packages, in a directory of their own below {@code deploy/target}; nothing is fetched yet. */
+    /** These packages, in a directory of their own in {@link Site#cache}; nothing is fetched yet. */
     public Tools(Site site, String directory, List<String> packages) {
         this.site = site;
-        this.tree =
-                site.repository().resolve("deploy/target").resolve(directory).toAbsolutePath();
+        this.tree = site.cache().resolve(directory);
         this.packages = List.copyOf(packages);
     }
 

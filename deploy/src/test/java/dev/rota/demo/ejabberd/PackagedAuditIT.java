@@ -11,11 +11,13 @@ import dev.rota.demo.Unavailable;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Set;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The checks behind the packaged demonstration's report detect real damage. */
+@Tag("extended")
 class PackagedAuditIT {
     private static final Path REPOSITORY = Path.of(System.getProperty("rota.repository", ".."));
 
