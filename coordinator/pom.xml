@@ -10,6 +10,8 @@
   <name>Rota coordinator</name>
   <properties>
     <test.jit/>
+    <!-- The other modules finish first, which leaves a core free. -->
+    <forkCount>2</forkCount>
   </properties>
   <dependencies>
     <dependency>

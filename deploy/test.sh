@@ -123,7 +123,7 @@ else
 fi
 
 demo=$repo/deploy/demo.sh
-if check "demo: sample, soft" 0 "$demo" --report "$work/sample-soft.json"; then
+if check_all "demo: sample, soft" 0 "$demo" --report "$work/sample-soft.json"; then
   figure "$work/sample-soft.json" mode '"soft"'
   figure "$work/sample-soft.json" failedRequests 0
   figure "$work/sample-soft.json" lostWrites 0
@@ -143,8 +143,8 @@ if check_all "demo: sample, three coordinators" 0 "$demo" --coordinators 3 --rep
   figure "$work/sample-three.json" failedRequests 0
   figure "$work/sample-three.json" lostWrites 0
 fi
-if check "crash: the coordinators die or hang" 0 "$repo/deploy/crash.sh" --only leave/leader --only install/all --only start/stopped \
-  --report "$work/crash-three.json"; then
+if check "crash: coordinators and an agent die or hang" 0 "$repo/deploy/crash.sh" --only leave/leader --only install/all --only start/stopped \
+  --only join/agent --report "$work/crash-three.json"; then
   figure "$work/crash-three.json" violated 0
   figure "$work/crash-three.json" lostWrites 0
   figure "$work/crash-three.json" coordinatorsAsked 3

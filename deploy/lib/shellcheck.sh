@@ -11,7 +11,8 @@ shell_files() {
 
 program=(shellcheck)
 if ! command -v shellcheck > /dev/null; then
-    deploy/lib/debian.sh deploy/target/shellcheck shellcheck
-    program=(deploy/target/shellcheck/run shellcheck)
+    . deploy/lib/build.sh
+    deploy/lib/debian.sh "$(cache_directory)/shellcheck" shellcheck
+    program=("$(cache_directory)/shellcheck/run" shellcheck)
 fi
 shell_files | grep -vxFf deploy/lib/shellcheck-exempt.txt | xargs -d '\n' "${program[@]}" --external-sources --source-path=SCRIPTDIR

@@ -23,6 +23,7 @@ public final class Installation {
     private static final Duration SETUP_WITHIN = Duration.ofSeconds(60);
     private static final Duration CONNECTED_WITHIN = Duration.ofMinutes(3);
     private static final Duration COMMAND_WITHIN = Duration.ofMinutes(20);
+    private static final Map<String, String> SHORT_RUN = Map.of("ROTA_JAVA_OPTS", "-XX:TieredStopAtLevel=1");
     private static final Gson GSON = new Gson();
 
     private final Site site;
@@ -258,7 +259,7 @@ public final class Installation {
         List<String> command = new ArrayList<>(List.of(program(program)));
         command.addAll(List.of(words));
         site.processes()
-                .run(command, Map.of(), site.directory(), SETUP_WITHIN, line -> {})
+                .run(command, SHORT_RUN, site.directory(), SETUP_WITHIN, line -> {})
                 .orThrow(program + " " + words[0]);
     }
 

@@ -8,6 +8,11 @@ import java.net.http.HttpResponse;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.Callable;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
 import java.util.concurrent.locks.LockSupport;
 
 /**
@@ -54,17 +59,7 @@ public final class KeyValueLoad implements AutoCloseable {
 
     /** Writes every key once, so that the number of keys stays the same from here on, then lets the clients loose. */
     public void start() throws IOException, InterruptedException {
-        for (int c = 0; c < settings.clients(); c++) {
-            for (int k = 0; k < KEYS_PER_CLIENT; k++) {
-                Key key = new Key(run + "-client-" + c + "-key-" + k);
-                int status = put(key, key.next());
-                if (status != 200) {
-                    throw new IOException("the first write of " + key.name + " was answered with " + status);
-                }
-                key.accepted();
-                keys.add(key);
-            }
-        }
+        createKeys();
         long now = System.nanoTime();
         tally = new Tally(now);
         for (int c = 0; c < settings.clients(); c++) {
@@ -73,6 +68,32 @@ public final class KeyValueLoad implements AutoCloseable {
             client.setDaemon(true);
             client.start();
             clients.add(client);
+        }
+    }
+
+    private void createKeys() throws IOException, InterruptedException {
+        List<Callable<Integer>> writes = new ArrayList<>();
+        for (int c = 0; c < settings.clients(); c++) {
+            for (int k = 0; k < KEYS_PER_CLIENT; k++) {
+                Key key = new Key(run + "-client-" + c + "-key-" + k);
+                keys.add(key);
+                writes.add(() -> put(key, key.next()));
+            }
+        }
+        ExecutorService writers = Executors.newFixedThreadPool(settings.clients());
+        try {
+            List<Future<Integer>> answers = writers.invokeAll(writes);
+            for (int i = 0; i < keys.size(); i++) {
+                int status = answers.get(i).get();
+                if (status != 200) {
+                    throw new IOException("the first write of " + keys.get(i).name + " was answered with " + status);
+                }
+                keys.get(i).accepted();
+            }
+        } catch (ExecutionException e) {
+            throw new IOException("a first write failed: " + e.getCause(), e);
+        } finally {
+            writers.shutdownNow();
         }
     }
 

@@ -24,7 +24,7 @@ import org.junit.jupiter.api.io.TempDir;
  */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
-@Tag("e2e")
+@Tag("extended")
 class KillIT {
     private static final String NODE = "n2";
     private static final List<String> PHASES = List.of(
@@ -64,7 +64,6 @@ class KillIT {
 
     @Test
     @Order(2)
-    @Tag("extended")
     void theCoordinatorIsKilledAndTheStepGoesOnWithoutIt() throws IOException, InterruptedException {
         upgradeKilling("1.2", PHASES, Points.BEGIN, (executor, phase) -> {
             scene.rota().killCoordinator();
@@ -75,7 +74,6 @@ class KillIT {
 
     @Test
     @Order(3)
-    @Tag("extended")
     void bothAreKilledAfterAnEffect() throws IOException, InterruptedException {
         upgradeKilling("2.0", EFFECTS, Points.END, (executor, phase) -> {
             scene.rota().killAgent(executor);

@@ -27,7 +27,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Modules are loaded again on running nodes: no process is restarted, and no node keeps a file it does not run, whatever is killed. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
-@Tag("e2e")
+@Tag("extended")
 class ReloadIT {
     private static final String MODULE = "Greeter";
     private static final int ENDED_BADLY = 6;
@@ -125,35 +125,30 @@ class ReloadIT {
 
     @Test
     @Order(4)
-    @Tag("extended")
     void anAgentThatIsKilledBetweenInstallAndReloadGoesOn() throws IOException, InterruptedException {
         killed("howdy", "install", this::restartAgent);
     }
 
     @Test
     @Order(5)
-    @Tag("extended")
     void anAgentThatIsKilledBetweenReloadAndProofGoesOn() throws IOException, InterruptedException {
         killed("salut", "reload", this::restartAgent);
     }
 
     @Test
     @Order(6)
-    @Tag("extended")
     void aCoordinatorThatIsKilledBetweenInstallAndReloadGoesOn() throws IOException, InterruptedException {
         killed("hallo", "install", executor -> restartCoordinator());
     }
 
     @Test
     @Order(7)
-    @Tag("extended")
     void aCoordinatorThatIsKilledBetweenReloadAndProofGoesOn() throws IOException, InterruptedException {
         killed("salve", "reload", executor -> restartCoordinator());
     }
 
     @Test
     @Order(8)
-    @Tag("extended")
     void aReloadThatWasAbortedHalfwayIsCompletedOnAllNodes() throws IOException, InterruptedException {
         String rollout = abortedHalfway("aloha");
         assertThat(scene.rota().rota("status").output()).contains("MODULES_DIFFER", MODULE);
@@ -171,7 +166,6 @@ class ReloadIT {
 
     @Test
     @Order(9)
-    @Tag("extended")
     void aReloadThatWasAbortedHalfwayIsTakenBackOnAllNodes() throws IOException, InterruptedException {
         String rollout = abortedHalfway("tschs");
         assertThat(scene.why()).contains("--rollback-of " + rollout);

@@ -100,39 +100,6 @@ class UpgradeIT {
 
     @Test
     @Order(4)
-    void aRolloutStartsWhenItsWindowOpens() throws IOException, InterruptedException {
-        Map<String, Integer> before = scene.counted();
-        addWindow(Instant.now().plus(Duration.ofDays(1)));
-        String plan = scene.rota()
-                .rota("restart", scene.cluster(), "--in-window", "night", "--stable", "0s", "--output", "json")
-                .orThrow("rota restart");
-        scene.begin(Json.text(Json.parse(plan), "id"));
-        await().atMost(Scene.LONG).until(scene::why, why -> why.contains("OUTSIDE_WINDOW"));
-        assertThat(scene.counted()).isEqualTo(before);
-
-        Instant opens = Instant.now().plusSeconds(4).truncatedTo(ChronoUnit.SECONDS);
-        addWindow(opens, "--replace");
-        JsonObject rollout = scene.awaitSucceeded();
-
-        assertThat(Json.list(rollout, "nodes").asList().stream()
-                        .flatMap(node -> Json.list(node.getAsJsonObject(), "steps").asList().stream())
-                        .map(JsonElement::getAsJsonObject)
-                        .filter(step -> Json.text(step, "phase").equals("drain"))
-                        .map(step -> Instant.parse(Json.text(step, "startedAt"))))
-                .hasSize(3)
-                .noneMatch(opens::isAfter);
-        scene.assertRuns("1.2");
-    }
-
-    private void addWindow(Instant opens, String... more) throws IOException, InterruptedException {
-        List<String> words = new ArrayList<>(List.of("windows", "add", "night", "--zone", "UTC", "--duration", "12h"));
-        words.add("--start=" + LocalDateTime.ofEpochSecond(opens.getEpochSecond(), 0, ZoneOffset.UTC));
-        words.addAll(List.of(more));
-        scene.rota().rota(words.toArray(String[]::new)).orThrow("rota windows add");
-    }
-
-    @Test
-    @Order(5)
     void notesDecideAndAPersonConfirmsWhatOnlyAPersonCanDo(@TempDir Path notes)
             throws IOException, InterruptedException {
         Files.writeString(notes.resolve("upgrade_to_2.0.md"), """
@@ -171,5 +138,38 @@ class UpgradeIT {
         scene.assertNobodyNoticed();
         scene.assertRuns("2.0");
         assertThat(Json.text(scene.rota().rollout(), "mode")).isEqualTo("soft");
+    }
+
+    @Test
+    @Order(5)
+    void aRolloutStartsWhenItsWindowOpens() throws IOException, InterruptedException {
+        Map<String, Integer> before = scene.counted();
+        addWindow(Instant.now().plus(Duration.ofDays(1)));
+        String plan = scene.rota()
+                .rota("restart", scene.cluster(), "--in-window", "night", "--stable", "0s", "--output", "json")
+                .orThrow("rota restart");
+        scene.begin(Json.text(Json.parse(plan), "id"));
+        await().atMost(Scene.LONG).until(scene::why, why -> why.contains("OUTSIDE_WINDOW"));
+        assertThat(scene.counted()).isEqualTo(before);
+
+        Instant opens = Instant.now().plusSeconds(4).truncatedTo(ChronoUnit.SECONDS);
+        addWindow(opens, "--replace");
+        JsonObject rollout = scene.awaitSucceeded();
+
+        assertThat(Json.list(rollout, "nodes").asList().stream()
+                        .flatMap(node -> Json.list(node.getAsJsonObject(), "steps").asList().stream())
+                        .map(JsonElement::getAsJsonObject)
+                        .filter(step -> Json.text(step, "phase").equals("drain"))
+                        .map(step -> Instant.parse(Json.text(step, "startedAt"))))
+                .hasSize(3)
+                .noneMatch(opens::isAfter);
+        assertThat(scene.counted()).isEqualTo(scene.oncePerNode(before));
+    }
+
+    private void addWindow(Instant opens, String... more) throws IOException, InterruptedException {
+        List<String> words = new ArrayList<>(List.of("windows", "add", "night", "--zone", "UTC", "--duration", "12h"));
+        words.add("--start=" + LocalDateTime.ofEpochSecond(opens.getEpochSecond(), 0, ZoneOffset.UTC));
+        words.addAll(List.of(more));
+        scene.rota().rota(words.toArray(String[]::new)).orThrow("rota windows add");
     }
 }
