@@ -68,7 +68,8 @@ final class LeaderDuties implements Proposer.Listener {
         // First, so that no step result starts a turn that the calendar no longer allows.
         admissions.read();
         replica.raiseFeatureLevel(members);
-proposer.after(proposer.runNow(this::declareConfiguration),
+        proposer.after(
+                proposer.runNow(this::declareConfiguration),
                 () -> {
                     admissions.read();
                     reconcileAll();
@@ -98,7 +99,7 @@ proposer.after(proposer.runNow(this::declareConfiguration),
         proposer.tip().flatMap(tip -> drift.look(tip, now)).ifPresent(this::recordDrift);
         silentAgents.look();
         periodicWork.run();
-replica.raiseFeatureLevel(members);
+        replica.raiseFeatureLevel(members);
     }
 
     private void recordDrift(Entry entry) {
@@ -124,7 +125,7 @@ replica.raiseFeatureLevel(members);
         });
     }
 
-    /** A hold or freeze must reach the rollouts before a step result can start the next node's turn. */
+    /** A changed window must reach the rollouts before a step result can start the next node's turn. */
     @Override
     public void transactionProposed() {
         admissions.read();

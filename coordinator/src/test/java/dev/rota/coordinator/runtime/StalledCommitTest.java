@@ -6,19 +6,25 @@ import static org.awaitility.Awaitility.await;
 
 import dev.rota.contract.Version;
 import dev.rota.coordinator.domain.Admission;
+import dev.rota.coordinator.domain.Binding;
 import dev.rota.coordinator.domain.Freeze;
 import dev.rota.coordinator.domain.Plan;
 import dev.rota.coordinator.domain.Release;
+import dev.rota.coordinator.domain.RolloutOptions;
 import dev.rota.coordinator.domain.Scope;
+import dev.rota.coordinator.domain.Window;
 import dev.rota.coordinator.fixture.PlanRequests;
+import dev.rota.coordinator.plan.PlanRequest;
 import dev.rota.coordinator.port.JournalFullException;
 import dev.rota.coordinator.port.NotLeaderException;
 import dev.rota.coordinator.rollout.Event;
 import dev.rota.wire.agent.v1.StepOutcome;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.LocalDateTime;
 import java.util.List;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ScheduledExecutorService;
@@ -32,6 +38,8 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** What a leader does while the journal has not yet decided an operator's write. */
 class StalledCommitTest {
+    private static final PlanRequest UPGRADE = PlanRequests.of("chat", "2.0").request();
+
     @TempDir
     Path directory;
 
@@ -91,7 +99,10 @@ class StalledCommitTest {
         assertThat(freeze("q1", "sale")).isNotDone();
 
         assertThat(coordinator.stateReader().get().calendar().freezes()).isEmpty();
-        assertThat(CompletableFuture.supplyAsync(coordinator.stateReader()::get, loop).join().calendar().freezes())
+        assertThat(CompletableFuture.supplyAsync(coordinator.stateReader()::get, loop)
+                        .join()
+                        .calendar()
+                        .freezes())
                 .isEmpty();
     }
 
@@ -168,22 +179,39 @@ class StalledCommitTest {
     }
 
     @Test
-    void aHoldReachesARolloutBeforeAnyLaterEvent() {
-        String id = runningRollout();
+    void aWindowThatIsMovedClosesBeforeAnyLaterEvent() {
+        coordinator.calendar().add("open", window(11), false).join();
+        String id =
+                runningRollout(UPGRADE.options().with(new Binding("daily", Binding.AtClose.FINISH, new TreeMap<>())));
         journal.slow();
-        var hold = coordinator.calendar().holdAll("hold", "incident", "ann");
+        var moved = coordinator.calendar().add("move", window(18), true);
         var later = coordinator.rollouts().control("pause", id, Event.Control.PAUSE, "ann");
         drain();
 
         commitAll();
 
-        assertThat(hold).isCompleted();
-        assertThat(later.join().admission().code()).isEqualTo(Admission.ALL_HELD);
+        assertThat(moved).isCompleted();
+        assertThat(later.join().admission().code()).isEqualTo(Admission.OUTSIDE_WINDOW);
+    }
+
+    @Test
+    void aHoldLastsUntilItsReleaseIsCommitted() {
+        String id = runningRollout(UPGRADE.options());
+        coordinator.calendar().holdAll("hold", "incident", "ann").join();
+        journal.slow();
+        var release = coordinator.calendar().releaseAll("release", "ann");
+        drain();
+        assertThat(journal.undecided()).as("no admission is proposed behind it").isEqualTo(1);
+
+        commitAll();
+
+        assertThat(release).isCompleted();
+        assertThat(coordinator.state().rollout(id).orElseThrow().admission()).isEqualTo(Admission.FREE);
     }
 
     @Test
     void aLeaderWithoutAMajorityDoesNotRejectOnItsOwnState() {
-        String id = runningRollout();
+        String id = runningRollout(UPGRADE.options());
         journal.barriersFail(Optional.of(new NotLeaderException("c2")));
 
         assertRefused(
@@ -192,10 +220,24 @@ class StalledCommitTest {
                 "NOT_LEADER");
     }
 
-    private String runningRollout() {
+    private static Window window(int hour) {
+        return new Window(
+                "daily",
+                "UTC",
+                LocalDateTime.of(2027, 3, 1, hour, 0),
+                "FREQ=DAILY",
+                List.of(),
+                List.of(),
+                Duration.ofHours(4),
+                Scope.ALL,
+                "ann",
+                Shop.NOON);
+    }
+
+    private String runningRollout(RolloutOptions options) {
         shop.stepsEnd("stage", StepOutcome.STEP_OUTCOME_UNSPECIFIED);
         Plan plan = shop.operations()
-                .plan("plan", PlanRequests.of("chat", "2.0").request(), "ann")
+                .plan("plan", new PlanRequest("chat", UPGRADE.operation(), options, false), "ann")
                 .join();
         String id =
                 coordinator.rollouts().apply("apply", plan.id(), "ann").join().id();
