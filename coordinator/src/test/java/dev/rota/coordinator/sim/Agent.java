@@ -64,7 +64,6 @@ final class Agent {
     private final StepHistory.Builder history = StepHistory.newBuilder();
     private long highestTerm;
     private boolean up = true;
-    private int life = 1;
 
     Agent(String node, World world) {
         this.node = node;
@@ -86,11 +85,6 @@ final class Agent {
 
     boolean up() {
         return up;
-    }
-
-    /** Of which of its processes, one after the other, it is. */
-    int life() {
-        return life;
     }
 
     Hello hello() {
@@ -339,7 +333,6 @@ final class Agent {
     private void restart() {
         world.trace(() -> node + " agent restarts");
         up = true;
-        life++;
         new ArrayList<>(jobs.values()).forEach(this::resume);
         link.connect();
     }

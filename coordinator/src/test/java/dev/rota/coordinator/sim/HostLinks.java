@@ -101,14 +101,11 @@ final class HostLinks implements AgentLinks {
             world.nemesis().beforeOrder(host, node, message.getRunStep());
         }
         if (host.frozen()) {
-            // The agent may have turned to another coordinator when this comes; it comes all the same. Only a process
-            // that
-            // was started since, and has heard of no other leader, is out of reach: it could not tell it from a good
-            // one.
-            int life = c.agent.life();
+            // A stream that the agent has closed delivers nothing. To exercise fencing, the message still reaches
+            // an agent that knows a newer term; any other agent could not tell it from a valid one.
             long term = message.getRunStep().getTerm();
             host.unsent(() -> world.schedule().in(world.schedule().random(2_000), () -> {
-                if (c.agent.life() == life || c.agent.highestTerm() > term) {
+                if (!c.broken() || c.agent.highestTerm() > term) {
                     c.agent.receive(message);
                 }
             }));

@@ -18,6 +18,8 @@ import dev.rota.coordinator.rollout.Entry;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
 
@@ -31,8 +33,16 @@ record Scenario(String name, Plan plan, Inventory inventory, Recipes recipes, Li
     private static final String RESTORE =
             "rollback:\n  restore:\n    within: 20s\n    do: [{restore: {from: \"${backup.dir}/d.tar.gz\", to: \"${root}/data\"}}]\n";
 
+    // Loading recipes and planning take longer than a run, and their results are immutable.
+    private static final Map<String, Recipes> RECIPES_BY_DIGEST = new ConcurrentHashMap<>();
+    private static final Map<Integer, List<Scenario>> BY_NODES = new ConcurrentHashMap<>();
+
     /** Every kind of layout, for this many nodes. */
     static List<Scenario> all(int nodes) {
+        return BY_NODES.computeIfAbsent(nodes, n -> List.copyOf(layouts(n)));
+    }
+
+    private static List<Scenario> layouts(int nodes) {
         String[] names = IntStream.rangeClosed(1, nodes).mapToObj(i -> "n" + i).toArray(String[]::new);
         List<Scenario> all = new ArrayList<>();
         all.add(of("soft", Situation.of("shop", "23.01", "23.04", names)));
@@ -136,8 +146,9 @@ record Scenario(String name, Plan plan, Inventory inventory, Recipes recipes, Li
     /** A cluster and a plan that was made for it otherwise. */
     static Scenario of(String name, Plan plan, Situation situation) {
         Inventory inventory = situation.inventory();
+        Recipes recipes = RECIPES_BY_DIGEST.computeIfAbsent(plan.recipeDigest(), digest -> situation.recipes());
         return new Scenario(
-                name + "-" + plan.members().size(), plan, inventory, situation.recipes(), history(plan, inventory));
+                name + "-" + plan.members().size(), plan, inventory, recipes, history(plan, inventory));
     }
 
     private static Scenario of(String name, Situation situation) {
