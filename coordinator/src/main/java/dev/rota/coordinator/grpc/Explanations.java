@@ -14,6 +14,7 @@ import dev.rota.coordinator.runtime.Forecasts;
 import dev.rota.coordinator.runtime.Hindrances;
 import dev.rota.coordinator.runtime.ModuleWatch;
 import dev.rota.coordinator.runtime.Refusal;
+import dev.rota.coordinator.runtime.RestoreCheck;
 import dev.rota.coordinator.runtime.StateReader;
 import dev.rota.coordinator.script.Run;
 import dev.rota.coordinator.window.Forecast;
@@ -102,7 +103,8 @@ final class Explanations {
     }
 
     private Why why(RolloutState s) {
-        return Why.explain(s, state.get().calendar(), n -> agents.node(n).connected(), clock.now());
+        Why why = Why.explain(s, state.get().calendar(), n -> agents.node(n).connected(), clock.now());
+        return RestoreCheck.explain(why, s, agents::node);
     }
 
     private Explanation planned(String subject, Refusal noRollout) throws Refusal {

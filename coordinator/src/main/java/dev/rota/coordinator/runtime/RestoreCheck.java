@@ -7,6 +7,7 @@ import dev.rota.coordinator.domain.StepKey;
 import dev.rota.coordinator.domain.StepReport;
 import dev.rota.coordinator.rollout.RolloutState;
 import dev.rota.coordinator.rollout.StepRecord;
+import dev.rota.coordinator.rollout.Why;
 import dev.rota.wire.agent.v1.AcceptedStep;
 import dev.rota.wire.agent.v1.StepHistory;
 import java.util.List;
@@ -14,6 +15,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Function;
+import java.util.stream.Stream;
 
 /**
  * Detects that the agents have run steps which an active rollout does not know, as happens when the journal is restored from a backup.
@@ -30,6 +32,15 @@ public final class RestoreCheck {
     /** Why the rollout cannot continue and what to do instead; empty if it has ended or no agent is known to be ahead of it. */
     public static Optional<String> conflict(RolloutState rollout, Function<String, LiveNode> nodes) {
         return rollout.status().ended() ? Optional.empty() : evidence(rollout, nodes).map(e -> message(rollout, e));
+    }
+
+    /** Puts the conflict, if there is one, first in an explanation, and leaves abort as the only answer. */
+    public static Why explain(Why why, RolloutState rollout, Function<String, LiveNode> nodes) {
+        return conflict(rollout, nodes)
+                .map(conflict -> new Why(why.code(), why.state(), why.waitingFor(), why.since(), why.node(), why.phase(),
+                        Stream.concat(Stream.of(conflict).filter(c -> !why.waitingFor().contains(c)), why.evidence().stream()).toList(),
+                        why.answers().stream().filter(a -> a.name().equals("abort")).toList()))
+                .orElse(why);
     }
 
     /** What shows that the rollout is outdated, if anything does. */

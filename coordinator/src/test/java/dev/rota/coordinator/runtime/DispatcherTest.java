@@ -6,6 +6,7 @@ import dev.rota.contract.Phase;
 import dev.rota.coordinator.codec.StepCodec;
 import dev.rota.coordinator.codec.Times;
 import dev.rota.coordinator.domain.StepKey;
+import dev.rota.coordinator.domain.StepReport;
 import dev.rota.coordinator.fixture.Drive;
 import dev.rota.coordinator.fixture.Situation;
 import dev.rota.coordinator.port.AgentLinks;
@@ -13,6 +14,7 @@ import dev.rota.coordinator.port.Clock;
 import dev.rota.coordinator.port.ClusterChecks;
 import dev.rota.coordinator.port.OutsideWatch;
 import dev.rota.coordinator.rollout.Event;
+import dev.rota.coordinator.rollout.Why;
 import dev.rota.wire.agent.v1.AcceptedStep;
 import dev.rota.wire.agent.v1.CoordinatorMessage;
 import dev.rota.wire.agent.v1.Hello;
@@ -186,6 +188,17 @@ class DispatcherTest {
             assertThat(proposed).hasSize(2).allMatch(e -> e instanceof Event.StepReported r && r.report().message().contains("rota rollouts abort r1"));
         }
         assertThat(terms).isEmpty();
+    }
+
+    @Test
+    void aHoldFromABackupIsExplainedByTheConflict() {
+        drive.answer("n1", StepReport.Outcome.REFUSED);
+        Why held = Why.explain(drive.rollout(), node -> true, drive.now());
+        assertThat(RestoreCheck.explain(held, drive.rollout(), nodes::of)).isEqualTo(held);
+        connect("n2", ran(Drive.ID, Phase.STOP, "", 0));
+        Why why = RestoreCheck.explain(held, drive.rollout(), nodes::of);
+        assertThat(why.evidence().get(0)).contains("the agent of n2 has run r1/n2.stop.1");
+        assertThat(why.answers()).extracting(Why.Answer::name).containsExactly("abort");
     }
 
     @Test
