@@ -6,17 +6,25 @@ import dev.rota.contract.Phase;
 import dev.rota.demo.standin.MariaDb;
 import dev.rota.demo.standin.Postgres;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Base64;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Dumps of real databases: taken by the recipes' own commands, and put back by them after an upgrade has changed everything. */
+@Tag("e2e")
 class DatabasesIT {
     private static final String CONTENT = """
             create table oc_files (id %s, name text);
@@ -33,6 +41,9 @@ class DatabasesIT {
 
     private RecipeCommands commands;
 
+    /** Restores always use the current recipes. */
+    private boolean dumpsByFirstRelease;
+
     @BeforeEach
     void prepare() throws IOException, InterruptedException {
         directory = directory.toRealPath();
@@ -41,27 +52,39 @@ class DatabasesIT {
     }
 
     @Test
-    void nextcloudOnPostgres() throws IOException, InterruptedException {
+    void postgres() throws IOException, InterruptedException {
         Postgres postgres = new Postgres(commands.site(), commands.tools(), directory.resolve("postgres"));
         postgres.start();
         try {
-            commands.program("psql", postgres.command("psql"));
-            commands.program("pg_dump", postgres.command("pg_dump"));
+            for (String program : List.of("psql", "pg_dump", "pg_restore")) {
+                commands.program(program, postgres.command(program));
+            }
             postgres.sql("postgres", "create database cloud");
-            postgres.sql("cloud", CONTENT.formatted("serial primary key"));
+            postgres.sql("cloud", CONTENT.formatted("serial primary key") + """
+                    create type kind as enum ('open');
+                    create table systems (kind kind);
+                    create view names as select name from oc_files;
+                    """);
             String address = "127.0.0.1:" + postgres.port() + ":cloud:" + Postgres.USER;
             Path secret = commands.write("nextcloud/config/rota-dump.secret", address + ":" + Postgres.PASSWORD + "\n");
             run(List.of("chmod", "600", secret.toString()));
+            String name = "host=127.0.0.1 port=%d user=%s dbname=cloud".formatted(postgres.port(), Postgres.USER);
             String before = dump(postgres);
-            backUpAndRestore(
-                    Map.of(
-                            "database",
-                            "pgsql",
-                            "database_name",
-                            "host=127.0.0.1 port=%d user=%s dbname=cloud".formatted(postgres.port(), Postgres.USER)),
-                    () -> postgres.sql("cloud", UPGRADE));
-            postgres.sql("cloud", "drop table rota_restore");
-            assertThat(dump(postgres)).isEqualTo(before).contains("Käse");
+            Change upgrade = () -> postgres.sql("cloud", UPGRADE);
+            for (boolean released : List.of(false, true)) {
+                dumpsByFirstRelease = released;
+                backUpAndRestore(Map.of("database", "pgsql", "database_name", name), upgrade);
+                postgres.sql("cloud", "drop table rota_restore");
+                assertThat(dump(postgres)).as("Nextcloud, released: %s", released).isEqualTo(before).contains("Käse");
+
+                Change restore = mattermost("postgres", name, secret, upgrade);
+                postgres.sql("cloud", "create table after_the_first_node (id int)");
+                restore.make();
+                postgres.sql("cloud", "drop table after_the_first_node; comment on table systems is null");
+                assertThat(dump(postgres)).as("Mattermost, released: %s", released).isEqualTo(before);
+            }
+            ejabberd("postgresql", upgrade, "cloud", "127.0.0.1", String.valueOf(postgres.port()), Postgres.USER, Postgres.PASSWORD);
+            assertThat(dump(postgres)).as("ejabberd").isEqualTo(before);
             assertThat(postgres.sql("cloud", "insert into oc_files (name) values ('next') returning id"))
                     .startsWith("4");
         } finally {
@@ -70,32 +93,59 @@ class DatabasesIT {
     }
 
     @Test
-    void nextcloudOnMariaDb() throws IOException, InterruptedException {
+    void mariaDb() throws IOException, InterruptedException {
         MariaDb server = new MariaDb(commands.site(), commands.tools(), directory.resolve("mariadb"));
         server.start();
         try {
             for (String program : List.of("mysql", "mysqldump")) {
                 commands.program(program, commands.tools().command(program));
             }
-            server.sql("mysql", "create database cloud");
-            server.sql("cloud", CONTENT.formatted("serial primary key"));
-            String before = server.dump(List.of("cloud"));
-            backUpAndRestore(
-                    Map.of(
-                            "database_name",
-                            "cloud",
-                            "database_password",
-                            server.options().toString()),
-                    () -> server.sql("cloud", UPGRADE));
-            server.sql("cloud", "drop table rota_restore");
-            assertThat(server.dump(List.of("cloud"))).isEqualTo(before).contains("Käse");
+            List<String> both = List.of("cloud", "hub");
+            for (String name : both) {
+                server.sql("mysql", "create database " + name);
+                server.sql(name, CONTENT.formatted("serial primary key"));
+            }
+            String before = server.dump(both);
+            Change upgrade = () -> server.sql("cloud", UPGRADE);
+            for (boolean released : List.of(false, true)) {
+                dumpsByFirstRelease = released;
+                backUpAndRestore(Map.of("database_name", "cloud", "database_password", server.options().toString()), upgrade);
+                server.sql("cloud", "drop table rota_restore");
+                assertThat(server.dump(both)).as("Nextcloud, released: %s", released).isEqualTo(before).contains("Käse");
+
+                Change restore = mattermost("mysql", "cloud", server.options(), upgrade);
+                assertThat(server.dump(both)).as("Mattermost, released: %s", released).isEqualTo(before);
+                server.sql("mysql", "drop database cloud");
+                restore.make();
+
+                seafile(server.options(), () -> {
+                    upgrade.make();
+                    server.sql("hub", UPGRADE);
+                });
+                server.sql("cloud", "drop table rota_restore");
+                assertThat(server.dump(both)).as("Seafile, released: %s", released).isEqualTo(before);
+            }
+            String socket = server.sql("mysql", "select @@socket").strip();
+            ejabberd("mysql", upgrade, "cloud", "unix:" + socket, "0", MariaDb.USER, MariaDb.PASSWORD);
+            assertThat(server.dump(both)).as("ejabberd").isEqualTo(before);
         } finally {
             server.stop();
         }
     }
 
     @Test
-    void nextcloudOnSqlite() throws IOException, InterruptedException {
+    void ejabberdOnSqlite() throws IOException, InterruptedException {
+        Path file = directory.resolve("it's chat.db");
+        sqlite(file, CONTENT.formatted("integer primary key"));
+        String before = sqlite(file, ".dump");
+        ejabberd("sqlite", () -> sqlite(file, UPGRADE), file.toString(), "", "", "", "");
+        assertThat(sqlite(file, ".dump")).isEqualTo(before).contains("Käse");
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void nextcloudOnSqlite(boolean released) throws IOException, InterruptedException {
+        dumpsByFirstRelease = released;
         Path file = Files.createDirectories(directory.resolve("nextcloud/data")).resolve("owncloud.db");
         sqlite(file, CONTENT.formatted("integer primary key"));
         String before = sqlite(file, ".dump");
@@ -117,8 +167,10 @@ class DatabasesIT {
         assertThat(directory.resolve("database.sql")).doesNotExist();
     }
 
-    @Test
-    void seafileOnSqlite() throws IOException, InterruptedException {
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void seafileOnSqlite(boolean released) throws IOException, InterruptedException {
+        dumpsByFirstRelease = released;
         Path top = directory.resolve("seafile");
         List<Path> files = List.of(
                 top.resolve("seahub.db"),
@@ -154,6 +206,52 @@ class DatabasesIT {
         void make() throws IOException, InterruptedException;
     }
 
+    /** Dumps, upgrades and restores; returns the restore, to repeat it as another node would. */
+    private Change mattermost(String kind, String name, Path secret, Change upgrade) throws IOException, InterruptedException {
+        Path root = Files.createTempDirectory(directory, "mattermost");
+        Map<String, String> values =
+                Map.of("root", root.toString(), "database", kind, "database_name", name, "database_password", secret.toString());
+        carryOut("mattermost", false, "dump the database", values);
+        unpackDump(Path.of(root + ".rota"));
+        upgrade.make();
+        Change restore = () -> carryOut("mattermost", true, "put the database back, once for all nodes", values);
+        restore.make();
+        return restore;
+    }
+
+    private void seafile(Path options, Change upgrade) throws IOException, InterruptedException {
+        Path top = Files.createTempDirectory(directory, "seafile");
+        Map<String, String> values = Map.of("top", top.toString(), "databases", "cloud hub", "dump_options", options.toString());
+        carryOut("seafile", false, "dump the databases", values);
+        unpackDump(top.resolve("rota"));
+        upgrade.make();
+        carryOut("seafile", true, "put databases, configuration and libraries back, what is shared only once", values);
+    }
+
+    private static void unpackDump(Path work) throws IOException {
+        Files.move(work.resolve("dump"), Files.createDirectory(work.resolve("restored")).resolve("dump"));
+    }
+
+    /** For a stopped node, whose saved settings are database, server, port, user and password. */
+    private void ejabberd(String type, Change upgrade, String... settings) throws IOException, InterruptedException {
+        String fields = Stream.concat(Stream.of(settings), Stream.of("off", "", ""))
+                .map(field -> Base64.getEncoder().encodeToString(field.getBytes(StandardCharsets.UTF_8)))
+                .collect(Collectors.joining(":"));
+        commands.write("state/sql-connections", type + "-0123456789abcdef:" + fields + "\n");
+        ejabberdDatabase("check");
+        ejabberdDatabase("dump dumps yes");
+        upgrade.make();
+        ejabberdDatabase("restore dumps");
+    }
+
+    private void ejabberdDatabase(String arguments) throws IOException, InterruptedException {
+        Path scripts = commands.site().repository().resolve("proto/src/main/resources/dev/rota/recipes/ejabberd");
+        run(List.of("sh", "-c", """
+                export ROTA_COMMON="$0/common.sh" ROTA_DATABASE_LIB="$0/../lib/database.sh" ROTA_DATABASE_ERL="$0/database.erl"
+                ROTA_STATE=$PWD/state ROTA_USER= ROTA_NODE=stopped@localhost sh "$0/database.sh" $1
+                """, scripts.toString(), arguments));
+    }
+
     private void backUpAndRestore(Map<String, String> database, Change upgrade)
             throws IOException, InterruptedException {
         Path root = directory.resolve("nextcloud");
@@ -175,10 +273,10 @@ class DatabasesIT {
         // A node that has failed in the middle of it is not waited for.
         Path dump = restored.resolve("rota-dump/database.sql");
         String whole = Files.readString(dump);
-        Files.writeString(dump, "nonsense;");
-        assertThat(commands.carryOut("nextcloud", Phase.RESTORE, true, back, values)
-                        .exit())
-                .isOne();
+        for (String damaged : List.of(whole.substring(0, whole.length() / 2), "nonsense;\n" + whole)) {
+            Files.writeString(dump, damaged);
+            assertThat(commands.carryOut("nextcloud", Phase.RESTORE, true, back, values).exit()).isOne();
+        }
         Files.writeString(dump, whole);
         values.put("node.name", "n2");
         carryOut("nextcloud", true, back, values);
@@ -187,8 +285,9 @@ class DatabasesIT {
 
     private void carryOut(String recipe, boolean back, String title, Map<String, String> values)
             throws IOException, InterruptedException {
-        commands.carryOut(recipe, back ? Phase.RESTORE : Phase.BACKUP, back, title, values)
-                .orThrow(title);
+        commands.useReleased(dumpsByFirstRelease && !back);
+        commands.carryOut(recipe, back ? Phase.RESTORE : Phase.BACKUP, back, title, values).orThrow(title);
+        commands.useReleased(false);
     }
 
     private String sqlite(Path file, String statements) throws IOException, InterruptedException {

@@ -47,8 +47,8 @@ class PuttingBackIT {
         assumeTrue(
                 commands.run(List.of("unshare", "--mount", "true")).exit() == 0,
                 "it takes root to mount, and to be somebody else");
-        commands.program("sqlite3", List.of("true"));
-        commands.write("rota/restored/rota-dump/database.sql", "select 1;");
+        commands.program("sqlite3", List.of("sh", "-c", "for file; do :; done; cat >$file", "sh"));
+        commands.write("rota/restored/rota-dump/database.sql", "CREATE TABLE t (n);\nCOMMIT;\n");
         commands.write("rota/restored/files/storage/letter", "saved");
         commands.write("files/storage/letter", "changed");
         commands.write("files/later/letter", "added");
@@ -74,6 +74,8 @@ class PuttingBackIT {
                 directory + "/files",
                 "database",
                 "sqlite",
+                "database_name",
+                directory + "/cloud.db",
                 "databases",
                 "");
         String asNobody =

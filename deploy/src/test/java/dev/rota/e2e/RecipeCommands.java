@@ -34,6 +34,7 @@ final class RecipeCommands {
     private final Processes processes;
     private final Site site;
     private final Tools tools;
+    private boolean released;
 
     /** In that directory; ends the test as skipped where the programs cannot be had. */
     RecipeCommands(Path directory) throws IOException, InterruptedException {
@@ -58,6 +59,11 @@ final class RecipeCommands {
         return tools;
     }
 
+    /** Chooses between the recipes of the first release and the current ones. */
+    void useReleased(boolean first) {
+        released = first;
+    }
+
     /** Has the commands find a program by that name. */
     void program(String name, List<String> command) throws IOException {
         Tools.program(bin, name, command);
@@ -72,7 +78,8 @@ final class RecipeCommands {
     /** The words of that command, which may be one of a reload. */
     List<String> command(String recipe, Phase phase, boolean back, String title, Map<String, String> given)
             throws IOException {
-        Recipe loaded = BUILT_IN.find(recipe).orElseThrow();
+        List<Recipe> revisions = BUILT_IN.revisions(recipe);
+        Recipe loaded = revisions.get(released ? revisions.size() - 1 : 0);
         Map<String, String> values = new TreeMap<>(given);
         Map.of("hop.id", "r-1.1.back", "node.name", "n1").forEach(values::putIfAbsent);
         for (Recipe.Parameter parameter : loaded.parameters().values()) {
@@ -96,6 +103,7 @@ final class RecipeCommands {
             values.replaceAll((name, text) -> Template.expand(text, values));
         }
         List<String> command = new ArrayList<>(List.of("env")); // finds programs on the PATH given here
+        loaded.environment().forEach((name, text) -> command.add(name + "=" + Template.expand(text, values)));
         work.command().forEach(word -> command.add(Template.expand(word, values)));
         return command;
     }

@@ -185,24 +185,11 @@ rollback:
       - title: put the volumes of the containers back
         run: [sh, "${script.volumes}", restore, "${snapshot}", "${saved}/restored/volumes", "${saved}/volumes-are-back.${hop.id}"]
       - title: put the projects back
-        run: [sh, -c, 'rm -rf "$0/projects.rota" && cp -a "$1/projects" "$0/projects.rota" && rm -rf "$0/projects" && mv "$0/projects.rota" "$0/projects"', "${root}", "${saved}/restored"]
+        run: [sh, -c, '[ -n "$0" ] && rm -rf "$0/projects.rota" && cp -a "$1/projects" "$0/projects.rota" && rm -rf "$0/projects" && mv "$0/projects.rota" "$0/projects"', "${root}", "${saved}/restored"]
       - title: write the settings of the services
         run: ["${root}/ac-self-hosted.sh", -n, "${project}", export]
         dir: "${root}"
         within: 10m
       - remove: {paths: ["${saved}/restored", "${saved}/volumes-are-back.${hop.id}"]}
 scripts:
-  volumes: |
-    # The volumes of the containers, where there is a program for them: sh volumes take|restore PROGRAM DIRECTORY DONE-BY-HAND
-    verb=$1 program=$2 directory=$3 by_hand=$4
-
-    if [ "$verb" = take ]; then
-      umask 077
-      rm -rf "$directory" && mkdir -p "$directory" || exit 1
-      [ -z "$program" ] || exec "$program" take "$directory"
-    elif [ -n "$program" ]; then
-      exec "$program" restore "$directory"
-    elif [ ! -e "$by_hand" ]; then
-      echo "error: the volumes are not in this backup: put your snapshot of them back, run 'touch $by_hand', and retry"
-      exit 1
-    fi
+  volumes: {file: appcircle/volumes.sh}

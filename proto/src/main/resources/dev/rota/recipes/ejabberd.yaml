@@ -99,6 +99,7 @@ environment:
   ROTA_INSTALLER: "${script.installer}"
   ROTA_BACKUP_ERL: "${script.backup-erl}"
   ROTA_DATABASE: "${script.database}"
+  ROTA_DATABASE_LIB: "${script.database-lib}"
   ROTA_DATABASE_ERL: "${script.database-erl}"
   ROTA_MODULES_ERL: "${script.modules-erl}"
 discover: {run: [sh, "${script.discover}"], each: '^(?<name>\w+)=(?<value>.*)$'}
@@ -380,6 +381,7 @@ scripts:
   backup: {file: ejabberd/backup.sh}
   backup-erl: {file: ejabberd/backup.erl}
   database: {file: ejabberd/database.sh}
+  database-lib: {file: lib/database.sh}
   database-erl: {file: ejabberd/database.erl}
   modules: {file: ejabberd/modules.sh}
   modules-erl: {file: ejabberd/modules.erl}

@@ -77,6 +77,8 @@ parameters:
   reloads: {default: "${root}.rota/reloads", about: Where the bundles of plugins are kept that a reload replaces.}
 member: "${node.name}"
 members: none
+environment:
+  ROTA_DATABASE_LIB: "${script.database-lib}"
 health:
   - {http: {get: "${url}/api/v4/system/ping", expect: ['"status": ?"OK"']}}
 installed: "${root}"
@@ -101,22 +103,7 @@ phases:
         until: [{backup_fits: ["${root}/config", "${root}/plugins", "${data}"]}]
         within: 1s
       - title: the archive is of that release and of the right edition
-        run:
-          - sh
-          - -c
-          - |
-            case "$1" in
-              [0-5].*|6.[0-4]|6.[0-4].*)
-                # The program would connect to the database, and might migrate it.
-                enterprise=false
-                if [ -e "$0/ENTERPRISE-EDITION-LICENSE.txt" ]; then enterprise=true; fi
-                printf 'Version: %s\nBuild Enterprise Ready: %s\n(the program was not asked)\n' "$1" $enterprise
-                exit 0
-                ;;
-            esac
-            cd "$0" && exec bin/mattermost version
-          - "${releases}/${release.version}/mattermost"
-          - "${release.version}"
+        run: [sh, "${script.edition}", "${releases}/${release.version}/mattermost", "${release.version}"]
         expect: ['^Version: v?${release.version}$', '^Build Enterprise Ready: ${enterprise}']
         unless: [{run: [test, "${release.previous}", "=", "${release.version}"]}]
       - title: the new program can be allowed to use its low port
@@ -140,7 +127,7 @@ phases:
         reject: ['Type=notify\s(?s:.*)TimeoutStartUSec=\d+(ms|s|min)\b', 'TimeoutStartUSec=\d+(ms|s|min)\b(?s:.*)Type=notify']
         unless: [{run: [test, "${release.previous}", "=", "${release.version}"]}]
       - title: the database can be dumped, which may be needed when no node runs
-        run: [sh, "${script.database}", check, "${database}", "${database_name}", "${database_password}", "", "${release.version}"]
+        run: [sh, "${script.database}", check, "${database}", "${database_name}", "${database_password}", "${release.version}"]
       - title: the database and its files are reachable as they should be
         http: {get: "${url}/api/v4/system/ping?get_server_status=true", expect: ['"status": ?"OK"']}
       - title: the token may ask for the state of the cluster
@@ -254,7 +241,7 @@ rollback:
       - title: put configuration, plugins and files back
         run: [sh, "${script.files}", "${root}.rota/restored", "${root}", "${data}", "${database_password}"]
       - title: put the database back, once for all nodes
-        run: [sh, "${script.database}", restore, "${database}", "${database_name}", "${database_password}", "${root}.rota/restored/dump", "${hop.id}", "${script.replace}"]
+        run: [sh, "${script.database}", restore, "${database}", "${database_name}", "${database_password}", "${root}.rota/restored/dump", "${hop.id}", "${script.claim}"]
       - remove: {paths: ["${root}.rota/restored"]}
 # Plugins are offered as the bundles (tar.gz) that their makers publish. A cluster hands a bundle on to all its nodes by itself, so there the
 # first node's turn changes all of them, and the turns of the others prove it.
@@ -320,217 +307,10 @@ modules:
           run: [sh, "${script.plugins}", prove, "${url}", "${root}", "${reloads}/${rollout.id}", "${module.names}", "${reloads}/${rollout.id}/bundles.tar.gz"]
           env: {TOKEN: "${token}"}
 scripts:
-  install: |
-    # Puts a release in the place of another one: sh install ROOT RELEASES OLD NEW EXTRA USER PRIVILEGED-PORT
-    root=$1 releases=$2 old=$3 new=$4 stays=" config data logs plugins client $5 " user=$6 port=$7
-    kept=$root.rota/kept
-
-    fail() { echo "error: $*"; exit 1; }
-    # Everything that belongs to the release.
-    each() {
-      for entry in * .[!.]* client/* client/.[!.]*; do
-        case "$stays" in *" $entry "*) continue ;; esac
-        # What neither of the two releases has was added by somebody.
-        case "$entry" in
-          client/* | .rota-artifact) ;;
-          *) [ -e "$releases/$old/mattermost/$entry" ] || [ -e "$from/mattermost/$entry" ] || continue ;;
-        esac
-        if [ "$entry" != client/plugins ] && { [ -e "$entry" ] || [ -L "$entry" ]; }; then "$@" "$entry" || exit 1; fi
-      done
-    }
-    # What is there whole has its name; a copy that broke off has not. Links need no room, but work only on one file system.
-    keep() {
-      [ ! -e "$kept/$old/mattermost/$1" ] || return 0
-      mkdir -p "$kept/$old/mattermost/client" && rm -rf "$kept/part" || return 1
-      cp -al "./$1" "$kept/part" 2>/dev/null || { rm -rf "$kept/part" && cp -a "./$1" "$kept/part"; } || return 1
-      mv "$kept/part" "$kept/$old/mattermost/$1"
-    }
-
-    cd "$root" || exit 1
-    # The file that may listen on a low port is about to go, and a try that was killed must not forget it.
-    low=$root.rota/low-port
-    if [ "$port" = yes ] || { [ "$(id -u)" = 0 ] && getcap bin/mattermost bin/platform 2>/dev/null | grep -q cap_net_bind_service; }; then
-      mkdir -p "$root.rota" && touch "$low" || exit 1
-    fi
-    from=$releases/$new
-    [ -d "$from/mattermost" ] || from=$kept/$new
-    [ -d "$from/mattermost" ] || fail "there is no $new in $releases"
-    # What was installed by hand is nowhere else, and a node may have to go back to it.
-    if [ ! -d "$releases/$old" ] && [ ! -e "$kept/$old/complete" ]; then
-      each keep
-      touch "$kept/$old/complete" || exit 1
-    fi
-    # If it was kept only in part, all of it is still here.
-    if [ "$from" != "$kept/$new" ] || [ -e "$from/complete" ]; then each rm -rf; fi
-    own() { [ "$(id -u)" != 0 ] || chown "$@"; }
-    mkdir -p client && own "$user:" client || exit 1
-    for file in "$from"/mattermost/* "$from"/mattermost/.[!.]* "$from"/mattermost/client/*; do
-      entry=${file#"$from/mattermost/"}
-      # Not what stays: uploaded files may be many, and on a server that lets nobody change their owner.
-      if [ -e "$file" ] && [ ! -e "$entry" ]; then cp -a "$file" "$entry" && own -R "$user:" "$entry" || exit 1; fi
-    done
-    # Before 5.0 it was called platform.
-    program=bin/mattermost
-    [ -e $program ] || program=bin/platform
-    if [ -e "$low" ]; then setcap cap_net_bind_service=+ep $program && rm "$low" || exit 1; fi
-    # Which artifact it came from, where that is known.
-    if [ -e "$from/.rota-artifact" ]; then cp "$from/.rota-artifact" . || exit 1; fi
-  files: |
-    # Puts what a backup holds back: sh files BACKUP ROOT DATA SECRET
-    backup=$1 root=$2 data=$3 secret=$4
-
-    # The password that is right now may be newer than the backup.
-    kept=$backup/$(basename "$(dirname "$secret")")
-    if [ -s "$secret" ] && [ -d "$kept" ]; then cp -p "$secret" "$kept/" || exit 1; fi
-    for part in config plugins; do
-      mkdir -p "$root/$part" && find "$root/$part/" -mindepth 1 -delete && cp -a "$backup/$part/." "$root/$part/" || exit 1
-    done
-    # Uploaded files never change, so those that came later can stay: the database does not know them any more.
-    name=$(basename "$data")
-    case $name in
-      config | plugins) ;;
-      *) mkdir -p "$data" && cp -a "$backup/$name/." "$data/" && sync -f "$data" ;;
-    esac && sync -f "$root"
-  database: |
-    # The database of all nodes: sh database check postgres|mysql NAME PASSWORD-FILE "" RELEASE
-    #                            sh database dump|restore postgres|mysql NAME PASSWORD-FILE DIRECTORY [MARK REPLACE]
-    command=$1 kind=$2 name=$3 directory=$5 mark=$6 replace=$7
-    export PGPASSFILE="$4" PGAPPNAME=rota
-    umask 077
-
-    fail() { echo "error: $*"; exit 1; }
-    case $command-$kind in
-      check-mysql)
-        case $6 in
-          [0-9].* | 10.*) ;;
-          *) fail "Mattermost $6 does not run with MySQL: move the database to PostgreSQL first" ;;
-        esac
-        mysqldump --defaults-extra-file="$4" --loose-set-gtid-purged=OFF --single-transaction --no-data "$name" >/dev/null || fail "the database cannot be dumped"
-        ;;
-      check-*) pg_dump --schema-only --no-password --dbname="$name" >/dev/null || fail "the database cannot be dumped" ;;
-      dump-*)
-        mkdir -p "$directory" && cd "$directory" || exit 1
-        case $kind in
-          mysql) mysqldump --defaults-extra-file="$4" --loose-set-gtid-purged=OFF --single-transaction --quick --default-character-set=utf8mb4 --comments --add-drop-database --databases "$name" >part ;;
-          # Comments on what an extension brings only its owner may write.
-          *) pg_dump --no-password --no-comments --dbname="$name" >part ;;
-        esac || fail "the database cannot be dumped"
-        tail -n 10 part | grep -q -e '^-- PostgreSQL database dump complete' -e '^-- Dump completed' || fail "the dump has no end"
-        mv part database.sql
-        ;;
-      restore-mysql)
-        # Each node puts its own dump back, one after the other; the last one stays.
-        { echo "SELECT GET_LOCK('rota', 36000);"; cat "$directory/database.sql"; } | mysql --defaults-extra-file="$4" || fail "the dump cannot be put back"
-        ;;
-      restore-*)
-        psql --no-password --no-psqlrc --quiet --tuples-only --set=ON_ERROR_STOP=1 --set=mark="$mark" --set=dump="$directory/database.sql" \
-          --dbname="$name" --file="$replace" >"$directory/psql.log" 2>&1 || fail "$(tail -n 20 "$directory/psql.log")"
-        ;;
-    esac
-  replace: |
-    -- Puts a dump in the place of all that is in the database, unless another node has done it: psql --set=dump=FILE --set=mark=HOP
-    BEGIN;
-    SET LOCAL search_path TO pg_catalog;
-    SELECT pg_advisory_xact_lock(hashtext('rota'));
-    SELECT coalesce(obj_description(to_regclass('public.systems'), 'pg_class') = 'restored by ' || :'mark', false) AS done \gset
-    \if :done
-      \q
-    \endif
-    DO $$
-    DECLARE
-      thing record;
-    BEGIN
-      FOR try IN 1..51 LOOP
-        EXIT WHEN NOT EXISTS (SELECT FROM pg_stat_activity
-          WHERE datname = current_database() AND usename = current_user AND application_name <> 'rota');
-        IF try = 51 THEN
-          RAISE 'a server still uses the database';
-        END IF;
-        PERFORM pg_sleep(0.1), pg_stat_clear_snapshot();
-      END LOOP;
-      FOR thing IN
-        SELECT 1 AS turn, c.oid, 'pg_class'::regclass AS catalogue, c.oid::regclass::text AS name,
-          CASE relkind WHEN 'v' THEN 'VIEW' WHEN 'm' THEN 'MATERIALIZED VIEW' WHEN 'S' THEN 'SEQUENCE' ELSE 'TABLE' END AS kind
-          FROM pg_class c WHERE relnamespace = 'public'::regnamespace AND relkind IN ('r', 'p', 'v', 'm', 'S')
-        UNION ALL
-        SELECT 2, p.oid, 'pg_proc'::regclass, p.oid::regprocedure::text, 'ROUTINE' FROM pg_proc p WHERE pronamespace = 'public'::regnamespace
-        UNION ALL
-        SELECT 3, t.oid, 'pg_type'::regclass, t.oid::regtype::text, 'TYPE' FROM pg_type t WHERE typnamespace = 'public'::regnamespace AND typtype = 'e'
-        ORDER BY turn
-      LOOP
-        -- What an extension has made goes and comes with it.
-        IF NOT EXISTS (SELECT FROM pg_depend WHERE classid = thing.catalogue AND objid = thing.oid AND deptype = 'e') THEN
-          EXECUTE format('DROP %s IF EXISTS %s CASCADE', thing.kind, thing.name);
-        END IF;
-      END LOOP;
-    END $$;
-    \i :dump
-    SELECT 'restored by ' || :'mark' AS mark \gset
-    COMMENT ON TABLE public.systems IS :'mark';
-    COMMIT;
-  plugins: |
-    # Plugins of a Mattermost: TOKEN=... sh plugins COMMAND URL ROOT KEPT NAMES ARTIFACT
-    command=$1 url=$2 root=$3 kept=$4 names=$5 artifact=$6
-    work=$(mktemp -d) || exit 1
-    trap 'rm -rf "$work"' EXIT
-
-    fail() { echo "error: $*"; exit 1; }
-    # The token is not to be seen in the list of processes.
-    api() { printf 'header = "Authorization: Bearer %s"\n' "$TOKEN" | curl -sSf -K - "$@"; }
-    # ID VERSION of each plugin that runs (state 2), on whichever node.
-    running() {
-      answer=$(api "$url/api/v4/plugins/statuses") || return 1
-      printf '%s' "$answer" | tr -d '\n' | sed 's/{"plugin_id"/\n&/g' |
-        sed -n 's/^{"plugin_id": *"\([^"]*\)".*"state": *2,.*"version": *"\([^"]*\)".*/\1 \2/p' | sort -u
-    }
-    # ID VERSION FILE of each bundle: the archive is one itself, or holds some.
-    bundles() {
-      [ -n "$artifact" ] || return 0
-      tar -xzf "$artifact" -C "$work" || fail "$artifact cannot be unpacked"
-      found=$(find "$work" -name '*.tar.gz')
-      for bundle in ${found:-"$artifact"}; do
-        tar -xzOf "$bundle" --wildcards '*plugin.json' | tr -d '\n' |
-          sed -n 's/^[^{]*{[^{]*"id": *"\([^"]*\)".*/\1/p' >"$work/id"
-        version=$(tar -xzOf "$bundle" --wildcards '*plugin.json' | sed -n 's/^ *"version": *"\([^"]*\)".*/\1/p' | head -n 1)
-        echo "$(cat "$work/id") $version $bundle"
-      done
-    }
-
-    now=$(running) || fail "$url does not list its plugins"
-    new=$(bundles) || fail "$new"
-    of() { printf '%s\n' "$1" | sed -n "s/^$2 //p" | head -n 1; }
-    case $command in
-      list)
-        for id in $(printf '%s\n%s\n' "$now" "$new" | cut -d ' ' -f 1 | sort -u); do
-          offered=$(of "$new" "$id")
-          echo "plugin $id loaded=$(of "$now" "$id") installed=$(of "$now" "$id") offered=${offered%% *}"
-        done
-        echo done
-        ;;
-      keep)
-        [ -e "$kept/bundles.tar.gz" ] && exit 0
-        mkdir -p "$kept" "$work/old" || exit 1
-        for id in $names; do
-          if [ -d "$root/plugins/$id" ]; then tar -czf "$work/old/$id.tar.gz" -C "$root/plugins" "$id" || exit 1; fi
-        done
-        tar -czf "$kept/part" -C "$work/old" . && mv "$kept/part" "$kept/bundles.tar.gz"
-        ;;
-      kept) [ -e "$kept/bundles.tar.gz" ] || fail "$kept has no bundles" ;;
-      load)
-        for id in $names; do
-          bundle=$(of "$new" "$id")
-          [ -n "$bundle" ] || fail "there is no bundle of $id: give it with --from"
-          [ "$(of "$now" "$id")" = "${bundle%% *}" ] && continue
-          echo "fact: module.$id.before=$(of "$now" "$id")"
-          api -F force=true -F "plugin=@${bundle#* }" "$url/api/v4/plugins" >"$work/answer" || fail "$id was refused, see the server's log"
-          api -X POST "$url/api/v4/plugins/$id/enable" >"$work/answer" || fail "$id was refused, see the server's log"
-        done
-        ;;
-      prove)
-        for id in $names; do
-          bundle=$(of "$new" "$id")
-          [ "$(of "$now" "$id")" = "${bundle%% *}" ] || fail "$id runs as '$(of "$now" "$id")', not as ${bundle%% *}"
-          echo "fact: module.$id.after=$(of "$now" "$id")"
-        done
-        ;;
-    esac
+  install: {file: mattermost/install.sh}
+  files: {file: mattermost/files.sh}
+  database: {file: mattermost/database.sh}
+  claim: {file: mattermost/claim.sql}
+  edition: {file: mattermost/edition.sh}
+  plugins: {file: mattermost/plugins.sh}
+  database-lib: {file: lib/database.sh}

@@ -105,6 +105,9 @@ discover: {run: [sh, "${script.units}", "${top}", "${web}"], each: '^(?<name>\w+
 user: "${user}"
 member: "${node.name}"
 members: none
+environment:
+  ROTA_DATABASE_LIB: "${script.database-lib}"
+  ROTA_RESTORE_LIB: "${script.restore-lib}"
 health:
   - {process: {command: '(^|/)seaf-server( |$)'}}
   - {process: {command: 'gunicorn.*seahub|background_tasks'}}
@@ -149,7 +152,7 @@ phases:
           - "${releases}/${release.version}/${package}-${release.version}/upgrade"
           - "${hop.migrations}"
       - title: the databases can be dumped, which is needed when no node runs
-        run: [sh, -c, 'for database in $2; do "$0" --defaults-extra-file="$1" --loose-set-gtid-purged=OFF --single-transaction --no-data "$database" >/dev/null || exit 1; done', "${dump}", "${dump_options}", "${databases}"]
+        run: [sh, "${script.backups}", dumpable, "${dump}", "${dump_options}", "${databases}"]
       - title: the scripts find what they need
         run: [sh, "${script.needs}", "${top}", "${conf}", "${databases}", "${release.previous}", "${release.version}", "${web_config}", "${package}"]
   backup:
@@ -158,27 +161,7 @@ phases:
     do:
       # The databases before the files: libraries may be newer than what the databases know of them, never older.
       - title: dump the databases
-        run:
-          - sh
-          - -c
-          - |
-            umask 077
-            mkdir -p "$0" || exit 1
-            for database in $3; do
-              "$1" --defaults-extra-file="$2" --loose-set-gtid-purged=OFF --single-transaction --quick --default-character-set=utf8mb4 --ignore-table="$database.rota_restore" "$database" >"$0/$database.part" || exit 1
-              mv "$0/$database.part" "$0/$database.sql" || exit 1
-            done
-            # With SQLite they are files that may be in use.
-            [ -n "$3" ] || for file in $(cd "$4" && find seahub.db ccnet seafile-data/seafile.db -name '*.db' 2>/dev/null); do
-              mkdir -p "$0/sqlite/$(dirname "$file")" && sqlite3 "$4/$file" ".backup '$0/sqlite/$file'" || exit 1
-            done
-            # The migration to 5.0 moves it to conf.
-            [ ! -e "$4/seahub_settings.py" ] || cp -p "$4/seahub_settings.py" "$0/"
-          - "${top}/rota/dump"
-          - "${dump}"
-          - "${dump_options}"
-          - "${databases}"
-          - "${top}"
+        run: [sh, "${script.backups}", dump, "${dump}", "${dump_options}", "${databases}", "${top}"]
       - title: archive databases, configuration and libraries
         archive: {paths: ["${top}/rota/dump", "${conf}", "${top}/seahub-data", "${search_index}", "${libraries}"], to: "${backup.dir}/seafile.tar.gz"}
         unless: [{run: [test, "${hop.migrations}", "=", minor-upgrade.sh]}]
@@ -354,184 +337,8 @@ rollback:
       - remove: {paths: ["${top}/rota/restored"]}
 scripts:
   units: {file: seafile/units.sh}
-  needs: |
-    # sh needs TOP CONF DATABASES FROM TO WEB-CONFIG PACKAGE: what the upgrade scripts and the new release refuse to do without
-    top=$1 conf=$2 databases=$3 from=$4 to=$5 web_config=$6 package=$7
-    fail() { echo "error: $*"; exit 1; }
-    major() { echo "${1%%.*}"; }
-
-    [ "$(stat -L -c %U "$top/seafile-data")" = "$(id -un)" ] || fail "$top/seafile-data is not owned by $(id -un)"
-    installed=$(readlink "$top/seafile-server-latest")
-    case ${installed##*/} in
-      "$package"-[0-9]*) ;;
-      "") fail "$top/seafile-server-latest is missing: this recipe is for packages, containers have an upgrade of their own" ;;
-      *) fail "$top/seafile-server-latest is $installed, and the parameter package says $package: community and professional edition cannot replace each other like that" ;;
-    esac
-    servers=$(pgrep -x 'seaf-[s]erver')
-    count=0
-    for server in $servers; do
-      # What it has started itself may have its name for a moment.
-      if ! printf '%s\n' "$servers" | grep -qxF "$(ps -o ppid= -p "$server" | tr -d ' ')"; then count=$((count + 1)); fi
-    done
-    [ $count -le 1 ] || fail "$count Seafile servers run on this host, containers included: the upgrade scripts refuse to work beside any, and stopping one may stop them all; give each a host of its own"
-    # The pages of the new release would get the scripts and pictures of the old one.
-    for file in $(grep -RlsE "^[^#]*seafile-(pro-)?server-[0-9]" $web_config); do
-      fail "$file has the directory of one release: name seafile-server-latest there"
-    done
-    [ -n "$databases" ] || [ "$(major "$to")" -lt 11 ] || fail "$to does not run with SQLite: move the databases to MySQL first"
-    [ -n "$databases" ] || command -v sqlite3 || fail "sqlite3 is missing, with which the databases are saved"
-    case "$to" in
-      [0-6].* | 7.0 | 7.0.*) exit 0 ;;
-    esac
-    command -v python3 || fail "python3 is missing"
-    if [ -x "$top/python-venv/bin/python3" ] && [ "$(command -v python3)" != "$top/python-venv/bin/python3" ]; then
-      fail "$top/python-venv has the libraries of Seafile, and the agent does not look there: put $top/python-venv/bin first in the PATH of its unit"
-    fi
-    [ -d "$top/seahub-data/avatars" ] || fail "$top/seahub-data/avatars is missing"
-    [ -f "$conf/gunicorn.conf.py" ] || [ -f "$conf/gunicorn.conf" ] || fail "$conf/gunicorn.conf.py is missing"
-    if [ -n "$databases" ] && [ "$(major "$from")" -lt 13 ]; then
-      # Notes of 13.0 say to delete both: that is for afterwards.
-      [ "$(grep -c '^\[database\]' "$conf/seafile.conf")" = 1 ] || fail "$conf/seafile.conf needs one section [database] until the migrations have run"
-      grep -q '^DATABASES' "$conf/seahub_settings.py" || fail "$conf/seahub_settings.py needs DATABASES until the migrations have run"
-    fi
-    if [ "$(major "$to")" -ge 12 ]; then
-      grep -q '^JWT_PRIVATE_KEY=.' "$conf/.env" || fail "$conf/.env has no JWT_PRIVATE_KEY, without which $to does not start"
-      hosts=$(sed -n '/^ALLOWED_HOSTS/,/]/p' "$conf/seahub_settings.py")
-      case ${hosts:-"*"} in
-        *127.0.0.1* | *'*'*) ;;
-        *) fail "ALLOWED_HOSTS in $conf/seahub_settings.py has no 127.0.0.1, by which the parts of $to talk to each other" ;;
-      esac
-    fi
-  migrations: |
-    # sh migrations TOP PACKAGE SCRIPTS RECORD CONF: runs those that have not run yet, in order, and writes down which have
-    done=$1/rota/$4 conf=$5
-    # Table, column or index are there already, or gone already; an empty statement; a table that only some installations have; an index that
-    # MySQL keeps, as only MariaDB knows DROP INDEX IF EXISTS.
-    harmless='sql: \((1050|1060|1061|1065|1091),|sql: \(1146,.*TotalStorageStat|sql: \(1064,.*near .IF EXISTS'
-    mkdir -p "$1/rota" && touch "$done" && cd "$1/$2/upgrade" || exit 1
-
-    # They add to the configuration each time they run. After a failure it is what it was, and can be mended.
-    configuration_back() {
-      find "$conf/" -mindepth 1 -delete && cp -a "$done.conf/." "$conf/" && sync -f "$conf" && forget_configuration
-    }
-    # A copy that is deleted in part must not be taken for one.
-    forget_configuration() { rm -rf "$done.part" && { [ ! -e "$done.conf" ] || mv "$done.conf" "$done.part"; } && rm -rf "$done.part"; }
-    if [ -d "$done.conf" ] && ! grep -qxF "$(cat "$done.step")" "$done"; then configuration_back || exit 1; fi
-    for step in $3; do
-      if grep -qxF "$step" "$done"; then continue; fi
-      for name in $(echo "$step" | tr '|' ' '); do
-        if [ -f "$name" ]; then break; fi
-      done
-      forget_configuration && cp -a "$conf/" "$done.part" && echo "$step" >"$done.step" && sync -f "$done.part" && mv "$done.part" "$done.conf" || exit 1
-      # Before 5.0 the scripts cannot leave the databases alone.
-      if [ -n "$SEAFILE_SKIP_DB_UPGRADE" ] && [ -f db_update_helper.py ] && ! grep -q SEAFILE_SKIP_DB_UPGRADE db_update_helper.py; then name=minor-upgrade.sh; fi
-      echo "== $name"
-      # They ask for the return key, and a statement that fails is only a warning to them.
-      yes '' | "./$name" >"$done.out" 2>&1
-      code=$?
-      cat "$done.out"
-      cause=$({ grep -a '\[ERROR\]' "$done.out"; grep -a 'Failed to execute sql' "$done.out" | grep -avE "$harmless"; } | head -n 1)
-      # Their own last words are that all went well.
-      if [ -n "$cause" ]; then printf 'error: %s: %s\n' "$name" "$cause"; code=1; fi
-      if [ $code != 0 ]; then
-        configuration_back
-        exit $code
-      fi
-      echo "$step" >>"$done" && sync "$done" || exit 1
-    done
-    forget_configuration && rm -f "$done.out" "$done.step"
-  backups: |
-    # sh backups check|restore|forget CLIENT OPTIONS DATABASES RESTORED HOP NODE DIRECTORY...: all nodes put their backups back at the same time, and
-    # share databases, perhaps directories too. The first one begins, the others wait for it; who that is stands in the table rota_restore.
-    # So it is the dump of any of them, and dumps are as far apart as the nodes' backups were.
-    command=$1 client=$2 options=$3 databases=$4 restored=$5 hop=$6 node=$7
-    shift 7
-    first=${databases%% *}
-    # The password that is right now may be newer than the backup; a try that was killed may have taken it away.
-    saved_options=$restored/$(basename "$(dirname "$options")")/$(basename "$options")
-    if [ ! -s "$options" ]; then
-      options=$saved_options
-    elif [ "$command" = restore ] && [ -f "$saved_options" ]; then
-      cp -p "$options" "$saved_options" && options=$saved_options || exit 1
-    fi
-    sql() { "$client" --defaults-extra-file="$options" --batch --skip-column-names "$@"; }
-    of_hop() { sql "$first" -e "select $1 from rota_restore where hop = '$hop'"; }
-    # Whether all in a directory can be copied and deleted; lost+found is the file system's, and a server that runs deletes files meanwhile.
-    in_reach() {
-      other=$(find "$1/" -name lost+found ! -readable -prune -o \( -type d ! \( -readable -writable -executable \) -o -type f ! -readable \) \
-        -exec test -e {} \; -print -quit 2>/dev/null)
-      [ -z "$other" ] || { echo "error: $(id -un), who puts backups back, cannot replace $other: give it to that user (chown, chmod), or move it away"; exit 1; }
-    }
-    replaceable() {
-      # An empty parameter would be the root directory.
-      case $1 in
-        /?*) ;;
-        *) echo "error: '$1' is no directory that can be put back"; exit 1 ;;
-      esac
-      case $(readlink -m "$restored")/ in
-        "$(readlink -m "$1")"/*) echo "error: $restored, where a backup is unpacked, is inside $1 and would be deleted with it: give it another place"; exit 1 ;;
-      esac
-      in_reach "$1"
-    }
-    # What a directory is stays: it may be a link, or a file system of its own. One with this mark was put back, perhaps by another node.
-    put_back() {
-      directory=$1 saved=$2
-      # Before maintenance only the configuration is saved.
-      if [ ! -d "$saved" ] || [ "$(cat "$directory/.rota-restore" 2>/dev/null)" = "$hop" ]; then return; fi
-      replaceable "$directory" && in_reach "$saved"
-      find "$saved/" -mindepth 2 -name lost+found ! -readable -prune -exec rmdir {} + 2>/dev/null
-      echo "== $directory"
-      find "$directory/" -name lost+found ! -readable -prune -o ! -type d -exec rm -f {} + || exit 1
-      # Those on which something is mounted stay.
-      find "$directory/" -mindepth 1 -readable -empty -delete 2>/dev/null
-      find "$saved/" -mindepth 1 -maxdepth 1 -name lost+found ! -readable -prune -o -exec cp -a -t "$directory/" {} + &&
-        sync -f "$directory" && echo "$hop" >"$directory/.rota-restore" || exit 1
-    }
-    directories() { for one in "$@"; do put_back "$one" "$restored/$(basename "$one")"; done; }
-
-    if [ "$command" = check ]; then
-      for directory in "$@"; do replaceable "$directory"; done
-      exit
-    fi
-    if [ "$command" = forget ]; then
-      for directory in "$@"; do rm -f "$directory/.rota-restore"; done
-      [ -z "$databases" ] || sql "$first" -e 'drop table if exists rota_restore'
-      exit
-    fi
-    for database in $databases; do
-      [ -s "$restored/dump/$database.sql" ] || { echo "the backup has no $database"; exit 1; }
-    done
-    # To TOP, where it was before 5.0.
-    [ ! -e "$restored/dump/seahub_settings.py" ] || cp -fp "$restored/dump/seahub_settings.py" "$restored/../../" || exit 1
-    if [ -z "$databases" ]; then
-      directories "$@"
-      # SQLite: from TOP/rota/restored to TOP, without what was written beside the files of before.
-      (cd "$restored/dump/sqlite" && find . -name '*.db') | while read -r file; do
-        rm -f "$restored/../../$file-journal" "$restored/../../$file-wal" "$restored/../../$file-shm"
-        cp -a "$restored/dump/sqlite/$file" "$restored/../../$file" || exit 1
-      done
-      exit
-    fi
-    while :; do
-      sql "$first" -e "create table if not exists rota_restore (hop varchar(190) primary key, node varchar(190), done int);
-        insert ignore into rota_restore values ('$hop', '$node', 0)" && first_node=$(of_hop node) && finished=$(of_hop done) || exit 1
-      if [ "$first_node" = "$node" ] || [ "$finished" = 1 ]; then break; fi
-      [ "$first_node" = "$named" ] || echo "$first_node puts the databases back"
-      named=$first_node
-      sleep 1
-    done
-    if [ "$finished" != 1 ]; then
-      # After a failure one of those that wait has a try.
-      give_up() { sql "$first" -e "delete from rota_restore where hop = '$hop' and done = 0"; }
-      trap give_up EXIT
-      for database in $databases; do
-        echo "== $database"
-        # Tables the newer release has added would be in the way of the next upgrade.
-        drops=$(sql "$database" -e "select concat('drop ', if(table_type = 'VIEW', 'view', 'table'), ' \`', table_name, '\`;')
-          from information_schema.tables where table_schema = database() and table_name != 'rota_restore'") || exit 1
-        sql "$database" -e "set foreign_key_checks = 0; $drops" && sql "$database" <"$restored/dump/$database.sql" || exit 1
-      done
-      directories "$@"
-      sql "$first" -e "update rota_restore set done = 1 where hop = '$hop'" || exit 1
-    fi
-    directories "$@"
+  needs: {file: seafile/needs.sh}
+  migrations: {file: seafile/migrations.sh}
+  backups: {file: seafile/backups.sh}
+  database-lib: {file: lib/database.sh}
+  restore-lib: {file: lib/restore.sh}

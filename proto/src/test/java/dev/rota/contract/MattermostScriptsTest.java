@@ -267,27 +267,26 @@ class MattermostScriptsTest {
         chat.program("pg_dump", "echo 'CREATE TABLE posts ();'");
         Ended broken = chat.run(Phase.BACKUP, "dump the database");
         assertThat(broken.code()).isEqualTo(1);
-        assertThat(broken.output()).contains("the dump has no end");
+        assertThat(broken.output()).contains("the dump of the database is incomplete");
         assertThat(dump).doesNotExist();
         chat.program("pg_dump", "echo \"$PGPASSFILE $*\"; echo '-- PostgreSQL database dump complete'");
         assertThat(chat.run(Phase.BACKUP, "dump the database").code()).isZero();
         assertThat(dump)
                 .content()
-                .startsWith(top + "/chat/config/rota-dump.secret --no-password --no-comments --dbname=mattermost\n");
+                .startsWith(top + "/chat/config/rota-dump.secret --no-comments --no-password --exclude-table=rota_restore --dbname=mattermost\n");
     }
 
     @Test
     void aDatabaseOfMySqlIsReplacedAsAWholeByOneNodeAfterTheOther() throws IOException, InterruptedException {
         chat.with("database", "mysql").with("hop.id", "talk-1.1");
-        chat.program("mysqldump", "echo \"-- $*\"; echo '-- Dump completed on today'");
+        chat.program("mysqldump", "echo \"-- $*\"; echo 'CREATE DATABASE m;'; echo '-- Dump completed on today'");
         assertThat(chat.run(Phase.BACKUP, "dump the database").code()).isZero();
         Path dump = top.resolve("chat.rota/dump/database.sql");
-        assertThat(dump).content().contains("--add-drop-database --databases mattermost");
+        assertThat(dump).content().contains("--add-drop-database --databases -- mattermost");
         chat.text("chat.rota/restored/dump/database.sql", Files.readString(dump));
-        chat.program("mysql", "cat");
-        assertThat(chat.run(Phase.RESTORE, true, "put the database back, once for all nodes")
-                        .output())
-                .isEqualTo("SELECT GET_LOCK('rota', 36000);\n" + Files.readString(dump));
+        chat.program("mysql", "cat >'" + top + "/received' && echo restored");
+        assertThat(chat.run(Phase.RESTORE, true, "put the database back, once for all nodes").code()).isZero();
+        assertThat(top.resolve("received")).content().startsWith("SELECT GET_LOCK('rota', 36000);\n").contains(Files.readString(dump));
     }
 
     @Test

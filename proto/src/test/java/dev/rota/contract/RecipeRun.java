@@ -129,6 +129,7 @@ final class RecipeRun {
         work.command().forEach(word -> command.add(Template.expand(word, all)));
         ProcessBuilder builder =
                 new ProcessBuilder(command).redirectErrorStream(true).directory(directory.toFile());
+        recipe.environment().forEach((name, text) -> builder.environment().put(name, Template.expand(text, all)));
         builder.environment().putAll(work.environment());
         builder.environment()
                 .put(

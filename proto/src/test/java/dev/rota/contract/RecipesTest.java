@@ -9,6 +9,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class RecipesTest {
     @TempDir
@@ -19,6 +21,38 @@ class RecipesTest {
         assertThat(Recipes.load(null).all())
                 .extracting(Recipe::name)
                 .containsExactly("appcircle", "ejabberd", "mattermost", "nextcloud", "sample", "seafile", "system");
+    }
+
+    /** Stored plans and installed agents name these digests. Add rows after a release; never change one. */
+    @ParameterizedTest
+    @CsvSource({
+        "appcircle, c5ac7873c77e75e6c31ef0c9d2fc93b1e0981eaefc97975479a77a719c8450b9",
+        "ejabberd, 5b51574d76f8b81326a0d38a777980a9d9a940a27854614387412e5bca5576c8",
+        "mattermost, db99e1f6ffd128dfc0a1e7d4a8469dba493055a5e03df31d0803d598f6aa6249",
+        "nextcloud, 41b908e51cbeb0cfb266327bc741b142d1b33766747fb9ae9517b287110726b8",
+        "sample, 7b7730f9f77faf3bcdc2eb75d637261acb070cfba6a4c5082798a51e77f7030f",
+        "seafile, 8dd355b443c02bf67e2fa589989c403aab1a318a5bc45d48da142dca941cabf4",
+        "system, ce39da1a2e0026707976a36763eb7df1feba40572233cf0c91676c6a64bcf99c"
+    })
+    void releasedRevisionsKeepTheirDigests(String name, String digest) {
+        Recipes recipes = Recipes.load(null);
+        assertThat(Digest.sha256(Recipes.text(recipes.find(name, digest).orElseThrow()))).isEqualTo(digest);
+        assertThat(recipes.revisions(name)).startsWith(recipes.find(name).orElseThrow());
+    }
+
+    @Test
+    void aCopyOfABuiltInRecipeKeepsItsDigestAndHasNoEarlierRevisions() throws IOException {
+        Recipes builtIn = Recipes.load(null);
+        for (Recipe recipe : builtIn.all()) {
+            Files.writeString(directory.resolve(recipe.name() + ".yaml"), Recipes.text(recipe));
+        }
+        Recipes copies = Recipes.load(directory);
+        for (Recipe recipe : builtIn.all()) {
+            assertThat(copies.revisions(recipe.name())).singleElement().satisfies(copy -> {
+                assertThat(copy.digest()).isEqualTo(recipe.digest());
+                assertThat(copy.scripts()).isEqualTo(recipe.scripts());
+            });
+        }
     }
 
     @Test

@@ -1,5 +1,6 @@
 package dev.rota.agent.app;
 
+import dev.rota.agent.action.Expansion;
 import dev.rota.agent.action.Observer;
 import dev.rota.agent.action.Places;
 import dev.rota.agent.file.Trees;
@@ -119,7 +120,7 @@ final class TryCommand implements Callable<Integer> {
             values.putIfAbsent(
                     Values.NODE_MEMBER, contexts.observation().values().text("${" + Values.NODE_MEMBER + "}"));
         }
-        if (phase.toString().contains("${release.") && !values.containsKey(Values.RELEASE_VERSION)) {
+        if ((Expansion.uses(phase, Values.RELEASE_VERSION) || Expansion.uses(phase, Values.RELEASE_PREVIOUS)) && !values.containsKey(Values.RELEASE_VERSION)) {
             String version = version(contexts);
             if (!version.isEmpty()) {
                 values.put(Values.RELEASE_VERSION, version);

@@ -77,6 +77,20 @@ class SettingsLoaderTest {
     }
 
     @Test
+    void offersEarlierRevisionsOnlyIfTheyAcceptTheParameters() throws IOException {
+        assertThat(earlierRecipes("balancer: http://lb")).containsOnly("ejabberd", "system");
+        assertThat(earlierRecipes("root: /opt/e")).as("a required parameter is missing").containsOnly("system");
+        assertThat(earlierRecipes("balancer: http://lb\n  layout: package")).as("a newer parameter is set").containsOnly("system");
+    }
+
+    private List<String> earlierRecipes(String parameters) throws IOException {
+        return load(GOOD.replace("sample", "ejabberd").replace("root: /srv/shop", parameters)).earlier().stream()
+                .filter(revision -> revision.recipe().source().contains("released/1/"))
+                .map(revision -> revision.recipe().name())
+                .toList();
+    }
+
+    @Test
     void hasDefaults() throws IOException {
         Settings settings = load(GOOD.replaceAll("(?m)^limits.*\n", "").replaceAll("(?m)^data.*\n", ""));
         assertThat(settings.data()).isEqualTo(Path.of("/var/lib/rota-agent"));

@@ -73,7 +73,7 @@ public final class ClusterRecipes {
                 .toList();
     }
 
-    Optional<String> warning(Recipe used, List<String> nodeNames) {
+    private Optional<String> warning(Recipe used, List<String> nodeNames) {
         return recipes.find(used.name())
                 .filter(newest -> !newest.digest().equals(used.digest()))
                 .map(newest -> "this plan uses an earlier revision (" + used.digest().substring(0, 12)

@@ -2,6 +2,7 @@ package dev.rota.coordinator.app;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.rota.contract.Recipes;
 import dev.rota.coordinator.fixture.Golden;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -93,7 +94,7 @@ class NotesCommandTest {
     @Test
     void recipesOfTheOperatorAreRead() throws IOException {
         Path recipes = Files.createDirectory(directory.resolve("recipes"));
-        String builtIn = Files.readString(Path.of("../proto/src/main/resources/dev/rota/recipes/nextcloud.yaml"));
+        String builtIn = Recipes.text(Recipes.load(null).find("nextcloud").orElseThrow());
         Files.writeString(recipes.resolve("mine.yaml"), builtIn.replaceFirst("(?m)^recipe: .*", "recipe: mine"));
         String note = Files.writeString(directory.resolve("note.md"), "Icons are larger.")
                 .toString();

@@ -7,13 +7,15 @@
 #   restorable DIR [SHARED]  fails unless restore has all it needs
 #   restore DIR [SHARED]     replaces the databases with their dumps; no node may run
 #   apply DIR KEY            runs DIR/0001.sql, ... once per database and KEY
-# Environment: ROTA_COMMON, ROTA_DATABASE_ERL, ROTA_STATE, ROTA_USER, ROTA_APPLY_SQL, ROTA_SQL_BACKUP.
+# Environment: ROTA_COMMON, ROTA_DATABASE_LIB, ROTA_DATABASE_ERL, ROTA_STATE, ROTA_USER, ROTA_APPLY_SQL, ROTA_SQL_BACKUP.
 #
-# Each database type implements TYPE_connect, _sql, _check, _dump, _restorable, _restore and _execute. Clients run as ejabberd's user,
+# Each database type implements TYPE_connect, _run, _check, _dump, _restorable and _execute. Clients run as ejabberd's user,
 # which socket authentication, TLS keys and SQLite files require, and get the password through the environment.
 set -eu
 # shellcheck source=/dev/null
 . "$ROTA_COMMON"
+# shellcheck source=../lib/database.sh
+. "$ROTA_DATABASE_LIB"
 
 : "${ROTA_APPLY_SQL:=no}" "${ROTA_SQL_BACKUP:=yes}"
 connections=$ROTA_STATE/sql-connections
@@ -39,7 +41,7 @@ run_client() {
 
 # query SQL: sets $rows, or fails with the client's message.
 query() {
-  rows=$(printf '%s\n' "$1" | "${type}_sql" 2>"$errors") || fail "cannot query $label: $(cat "$errors")"
+  rows=$(printf '%s\n' "$1" | database_sql 2>"$errors") || fail "cannot query $label: $(cat "$errors")"
 }
 
 hex() { od -An -v -tx1 "$1" | tr -d ' \n'; }
@@ -62,12 +64,12 @@ postgresql_connect() {
   PATH=/usr/lib/postgresql/$major/bin:/usr/pgsql-$major/bin:$PATH
 }
 
-postgresql_sql() { run_client psql -X -w -q -A -t -v ON_ERROR_STOP=1 -v VERBOSITY=verbose -v SHOW_CONTEXT=never; }
+postgresql_run() { run_client "$@"; }
 
-postgresql_export() {
+# postgresql_archive FUNCTION [FILE]
+postgresql_archive() {
   query "SELECT string_agg(quote_ident(s), '|') FROM unnest(current_schemas(false)) s"
-  run_client pg_dump -w --format=custom --lock-wait-timeout=30s --schema="$rows" "$@" >"$partial" 2>"$errors" ||
-    fail "cannot dump $label: $(cat "$errors"). $opt_out"
+  "$@" --format=custom --lock-wait-timeout=30s --schema="$rows"
 }
 
 postgresql_check() {
@@ -76,57 +78,29 @@ postgresql_check() {
   require_program pg_restore "$package"
   [ "$(pg_dump --version | sed 's/^[^0-9]*\([0-9]*\).*/\1/')" -ge "$major" ] ||
     fail "pg_dump is older than the server of $label: install the package $package"
-  postgresql_export --schema-only
+  postgresql_archive database_check
 }
 
-postgresql_dump() {
-  postgresql_export
-  pg_restore --file=/dev/null "$partial" || fail "the dump of $label is incomplete"
-}
-
-# Lists what a restore drops, as (step, kind, name, owner). Members of extensions are not in the dump and stay.
-postgresql_objects="
-  SELECT step, kind, (pg_identify_object(catalog, id, 0)).identity AS name, owner FROM (
-    SELECT pg_class.tableoid, oid, relnamespace, relowner, step, kind FROM pg_class JOIN (VALUES ('v', 1, 'VIEW'), ('m', 2, 'MATERIALIZED VIEW'),
-      ('f', 3, 'FOREIGN TABLE'), ('r', 4, 'TABLE'), ('p', 4, 'TABLE'), ('S', 5, 'SEQUENCE'), ('c', 7, 'TYPE')) k (code, step, kind)
-      ON code = relkind::text
-    UNION ALL SELECT tableoid, oid, pronamespace, proowner, 6, 'ROUTINE' FROM pg_proc
-    UNION ALL SELECT tableoid, oid, typnamespace, typowner, 7, 'TYPE' FROM pg_type WHERE typtype IN ('d', 'e', 'r')
-  ) o (catalog, id, namespace, owner, step, kind)
-  WHERE namespace IN (SELECT oid FROM pg_namespace WHERE nspname = ANY (current_schemas(false)))
-    AND NOT EXISTS (SELECT FROM pg_depend WHERE deptype = 'e' AND objid IN (id, (SELECT reltype FROM pg_class WHERE oid = id)))"
+postgresql_dump() { postgresql_archive database_dump "$dump"; }
 
 postgresql_restorable() {
-  pg_restore --list "$dump" >"$scratch/$id.contents" || fail "pg_restore cannot read $dump: install the package postgresql-client-$major"
+  pg_restore --list "$dump" >/dev/null || fail "pg_restore cannot read $dump: install the package postgresql-client-$major"
   query "SELECT 'does not own ' || name FROM ($postgresql_objects) o WHERE NOT pg_has_role(owner, 'USAGE')
     UNION ALL SELECT 'may not create tables' WHERE NOT has_schema_privilege(current_schema(), 'CREATE') LIMIT 1"
   [ -z "$rows" ] || fail "cannot restore $label: the user $login $rows. $opt_out"
-}
-
-# One transaction, committed only if pg_restore reached the end. Without CASCADE, so that nothing outside the dump is dropped.
-postgresql_restore() {
-  sed -E '/^[0-9; ]+(SCHEMA|(ACL|COMMENT) - SCHEMA|DEFAULT ACL) /d' "$scratch/$id.contents" >"$scratch/wanted"
-  {
-    printf '%s\n' "BEGIN; SET LOCAL lock_timeout = '60s'; SET LOCAL client_min_messages = error;
-      SELECT format('DROP %s IF EXISTS %s', kind, string_agg(name, ', ')) FROM ($postgresql_objects) o
-      GROUP BY step, kind ORDER BY step \\gexec"
-    pg_restore --use-list="$scratch/wanted" --file=- "$dump" && echo "COMMIT; RESET ALL; SELECT 'committed';"
-    # Clients from version 17 on set a parameter that older servers reject.
-  } | sed '1,50{/^SET transaction_timeout = 0;$/d;}' | postgresql_sql 2>"$errors" | grep -x committed >/dev/null ||
-    fail "cannot restore $label: $(cat "$errors")"
 }
 
 # The statement travels as a hex literal, so psql never parses it.
 postgresql_execute() {
   literal="convert_from(decode('$(hex "$statement")', 'hex'), 'UTF8')"
   if matches '^((CREATE|DROP) (UNIQUE )?INDEX CONCURRENTLY|VACUUM)'; then # not possible in a transaction
-    printf '%s\n' "$mark_started; SELECT $literal \\gexec" "$mark_done;" | postgresql_sql && return
+    printf '%s\n' "$mark_started; SELECT $literal \\gexec" "$mark_done;" | database_sql && return
     # A name conflict comes before any change. Other failures leave an invalid index, which must not count as built.
-    if failed_with ' 42(P07|704): '; then echo "$unmark AND NOT EXISTS (SELECT FROM pg_index WHERE NOT indisvalid);" | postgresql_sql; fi
+    if failed_with ' 42(P07|704): '; then echo "$unmark AND NOT EXISTS (SELECT FROM pg_index WHERE NOT indisvalid);" | database_sql; fi
     return 1
   else
     echo "BEGIN; SET LOCAL lock_timeout = '${lock_seconds}s'; $mark_started;
-      DO \$\$ BEGIN EXECUTE $literal; END \$\$; $mark_done; COMMIT;" | postgresql_sql
+      DO \$\$ BEGIN EXECUTE $literal; END \$\$; $mark_done; COMMIT;" | database_sql
   fi
 }
 
@@ -138,7 +112,6 @@ mysql_connect() {
   require_program "$client" "$package"
   case $("$client" --version) in *MariaDB*) vendor=mariadb ;; *) vendor=oracle ;; esac
   export MYSQL_PWD="$password"
-  default_database=$database
 }
 
 mysql_run() {
@@ -156,37 +129,30 @@ mysql_run() {
     oracle-verify) set -- --ssl-mode=VERIFY_IDENTITY --ssl-ca="$authority" "$@" ;;
   esac
   if [ "$tls" != off ] && [ -n "$certificate" ]; then set -- --ssl-cert="$certificate" --ssl-key="$certificate" "$@"; fi
-  run_client "$program" --no-defaults --user="$login" --default-character-set=utf8mb4 --max-allowed-packet=1G "$@"
+  run_client "$program" --no-defaults --user="$login" --max-allowed-packet=1G "$@"
 }
 
-mysql_sql() {
-  mysql_run "$client" --batch --skip-column-names --binary-mode --local-infile=0 --skip-reconnect --connect-timeout=10 \
-    ${default_database:+"--database=$default_database"}
-}
-
-mysql_export() {
-  if [ "$vendor" = oracle ]; then set -- --set-gtid-purged=OFF --loose-column-statistics=0 "$@"; fi
-  mysql_run "$dumper" --no-tablespaces --hex-blob --routines --events --add-drop-database "$@" --databases -- "$database" \
-    >"$partial" 2>"$errors" || fail "cannot dump $label: $(cat "$errors"). $opt_out"
+# mysql_whole FUNCTION [ARGUMENT]...
+mysql_whole() {
+  if [ "$vendor" = oracle ]; then set -- "$@" --set-gtid-purged=OFF --loose-column-statistics=0; fi
+  "$@" --routines --events --add-drop-database --databases
 }
 
 mysql_check() {
   require_program "$dumper" "$package"
-  mysql_export --single-transaction --no-data
+  mysql_whole database_check
 }
 
 mysql_dump() {
   # Only InnoDB has snapshots.
   query "SELECT 1 FROM information_schema.tables WHERE table_schema = DATABASE() AND engine <> 'InnoDB'"
-  if [ -z "$rows" ]; then mysql_export --single-transaction; else mysql_export --lock-tables; fi
-  tail -n 1 "$partial" | grep -q '^-- Dump completed' || fail "the dump of $label is incomplete"
+  mysql_whole database_dump "$dump" ${rows:+--lock-tables}
 }
 
 # A restore is not atomic, so missing privileges must show before it starts.
 mysql_restorable() {
-  default_database= # an interrupted restore may have dropped it
-  query "$(grep -a -m 1 '^CREATE DATABASE .*IF NOT EXISTS' "$dump")"
-  default_database=$database
+  # An interrupted restore may have dropped the database.
+  grep -a -m 1 '^CREATE DATABASE .*IF NOT EXISTS' "$dump" | mysql_server_sql 2>"$errors" || fail "cannot query $label: $(cat "$errors")"
   query "CREATE TABLE IF NOT EXISTS rota_probe (id int PRIMARY KEY); ALTER TABLE rota_probe DISABLE KEYS;
     LOCK TABLES rota_probe WRITE; UNLOCK TABLES; DROP TABLE rota_probe"
   # shellcheck disable=SC2016 # the backticks are MySQL's quotes
@@ -194,17 +160,12 @@ mysql_restorable() {
     DROP VIEW IF EXISTS rota_probe_view"
 }
 
-mysql_restore() {
-  echo "SET lock_wait_timeout = 60;" | cat - "$dump" | mysql_sql 2>"$errors" ||
-    fail "the restore of $label is incomplete; remove the cause and retry: $(tail -n 1 "$errors")"
-}
-
 # Schema changes commit by themselves, so the "started" mark is removed only if the server itself rejected the statement (line 2).
 mysql_execute() {
   printf '%s\n' "SET autocommit = 1, lock_wait_timeout = $lock_seconds, innodb_lock_wait_timeout = $lock_seconds; $mark_started;" \
     "SET @text = CONVERT(x'$(hex "$statement")' USING utf8mb4); PREPARE change_ FROM @text; EXECUTE change_;" \
-    "$mark_done;" | mysql_sql && return
-  if grep -E '^ERROR [134][0-9]{3} .* at line 2:' "$errors" | grep -Eqv '\((08...|70100)\)'; then echo "$unmark;" | mysql_sql; fi
+    "$mark_done;" | database_sql && return
+  if grep -E '^ERROR [134][0-9]{3} .* at line 2:' "$errors" | grep -Eqv '\((08...|70100)\)'; then echo "$unmark;" | database_sql; fi
   return 1
 }
 
@@ -214,36 +175,25 @@ sqlite_connect() { require_program sqlite3 "sqlite3 (RPM: sqlite)"; }
 
 sqlite_run() { run_client sqlite3 -init /dev/null -batch -bail -cmd ".timeout ${lock_seconds}000" "$@"; }
 
-sqlite_sql() { as_user ls "$database" >/dev/null && sqlite_run "$database"; } # sqlite3 would create a missing file
+as_owner() { as_user "$@"; }
 
 sqlite_check() {
   as_user test -w "${database%/*}" || fail "ejabberd's user cannot write to the directory of $label"
 }
 
-sqlite_dump() {
-  as_user rm -f "$database.rota-copy"
+sqlite_dump() { database_dump "$dump"; }
+
+sqlite_snapshot() {
   if [ "$node_runs" = yes ]; then
     ask_node copy-sqlite "$id"
   else
     query "VACUUM INTO '$(printf %s "$database" | sed "s/'/''/g").rota-copy';"
   fi
-  verdict=$(sqlite_run "$database.rota-copy" "PRAGMA integrity_check" 2>&1) && as_user cat "$database.rota-copy" >"$partial" ||
-    verdict="cannot copy it ($verdict)"
-  as_user rm -f "$database.rota-copy"
-  [ "$verdict" = ok ] || fail "cannot dump $label: $verdict"
 }
 
 sqlite_restorable() {
   as_user mkdir -p "${database%/*}"
   sqlite_check
-}
-
-sqlite_restore() {
-  as_user dd of="$database.rota-copy" bs=1M conv=fsync status=none <"$dump"
-  if [ -e "$database" ]; then as_user chmod --reference="$database" "$database.rota-copy"; fi
-  as_user rm -f "$database-journal" "$database-wal" "$database-shm"
-  as_user mv -f "$database.rota-copy" "$database"
-  as_user sync "${database%/*}"
 }
 
 # sqlite3 looks for a dot command only at the start of an argument.
@@ -351,12 +301,8 @@ check_database() {
 dump_database() {
   is_supported && belongs_in_backup || return 0
   "${type}_connect"
-  mkdir -p "$directory"
-  partial=$dump.partial
-  trap 'rm -f "$partial"' EXIT
   "${type}_dump"
-  digest <"$partial" >"$dump.sha256"
-  mv "$partial" "$dump"
+  digest <"$dump" >"$dump.sha256"
   cp "$connections" "$directory/connections"
   sync "$dump" "$dump.sha256" "$directory/connections" "$directory"
   echo "dumped $label: $(wc -c <"$dump") bytes"
@@ -374,7 +320,7 @@ restore_database() {
   [ "$ROTA_SQL_BACKUP" != no ] || echo "warning: $label is not restored, because sql_backup is off"
   belongs_in_backup || return 0
   "${type}_connect"
-  "${type}_restore"
+  if [ "$type" = mysql ]; then database_restore "$dump" 'SET lock_wait_timeout = 60;'; else database_restore "$dump"; fi
   echo "restored $label"
 }
 
@@ -410,7 +356,7 @@ refresh_connections() {
   scratch=$(mktemp -d "$ROTA_STATE/sql.XXXXXX")
   trap 'rm -rf "$scratch"' EXIT
   trap 'exit 143' INT TERM
-  errors=$scratch/errors partial=$scratch/trial node_runs=no
+  errors=$scratch/errors node_runs=no
   if (ask_node connections) >"$scratch/answer" 2>/dev/null; then
     ! grep -Eqv '^([a-z]+-[0-9a-f]{16}(:[A-Za-z0-9+/=]*){8})?$' "$scratch/answer" || fail "cannot parse the node's SQL settings"
     sync "$scratch/answer"

@@ -1,0 +1,14 @@
+# shellcheck shell=sh
+# The volumes of the containers, where there is a program for them: sh volumes take|restore PROGRAM DIRECTORY DONE-BY-HAND
+verb=$1 program=$2 directory=$3 by_hand=$4
+
+if [ "$verb" = take ]; then
+  umask 077
+  rm -rf "${directory:?}" && mkdir -p "$directory" || exit 1
+  [ -z "$program" ] || exec "$program" take "$directory"
+elif [ -n "$program" ]; then
+  exec "$program" restore "$directory"
+elif [ ! -e "$by_hand" ]; then
+  echo "error: the volumes are not in this backup: put your snapshot of them back, run 'touch $by_hand', and retry"
+  exit 1
+fi

@@ -1,0 +1,86 @@
+# shellcheck shell=sh disable=SC2154 # the caller sets the variables below
+# Restores data that nodes share. All nodes restore at the same time: the first to claim the hop in the table rota_restore uses its
+# backup, and the others wait. Needs database.sh, and:
+#   restored   the unpacked backup
+#   hop, node  the ids of the hop and of this node
+
+# The current password may be newer than the backup, and an interrupted restore may have removed its file. Changes $secret.
+keep_secret() {
+  saved_secret=$restored/$(basename "$(dirname "$secret")")/$(basename "$secret")
+  if [ ! -s "$secret" ]; then
+    secret=$saved_secret
+  elif [ -f "$saved_secret" ]; then
+    cp -p "$secret" "$saved_secret" || exit 1
+    secret=$saved_secret
+  fi
+}
+
+# Whether all in a directory can be copied and deleted; lost+found is the file system's, and a server that runs deletes files meanwhile.
+require_access() {
+  other=$(find "$1/" -name lost+found ! -readable -prune -o \( -type d ! \( -readable -writable -executable \) -o -type f ! -readable \) \
+    -exec test -e {} \; -print -quit 2>/dev/null)
+  [ -z "$other" ] || { echo "error: $(id -un), who puts backups back, cannot replace $other: give it to that user (chown, chmod), or move it away"; exit 1; }
+}
+
+require_replaceable() {
+  # An empty parameter would be the root directory.
+  case $1 in
+    /?*) ;;
+    *) echo "error: '$1' is no directory that can be put back"; exit 1 ;;
+  esac
+  case $(readlink -m "$restored")/ in
+    "$(readlink -m "$1")"/*) echo "error: $restored, where a backup is unpacked, is inside $1 and would be deleted with it: give it another place"; exit 1 ;;
+  esac
+  require_access "$1"
+}
+
+# restore_directory DIRECTORY SAVED: replaces only the content, as the directory may be a link or a mount. A marker tells other nodes.
+restore_directory() {
+  directory=$1 saved=$2
+  # Not every backup has every directory.
+  if [ ! -d "$saved" ] || [ "$(cat "$directory/.rota-restore" 2>/dev/null)" = "$hop" ]; then return; fi
+  require_replaceable "$directory" && require_access "$saved"
+  find "$saved/" -mindepth 2 -name lost+found ! -readable -prune -exec rmdir {} + 2>/dev/null
+  echo "== $directory"
+  find "$directory/" -name lost+found ! -readable -prune -o ! -type d -exec rm -f {} + || exit 1
+  # Those on which something is mounted stay.
+  find "$directory/" -mindepth 1 -readable -empty -delete 2>/dev/null
+  find "$saved/" -mindepth 1 -maxdepth 1 -name lost+found ! -readable -prune -o -exec cp -a -t "$directory/" {} + &&
+    sync -f "$directory" && echo "$hop" >"$directory/.rota-restore" || exit 1
+}
+
+restore_directories() { for one; do restore_directory "$one" "$restored/$(basename "$one")"; done; }
+
+claim() {
+  case $type in
+    postgresql) ignore='' conflict='ON CONFLICT DO NOTHING' quiet='SET client_min_messages = warning;' ;;
+    *) ignore=IGNORE conflict='' quiet='' ;;
+  esac
+  echo "$quiet CREATE TABLE IF NOT EXISTS rota_restore (hop varchar(190) PRIMARY KEY, node varchar(190), done int);
+    INSERT $ignore INTO rota_restore VALUES ('$hop', '$node', 0) $conflict;" | database_sql
+}
+
+claim_column() { echo "SELECT $1 FROM rota_restore WHERE hop = '$hop';" | database_sql; }
+
+# restore_once COMMAND...: returns when the command has succeeded on one node. After a failure, a waiting node takes over.
+restore_once() {
+  announced=
+  while :; do
+    # PostgreSQL fails when two nodes create the table at the same moment.
+    { claim || claim; } && claimant=$(claim_column node) && finished=$(claim_column 'done') || exit 1
+    [ "$finished" != 1 ] || return 0
+    [ "$claimant" != "$node" ] || break
+    [ "$claimant" = "$announced" ] || echo "$claimant is restoring the database"
+    announced=$claimant
+    sleep 1
+  done
+  if ("$@") && echo "UPDATE rota_restore SET done = 1 WHERE hop = '$hop';" | database_sql; then return; fi
+  echo "DELETE FROM rota_restore WHERE hop = '$hop' AND done = 0;" | database_sql
+  exit 1
+}
+
+# remove_markers DIRECTORY...
+remove_markers() {
+  for directory; do rm -f "$directory/.rota-restore"; done
+  [ "$type" = sqlite ] || echo 'DROP TABLE IF EXISTS rota_restore;' | database_sql
+}

@@ -1,0 +1,31 @@
+# shellcheck shell=sh
+# shellcheck disable=SC2119 # the options of database_check are optional
+# The database that all nodes share:
+#   sh database check postgres|mysql NAME PASSWORD-FILE RELEASE
+#   sh database dump|restore postgres|mysql NAME PASSWORD-FILE DIRECTORY [HOP CLAIM-SQL]
+command=$1 database=$3 secret=$4 label='the database'
+if [ "$2" = mysql ]; then type=mysql; else type=postgresql; fi
+# shellcheck source=../lib/database.sh
+. "$ROTA_DATABASE_LIB"
+
+fail() { printf 'error: %s\n' "$*"; exit 1; }
+
+case $command-$type in
+  check-mysql)
+    case $5 in
+      [0-9].* | 10.*) database_check ;;
+      *) fail "Mattermost $5 does not run with MySQL: move the database to PostgreSQL first" ;;
+    esac
+    ;;
+  check-postgresql) database_check ;;
+  dump-mysql) database_dump "$5/database.sql" --add-drop-database --databases ;;
+  # Only an extension's owner may restore the comments on it.
+  dump-postgresql) database_dump "$5/database.sql" --no-comments ;;
+  # The nodes restore their own dumps one after the other, and the last one stays.
+  restore-mysql) database_restore "$5/database.sql" "SELECT GET_LOCK('rota', 36000);" ;;
+  restore-postgresql)
+    claim=$(printf '%s\n' "\\set mark 'restored by $6'" && cat "$7") || exit 1
+    database_restore "$5/database.sql" "$claim" "COMMENT ON TABLE public.systems IS :'mark';"
+    ;;
+  *) fail "unknown command $command" ;;
+esac

@@ -1,0 +1,51 @@
+# shellcheck shell=sh
+# shellcheck disable=SC2119 # the options of database_check are optional
+# sh backups dumpable KIND DATABASE SECRET
+# sh backups dump KIND DATABASE SECRET DIRECTORY
+# sh backups check|restore|forget KIND DATABASE SECRET RESTORED DUMP HOP NODE DIRECTORY...
+command=$1 database=$3 secret=$4 restored=$5 dumps=$5/$(basename "$6") hop=$7 node=$8
+case $2 in
+  pgsql) type=postgresql label='the database' ;;
+  sqlite) type=sqlite ;;
+  *) type=mysql ;;
+esac
+# shellcheck source=../lib/database.sh
+. "$ROTA_DATABASE_LIB"
+# shellcheck source=../lib/restore.sh
+. "$ROTA_RESTORE_LIB"
+
+fail() { printf 'error: %s\n' "$*"; exit 1; }
+
+restore_files() {
+  restore_directories "$@"
+  # Apps in other directories. Their markers stay, because their paths are not known later.
+  apps=${restored:?}/apps-of-others
+  for tar in "$dumps"/apps-*.tar; do
+    [ -e "$tar" ] || continue
+    rm -rf "${apps:?}" && mkdir "$apps" && tar -C "$apps" -xpf "$tar" || exit 1
+    restore_directory "$(cat "${tar%.tar}.path")" "$apps"
+  done
+}
+
+restore_shared() { database_restore "$dumps/database.sql" && restore_files "$@"; }
+
+case $command-$type in
+  dumpable-*) database_check ;;
+  dump-postgresql) database_dump "$5/database.sql" --no-owner --no-comments ;;
+  dump-mysql) database_dump "$5/database.sql" ;;
+  dump-sqlite) database_dump "$5/database.sql" .dump ;;
+  check-*) shift 8 && for directory; do require_replaceable "$directory"; done ;;
+  forget-*) shift 8 && remove_markers "$@" ;;
+  restore-*)
+    shift 8
+    require_dump "$dumps/database.sql"
+    keep_secret
+    if [ "$type" = sqlite ]; then
+      # The database is among the files.
+      restore_files "$@" && database_restore "$dumps/database.sql"
+    else
+      restore_once restore_shared "$@" && restore_files "$@"
+    fi
+    ;;
+  *) fail "unknown command $command" ;;
+esac

@@ -1,0 +1,64 @@
+# shellcheck shell=sh
+# shellcheck disable=SC2119 # the options of database_check are optional
+# sh backups dumpable DUMPER OPTIONS DATABASES
+# sh backups dump DUMPER OPTIONS DATABASES TOP
+# sh backups check|restore|forget CLIENT OPTIONS DATABASES RESTORED HOP NODE DIRECTORY...
+# DATABASES is empty with SQLite. The first one holds the table rota_restore.
+command=$1 secret=$3 databases=$4 database=${4%% *}
+if [ -n "$databases" ]; then type=mysql; else type=sqlite; fi
+case $command in
+  dump*) dumper=$2 top=$5 ;;
+  *) client=$2 restored=$5 top=$5/../.. hop=$6 node=$7 && shift 7 ;;
+esac
+# shellcheck source=../lib/database.sh
+. "$ROTA_DATABASE_LIB"
+# shellcheck source=../lib/restore.sh
+. "$ROTA_RESTORE_LIB"
+
+fail() { printf 'error: %s\n' "$*"; exit 1; }
+
+dump() {
+  umask 077
+  dumps=$top/rota/dump
+  mkdir -p "$dumps" || exit 1
+  for database in $databases; do database_dump "$dumps/$database.sql" || exit 1; done
+  if [ "$type" = sqlite ]; then
+    (cd "$top" && find seahub.db ccnet seafile-data/seafile.db -name '*.db' 2>/dev/null) | while read -r file; do
+      database=$(readlink -m "$top/$file") database_dump "$dumps/sqlite/$file" </dev/null || exit 1
+    done || exit 1
+  fi
+  # The migration to 5.0 moves it to conf.
+  [ ! -e "$top/seahub_settings.py" ] || cp -p "$top/seahub_settings.py" "$dumps/"
+}
+
+restore_shared() {
+  for database in $databases; do
+    echo "== $database"
+    database_restore "$dumps/$database.sql"
+  done
+  restore_directories "$@"
+}
+
+restore() {
+  dumps=$restored/dump
+  for name in $databases; do database=$name require_dump "$dumps/$name.sql"; done
+  database=${databases%% *}
+  keep_secret
+  [ ! -e "$dumps/seahub_settings.py" ] || cp -fp "$dumps/seahub_settings.py" "$top/" || exit 1
+  if [ "$type" = mysql ]; then restore_once restore_shared "$@"; fi
+  restore_directories "$@"
+  if [ "$type" = sqlite ]; then
+    (cd "$dumps/sqlite" && find . -name '*.db') | while read -r file; do
+      database=$(readlink -m "$top/$file") database_restore "$dumps/sqlite/$file"
+    done
+  fi
+}
+
+case $command in
+  dumpable) for database in $databases; do database_check; done ;;
+  dump) dump ;;
+  check) for directory; do require_replaceable "$directory"; done ;;
+  restore) restore "$@" ;;
+  forget) remove_markers "$@" ;;
+  *) fail "unknown command $command" ;;
+esac
