@@ -201,7 +201,7 @@ final class Holds {
     }
 
     private static Drive policy(FailurePolicy policy) {
-        return Drive.of(chat(), Plans.withPolicy(chat().plan(), RolloutOptions.DEFAULT.with(policy)));
+        return Drive.of(chat(), Plans.withOptions(chat().plan(), RolloutOptions.DEFAULT.with(policy)));
     }
 
     private static String unfit(String code, String message) {

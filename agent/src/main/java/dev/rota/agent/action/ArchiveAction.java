@@ -4,7 +4,7 @@ import dev.rota.agent.file.Digests;
 import dev.rota.agent.file.Durable;
 import dev.rota.agent.file.Space;
 import dev.rota.agent.file.Trees;
-import dev.rota.agent.step.Code;
+import dev.rota.contract.StepCode;
 import dev.rota.contract.Work;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -43,7 +43,7 @@ final class ArchiveAction implements Action<Work.Archive> {
             return Done.at(task.context().clock().instant(), facts);
         } catch (IOException e) {
             if (Space.isFull(e)) {
-                throw new ActionFailure(Code.DISK_FULL, "archiving to " + to + ": " + e.getMessage());
+                throw new ActionFailure(StepCode.DISK_FULL, "archiving to " + to + ": " + e.getMessage());
             }
             throw e;
         } finally {
@@ -68,22 +68,22 @@ final class ArchiveAction implements Action<Work.Archive> {
     static void checkPaths(List<String> paths, Path to) throws ActionFailure, IOException {
         for (String text : paths) {
             if (!text.startsWith("/")) { // an empty one would be the agent's own directory
-                throw new ActionFailure(Code.BAD_PATH, "'" + text + "' is no path to archive: it must begin with /");
+                throw new ActionFailure(StepCode.BAD_PATH, "'" + text + "' is no path to archive: it must begin with /");
             }
         }
         Set<String> names = new HashSet<>();
         for (String text : distinct(paths)) {
             Path path = Path.of(text);
             if (!Files.exists(path)) {
-                throw new ActionFailure(Code.BAD_PATH, path + " is not there to be archived");
+                throw new ActionFailure(StepCode.BAD_PATH, path + " is not there to be archived");
             }
             if (path.getFileName() == null || !names.add(path.getFileName().toString())) {
                 throw new ActionFailure(
-                        Code.BAD_PATH,
+                        StepCode.BAD_PATH,
                         "two paths of the archive end in " + path.getFileName() + "; archive them apart");
             }
             if (to.toFile().getCanonicalFile().toPath().startsWith(path.toRealPath())) {
-                throw new ActionFailure(Code.BAD_PATH, "the archive " + to + " would be inside " + path);
+                throw new ActionFailure(StepCode.BAD_PATH, "the archive " + to + " would be inside " + path);
             }
         }
     }
@@ -105,7 +105,7 @@ final class ArchiveAction implements Action<Work.Archive> {
         ArchiveContent content = ArchiveContent.read(archive, again);
         if (!content.list().equals(Digests.of(list)) || !content.entries().equals(written.digest())) {
             throw new ActionFailure(
-                    Code.BACKUP_UNREADABLE, "the archive differs from what was archived when it is read back");
+                    StepCode.BACKUP_UNREADABLE, "the archive differs from what was archived when it is read back");
         }
         return Digests.of(archive);
     }

@@ -2,7 +2,7 @@ package dev.rota.agent.action;
 
 import dev.rota.agent.file.Digests;
 import dev.rota.agent.file.Space;
-import dev.rota.agent.step.Code;
+import dev.rota.contract.StepCode;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
@@ -33,7 +33,7 @@ record ArchiveContent(String list, String entries, long files) {
                 throw e;
             }
             throw new ActionFailure(
-                    Code.BACKUP_UNREADABLE, "the archive " + archive + " cannot be read back: " + e.getMessage());
+                    StepCode.BACKUP_UNREADABLE, "the archive " + archive + " cannot be read back: " + e.getMessage());
         } finally {
             Files.deleteIfExists(scratch);
         }

@@ -3,7 +3,7 @@ package dev.rota.agent.action;
 import dev.rota.agent.file.Digests;
 import dev.rota.agent.file.Modes;
 import dev.rota.agent.file.Space;
-import dev.rota.agent.step.Code;
+import dev.rota.contract.StepCode;
 import java.io.BufferedOutputStream;
 import java.io.Closeable;
 import java.io.IOException;
@@ -86,7 +86,7 @@ final class ArchiveWriter implements Closeable {
             }
         });
         if (!failed.reason.isEmpty()) {
-            throw new ActionFailure(Code.CHANGED, failed.reason);
+            throw new ActionFailure(StepCode.CHANGED, failed.reason);
         }
     }
 

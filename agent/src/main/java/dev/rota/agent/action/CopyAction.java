@@ -4,7 +4,7 @@ import dev.rota.agent.exec.FileSystems;
 import dev.rota.agent.file.Durable;
 import dev.rota.agent.file.Space;
 import dev.rota.agent.file.Trees;
-import dev.rota.agent.step.Code;
+import dev.rota.contract.StepCode;
 import dev.rota.contract.Work;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -21,15 +21,15 @@ final class CopyAction implements Action<Work.Copy> {
             return ReleaseDirectories.requireKept(to, task.context());
         }
         if (!Files.exists(from)) {
-            throw new ActionFailure(Code.BAD_PATH, from + " is not there to be copied");
+            throw new ActionFailure(StepCode.BAD_PATH, from + " is not there to be copied");
         }
         Path real = from.toRealPath();
         if (to.toAbsolutePath().normalize().startsWith(real)) {
-            throw new ActionFailure(Code.BAD_PATH, from + " cannot be copied into itself (" + to + ")");
+            throw new ActionFailure(StepCode.BAD_PATH, from + " cannot be copied into itself (" + to + ")");
         }
         Path parent = to.toAbsolutePath().getParent();
         if (parent == null) {
-            throw new ActionFailure(Code.BAD_PATH, "cannot copy to " + to);
+            throw new ActionFailure(StepCode.BAD_PATH, "cannot copy to " + to);
         }
         Files.createDirectories(parent);
         Trees.sweep(to);

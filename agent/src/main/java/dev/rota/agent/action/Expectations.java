@@ -1,6 +1,6 @@
 package dev.rota.agent.action;
 
-import dev.rota.agent.step.Code;
+import dev.rota.contract.StepCode;
 import dev.rota.contract.Work;
 import java.util.List;
 import java.util.Optional;
@@ -42,7 +42,7 @@ final class Expectations {
     }
 
     /** Why the result of a command is not the expected one. */
-    record Mismatch(Code code, String text) {}
+    record Mismatch(StepCode code, String text) {}
 
     /** Judges exit code and output of a command, also for conditions and queries. */
     static Optional<Mismatch> mismatch(Work.Run work, int exit, String output) {
@@ -51,10 +51,10 @@ final class Expectations {
             String expected = accepted.stream().map(String::valueOf).collect(Collectors.joining(" or "));
             String said = output.isBlank() ? "" : ": " + excerpt(output);
             return Optional.of(
-                    new Mismatch(Code.EXIT_STATUS, "ended with exit code " + exit + ", not " + expected + said));
+                    new Mismatch(StepCode.EXIT_STATUS, "ended with exit code " + exit + ", not " + expected + said));
         }
         return broken(output, work.expect(), work.reject())
                 .map(text -> new Mismatch(
-                        Code.UNEXPECTED_OUTPUT, "ended, but its output " + text + ": " + excerpt(output)));
+                        StepCode.UNEXPECTED_OUTPUT, "ended, but its output " + text + ": " + excerpt(output)));
     }
 }

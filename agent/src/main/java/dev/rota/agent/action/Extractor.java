@@ -3,7 +3,7 @@ package dev.rota.agent.action;
 import dev.rota.agent.file.Modes;
 import dev.rota.agent.file.Space;
 import dev.rota.agent.file.Trees;
-import dev.rota.agent.step.Code;
+import dev.rota.contract.StepCode;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -109,7 +109,7 @@ final class Extractor {
     }
 
     static ActionFailure bad(String what) {
-        return new ActionFailure(Code.BAD_ARCHIVE, "the archive is refused: " + what);
+        return new ActionFailure(StepCode.BAD_ARCHIVE, "the archive is refused: " + what);
     }
 
     private Path place(String name) throws IOException, ActionFailure {

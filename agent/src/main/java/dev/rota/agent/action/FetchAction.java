@@ -4,7 +4,7 @@ import dev.rota.agent.file.Digests;
 import dev.rota.agent.file.Durable;
 import dev.rota.agent.file.Space;
 import dev.rota.agent.file.Trees;
-import dev.rota.agent.step.Code;
+import dev.rota.contract.StepCode;
 import dev.rota.contract.Work;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -52,9 +52,9 @@ final class FetchAction implements Action<Work.Fetch> {
         }
         ArtifactRef artifact = task.context()
                 .artifact()
-                .orElseThrow(() -> new ActionFailure(Code.BAD_REQUEST, "the step names no artifact to fetch"));
+                .orElseThrow(() -> new ActionFailure(StepCode.BAD_REQUEST, "the step names no artifact to fetch"));
         if (!oneAtATime.tryLock(task.deadline().remaining().toMillis(), TimeUnit.MILLISECONDS)) {
-            throw new ActionFailure(Code.TIMED_OUT, "another artifact was being fetched until the deadline");
+            throw new ActionFailure(StepCode.TIMED_OUT, "another artifact was being fetched until the deadline");
         }
         try {
             Places places = task.context().places();
@@ -71,7 +71,7 @@ final class FetchAction implements Action<Work.Fetch> {
             return Done.at(task.context().clock().instant(), Map.of("artifact.sha256", artifact.sha256()));
         } catch (IOException e) {
             if (Space.isFull(e)) {
-                throw new ActionFailure(Code.DISK_FULL, "fetching " + artifact.fileName() + ": " + e.getMessage());
+                throw new ActionFailure(StepCode.DISK_FULL, "fetching " + artifact.fileName() + ": " + e.getMessage());
             }
             throw e;
         } finally {
@@ -169,7 +169,7 @@ final class FetchAction implements Action<Work.Fetch> {
                 throws ActionFailure, InterruptedException {
             if (task.deadline().passed()) {
                 throw new ActionFailure(
-                        Code.TIMED_OUT,
+                        StepCode.TIMED_OUT,
                         "fetched " + received + " of " + artifact.sizeBytes() + " bytes of " + artifact.fileName()
                                 + " before the deadline; the coordinator: " + e.getMessage());
             }
@@ -206,7 +206,7 @@ final class FetchAction implements Action<Work.Fetch> {
         private ActionFailure mismatch(String what) throws IOException {
             Files.deleteIfExists(part);
             return new ActionFailure(
-                    Code.DIGEST_MISMATCH,
+                    StepCode.DIGEST_MISMATCH,
                     artifact.fileName() + " is not the artifact " + artifact.sha256() + ": " + what
                             + "; what was fetched is deleted");
         }

@@ -3,10 +3,10 @@ package dev.rota.agent.action;
 import dev.rota.agent.file.Durable;
 import dev.rota.agent.file.Modes;
 import dev.rota.agent.file.Trees;
-import dev.rota.agent.step.Code;
 import dev.rota.contract.Architecture;
 import dev.rota.contract.ArtifactFormat;
 import dev.rota.contract.BundleManifest;
+import dev.rota.contract.StepCode;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
@@ -46,7 +46,7 @@ final class FetchedArtifact {
             String entry = Architecture.named(architecture())
                     .map(files::get)
                     .orElseThrow(() -> new ActionFailure(
-                            Code.NO_ARTIFACT,
+                            StepCode.NO_ARTIFACT,
                             "the release has no file for this node's architecture " + architecture() + ", only for "
                                     + files.keySet().stream()
                                             .map(Architecture::label)
@@ -62,7 +62,7 @@ final class FetchedArtifact {
                 Architecture.ofBinary(head(file)).filter(a -> a != Architecture.I386 && a != Architecture.ARMHF);
         if (built.isPresent() && !built.equals(Architecture.named(architecture()))) {
             throw new ActionFailure(
-                    Code.NO_ARTIFACT,
+                    StepCode.NO_ARTIFACT,
                     artifact.fileName() + " is built for " + built.get().label() + ", but this node's architecture is "
                             + architecture());
         }
@@ -73,7 +73,7 @@ final class FetchedArtifact {
     Packages packages(Path directory) throws ActionFailure, IOException {
         if (!holdsPackages()) {
             throw new ActionFailure(
-                    Code.BAD_ARCHIVE,
+                    StepCode.BAD_ARCHIVE,
                     "the product is installed as a package on this node, but " + artifact.fileName()
                             + " holds no packages; add the release with .deb or .rpm files, or with --package");
         }
@@ -121,7 +121,7 @@ final class FetchedArtifact {
             return BundleManifest.parse(new String(in.readNBytes(BundleManifest.MAX_BYTES), StandardCharsets.UTF_8));
         } catch (IllegalArgumentException | ZipException e) {
             throw new ActionFailure(
-                    Code.BAD_ARCHIVE, artifact.fileName() + " is not a valid bundle: " + e.getMessage());
+                    StepCode.BAD_ARCHIVE, artifact.fileName() + " is not a valid bundle: " + e.getMessage());
         }
     }
 

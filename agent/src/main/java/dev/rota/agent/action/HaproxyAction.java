@@ -1,7 +1,7 @@
 package dev.rota.agent.action;
 
-import dev.rota.agent.step.Code;
 import dev.rota.contract.ProxyState;
+import dev.rota.contract.StepCode;
 import dev.rota.contract.Work;
 import java.io.IOException;
 import java.time.Duration;
@@ -30,7 +30,7 @@ final class HaproxyAction implements Action<Work.Haproxy> {
         if (work.page().isPresent()) {
             if (http) {
                 throw new ActionFailure(
-                        Code.BAD_REQUEST, "a page needs haproxy's admin socket, not its statistics page");
+                        StepCode.BAD_REQUEST, "a page needs haproxy's admin socket, not its statistics page");
             }
             page(work, work.page().get(), socket);
         } else {
@@ -55,14 +55,14 @@ final class HaproxyAction implements Action<Work.Haproxy> {
         }
         if (isIn(map, work.backend(), socket) != wanted) {
             throw new ActionFailure(
-                    Code.NOT_PROVEN, "haproxy's map " + map + (wanted ? " has no " : " still has ") + work.backend());
+                    StepCode.NOT_PROVEN, "haproxy's map " + map + (wanted ? " has no " : " still has ") + work.backend());
         }
     }
 
     private static boolean isIn(String map, String backend, HaproxySocket socket) throws ActionFailure, IOException {
         String entries = socket.ask("show map " + map);
         if (!entries.isBlank() && !entries.startsWith("0x")) {
-            throw new ActionFailure(Code.UNEXPECTED_OUTPUT, "haproxy has no map " + map + ": " + entries.strip());
+            throw new ActionFailure(StepCode.UNEXPECTED_OUTPUT, "haproxy has no map " + map + ": " + entries.strip());
         }
         return entries.lines().anyMatch(line -> line.matches("\\S+ " + Pattern.quote(backend) + " .*"));
     }
@@ -85,7 +85,7 @@ final class HaproxyAction implements Action<Work.Haproxy> {
                 return;
             }
             if (deadline.passed()) {
-                throw new ActionFailure(Code.NOT_PROVEN, "haproxy's server " + name + " " + missing.get());
+                throw new ActionFailure(StepCode.NOT_PROVEN, "haproxy's server " + name + " " + missing.get());
             }
             deadline.pause(LOOK_EVERY);
         }
@@ -120,7 +120,7 @@ final class HaproxyAction implements Action<Work.Haproxy> {
                 return row;
             }
         }
-        throw new ActionFailure(Code.UNEXPECTED_OUTPUT, "haproxy has no server " + backend + "/" + server);
+        throw new ActionFailure(StepCode.UNEXPECTED_OUTPUT, "haproxy has no server " + backend + "/" + server);
     }
 
     private static List<String> cells(String line) {

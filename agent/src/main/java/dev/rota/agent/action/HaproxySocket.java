@@ -1,6 +1,6 @@
 package dev.rota.agent.action;
 
-import dev.rota.agent.step.Code;
+import dev.rota.contract.StepCode;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.SocketAddress;
@@ -49,7 +49,7 @@ final class HaproxySocket implements HaproxyAdmin {
         boolean refused = answer.toLowerCase(Locale.ROOT).contains("permission denied");
         if (!answer.isEmpty()) {
             throw new ActionFailure(
-                    Code.UNEXPECTED_OUTPUT,
+                    StepCode.UNEXPECTED_OUTPUT,
                     "haproxy refused '" + command + "': " + Expectations.excerpt(answer)
                             + (refused ? " (its stats socket needs 'level admin')" : ""),
                     answer);
@@ -73,7 +73,7 @@ final class HaproxySocket implements HaproxyAdmin {
             return answer(channel, selector, end, command);
         } catch (IOException e) {
             throw new ActionFailure(
-                    Code.HTTP_STATUS,
+                    StepCode.HTTP_STATUS,
                     "haproxy cannot be asked '" + command + "' through " + address + ": " + e.getMessage());
         }
     }
@@ -86,7 +86,7 @@ final class HaproxySocket implements HaproxyAdmin {
                     Integer.parseInt(address.substring(colon + 1)));
         } catch (IllegalArgumentException e) {
             throw new ActionFailure(
-                    Code.BAD_REQUEST, "'" + address + "' is neither host:port nor the path of a socket (" + e + ")");
+                    StepCode.BAD_REQUEST, "'" + address + "' is neither host:port nor the path of a socket (" + e + ")");
         }
     }
 

@@ -1,6 +1,6 @@
 package dev.rota.agent.action;
 
-import dev.rota.agent.step.Code;
+import dev.rota.contract.StepCode;
 import dev.rota.contract.Work;
 import java.io.IOException;
 import java.net.URLEncoder;
@@ -22,11 +22,11 @@ final class HaproxyStatisticsPage implements HaproxyAdmin {
         this.url = url;
         this.authorization = authorization.strip();
         if (!redacted(url).equals(url)) {
-            throw failure(Code.BAD_REQUEST, "has credentials in its URL; put them in 'authorization'");
+            throw failure(StepCode.BAD_REQUEST, "has credentials in its URL; put them in 'authorization'");
         }
         // The JDK would reject such a header with a message that quotes it.
         if (this.authorization.chars().anyMatch(Character::isISOControl)) {
-            throw failure(Code.BAD_REQUEST, "needs an 'authorization' of one line");
+            throw failure(StepCode.BAD_REQUEST, "needs an 'authorization' of one line");
         }
     }
 
@@ -56,7 +56,7 @@ final class HaproxyStatisticsPage implements HaproxyAdmin {
                 + URLEncoder.encode(backend, StandardCharsets.UTF_8);
         if (send("POST", url, Optional.of(form), 303).location().contains(";st=DENY")) {
             throw failure(
-                    Code.UNEXPECTED_OUTPUT,
+                    StepCode.UNEXPECTED_OUTPUT,
                     "refused '" + action + "' for " + backend + "/" + server + "; it needs 'stats admin'");
         }
     }
@@ -75,17 +75,17 @@ final class HaproxyStatisticsPage implements HaproxyAdmin {
                     new Work.Http(method, target, form, headers, List.of(), List.of(), List.of()), LIMIT);
             if (answer.status() != expected) {
                 throw failure(
-                        Code.HTTP_STATUS,
+                        StepCode.HTTP_STATUS,
                         "answered with status " + answer.status()
                                 + (answer.status() == 401 ? "; check 'authorization'" : ""));
             }
             return answer;
         } catch (IOException e) {
-            throw failure(Code.HTTP_STATUS, "did not answer: " + e.getMessage());
+            throw failure(StepCode.HTTP_STATUS, "did not answer: " + e.getMessage());
         }
     }
 
-    private ActionFailure failure(Code code, String problem) {
+    private ActionFailure failure(StepCode code, String problem) {
         return new ActionFailure(code, "haproxy's statistics page " + redacted(url) + " " + problem);
     }
 }

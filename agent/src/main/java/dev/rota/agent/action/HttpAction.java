@@ -1,6 +1,6 @@
 package dev.rota.agent.action;
 
-import dev.rota.agent.step.Code;
+import dev.rota.contract.StepCode;
 import dev.rota.contract.Work;
 import java.io.IOException;
 import java.net.ConnectException;
@@ -29,7 +29,7 @@ final class HttpAction implements Action<Work.Http> {
         HttpClient.Answer answer = answer(work, task, what);
         Optional<String> refusal = HttpClient.refusal(work, answer);
         if (refusal.isPresent()) {
-            throw new ActionFailure(Code.HTTP_STATUS, what + " " + refusal.get(), answer.body());
+            throw new ActionFailure(StepCode.HTTP_STATUS, what + " " + refusal.get(), answer.body());
         }
         Instant now = task.context().clock().instant();
         return new Done(now, Duration.between(begun, now).toMillis(), Map.of(), answer.body());
@@ -55,13 +55,13 @@ final class HttpAction implements Action<Work.Http> {
                 return HttpClient.send(work, task.deadline().remaining());
             } catch (ConnectException e) {
                 if (left == 0 || task.deadline().passed()) {
-                    throw new ActionFailure(Code.HTTP_STATUS, what + ": cannot connect: " + e.getMessage());
+                    throw new ActionFailure(StepCode.HTTP_STATUS, what + ": cannot connect: " + e.getMessage());
                 }
                 task.deadline().pause(BETWEEN_TRIES);
             } catch (IOException e) {
                 boolean late = task.deadline().remaining().compareTo(TIMER_SLACK) <= 0;
                 throw new ActionFailure(
-                        late ? Code.TIMED_OUT : Code.HTTP_STATUS,
+                        late ? StepCode.TIMED_OUT : StepCode.HTTP_STATUS,
                         what + " was not answered" + (late ? " before its deadline" : ": " + e.getMessage()));
             }
         }

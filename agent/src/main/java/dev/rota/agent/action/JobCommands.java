@@ -3,7 +3,7 @@ package dev.rota.agent.action;
 import dev.rota.agent.exec.CommandLine;
 import dev.rota.agent.exec.JobCommand;
 import dev.rota.agent.exec.JobOutput;
-import dev.rota.agent.step.Code;
+import dev.rota.contract.StepCode;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
@@ -76,13 +76,13 @@ final class JobCommands {
             }
             if (status == JobCommand.Status.ABSENT && wrapper != null && !wrapper.isAlive()) {
                 throw new ActionFailure(
-                        Code.NOT_STARTED, "cannot start '" + command.text() + "': " + job.wrapperErrors());
+                        StepCode.NOT_STARTED, "cannot start '" + command.text() + "': " + job.wrapperErrors());
             }
             if (task.deadline().passed()) {
                 job.end(GRACE);
                 show(shown, task);
                 throw new ActionFailure(
-                        Code.TIMED_OUT,
+                        StepCode.TIMED_OUT,
                         "'" + command.text() + "' was still running at its deadline and was stopped",
                         job.output().tail(TAIL));
             }
@@ -109,7 +109,7 @@ final class JobCommands {
         try {
             return job.start(command, task.context().keepBytes());
         } catch (IOException e) {
-            throw new ActionFailure(Code.NOT_STARTED, "cannot start '" + command.text() + "': " + e.getMessage());
+            throw new ActionFailure(StepCode.NOT_STARTED, "cannot start '" + command.text() + "': " + e.getMessage());
         }
     }
 
@@ -142,7 +142,7 @@ final class JobCommands {
 
     private static ActionFailure lost(JobCommand job, CommandLine command) throws IOException {
         return new ActionFailure(
-                Code.COMMAND_LOST,
+                StepCode.COMMAND_LOST,
                 "'" + command.text() + "' was killed together with its wrapper; whether it took effect is unknown",
                 job.output().tail(TAIL));
     }

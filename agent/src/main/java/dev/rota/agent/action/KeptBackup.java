@@ -3,7 +3,7 @@ package dev.rota.agent.action;
 import dev.rota.agent.file.Digests;
 import dev.rota.agent.file.Durable;
 import dev.rota.agent.file.Trees;
-import dev.rota.agent.step.Code;
+import dev.rota.contract.StepCode;
 import java.io.IOException;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
@@ -31,20 +31,20 @@ public final class KeptBackup {
     public static SortedMap<String, String> verify(Path directory, String sha256) throws IOException, ActionFailure {
         Path archive = find(directory, sha256)
                 .orElseThrow(() -> new ActionFailure(
-                        Code.BACKUP_MISSING,
+                        StepCode.BACKUP_MISSING,
                         "there is no backup with SHA-256 " + sha256 + " in " + directory
                                 + "; without it the data cannot be put back"));
         String found = Digests.of(archive);
         if (!found.equals(sha256)) {
             throw new ActionFailure(
-                    Code.BACKUP_CHANGED,
+                    StepCode.BACKUP_CHANGED,
                     "backup " + archive + " has SHA-256 " + found + ", and had " + sha256 + " when it was made");
         }
         ArchiveContent content =
                 ArchiveContent.read(archive, Trees.beside(archive.resolveSibling(archive.getFileName() + "-list")));
         if (content.list().isEmpty() || !content.list().equals(content.entries())) {
             throw new ActionFailure(
-                    Code.BACKUP_UNREADABLE, "backup " + archive + " holds something else than its own list says");
+                    StepCode.BACKUP_UNREADABLE, "backup " + archive + " holds something else than its own list says");
         }
         return facts(archive, sha256, content.files());
     }

@@ -3,7 +3,7 @@ package dev.rota.agent.action;
 import dev.rota.agent.file.Durable;
 import dev.rota.agent.file.Modes;
 import dev.rota.agent.file.Trees;
-import dev.rota.agent.step.Code;
+import dev.rota.contract.StepCode;
 import dev.rota.contract.Work;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -21,10 +21,10 @@ final class LinkAction implements Action<Work.Link> {
         Path target = ReleaseDirectories.target(link, Path.of(work.target()), task.context());
         if (work.target().isEmpty() || !Files.exists(link.resolveSibling(target))) {
             throw new ActionFailure(
-                    Code.BAD_PATH, "link " + link + " would point at " + target + ", which is not there");
+                    StepCode.BAD_PATH, "link " + link + " would point at " + target + ", which is not there");
         }
         if (Trees.exists(link) && !Files.isSymbolicLink(link)) {
-            throw new ActionFailure(Code.BAD_PATH, link + " is there and is no symbolic link");
+            throw new ActionFailure(StepCode.BAD_PATH, link + " is there and is no symbolic link");
         }
         recordExecutable(link, link.resolveSibling(target), task.context());
         Trees.sweep(link);
@@ -62,7 +62,7 @@ final class LinkAction implements Action<Work.Link> {
 
     private static void point(Path link, Path target) throws IOException, ActionFailure {
         if (Files.isDirectory(link, LinkOption.NOFOLLOW_LINKS)) {
-            throw new ActionFailure(Code.BAD_PATH, link + " is a directory, not a symbolic link");
+            throw new ActionFailure(StepCode.BAD_PATH, link + " is a directory, not a symbolic link");
         }
         Path fresh = Trees.beside(link);
         Files.createSymbolicLink(fresh, target);

@@ -6,8 +6,8 @@ import dev.rota.agent.exec.ProcessTable;
 import dev.rota.agent.exec.RunAs;
 import dev.rota.agent.file.Durable;
 import dev.rota.agent.file.Trees;
-import dev.rota.agent.step.Code;
 import dev.rota.contract.ProxyState;
+import dev.rota.contract.StepCode;
 import dev.rota.contract.Work;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -55,7 +55,7 @@ final class NginxAction implements Action<Work.Nginx> {
             // to go back to
             replace(file, Durable.readText(before).orElse(now));
             throw new ActionFailure(
-                    Code.EXIT_STATUS,
+                    StepCode.EXIT_STATUS,
                     "nginx refuses its configuration, and " + file + " is as it was: "
                             + Expectations.excerpt(test.output()),
                     test.output());
@@ -64,7 +64,7 @@ final class NginxAction implements Action<Work.Nginx> {
         Commands.Result reload = nginx(work, task, "-s", "reload");
         if (reload.exit() != 0 || reload.timedOut()) {
             throw new ActionFailure(
-                    Code.EXIT_STATUS,
+                    StepCode.EXIT_STATUS,
                     "nginx was not reloaded: " + Expectations.excerpt(reload.output()),
                     reload.output());
         }
@@ -110,7 +110,7 @@ final class NginxAction implements Action<Work.Nginx> {
                 .matcher(text);
         if (!line.find()) {
             throw new ActionFailure(
-                    Code.BAD_PATH, work.file() + " has no line 'server " + server + ";' that could be changed");
+                    StepCode.BAD_PATH, work.file() + " has no line 'server " + server + ";' that could be changed");
         }
         boolean down = work.state() != ProxyState.READY;
         return line.replaceAll(found -> {
@@ -165,7 +165,7 @@ final class NginxAction implements Action<Work.Nginx> {
             }
             if (deadline.passed()) {
                 throw new ActionFailure(
-                        Code.NOT_PROVEN,
+                        StepCode.NOT_PROVEN,
                         left + " workers of nginx still serve connections from before the change;"
                                 + " worker_shutdown_timeout bounds how long they may");
             }

@@ -1,7 +1,7 @@
 package dev.rota.agent.action;
 
 import dev.rota.agent.exec.RunAs;
-import dev.rota.agent.step.Code;
+import dev.rota.contract.StepCode;
 import dev.rota.contract.Values;
 import dev.rota.contract.Version;
 import dev.rota.contract.Work;
@@ -27,7 +27,7 @@ final class PackageAction implements Action<Work.Packages> {
         PackageManager manager = PackageManager.owning(work.name(), task.deadline());
         Version release = version(task, Values.RELEASE_VERSION)
                 .orElseThrow(() -> new ActionFailure(
-                        Code.MISSING_VALUE, "the package action needs a version in ${release.version}"));
+                        StepCode.MISSING_VALUE, "the package action needs a version in ${release.version}"));
         return switch (work.operation()) {
             case STAGE -> stage(work, release, manager, store, task);
             case INSTALL -> install(work, release, manager, store, task);
@@ -42,7 +42,7 @@ final class PackageAction implements Action<Work.Packages> {
 
     static void requireRoot() throws ActionFailure {
         if (!RunAs.agentIsRoot()) {
-            throw new ActionFailure(Code.NOT_STARTED, "the agent must run as root to install packages");
+            throw new ActionFailure(StepCode.NOT_STARTED, "the agent must run as root to install packages");
         }
     }
 

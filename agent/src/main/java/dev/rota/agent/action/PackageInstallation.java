@@ -1,7 +1,7 @@
 package dev.rota.agent.action;
 
 import dev.rota.agent.exec.JobCommand;
-import dev.rota.agent.step.Code;
+import dev.rota.contract.StepCode;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -35,7 +35,7 @@ final class PackageInstallation {
         for (PackageSet.Entry entry : set.present()) {
             if (!entry.matches(installed)) {
                 throw new ActionFailure(
-                        Code.NOT_PROVEN,
+                        StepCode.NOT_PROVEN,
                         "the package database does not list " + entry.name() + " " + entry.version()
                                 + " as fully installed",
                         ended.output());

@@ -4,8 +4,8 @@ import dev.rota.agent.exec.CommandLine;
 import dev.rota.agent.exec.Commands;
 import dev.rota.agent.exec.RunAs;
 import dev.rota.agent.exec.Scripts;
-import dev.rota.agent.step.Code;
 import dev.rota.contract.ArtifactFormat;
+import dev.rota.contract.StepCode;
 import dev.rota.contract.Version;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -66,7 +66,7 @@ final class PackageManager {
     }
 
     private static ActionFailure notInstalled(String name) {
-        return new ActionFailure(Code.NOT_PROVEN, "package " + name + " is not installed according to dpkg and rpm");
+        return new ActionFailure(StepCode.NOT_PROVEN, "package " + name + " is not installed according to dpkg and rpm");
     }
 
     /** The release in a package's version: {@code 1:24.12+dfsg-3~bpo12+1} is 24.12, and {@code 2.0~rc1-1} is 2.0-rc1. */
@@ -180,7 +180,7 @@ final class PackageManager {
                 .strip()
                 .replaceAll("\\s+", " ");
         return new ActionFailure(
-                Code.EXIT_STATUS,
+                StepCode.EXIT_STATUS,
                 "cannot " + purpose + ": "
                         + (reason.length() > MAX_REASON
                                 ? "..." + reason.substring(reason.length() - MAX_REASON)
@@ -207,7 +207,7 @@ final class PackageManager {
             throws ActionFailure, IOException, InterruptedException {
         Commands.Result result = Commands.run(command(arguments), deadline.remaining());
         if (result.timedOut()) {
-            throw new ActionFailure(Code.TIMED_OUT, "cannot " + purpose + " before the deadline", result.output());
+            throw new ActionFailure(StepCode.TIMED_OUT, "cannot " + purpose + " before the deadline", result.output());
         }
         if (result.exit() != 0) {
             throw failure(purpose, result.output());

@@ -1,7 +1,7 @@
 package dev.rota.agent.action;
 
-import dev.rota.agent.step.Code;
 import dev.rota.contract.ArtifactFormat;
+import dev.rota.contract.StepCode;
 import dev.rota.contract.Version;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -52,13 +52,13 @@ final class PackageResolver {
         String version = requested.get(product);
         if (version == null) {
             throw new ActionFailure(
-                    Code.BAD_ARCHIVE,
+                    StepCode.BAD_ARCHIVE,
                     "release " + release + " has no package " + product + ", only "
                             + String.join(", ", requested.keySet()));
         }
         if (!PackageManager.release(version).equals(Optional.of(release))) {
             throw new ActionFailure(
-                    Code.BAD_ARCHIVE,
+                    StepCode.BAD_ARCHIVE,
                     "the release was added as " + release + ", but its package " + product + " has version " + version);
         }
     }
@@ -68,7 +68,7 @@ final class PackageResolver {
             ArtifactFormat format = FetchedArtifact.format(path);
             if (format != manager.format()) {
                 throw new ActionFailure(
-                        Code.BAD_ARCHIVE,
+                        StepCode.BAD_ARCHIVE,
                         path.getFileName() + " is " + format.description() + ", but " + product + " is installed as "
                                 + manager.format().description());
             }
@@ -79,7 +79,7 @@ final class PackageResolver {
                 String stored = store.add(file.path());
                 if (!files.getOrDefault(file.name(), stored).equals(stored)) {
                     throw new ActionFailure(
-                            Code.BAD_ARCHIVE, "the release has more than one file of package " + file.name());
+                            StepCode.BAD_ARCHIVE, "the release has more than one file of package " + file.name());
                 }
                 files.put(file.name(), stored);
                 requested.put(file.name(), file.version());
@@ -88,7 +88,7 @@ final class PackageResolver {
         for (PackageManager.PackageFile file : offered) {
             if (!requested.containsKey(file.name().replaceFirst(":.*", ""))) {
                 throw new ActionFailure(
-                        Code.NO_ARTIFACT,
+                        StepCode.NO_ARTIFACT,
                         "the release has " + file.name() + ", but not that package for this node's architecture "
                                 + FetchedArtifact.architecture());
             }
@@ -114,7 +114,7 @@ final class PackageResolver {
                 .filter(fits)
                 .findFirst()
                 .orElseThrow(() -> new ActionFailure(
-                        Code.NO_ARTIFACT,
+                        StepCode.NO_ARTIFACT,
                         "this node's repositories do not offer " + name + "=" + wanted + "; they offer "
                                 + (available.isEmpty() ? "no version of it" : String.join(", ", available))));
     }
@@ -238,7 +238,7 @@ final class PackageResolver {
     private String file(String name) throws ActionFailure {
         return Optional.ofNullable(files.get(name))
                 .orElseThrow(
-                        () -> new ActionFailure(Code.NO_ARTIFACT, "the package manager downloaded no file of " + name));
+                        () -> new ActionFailure(StepCode.NO_ARTIFACT, "the package manager downloaded no file of " + name));
     }
 
     private void refresh() throws ActionFailure, IOException, InterruptedException {

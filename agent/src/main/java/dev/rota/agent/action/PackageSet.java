@@ -1,6 +1,6 @@
 package dev.rota.agent.action;
 
-import dev.rota.agent.step.Code;
+import dev.rota.contract.StepCode;
 import dev.rota.contract.Version;
 import java.util.List;
 import java.util.Map;
@@ -77,7 +77,7 @@ record PackageSet(Version release, String artifact, List<Entry> entries) {
                 .toList();
         if (!unrelated.isEmpty()) {
             throw new ActionFailure(
-                    Code.NOT_PROVEN,
+                    StepCode.NOT_PROVEN,
                     "installing " + release + " would remove " + String.join(", ", unrelated)
                             + "; remove them first, or add compatible versions to the release");
         }
@@ -85,7 +85,7 @@ record PackageSet(Version release, String artifact, List<Entry> entries) {
             PackageManager.Installed found = installed.get(name);
             if (found != null && found.held() && !owns(name)) {
                 throw new ActionFailure(
-                        Code.NOT_PROVEN,
+                        StepCode.NOT_PROVEN,
                         "installing " + release + " would change " + name + ", which is held at " + found.version()
                                 + "; lift the hold, or add the package to the release");
             }

@@ -4,7 +4,7 @@ import dev.rota.agent.exec.FileSystems;
 import dev.rota.agent.file.Durable;
 import dev.rota.agent.file.Modes;
 import dev.rota.agent.file.Trees;
-import dev.rota.agent.step.Code;
+import dev.rota.contract.StepCode;
 import dev.rota.contract.Version;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -38,7 +38,7 @@ final class PackageStaging {
         String version = manager.installed(product).version();
         Version current = PackageManager.release(version)
                 .orElseThrow(() -> new ActionFailure(
-                        Code.UNEXPECTED_OUTPUT,
+                        StepCode.UNEXPECTED_OUTPUT,
                         "cannot read a release number from version " + version + " of package " + product));
         if (artifact.isEmpty() && current.equals(release) && !store.interrupted()) {
             keepInstalled();
@@ -106,7 +106,7 @@ final class PackageStaging {
         if (Trees.exists(to)
                 && !Files.exists(to.resolve(MARKER))
                 && !(Files.isDirectory(to) && ReleaseDirectories.entries(to).isEmpty())) {
-            throw new ActionFailure(Code.BAD_PATH, to + " exists and was not staged by Rota; move it away first");
+            throw new ActionFailure(StepCode.BAD_PATH, to + " exists and was not staged by Rota; move it away first");
         }
         Durable.directories(to.resolveSibling(".").normalize(), Modes.permissions(0755));
         Trees.sweep(to);

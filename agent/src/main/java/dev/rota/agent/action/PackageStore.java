@@ -3,9 +3,9 @@ package dev.rota.agent.action;
 import dev.rota.agent.file.Digests;
 import dev.rota.agent.file.Durable;
 import dev.rota.agent.file.Trees;
-import dev.rota.agent.step.Code;
 import dev.rota.contract.ArtifactFormat;
 import dev.rota.contract.BundleManifest;
+import dev.rota.contract.StepCode;
 import dev.rota.contract.Version;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -26,7 +26,7 @@ final class PackageStore {
 
     PackageStore(Context context, String name) throws ActionFailure {
         if (!BundleManifest.isPackageName(name)) {
-            throw new ActionFailure(Code.BAD_REQUEST, "'" + name + "' is not a package name");
+            throw new ActionFailure(StepCode.BAD_REQUEST, "'" + name + "' is not a package name");
         }
         this.context = context;
         this.directory = context.places().packages().resolve(name).toAbsolutePath();
@@ -95,13 +95,13 @@ final class PackageStore {
     PackageSet require(Version release) throws ActionFailure, IOException {
         PackageSet set = set(release)
                 .orElseThrow(() -> new ActionFailure(
-                        Code.NO_ARTIFACT,
+                        StepCode.NO_ARTIFACT,
                         "this node has no packages of release " + release
                                 + "; add the release with 'rota releases add'"));
         Optional<PackageSet.Entry> damaged = damaged(set);
         if (damaged.isPresent()) {
             throw new ActionFailure(
-                    Code.DIGEST_MISMATCH,
+                    StepCode.DIGEST_MISMATCH,
                     "the file of " + damaged.get().name() + " " + damaged.get().version() + " is missing or damaged: "
                             + path(damaged.get().file()));
         }

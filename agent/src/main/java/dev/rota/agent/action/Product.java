@@ -1,8 +1,8 @@
 package dev.rota.agent.action;
 
 import dev.rota.agent.exec.Commands;
-import dev.rota.agent.step.Code;
 import dev.rota.contract.Recipe;
+import dev.rota.contract.StepCode;
 import dev.rota.contract.Work;
 import java.io.IOException;
 import java.time.Duration;
@@ -94,13 +94,13 @@ public final class Product {
     }
 
     private static ActionFailure noQuery(String name) {
-        return new ActionFailure(Code.BAD_REQUEST, "the recipe has no query '" + name + "'");
+        return new ActionFailure(StepCode.BAD_REQUEST, "the recipe has no query '" + name + "'");
     }
 
     private static ActionFailure none(String what, Matcher in) {
         String answer = in.replaceAll("$0");
         return new ActionFailure(
-                Code.UNEXPECTED_OUTPUT, "found nothing about " + what + " in: " + Expectations.excerpt(answer), answer);
+                StepCode.UNEXPECTED_OUTPUT, "found nothing about " + what + " in: " + Expectations.excerpt(answer), answer);
     }
 
     private Matcher ask(Recipe.Query query, Deadline deadline, String what) throws ActionFailure, InterruptedException {
@@ -117,7 +117,7 @@ public final class Product {
         Asked asked = source instanceof Work.Run run ? command(run, time) : http((Work.Http) source, time);
         if (asked.refusal().isPresent()) {
             throw new ActionFailure(
-                    Code.NOT_PROVEN,
+                    StepCode.NOT_PROVEN,
                     "cannot ask for " + what + ": " + asked.refusal().get(),
                     asked.answer());
         }

@@ -1,7 +1,7 @@
 package dev.rota.agent.action;
 
 import dev.rota.agent.file.Trees;
-import dev.rota.agent.step.Code;
+import dev.rota.contract.StepCode;
 import dev.rota.contract.Values;
 import dev.rota.contract.Version;
 import java.io.IOException;
@@ -38,7 +38,7 @@ final class ReleaseDirectories {
     static Done requireKept(Path path, Context context) throws ActionFailure {
         if (!Files.exists(path)) {
             throw new ActionFailure(
-                    Code.NO_ARTIFACT,
+                    StepCode.NO_ARTIFACT,
                     path + " does not exist and the release has no artifact; add it with 'rota releases add'");
         }
         return Done.at(context.clock().instant());

@@ -1,7 +1,7 @@
 package dev.rota.agent.action;
 
 import dev.rota.agent.file.Trees;
-import dev.rota.agent.step.Code;
+import dev.rota.contract.StepCode;
 import dev.rota.contract.Work;
 import java.io.IOException;
 import java.nio.file.DirectoryStream;
@@ -30,7 +30,7 @@ final class RemoveAction implements Action<Work.Remove> {
         for (String text : work.paths()) {
             Path path = Path.of(text).toAbsolutePath().normalize();
             if (path.getNameCount() < MIN_DEPTH) {
-                throw new ActionFailure(Code.BAD_PATH, path + " is too close to the root to be removed");
+                throw new ActionFailure(StepCode.BAD_PATH, path + " is too close to the root to be removed");
             }
             if (work.keep() > 0) {
                 removed += removeOld(path, work.keep());

@@ -6,7 +6,7 @@ import dev.rota.agent.file.Digests;
 import dev.rota.agent.file.Durable;
 import dev.rota.agent.file.Space;
 import dev.rota.agent.file.Trees;
-import dev.rota.agent.step.Code;
+import dev.rota.contract.StepCode;
 import dev.rota.contract.Work;
 import java.io.IOException;
 import java.nio.file.DirectoryStream;
@@ -40,7 +40,7 @@ final class RestoreAction implements Action<Work.Restore> {
             Durable.sync(to);
         } catch (IOException e) {
             if (Space.isFull(e)) {
-                throw new ActionFailure(Code.DISK_FULL, "restoring " + from + ": " + e.getMessage());
+                throw new ActionFailure(StepCode.DISK_FULL, "restoring " + from + ": " + e.getMessage());
             }
             throw e;
         } finally {
@@ -69,17 +69,17 @@ final class RestoreAction implements Action<Work.Restore> {
 
     private static void checkDigest(Path from) throws IOException, ActionFailure {
         if (!Files.isRegularFile(from)) {
-            throw new ActionFailure(Code.BAD_PATH, "backup " + from + " is not there");
+            throw new ActionFailure(StepCode.BAD_PATH, "backup " + from + " is not there");
         }
         Path sidecar = ArchiveAction.sidecar(from);
         String expected = Durable.readText(sidecar)
                 .orElseThrow(
-                        () -> new ActionFailure(Code.BAD_PATH, "backup " + from + " has no digest file " + sidecar))
+                        () -> new ActionFailure(StepCode.BAD_PATH, "backup " + from + " has no digest file " + sidecar))
                 .split("\\s", 2)[0];
         String found = Digests.of(from);
         if (!found.equals(expected)) {
             throw new ActionFailure(
-                    Code.DIGEST_MISMATCH, "backup " + from + " has SHA-256 " + found + " instead of " + expected);
+                    StepCode.DIGEST_MISMATCH, "backup " + from + " has SHA-256 " + found + " instead of " + expected);
         }
     }
 

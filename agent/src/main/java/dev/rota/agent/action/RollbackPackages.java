@@ -1,6 +1,6 @@
 package dev.rota.agent.action;
 
-import dev.rota.agent.step.Code;
+import dev.rota.contract.StepCode;
 import dev.rota.contract.Version;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -50,7 +50,7 @@ final class RollbackPackages {
         for (Map.Entry<String, PackageManager.Installed> found : installed.entrySet()) {
             if (!found.getValue().complete()) {
                 throw new ActionFailure(
-                        Code.NOT_PROVEN,
+                        StepCode.NOT_PROVEN,
                         "package " + found.getKey()
                                 + " is only partly installed; repair it with the package manager first");
             }
@@ -130,7 +130,7 @@ final class RollbackPackages {
                             name,
                             store.add(matching(sources, name, found.getValue())
                                     .orElseThrow(() -> new ActionFailure(
-                                            Code.NO_ARTIFACT,
+                                            StepCode.NO_ARTIFACT,
                                             name + "=" + found.getValue().version() + " is in no repository"))));
                 }
             }

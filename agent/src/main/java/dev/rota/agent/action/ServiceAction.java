@@ -4,7 +4,7 @@ import dev.rota.agent.exec.CommandLine;
 import dev.rota.agent.exec.Daemons;
 import dev.rota.agent.exec.PidFile;
 import dev.rota.agent.exec.RunAs;
-import dev.rota.agent.step.Code;
+import dev.rota.contract.StepCode;
 import dev.rota.contract.Work;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -66,7 +66,7 @@ final class ServiceAction implements Action<Work.Service> {
 
     private static Path pidFile(Work.Service work) throws ActionFailure {
         return Path.of(work.pidFile()
-                .orElseThrow(() -> new ActionFailure(Code.BAD_REQUEST, "a plain daemon needs a process id file")));
+                .orElseThrow(() -> new ActionFailure(StepCode.BAD_REQUEST, "a plain daemon needs a process id file")));
     }
 
     /** Units are the system's: the recipe's user does not apply. */
@@ -101,7 +101,7 @@ final class ServiceAction implements Action<Work.Service> {
         if (ended.exit() != 0) {
             String said = Expectations.excerpt(ended.output());
             throw new ActionFailure(
-                    Code.EXIT_STATUS,
+                    StepCode.EXIT_STATUS,
                     "'" + command.text() + "' ended with exit code " + ended.exit()
                             + (said.isEmpty() ? "" : ": " + said),
                     ended.output());
@@ -117,7 +117,7 @@ final class ServiceAction implements Action<Work.Service> {
         Instant giveUp = task.deadline().at();
         if (!Daemons.stop(file, task.context().user(), giveUp.minus(ahead), giveUp)) {
             throw new ActionFailure(
-                    Code.TIMED_OUT, "the process of " + work.pidFile().orElse("") + " still runs after it was killed");
+                    StepCode.TIMED_OUT, "the process of " + work.pidFile().orElse("") + " still runs after it was killed");
         }
         Instant now = task.context().clock().instant();
         return new Done(now, Duration.between(begun, now).toMillis(), Map.of(), "");

@@ -5,8 +5,8 @@ import dev.rota.agent.exec.RunAs;
 import dev.rota.agent.file.Durable;
 import dev.rota.agent.file.Space;
 import dev.rota.agent.file.Trees;
-import dev.rota.agent.step.Code;
 import dev.rota.contract.ArtifactFormat;
+import dev.rota.contract.StepCode;
 import dev.rota.contract.Work;
 import java.io.IOException;
 import java.nio.file.AtomicMoveNotSupportedException;
@@ -40,11 +40,11 @@ final class UnpackAction implements Action<Work.Unpack> {
         requireArchive(from, task.context());
         Path parent = to.toAbsolutePath().getParent();
         if (!Files.isRegularFile(from) || parent == null) {
-            throw new ActionFailure(Code.BAD_PATH, from + " is not there to be unpacked");
+            throw new ActionFailure(StepCode.BAD_PATH, from + " is not there to be unpacked");
         }
         String digest = digest(from, task.context());
         if (!preparing.tryLock(task.deadline().remaining().toMillis(), TimeUnit.MILLISECONDS)) {
-            throw new ActionFailure(Code.TIMED_OUT, "another artifact was being unpacked until the deadline");
+            throw new ActionFailure(StepCode.TIMED_OUT, "another artifact was being unpacked until the deadline");
         }
         try {
             unpack(from, digest, to, parent, task.context());
@@ -66,7 +66,7 @@ final class UnpackAction implements Action<Work.Unpack> {
             FetchedArtifact fetched = new FetchedArtifact(artifact.get(), context);
             if (fetched.holdsPackages() || fetched.isExecutable()) {
                 throw new ActionFailure(
-                        Code.BAD_ARCHIVE,
+                        StepCode.BAD_ARCHIVE,
                         "this node installs the product from an archive, but the release consists of "
                                 + (fetched.holdsPackages() ? "packages" : ArtifactFormat.EXECUTABLE.description()));
             }
@@ -79,7 +79,7 @@ final class UnpackAction implements Action<Work.Unpack> {
             return;
         }
         if (Trees.exists(to) && marker(to).isEmpty()) {
-            throw new ActionFailure(Code.BAD_PATH, to + " is there and was not unpacked by Rota: move it away first");
+            throw new ActionFailure(StepCode.BAD_PATH, to + " is there and was not unpacked by Rota: move it away first");
         }
         Files.createDirectories(parent);
         Trees.sweep(to);
@@ -129,7 +129,7 @@ final class UnpackAction implements Action<Work.Unpack> {
             }
         } catch (IOException e) {
             if (Space.isFull(e)) {
-                throw new ActionFailure(Code.DISK_FULL, "unpacking " + from.getFileName() + ": " + e.getMessage());
+                throw new ActionFailure(StepCode.DISK_FULL, "unpacking " + from.getFileName() + ": " + e.getMessage());
             }
             throw e;
         }
@@ -159,7 +159,7 @@ final class UnpackAction implements Action<Work.Unpack> {
         Optional<String> expected = artifact.map(ArtifactRef::sha256);
         if (expected.isPresent() && !expected.get().equals(found)) {
             throw new ActionFailure(
-                    Code.DIGEST_MISMATCH, from + " has SHA-256 " + found + " instead of " + expected.get());
+                    StepCode.DIGEST_MISMATCH, from + " has SHA-256 " + found + " instead of " + expected.get());
         }
         return found;
     }

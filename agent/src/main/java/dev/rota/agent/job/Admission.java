@@ -4,10 +4,10 @@ import dev.rota.agent.action.Context;
 import dev.rota.agent.action.Expansion;
 import dev.rota.agent.file.DiskFullException;
 import dev.rota.agent.file.Space;
-import dev.rota.agent.step.Code;
 import dev.rota.agent.step.Verdict;
 import dev.rota.contract.Recipe;
 import dev.rota.contract.Recipes;
+import dev.rota.contract.StepCode;
 import dev.rota.contract.Values;
 import dev.rota.contract.Work;
 import dev.rota.wire.agent.v1.RunStep;
@@ -33,7 +33,7 @@ final class Admission {
         Recipe recipe = contexts.recipe();
         if (!order.getRecipe().equals(recipe.name()) || !order.getRecipeDigest().equals(recipe.digest())) {
             return refused(
-                    Code.RECIPE_MISMATCH,
+                    StepCode.RECIPE_MISMATCH,
                     "the coordinator means recipe " + order.getRecipe() + " with digest " + order.getRecipeDigest()
                             + "; this agent has " + recipe.name() + " with " + recipe.digest() + " from "
                             + recipe.source()
@@ -45,7 +45,7 @@ final class Admission {
         Optional<Recipe.PhaseSpec> found = Contexts.phase(recipe, id, order);
         if (found.isEmpty()) {
             return refused(
-                    Code.NO_PHASE,
+                    StepCode.NO_PHASE,
                     "recipe " + recipe.name() + " has no " + (order.getModules() ? "modules, or for them no " : "")
                             + (order.getUndo() ? "undo of phase " : "phase ")
                             + id.phase().label());
@@ -54,21 +54,21 @@ final class Admission {
         if (order.getValuesCount() > MAX_VALUES
                 || order.getValuesMap().entrySet().stream()
                         .anyMatch(e -> e.getValue().length() > longest(e.getKey()))) {
-            return refused(Code.BAD_REQUEST, "more than " + MAX_VALUES + " values, or one longer than " + MAX_VALUE);
+            return refused(StepCode.BAD_REQUEST, "more than " + MAX_VALUES + " values, or one longer than " + MAX_VALUE);
         }
         if (!ModuleSteps.isBounded(order)) {
-            return refused(Code.BAD_REQUEST, "the step names no modules, or more than it may");
+            return refused(StepCode.BAD_REQUEST, "the step names no modules, or more than it may");
         }
         try {
             contexts.backup(order);
         } catch (IllegalArgumentException e) {
-            return refused(Code.BAD_REQUEST, String.valueOf(e.getMessage()));
+            return refused(StepCode.BAD_REQUEST, String.valueOf(e.getMessage()));
         }
         try {
             Context context = contexts.step(order);
             expandAll(phase, context.values(), recipe.environment());
         } catch (IllegalArgumentException e) {
-            return refused(Code.MISSING_VALUE, String.valueOf(e.getMessage()));
+            return refused(StepCode.MISSING_VALUE, String.valueOf(e.getMessage()));
         }
         return diskRefusal(phase);
     }
@@ -100,7 +100,7 @@ final class Admission {
             }
             return Optional.empty();
         } catch (DiskFullException e) {
-            return refused(Code.DISK_FULL, String.valueOf(e.getMessage()));
+            return refused(StepCode.DISK_FULL, String.valueOf(e.getMessage()));
         }
     }
 
@@ -113,7 +113,7 @@ final class Admission {
                 || work instanceof Work.Restore;
     }
 
-    private static Optional<Verdict> refused(Code code, String message) {
+    private static Optional<Verdict> refused(StepCode code, String message) {
         return Optional.of(Verdict.refused(code, message));
     }
 }

@@ -10,7 +10,6 @@ import dev.rota.agent.action.Facts;
 import dev.rota.agent.action.Task;
 import dev.rota.agent.exec.ProcessTable;
 import dev.rota.agent.file.Space;
-import dev.rota.agent.step.Code;
 import dev.rota.agent.step.JobEvent;
 import dev.rota.agent.step.JobMachine;
 import dev.rota.agent.step.JobState;
@@ -18,6 +17,7 @@ import dev.rota.agent.step.Move;
 import dev.rota.agent.step.Outcome;
 import dev.rota.agent.step.Verdict;
 import dev.rota.contract.Recipe;
+import dev.rota.contract.StepCode;
 import dev.rota.contract.Work;
 import java.io.IOException;
 import java.time.Duration;
@@ -125,7 +125,7 @@ final class JobRunner {
             }
             return state instanceof JobState.Working s ? work(s) : prove((JobState.Proving) state);
         } catch (IllegalArgumentException e) {
-            return failed(state, Code.MISSING_VALUE, String.valueOf(e.getMessage()), "");
+            return failed(state, StepCode.MISSING_VALUE, String.valueOf(e.getMessage()), "");
         }
     }
 
@@ -138,7 +138,7 @@ final class JobRunner {
         reporter.begin(s.index(), phase.actions().size(), title(s.index()));
         Deadline deadline = stepDeadline(s);
         if (deadline.passed()) {
-            return failed(s, Code.TIMED_OUT, "the step's time of " + seconds(timeout) + " was over before this", "");
+            return failed(s, StepCode.TIMED_OUT, "the step's time of " + seconds(timeout) + " was over before this", "");
         }
         Duration before = conditions.answering();
         boolean done = !action.unless().isEmpty()
@@ -168,7 +168,7 @@ final class JobRunner {
             if (Thread.currentThread().isInterrupted()) {
                 throw interrupted(e);
             }
-            Code code = Space.isFull(e) ? Code.DISK_FULL : Code.IO_ERROR;
+            StepCode code = Space.isFull(e) ? StepCode.DISK_FULL : StepCode.IO_ERROR;
             return failed(s, code, String.valueOf(e), "");
         } finally {
             resuming = false;
@@ -207,7 +207,7 @@ final class JobRunner {
                 String message = missing.get() + " (not so after " + seconds(waited)
                         + dead.map(why -> ", and it will not be: " + why).orElse("") + ")";
                 reporter.keep(actions.evidence(context.values().work(action.work())));
-                return failed(s, Code.NOT_PROVEN, message, reporter.output());
+                return failed(s, StepCode.NOT_PROVEN, message, reporter.output());
             }
             if (now().isAfter(reportAt)) {
                 reporter.output("waiting: " + missing.get() + "\n");
@@ -217,7 +217,7 @@ final class JobRunner {
         }
     }
 
-    private JobEvent failed(JobState state, Code code, String message, String output) {
+    private JobEvent failed(JobState state, StepCode code, String message, String output) {
         int index = state instanceof JobState.Asking s
                 ? s.index()
                 : state instanceof JobState.Working w ? w.index() : ((JobState.Proving) state).index();

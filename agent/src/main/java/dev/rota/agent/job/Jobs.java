@@ -10,13 +10,13 @@ import dev.rota.agent.exec.FileSystems;
 import dev.rota.agent.exec.RunAs;
 import dev.rota.agent.file.Durable;
 import dev.rota.agent.file.Trees;
-import dev.rota.agent.step.Code;
 import dev.rota.agent.step.JobState;
 import dev.rota.agent.step.Ledger;
 import dev.rota.agent.step.Outcome;
 import dev.rota.agent.step.Verdict;
 import dev.rota.contract.Phase;
 import dev.rota.contract.Recipe;
+import dev.rota.contract.StepCode;
 import dev.rota.contract.Values;
 import dev.rota.wire.agent.v1.Prefetch;
 import dev.rota.wire.agent.v1.RunStep;
@@ -126,7 +126,7 @@ public final class Jobs implements AutoCloseable {
         } catch (IOException e) {
             LOG.error("cannot record step {}", text(order.getId()), e);
             Verdict verdict =
-                    Verdict.refused(Code.IO_ERROR, "the agent cannot write its job directory: " + e.getMessage());
+                    Verdict.refused(StepCode.IO_ERROR, "the agent cannot write its job directory: " + e.getMessage());
             listener.ended(
                     Results.refused(order, verdict, contexts.clock().instant()));
         }
@@ -150,20 +150,20 @@ public final class Jobs implements AutoCloseable {
         try {
             id = JobId.of(order.getId());
         } catch (IllegalArgumentException e) {
-            return Optional.of(Verdict.refused(Code.BAD_REQUEST, String.valueOf(e.getMessage())));
+            return Optional.of(Verdict.refused(StepCode.BAD_REQUEST, String.valueOf(e.getMessage())));
         }
         if (closed) {
-            return Optional.of(Verdict.refused(Code.BUSY, "the agent is stopping"));
+            return Optional.of(Verdict.refused(StepCode.BUSY, "the agent is stopping"));
         }
         if (!terms.admit(order.getTerm())) {
             return Optional.of(Verdict.refused(
-                    Code.STALE_TERM,
+                    StepCode.STALE_TERM,
                     "term " + order.getTerm() + " is over: this agent has seen term " + terms.highest()));
         }
         JobDirectory directory = store.directory(id);
         if (directory.exists()) {
             if (!directory.isResentBy(order)) {
-                return Optional.of(Verdict.refused(Code.STEP_CONFLICT,
+                return Optional.of(Verdict.refused(StepCode.STEP_CONFLICT,
                         "this agent has already run another step with the id " + id
                                 + "; if the coordinator was restored from a backup, abort the rollout and make a new plan"));
             }
@@ -175,7 +175,7 @@ public final class Jobs implements AutoCloseable {
             refusal = underWay(id);
         }
         if (refusal.isEmpty() && workers.size() >= MAX_RUNNING) {
-            refusal = Optional.of(Verdict.refused(Code.BUSY, MAX_RUNNING + " steps are running already"));
+            refusal = Optional.of(Verdict.refused(StepCode.BUSY, MAX_RUNNING + " steps are running already"));
         }
         if (refusal.isPresent()) {
             return refusal;
@@ -201,7 +201,7 @@ public final class Jobs implements AutoCloseable {
         JobId w = other.get();
         OptionalLong group = store.directory(w).group();
         return Optional.of(Verdict.refused(
-                Code.BUSY,
+                StepCode.BUSY,
                 w.phase().label() + " of rollout " + w.rollout() + " is still under way for " + w.node()
                         + ": retry when it has ended, or end its command there"
                         + (group.isPresent() ? " (kill -- -" + group.getAsLong() + ")" : "")));
@@ -245,10 +245,10 @@ public final class Jobs implements AutoCloseable {
                 throw new InterruptedException(e.toString());
             }
             LOG.error("step {} cannot go on", id, e);
-            return ended(id, token, Code.IO_ERROR, "the agent cannot read or write the step's directory: " + e.getMessage());
+            return ended(id, token, StepCode.IO_ERROR, "the agent cannot read or write the step's directory: " + e.getMessage());
         } catch (RuntimeException e) {
             LOG.error("step {} met a fault of the agent", id, e);
-            return ended(id, token, Code.INTERNAL, "fault of the agent, see its log: " + e);
+            return ended(id, token, StepCode.INTERNAL, "fault of the agent, see its log: " + e);
         }
     }
 
@@ -260,7 +260,7 @@ public final class Jobs implements AutoCloseable {
         if (found.isEmpty() || !order.getRecipeDigest().equals(recipe.digest())) {
             Ledger ledger = Ledger.begin(contexts.clock().instant());
             String message = "the recipe was changed while the step was in progress; how far it got is unknown";
-            return new JobState.Finished(Verdict.failed(Code.RECIPE_MISMATCH, message, "", ""), ledger);
+            return new JobState.Finished(Verdict.failed(StepCode.RECIPE_MISMATCH, message, "", ""), ledger);
         }
         Recipe.PhaseSpec phase = found.get();
         Context context = about.step(order);
@@ -325,7 +325,7 @@ public final class Jobs implements AutoCloseable {
             return Optional.empty();
         } catch (IOException e) {
             return Optional.of(
-                    Verdict.failed(Code.IO_ERROR, String.valueOf(e.getMessage()), "write the release to the disk", ""));
+                    Verdict.failed(StepCode.IO_ERROR, String.valueOf(e.getMessage()), "write the release to the disk", ""));
         }
     }
 
@@ -361,7 +361,7 @@ public final class Jobs implements AutoCloseable {
         }
     }
 
-    private StepResult ended(JobId id, String token, Code code, String message) {
+    private StepResult ended(JobId id, String token, StepCode code, String message) {
         Ledger ledger = Ledger.begin(contexts.clock().instant());
         JobState.Finished end = new JobState.Finished(Verdict.failed(code, message, "", ""), ledger);
         return Results.of(id.wire(), token, end, contexts.clock().instant());

@@ -7,8 +7,9 @@ import dev.rota.agent.action.Context;
 import dev.rota.agent.action.Deadline;
 import dev.rota.agent.action.ModuleQuery;
 import dev.rota.agent.action.Task;
-import dev.rota.agent.step.Code;
 import dev.rota.contract.Recipe;
+import dev.rota.contract.RefusalCode;
+import dev.rota.contract.StepCode;
 import dev.rota.contract.Work;
 import dev.rota.wire.agent.v1.ListModules;
 import dev.rota.wire.agent.v1.Module;
@@ -60,31 +61,31 @@ public final class ModuleLists {
                         && contexts.recipe().digest().equals(request.getRecipeDigest()))) {
             String message = "this agent has another recipe " + request.getRecipe()
                     + " than the coordinator; install the same file on both";
-            return refused(request, Code.RECIPE_MISMATCH.name(), message);
+            return refused(request, StepCode.RECIPE_MISMATCH.name(), message);
         }
         Optional<Recipe.Modules> modules = contexts.recipe().modules();
         if (modules.isEmpty()) {
             String message = "recipe " + contexts.recipe().name() + " does not say what can be loaded again while the"
                     + " product runs";
-            return refused(request, "NO_MODULES", message);
+            return refused(request, RefusalCode.NO_MODULES.name(), message);
         }
         if (request.getNamesCount() > MAX_NAMES) {
-            return refused(request, Code.BAD_REQUEST.name(), "more than " + MAX_NAMES + " names");
+            return refused(request, StepCode.BAD_REQUEST.name(), "more than " + MAX_NAMES + " names");
         }
         try {
             if (waiting.incrementAndGet() > MAX_WAITING) {
-                return refused(request, Code.BUSY.name(), "the product is being asked for its modules already");
+                return refused(request, StepCode.BUSY.name(), "the product is being asked for its modules already");
             }
             return ask(contexts, request, modules.get());
         } catch (IllegalArgumentException e) {
-            return refused(request, Code.BAD_REQUEST.name(), String.valueOf(e.getMessage()));
+            return refused(request, StepCode.BAD_REQUEST.name(), String.valueOf(e.getMessage()));
         } catch (ActionFailure e) {
             String code =
-                    e.code() == Code.NO_ARTIFACT ? "ARTIFACT_UNKNOWN" : e.code().name();
+                    e.code() == StepCode.NO_ARTIFACT ? RefusalCode.ARTIFACT_UNKNOWN.name() : e.code().name();
             return refused(request, code, e.message());
         } catch (IOException e) {
             LOG.warn("cannot list the modules: {}", e.toString());
-            return refused(request, Code.IO_ERROR.name(), e.toString());
+            return refused(request, StepCode.IO_ERROR.name(), e.toString());
         } finally {
             waiting.decrementAndGet();
         }

@@ -1,11 +1,11 @@
 package dev.rota.agent.job;
 
 import com.google.protobuf.Timestamp;
-import dev.rota.agent.step.Code;
 import dev.rota.agent.step.JobState;
 import dev.rota.agent.step.Ledger;
 import dev.rota.agent.step.Outcome;
 import dev.rota.agent.step.Verdict;
+import dev.rota.contract.StepCode;
 import dev.rota.wire.agent.v1.RunStep;
 import dev.rota.wire.agent.v1.StepId;
 import dev.rota.wire.agent.v1.StepOutcome;
@@ -42,7 +42,7 @@ final class Results {
         return StepResult.newBuilder()
                 .setId(id)
                 .setOutcome(outcome(verdict.outcome()))
-                .setCode(verdict.code() == Code.OK ? "" : verdict.code().name())
+                .setCode(verdict.code() == StepCode.OK ? "" : verdict.code().name())
                 .setMessage(verdict.message())
                 .setFailedAction(verdict.failedAction())
                 .setOutputTail(verdict.output());

@@ -2,7 +2,7 @@ package dev.rota.agent.link;
 
 import dev.rota.agent.action.ActionFailure;
 import dev.rota.agent.action.ArtifactSource;
-import dev.rota.agent.step.Code;
+import dev.rota.contract.StepCode;
 import dev.rota.wire.agent.v1.AgentLinkGrpc;
 import dev.rota.wire.agent.v1.ArtifactChunk;
 import dev.rota.wire.agent.v1.FetchArtifactRequest;
@@ -56,11 +56,11 @@ final class CoordinatorArtifacts implements ArtifactSource {
 
     private static UnavailableException failure(String sha256, long offset, Status status) throws ActionFailure {
         if (status.getCode() == Status.Code.NOT_FOUND) {
-            throw new ActionFailure(Code.NO_ARTIFACT, "the coordinator does not have artifact " + sha256);
+            throw new ActionFailure(StepCode.NO_ARTIFACT, "the coordinator does not have artifact " + sha256);
         }
         if (status.getCode() == Status.Code.OUT_OF_RANGE) {
             throw new ActionFailure(
-                    Code.DIGEST_MISMATCH,
+                    StepCode.DIGEST_MISMATCH,
                     "the coordinator's artifact " + sha256 + " ends before byte " + offset + ", which was announced");
         }
         String description = Optional.ofNullable(status.getDescription()).orElse("");

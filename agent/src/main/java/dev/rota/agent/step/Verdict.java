@@ -1,5 +1,7 @@
 package dev.rota.agent.step;
 
+import dev.rota.contract.StepCode;
+
 /**
  * How a step ended and why.
  *
@@ -7,7 +9,7 @@ package dev.rota.agent.step;
  * @param failedAction title of the action that failed; empty when done
  * @param output last part of the output of that action, at most {@value #MAX_OUTPUT} characters
  */
-public record Verdict(Outcome outcome, Code code, String message, String failedAction, String output) {
+public record Verdict(Outcome outcome, StepCode code, String message, String failedAction, String output) {
     /** Bound of the wire contract. */
     public static final int MAX_MESSAGE = 2_000;
     /** Bound of the wire contract. */
@@ -24,17 +26,17 @@ public record Verdict(Outcome outcome, Code code, String message, String failedA
 
     /** All actions are done. */
     public static Verdict done(String output) {
-        return new Verdict(Outcome.DONE, Code.OK, "", "", output);
+        return new Verdict(Outcome.DONE, StepCode.OK, "", "", output);
     }
 
     /** Nothing was started, and why. */
-    public static Verdict refused(Code code, String message) {
+    public static Verdict refused(StepCode code, String message) {
         return new Verdict(Outcome.REFUSED, code, message, "", "");
     }
 
     /** An action failed, and why. */
-    public static Verdict failed(Code code, String message, String action, String output) {
-        Outcome outcome = code == Code.TIMED_OUT ? Outcome.TIMED_OUT : Outcome.FAILED;
+    public static Verdict failed(StepCode code, String message, String action, String output) {
+        Outcome outcome = code == StepCode.TIMED_OUT ? Outcome.TIMED_OUT : Outcome.FAILED;
         return new Verdict(outcome, code, message, action, output);
     }
 }

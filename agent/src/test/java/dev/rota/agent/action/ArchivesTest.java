@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.rota.agent.file.Digests;
 import dev.rota.agent.file.Space;
 import dev.rota.agent.file.Trees;
-import dev.rota.agent.step.Code;
+import dev.rota.contract.StepCode;
 import dev.rota.contract.Work;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -168,7 +168,7 @@ class ArchivesTest {
     void doesNotReplaceADirectoryThatIsNotItsOwn() throws Exception {
         Path file = tar("release", true, ArchivesTest::release);
         Files.createDirectories(dir.resolve("releases/1.2"));
-        assertFails(unpack(file), Code.BAD_PATH, "was not unpacked by Rota");
+        assertFails(unpack(file), StepCode.BAD_PATH, "was not unpacked by Rota");
     }
 
     @Test
@@ -184,7 +184,7 @@ class ArchivesTest {
     @ValueSource(strings = {"../out", "a/../../out", "/tmp/rota-test-out", "a/b/../../../out"})
     void refusesNamesThatReachOutside(String name) throws Exception {
         Path file = tar("evil", true, tar -> add(tar, name, 0644, "x"));
-        assertFails(unpack(file), Code.BAD_ARCHIVE, "reaches outside");
+        assertFails(unpack(file), StepCode.BAD_ARCHIVE, "reaches outside");
         assertThat(dir.resolve("releases/out")).doesNotExist();
         assertThat(names(dir.resolve("releases"))).isEmpty();
     }
@@ -193,7 +193,7 @@ class ArchivesTest {
     @ValueSource(strings = {"/etc/passwd", "../../x", "a/../../x"})
     void refusesLinksThatLeadOutside(String target) throws Exception {
         Path file = tar("evil", true, tar -> link(tar, "out", TarConstants.LF_SYMLINK, target));
-        assertFails(unpack(file), Code.BAD_ARCHIVE, "leads outside");
+        assertFails(unpack(file), StepCode.BAD_ARCHIVE, "leads outside");
     }
 
     @Test
@@ -203,13 +203,13 @@ class ArchivesTest {
             link(tar, "alias", TarConstants.LF_SYMLINK, "real");
             add(tar, "alias/y", 0644, "y");
         });
-        assertFails(unpack(file), Code.BAD_ARCHIVE, "goes through the link");
+        assertFails(unpack(file), StepCode.BAD_ARCHIVE, "goes through the link");
     }
 
     @Test
     void refusesHardLinksToWhatIsNotThere() throws Exception {
         Path file = tar("evil", true, tar -> link(tar, "same", TarConstants.LF_LINK, "nothing"));
-        assertFails(unpack(file), Code.BAD_ARCHIVE, "no earlier file");
+        assertFails(unpack(file), StepCode.BAD_ARCHIVE, "no earlier file");
     }
 
     @Test
@@ -218,7 +218,7 @@ class ArchivesTest {
             tar.putArchiveEntry(new TarArchiveEntry("device", TarConstants.LF_CHR));
             tar.closeArchiveEntry();
         });
-        assertFails(unpack(file), Code.BAD_ARCHIVE, "neither file, directory nor link");
+        assertFails(unpack(file), StepCode.BAD_ARCHIVE, "neither file, directory nor link");
     }
 
     @Test
@@ -238,7 +238,7 @@ class ArchivesTest {
         Path text = Files.writeString(dir.resolve("text"), "this is no archive");
         assertThatThrownBy(() -> bench.perform(unpack(text)))
                 .isInstanceOfSatisfying(
-                        ActionFailure.class, e -> assertThat(e.code()).isEqualTo(Code.BAD_ARCHIVE));
+                        ActionFailure.class, e -> assertThat(e.code()).isEqualTo(StepCode.BAD_ARCHIVE));
         assertThat(names(dir.resolve("releases"))).isEmpty();
     }
 
@@ -246,7 +246,7 @@ class ArchivesTest {
     void keepsTheDiskFloor() throws Exception {
         bench = new Bench(dir, java.util.Optional.empty(), Bench.nowhere(), Long.MAX_VALUE / 2);
         Path file = tar("release", true, ArchivesTest::release);
-        assertFails(unpack(file), Code.DISK_FULL, "disk_floor");
+        assertFails(unpack(file), StepCode.DISK_FULL, "disk_floor");
         assertThat(names(dir.resolve("releases"))).isEmpty();
     }
 
@@ -308,18 +308,18 @@ class ArchivesTest {
         bytes[bytes.length / 2] ^= 1;
         Files.write(file, bytes);
         Files.writeString(dir.resolve("data/table"), "as it is now");
-        assertFails(new Work.Restore(file.toString(), "${root}"), Code.DIGEST_MISMATCH, "instead of");
+        assertFails(new Work.Restore(file.toString(), "${root}"), StepCode.DIGEST_MISMATCH, "instead of");
         assertThat(dir.resolve("data/table")).hasContent("as it is now");
     }
 
     @Test
     void anArchiveMustBeWhole() throws Exception {
         product();
-        assertFails(archive("${root}/data", "${root}/none"), Code.BAD_PATH, "is not there to be archived");
+        assertFails(archive("${root}/data", "${root}/none"), StepCode.BAD_PATH, "is not there to be archived");
         bench.file("other/data", "x");
-        assertFails(archive("${root}/data", "${root}/other/data"), Code.BAD_PATH, "two paths");
+        assertFails(archive("${root}/data", "${root}/other/data"), StepCode.BAD_PATH, "two paths");
         assertFails(
-                new Work.Archive(List.of("${root}/data"), "${root}/data/b.tar.gz"), Code.BAD_PATH, "would be inside");
+                new Work.Archive(List.of("${root}/data"), "${root}/data/b.tar.gz"), StepCode.BAD_PATH, "would be inside");
     }
 
     /** As when a parameter for the data names the configuration, to leave the data out. */
@@ -345,7 +345,7 @@ class ArchivesTest {
         return new Work.Archive(List.of(paths), "${root}/backup/b.tar.gz");
     }
 
-    private void assertFails(Work work, Code code, String message) {
+    private void assertFails(Work work, StepCode code, String message) {
         assertThatThrownBy(() -> bench.perform(work))
                 .hasMessageContaining(message)
                 .isInstanceOfSatisfying(

@@ -7,9 +7,9 @@ import static org.awaitility.Awaitility.await;
 import dev.rota.agent.TestRecipes;
 import dev.rota.agent.exec.PidFile;
 import dev.rota.agent.exec.ProcessTable;
-import dev.rota.agent.step.Code;
 import dev.rota.contract.Condition;
 import dev.rota.contract.Phase;
+import dev.rota.contract.StepCode;
 import dev.rota.contract.Work;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -43,11 +43,11 @@ class CommandsTest {
     void judgesExitCodeAndOutput() throws ActionFailure, IOException, InterruptedException {
         bench.perform(judged(List.of(0, 3), List.of("^fin"), List.of("error"), "echo begun; echo fine; exit 3"));
         bench.perform(judged(List.of(), List.of(), List.of(), "exit 42"));
-        assertFails(judged(List.of(0, 3), List.of(), List.of(), "exit 4"), Code.EXIT_STATUS, "exit code 4, not 0 or 3");
+        assertFails(judged(List.of(0, 3), List.of(), List.of(), "exit 4"), StepCode.EXIT_STATUS, "exit code 4, not 0 or 3");
         assertFails(
-                judged(List.of(0), List.of("^ine"), List.of(), "echo fine"), Code.UNEXPECTED_OUTPUT, "lacks '^ine'");
+                judged(List.of(0), List.of("^ine"), List.of(), "echo fine"), StepCode.UNEXPECTED_OUTPUT, "lacks '^ine'");
         assertFails(
-                judged(List.of(0), List.of(), List.of("Err.r"), "echo Error"), Code.UNEXPECTED_OUTPUT, "has 'Err.r'");
+                judged(List.of(0), List.of(), List.of("Err.r"), "echo Error"), StepCode.UNEXPECTED_OUTPUT, "has 'Err.r'");
     }
 
     @Test
@@ -103,7 +103,7 @@ class CommandsTest {
     void saysWhatIsWrongWithADaemonThatCannotBeStarted() {
         assertFails(
                 service("{start: [/no/such/daemon], pid: '${root}/d.pid'}"),
-                Code.EXIT_STATUS,
+                StepCode.EXIT_STATUS,
                 "/no/such/daemon: not found");
     }
 
@@ -134,7 +134,7 @@ class CommandsTest {
                 .work();
     }
 
-    private void assertFails(Work work, Code code, String message) {
+    private void assertFails(Work work, StepCode code, String message) {
         assertThatThrownBy(() -> bench.perform(work))
                 .hasMessageContaining(message)
                 .isInstanceOfSatisfying(

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.rota.agent.file.Digests;
-import dev.rota.agent.step.Code;
+import dev.rota.contract.StepCode;
 import dev.rota.contract.Work;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -114,7 +114,7 @@ class FetchTest {
                 List.of(different, java.util.Arrays.copyOf(CONTENT, 900), java.util.Arrays.copyOf(CONTENT, 1100))) {
             assertThatThrownBy(() -> bench(ref, 0, serving(wrong)).perform(new Work.Fetch()))
                     .isInstanceOfSatisfying(
-                            ActionFailure.class, e -> assertThat(e.code()).isEqualTo(Code.DIGEST_MISMATCH));
+                            ActionFailure.class, e -> assertThat(e.code()).isEqualTo(StepCode.DIGEST_MISMATCH));
             assertThat(part(ref)).doesNotExist();
             assertThat(file(ref)).doesNotExist();
         }
@@ -127,7 +127,7 @@ class FetchTest {
                         () -> bench(ref, Long.MAX_VALUE / 2, serving(CONTENT)).perform(new Work.Fetch()))
                 .hasMessageContaining("limits.disk_floor")
                 .isInstanceOfSatisfying(
-                        ActionFailure.class, e -> assertThat(e.code()).isEqualTo(Code.DISK_FULL));
+                        ActionFailure.class, e -> assertThat(e.code()).isEqualTo(StepCode.DISK_FULL));
         assertThat(offsets).isEmpty();
     }
 
@@ -139,7 +139,7 @@ class FetchTest {
         };
         assertThatThrownBy(() -> bench(ref, 0, full).perform(new Work.Fetch()))
                 .isInstanceOfSatisfying(
-                        ActionFailure.class, e -> assertThat(e.code()).isEqualTo(Code.DISK_FULL));
+                        ActionFailure.class, e -> assertThat(e.code()).isEqualTo(StepCode.DISK_FULL));
     }
 
     @Test

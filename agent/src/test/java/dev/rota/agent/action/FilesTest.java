@@ -3,7 +3,7 @@ package dev.rota.agent.action;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.rota.agent.step.Code;
+import dev.rota.contract.StepCode;
 import dev.rota.contract.Work;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -121,7 +121,7 @@ class FilesTest {
         assertThatThrownBy(() -> bench.perform(work))
                 .hasMessageContaining(message)
                 .isInstanceOfSatisfying(
-                        ActionFailure.class, e -> assertThat(e.code()).isEqualTo(Code.BAD_PATH));
+                        ActionFailure.class, e -> assertThat(e.code()).isEqualTo(StepCode.BAD_PATH));
     }
 
     private List<String> names(String directory) throws IOException {

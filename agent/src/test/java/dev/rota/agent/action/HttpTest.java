@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.sun.net.httpserver.HttpServer;
-import dev.rota.agent.step.Code;
 import dev.rota.contract.Condition;
+import dev.rota.contract.StepCode;
 import dev.rota.contract.Work;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -99,20 +99,20 @@ class HttpTest {
 
     @Test
     void judgesStatusAndAnswer() throws ActionFailure, IOException, InterruptedException {
-        assertFails(Bench.get(url("/status/503")), Code.HTTP_STATUS, "status 503: it is well");
-        assertFails(Bench.get(url("/status/302")), Code.HTTP_STATUS, "status 302");
+        assertFails(Bench.get(url("/status/503")), StepCode.HTTP_STATUS, "status 503: it is well");
+        assertFails(Bench.get(url("/status/302")), StepCode.HTTP_STATUS, "status 302");
         bench.perform(new Work.Http(
                 "GET", url("/status/302"), Optional.empty(), Map.of(), List.of(302), List.of(), List.of()));
         bench.perform(Bench.get(url("/status/204")));
         Work.Http rejects =
                 new Work.Http("GET", url("/"), Optional.empty(), Map.of(), List.of(), List.of(), List.of("well"));
-        assertFails(rejects, Code.HTTP_STATUS, "has 'well'");
+        assertFails(rejects, StepCode.HTTP_STATUS, "has 'well'");
         assertThat(requests).noneMatch(r -> r.contains("elsewhere"));
     }
 
     @Test
     void sendsNothingTwiceWhenTheConnectionBreaks() {
-        assertFails(Bench.http("POST", url("/breaks")), Code.HTTP_STATUS, "was not answered");
+        assertFails(Bench.http("POST", url("/breaks")), StepCode.HTTP_STATUS, "was not answered");
         assertThat(requests).hasSize(1);
     }
 
@@ -120,14 +120,14 @@ class HttpTest {
     void givesUpAtItsDeadline() {
         assertThatThrownBy(() -> bench.perform(Bench.http("POST", url("/hangs")), Duration.ofMillis(300)))
                 .isInstanceOfSatisfying(
-                        ActionFailure.class, e -> assertThat(e.code()).isEqualTo(Code.TIMED_OUT));
+                        ActionFailure.class, e -> assertThat(e.code()).isEqualTo(StepCode.TIMED_OUT));
         assertThat(requests).hasSize(1);
     }
 
     @Test
     void saysThatNobodyListens() throws Exception {
-        assertFails(Bench.get("http://127.0.0.1:" + freePort() + "/"), Code.HTTP_STATUS, "cannot connect");
-        assertFails(Bench.get("ftp://127.0.0.1/"), Code.HTTP_STATUS, "does not begin with http");
+        assertFails(Bench.get("http://127.0.0.1:" + freePort() + "/"), StepCode.HTTP_STATUS, "cannot connect");
+        assertFails(Bench.get("ftp://127.0.0.1/"), StepCode.HTTP_STATUS, "does not begin with http");
     }
 
     @Test
@@ -162,7 +162,7 @@ class HttpTest {
         }
     }
 
-    private void assertFails(Work work, Code code, String message) {
+    private void assertFails(Work work, StepCode code, String message) {
         assertThatThrownBy(() -> bench.perform(work))
                 .hasMessageContaining(message)
                 .isInstanceOfSatisfying(

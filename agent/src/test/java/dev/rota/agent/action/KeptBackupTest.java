@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.rota.agent.file.Digests;
-import dev.rota.agent.step.Code;
+import dev.rota.contract.StepCode;
 import dev.rota.contract.Work;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -51,7 +51,7 @@ class KeptBackupTest {
     @Test
     void aBackupThatIsGoneIsMissing() throws IOException {
         Files.delete(archive);
-        assertFails(sha256, Code.BACKUP_MISSING, "there is no backup with SHA-256 " + sha256);
+        assertFails(sha256, StepCode.BACKUP_MISSING, "there is no backup with SHA-256 " + sha256);
         assertThatThrownBy(() -> KeptBackup.verify(dir.resolve("none"), sha256)).hasMessageContaining("no backup");
     }
 
@@ -60,7 +60,7 @@ class KeptBackupTest {
         byte[] bytes = Files.readAllBytes(archive);
         bytes[bytes.length / 2] ^= 1;
         Files.write(archive, bytes);
-        assertFails(sha256, Code.BACKUP_CHANGED, "and had " + sha256);
+        assertFails(sha256, StepCode.BACKUP_CHANGED, "and had " + sha256);
     }
 
     @Test
@@ -69,7 +69,7 @@ class KeptBackupTest {
         Files.write(archive, Arrays.copyOf(bytes, bytes.length / 2));
         String cut = Digests.of(archive);
         Files.writeString(archive.resolveSibling("b.tar.gz.sha256"), cut + "  b.tar.gz\n");
-        assertFails(cut, Code.BACKUP_UNREADABLE, "cannot be read back");
+        assertFails(cut, StepCode.BACKUP_UNREADABLE, "cannot be read back");
     }
 
     @Test
@@ -77,10 +77,10 @@ class KeptBackupTest {
         Path empty = Files.write(archive, new byte[1024]);
         String digest = Digests.of(empty);
         Files.writeString(archive.resolveSibling("b.tar.gz.sha256"), digest + "  b.tar.gz\n");
-        assertFails(digest, Code.BACKUP_UNREADABLE, "something else than its own list");
+        assertFails(digest, StepCode.BACKUP_UNREADABLE, "something else than its own list");
     }
 
-    private void assertFails(String digest, Code code, String message) {
+    private void assertFails(String digest, StepCode code, String message) {
         assertThatThrownBy(() -> KeptBackup.verify(archive.resolveSibling(""), digest))
                 .hasMessageContaining(message)
                 .isInstanceOfSatisfying(

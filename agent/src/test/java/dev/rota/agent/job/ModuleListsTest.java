@@ -5,8 +5,8 @@ import static org.awaitility.Awaitility.await;
 
 import com.google.protobuf.ByteString;
 import dev.rota.agent.action.ActionFailure;
-import dev.rota.agent.step.Code;
 import dev.rota.contract.Digest;
+import dev.rota.contract.StepCode;
 import dev.rota.wire.agent.v1.Artifact;
 import dev.rota.wire.agent.v1.ListModules;
 import dev.rota.wire.agent.v1.Module;
@@ -116,7 +116,7 @@ class ModuleListsTest {
     @Test
     void anArtifactThatNobodyHasIsUnknown() throws IOException, InterruptedException {
         scene.source = (sha256, offset, limit, sink) -> {
-            throw new ActionFailure(Code.NO_ARTIFACT, "there is none");
+            throw new ActionFailure(StepCode.NO_ARTIFACT, "there is none");
         };
         Artifact artifact = Artifact.newBuilder()
                 .setSha256("ab".repeat(32))

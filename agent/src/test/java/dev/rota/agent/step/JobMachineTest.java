@@ -2,6 +2,7 @@ package dev.rota.agent.step;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.rota.contract.StepCode;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -26,7 +27,7 @@ class JobMachineTest {
             "work-ended", new JobEvent.WorkEnded(T0.plusSeconds(1), 900, Map.of("a", "1")),
             "lost", new JobEvent.Lost(),
             "proven", new JobEvent.Proven(T0.plusSeconds(3)),
-            "fail", new JobEvent.Fail(Verdict.failed(Code.NOT_PROVEN, "why", "what", "")));
+            "fail", new JobEvent.Fail(Verdict.failed(StepCode.NOT_PROVEN, "why", "what", "")));
 
     /** Every state with every event: the state that follows (of a step of two actions), or {@code rejected}. */
     @ParameterizedTest
@@ -140,7 +141,7 @@ class JobMachineTest {
     @Test
     void verdictsAreBounded() {
         Verdict verdict =
-                Verdict.failed(Code.TIMED_OUT, "m".repeat(3000), "t".repeat(3000), "o".repeat(40_000) + "end");
+                Verdict.failed(StepCode.TIMED_OUT, "m".repeat(3000), "t".repeat(3000), "o".repeat(40_000) + "end");
         assertThat(verdict.outcome()).isEqualTo(Outcome.TIMED_OUT);
         assertThat(verdict.message()).hasSize(2000).endsWith("...");
         assertThat(verdict.failedAction()).hasSize(1000);

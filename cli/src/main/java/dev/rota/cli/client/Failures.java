@@ -2,6 +2,7 @@ package dev.rota.cli.client;
 
 import dev.rota.cli.exit.CommandFailure;
 import dev.rota.cli.exit.ExitCode;
+import dev.rota.contract.RefusalCode;
 import io.grpc.Metadata;
 import io.grpc.Status;
 import io.grpc.StatusException;
@@ -67,7 +68,7 @@ final class Failures {
 
     /** Whether the coordinator is there and does not lead. */
     static boolean notLeader(CommandFailure failure) {
-        return failure.rotaCode().equals("NOT_LEADER");
+        return RefusalCode.NOT_LEADER.matches(failure.rotaCode());
     }
 
     /** Where the coordinator that failed says the leader is. */

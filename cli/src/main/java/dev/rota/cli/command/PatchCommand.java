@@ -3,6 +3,7 @@ package dev.rota.cli.command;
 import dev.rota.cli.client.OperatorClient;
 import dev.rota.cli.exit.CommandFailure;
 import dev.rota.cli.exit.ExitCode;
+import dev.rota.contract.RefusalCode;
 import dev.rota.wire.operator.v1.CreatePlanRequest;
 import dev.rota.wire.operator.v1.PatchChoice;
 import dev.rota.wire.operator.v1.Plan;
@@ -63,7 +64,7 @@ final class PatchCommand extends TurnCommand {
         try {
             return super.run(client);
         } catch (CommandFailure failure) {
-            if (!failure.rotaCode().equals("UP_TO_DATE")) {
+            if (!RefusalCode.UP_TO_DATE.matches(failure.rotaCode())) {
                 throw failure;
             }
             Plan nothing =

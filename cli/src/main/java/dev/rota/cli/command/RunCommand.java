@@ -5,6 +5,7 @@ import dev.rota.cli.exit.CommandFailure;
 import dev.rota.cli.exit.ExitCode;
 import dev.rota.cli.view.RunView;
 import dev.rota.cli.view.ScriptView;
+import dev.rota.contract.RefusalCode;
 import dev.rota.wire.operator.v1.ControlRunRequest;
 import dev.rota.wire.operator.v1.GetRunRequest;
 import dev.rota.wire.operator.v1.ListRunsRequest;
@@ -129,7 +130,7 @@ final class RunCommand extends RemoteCommand {
                 .console()
                 .note("rota: " + (problems.size() == 1 ? "1 problem" : problems.size() + " problems")
                         + "; nothing was begun");
-        if (problems.stream().allMatch(p -> p.getCode().equals("OUTSIDE_WINDOW"))) {
+        if (problems.stream().allMatch(p -> RefusalCode.OUTSIDE_WINDOW.matches(p.getCode()))) {
             return ExitCode.OUTSIDE_WINDOW;
         }
         return problems.stream().allMatch(ScriptProblem::getRefused) ? ExitCode.REFUSED : ExitCode.USAGE;

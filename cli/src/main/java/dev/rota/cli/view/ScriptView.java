@@ -6,6 +6,7 @@ import dev.rota.cli.view.layout.Page;
 import dev.rota.cli.view.layout.Table;
 import dev.rota.cli.view.layout.Text;
 import dev.rota.cli.view.layout.Words;
+import dev.rota.contract.RefusalCode;
 import dev.rota.wire.operator.v1.ScriptAnswer;
 import dev.rota.wire.operator.v1.ScriptProblem;
 
@@ -26,7 +27,7 @@ public final class ScriptView {
     public static String line(String file, ScriptProblem problem) {
         String place = problem.getLine() == 0 ? file : file + ":" + problem.getLine() + ":" + problem.getColumn();
         return place + ": " + Words.printable(problem.getSentence())
-                + (problem.getCode().isEmpty() || problem.getCode().equals("USAGE")
+                + (problem.getCode().isEmpty() || RefusalCode.USAGE.matches(problem.getCode())
                         ? ""
                         : " [" + problem.getCode() + "]");
     }

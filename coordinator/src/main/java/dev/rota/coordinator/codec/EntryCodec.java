@@ -116,29 +116,7 @@ public final class EntryCodec {
                 .setRolloutId(e.rolloutId())
                 .setExpectedRevision(e.expectedRevision())
                 .setAtUs(Times.micros(event.at()));
-        if (event instanceof Event.StepReported s) {
-            b.setStepReported(StepCodec.encode(s.key(), s.report()));
-        } else if (event instanceof Event.Looked l) {
-            LookedRecord.Builder looked = LookedRecord.newBuilder()
-                    .setNode(l.node())
-                    .setPurpose(l.purpose().label())
-                    .setAttempt(l.attempt());
-            b.setLooked(looked.setUnknownFields(seen(l)));
-        } else if (event instanceof Event.Controlled c) {
-            b.setControlled(
-                    ControlledRecord.newBuilder().setControl(c.control().name()).setBy(c.by()));
-        } else if (event instanceof Event.Confirmed c) {
-            b.setConfirmed(ConfirmedRecord.newBuilder().addAllSteps(c.steps()).setBy(c.by()));
-        } else if (event instanceof Event.Probed p) {
-            b.setProbed(OverseenCodec.encode(p.spans()));
-        } else if (event instanceof Event.Admitted a) {
-            b.setAdmitted(CalendarCodec.encode(a.admission()));
-        } else if (event instanceof Event.TimePassed) {
-            b.setTimePassed(TimePassedRecord.getDefaultInstance());
-        } else {
-            throw new IllegalArgumentException("a rollout begins with its own entry, not with an event");
-        }
-        return b.build();
+        return event.accept(new EventWriter(b)).build();
     }
 
     /** What was seen as it is on the wire: its fields are the record's last, so they come where they would have come anyway. */
@@ -181,5 +159,47 @@ public final class EntryCodec {
         l.getViewList().forEach(o -> view.put(o.getNode(), ObservationCodec.decode(o)));
         GatePurpose purpose = NodeStateCodec.purpose(l.getPurpose());
         return new Event.Looked(l.getNode(), purpose, l.getAttempt(), view, OverseenCodec.sight(l), at);
+    }
+
+    private record EventWriter(RolloutChangedRecord.Builder to) implements Event.Visitor<RolloutChangedRecord.Builder> {
+        @Override
+        public RolloutChangedRecord.Builder began(Event.Began e) {
+            throw new IllegalArgumentException("a rollout begins with its own entry, not with an event");
+        }
+
+        @Override
+        public RolloutChangedRecord.Builder stepReported(Event.StepReported e) {
+            return to.setStepReported(StepCodec.encode(e.key(), e.report()));
+        }
+
+        @Override
+        public RolloutChangedRecord.Builder looked(Event.Looked e) {
+            return to.setLooked(LookedRecord.newBuilder().setNode(e.node()).setPurpose(e.purpose().label()).setAttempt(e.attempt()).setUnknownFields(seen(e)));
+        }
+
+        @Override
+        public RolloutChangedRecord.Builder probed(Event.Probed e) {
+            return to.setProbed(OverseenCodec.encode(e.spans()));
+        }
+
+        @Override
+        public RolloutChangedRecord.Builder admitted(Event.Admitted e) {
+            return to.setAdmitted(CalendarCodec.encode(e.admission()));
+        }
+
+        @Override
+        public RolloutChangedRecord.Builder timePassed(Event.TimePassed e) {
+            return to.setTimePassed(TimePassedRecord.getDefaultInstance());
+        }
+
+        @Override
+        public RolloutChangedRecord.Builder controlled(Event.Controlled e) {
+            return to.setControlled(ControlledRecord.newBuilder().setControl(e.control().name()).setBy(e.by()));
+        }
+
+        @Override
+        public RolloutChangedRecord.Builder confirmed(Event.Confirmed e) {
+            return to.setConfirmed(ConfirmedRecord.newBuilder().addAllSteps(e.steps()).setBy(e.by()));
+        }
     }
 }

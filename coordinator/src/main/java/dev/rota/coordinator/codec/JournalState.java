@@ -1,13 +1,14 @@
 package dev.rota.coordinator.codec;
 
-import dev.rota.wire.journal.v1.EntryRecord;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.InvalidProtocolBufferException;
 import dev.rota.contract.Digest;
+import dev.rota.contract.RefusalCode;
 import dev.rota.coordinator.legacy.LegacyState;
 import dev.rota.coordinator.rollout.CoordinatorState;
 import dev.rota.coordinator.rollout.Entry;
 import dev.rota.coordinator.rollout.Ledger.Outcome;
+import dev.rota.wire.journal.v1.EntryRecord;
 import dev.rota.wire.journal.v1.OutcomeRecord;
 import dev.rota.wire.journal.v1.SnapshotRecord;
 import dev.rota.wire.journal.v1.StateChangeRecord;
@@ -127,7 +128,7 @@ public final class JournalState {
     }
 
     /** A rejection, which leaves this state as it is. */
-    public Decision rejected(String code, String reason) {
+    public Decision rejected(RefusalCode code, String reason) {
         return new Decision(ByteString.EMPTY, new Outcome.Rejected(code, reason), this);
     }
 
@@ -143,7 +144,7 @@ public final class JournalState {
         boolean tooNew = entry instanceof Entry.PlanMade && parse(bytes).getFormat() > featureLevel;
         if (tooNew || !effective(EntryCodec.decode(bytes)).equals(effective(entry))) {
             return rejected(
-                    "FEATURE_LEVEL",
+                    RefusalCode.FEATURE_LEVEL,
                     "this request needs feature level " + FeatureLevel.SUPPORTED
                             + ", and the coordinators are at level " + featureLevel
                             + "; upgrade and start every coordinator, or remove those that are gone ('rota coordinators list')");
@@ -164,7 +165,7 @@ public final class JournalState {
             return new Decision(ByteString.copyFrom(entry), new Outcome.Accepted(next.state, a.subject()), next);
         }
         LegacyState.Rejected r = (LegacyState.Rejected) decision;
-        return rejected(r.code(), r.reason());
+        return rejected(RefusalCode.of(r.code()).orElse(RefusalCode.JOURNAL), r.reason());
     }
 
     /**

@@ -82,16 +82,6 @@ public record Plan(
         return undo ? phase == Phase.STAGE : patch().isPresent() && Patch.PHASES.contains(phase);
     }
 
-    /** Whether it restarts the nodes with the release they have, with or without updates of their operating systems. */
-    public boolean restarts() {
-        return operation.restartsInPlace();
-    }
-
-    /** Whether every node has the release and the data afterwards that it had before, whatever becomes of it. */
-    public boolean staysAsItIs() {
-        return operation.keepsReleaseAndData();
-    }
-
     /** The rollout it takes back, if it is a rollback. */
     public Optional<String> takesBack() {
         return operation.rollbackOf();
@@ -105,11 +95,6 @@ public record Plan(
     /** The version all nodes run in the end. */
     public Version to() {
         return hops.get(hops.size() - 1).to();
-    }
-
-    /** Whether it only undoes what earlier rollouts left over: it installs nothing. */
-    public boolean repair() {
-        return operation.onlyCompensates();
     }
 
     /** Soft only if every hop is. */
@@ -293,11 +278,6 @@ public record Plan(
 
     private Plan copy(String newId, RolloutOptions newOptions) {
         return new Plan(newId, operation, cluster, product, recipeDigest, hops, members, batches, gate, turns, membersCompared, replicasCompared, evidence, newOptions, basis, createdAt, createdBy);
-    }
-
-    /** Same as {@link #options}. */
-    public RolloutOptions policy() {
-        return options;
     }
 
     /** Most nodes that may be out of service at once in soft mode. */

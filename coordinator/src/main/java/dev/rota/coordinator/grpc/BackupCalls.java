@@ -1,5 +1,6 @@
 package dev.rota.coordinator.grpc;
 
+import dev.rota.contract.RefusalCode;
 import dev.rota.coordinator.domain.Inventory;
 import dev.rota.coordinator.runtime.ClusterConfig;
 import dev.rota.coordinator.runtime.Inquiries;
@@ -44,7 +45,7 @@ public final class BackupCalls {
             }
             if (clusterOf.isEmpty() && !subject.isEmpty()) {
                 throw new Refusal(
-                        Refusal.Kind.NOT_FOUND, "NO_NODE", "there is no cluster and no node '" + subject + "'");
+                        Refusal.Kind.NOT_FOUND, RefusalCode.NO_NODE, "there is no cluster and no node '" + subject + "'");
             }
             List<String> nodes = List.copyOf(clusterOf.keySet());
             return gate.respond(inquiries.backups(nodes), lists -> view(clusterOf, lists));

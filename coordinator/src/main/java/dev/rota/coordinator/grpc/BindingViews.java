@@ -21,7 +21,7 @@ final class BindingViews {
 
     /** The window a plan is bound to, without a forecast; empty where it is bound to none. */
     static Optional<Binding> binding(Plan plan, int fromBatch) {
-        return plan.policy()
+        return plan.options()
                 .binding()
                 .map(w -> Binding.newBuilder()
                         .setWindow(w.window())

@@ -4,6 +4,7 @@ import static dev.rota.coordinator.grpc.Requests.usage;
 
 import com.google.protobuf.Timestamp;
 import dev.rota.contract.OperationKind;
+import dev.rota.contract.RefusalCode;
 import dev.rota.coordinator.domain.Freeze;
 import dev.rota.coordinator.domain.Inventory;
 import dev.rota.coordinator.domain.Mode;
@@ -167,7 +168,7 @@ final class CalendarRequests {
             if (inventory.cluster(cluster).isEmpty()) {
                 throw new Refusal(
                         Refusal.Kind.NOT_FOUND,
-                        "NO_CLUSTER",
+                        RefusalCode.NO_CLUSTER,
                         "there is no cluster '" + shown(cluster) + "'; known are: "
                                 + String.join(
                                         ", ",

@@ -4,6 +4,7 @@ import static dev.rota.coordinator.grpc.Requests.requestId;
 import static dev.rota.coordinator.grpc.Requests.usage;
 
 import dev.rota.coordinator.codec.Times;
+import dev.rota.coordinator.domain.DiagnosticCode;
 import dev.rota.coordinator.domain.Inventory;
 import dev.rota.coordinator.plan.Repair;
 import dev.rota.coordinator.port.Clock;
@@ -184,7 +185,7 @@ public final class DoctorCalls {
         return what.isEmpty()
                 ? Optional.empty()
                 : Optional.of(Problem.newBuilder()
-                        .setCode("COORDINATOR")
+                        .setCode(DiagnosticCode.COORDINATOR.name())
                         .setSentence(what)
                         .setAdvice("rota coordinators list")
                         .build());

@@ -1,11 +1,13 @@
 package dev.rota.coordinator.grpc;
 
+import dev.rota.contract.RefusalCode;
 import dev.rota.coordinator.codec.Times;
 import dev.rota.coordinator.domain.Admission;
+import dev.rota.coordinator.domain.DiagnosticCode;
 import dev.rota.coordinator.domain.Inventory;
 import dev.rota.coordinator.domain.Plan;
 import dev.rota.coordinator.port.Clock;
-import dev.rota.coordinator.rollout.ModulesLeft;
+import dev.rota.coordinator.rollout.HoldCode;
 import dev.rota.coordinator.rollout.RolloutState;
 import dev.rota.coordinator.rollout.Why;
 import dev.rota.coordinator.runtime.AgentRegistry;
@@ -91,7 +93,7 @@ final class Explanations {
                 ? forecast.slots().stream()
                         .reduce((first, last) -> last)
                         .map(last -> "as the calendar is now, what is left would be over by " + last.to())
-                : Optional.of("[" + Forecasts.NEVER_FITS + "] " + forecast.alarm());
+                : Optional.of("[" + RefusalCode.NEVER_FITS.name() + "] " + forecast.alarm());
     }
 
     /** What a reload has left, if its cluster is still there. */
@@ -116,7 +118,7 @@ final class Explanations {
                     ? noRollout
                     : new Refusal(
                             noRollout.kind(),
-                            noRollout.code(),
+                            RefusalCode.NO_ROLLOUT,
                             "there is no node, cluster, rollout, run or plan '" + subject
                                     + "'; rota status and rota rollouts list show what there is");
             unknown.addSuppressed(noPlan);
@@ -161,15 +163,15 @@ final class Explanations {
 
     private static String code(Node n, Optional<OpenEnds> open) {
         if (!n.getConnected()) {
-            return "AGENT_SILENT";
+            return HoldCode.AGENT_SILENT.name();
         }
-        return open.filter(o -> n.getServing()).map(OpenEnds::code).orElse("NODE_UNHEALTHY");
+        return open.filter(o -> n.getServing()).map(OpenEnds::code).orElse(HoldCode.NODE_UNHEALTHY.name());
     }
 
     private static String problem(Node n, Optional<OpenEnds> open) {
         if (!n.getConnected()) {
             return "its agent is not connected"
-                    + open.filter(o -> o.code().equals(ModulesLeft.STALE))
+                    + open.filter(o -> o.code().equals(DiagnosticCode.STALE_MODULES.name()))
                             .map(o -> "; " + o.evidence().get(0))
                             .orElse("");
         }
@@ -221,7 +223,7 @@ final class Explanations {
         if (run.isPresent()) {
             String id = run.get().id();
             return b.setState("applied")
-                    .setCode("PLAN_APPLIED")
+                    .setCode(RefusalCode.PLAN_APPLIED.name())
                     .setWaitingFor("nothing: it was applied as rollout " + id + ", which is "
                             + run.get().status().label())
                     .addAnswers(answer("why", "says what the rollout waits for", "rota why " + id))
@@ -230,7 +232,7 @@ final class Explanations {
         List<Refusal> found = hindrances.of(p);
         if (found.isEmpty()) {
             begins(p).ifPresent(b::addEvidence);
-            ends(forecasts.of(p)).filter(e -> p.policy().binding().isPresent()).ifPresent(b::addEvidence);
+            ends(forecasts.of(p)).filter(e -> p.options().binding().isPresent()).ifPresent(b::addEvidence);
             return b.setState("planned")
                     .setWaitingFor("a person: nothing keeps it from starting")
                     .addAnswers(answer("apply", "starts its rollout", "rota apply " + shortId(p) + " --wait"))
@@ -251,7 +253,7 @@ final class Explanations {
 
     /** When a plan that is bound to a window would take out its first node. */
     private Optional<String> begins(Plan p) {
-        if (p.policy().binding().isEmpty()) {
+        if (p.options().binding().isEmpty()) {
             return Optional.empty();
         }
         Forecast forecast = forecasts.of(p);

@@ -61,7 +61,7 @@ public final class LimitViews {
         v.phases();
         v.failure();
         v.alarms();
-        plan.policy().binding().ifPresent(w -> v.window(w, took));
+        plan.options().binding().ifPresent(w -> v.window(w, took));
         v.coordinator(heartbeat);
         return List.copyOf(v.limits);
     }
@@ -146,7 +146,7 @@ public final class LimitViews {
     }
 
     private void failure() {
-        FailurePolicy f = plan.policy().failure();
+        FailurePolicy f = plan.options().failure();
         FailurePolicy unsaid = plan.reload().isPresent() ? FailurePolicy.OF_RELOADS : FailurePolicy.DEFAULT;
         String from = f.equals(unsaid) ? BUILT_IN : OPTION;
         add(
@@ -213,7 +213,7 @@ public final class LimitViews {
                 Stall.BOUND,
                 BUILT_IN,
                 "an alarm: STALLED in status, why and watch");
-        Duration mixed = plan.policy().mixedLimit();
+        Duration mixed = plan.options().mixedLimit();
         time(
                 "two versions side by side",
                 mixed,

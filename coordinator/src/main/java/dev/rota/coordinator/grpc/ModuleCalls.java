@@ -1,5 +1,6 @@
 package dev.rota.coordinator.grpc;
 
+import dev.rota.contract.RefusalCode;
 import dev.rota.coordinator.codec.ReloadCodec;
 import dev.rota.coordinator.domain.Inventory;
 import dev.rota.coordinator.domain.ModuleDigests;
@@ -70,12 +71,12 @@ this.artifacts = artifacts;
                             .cluster(q.getSubject())
                             .orElseThrow(() -> new Refusal(
                                     Refusal.Kind.NOT_FOUND,
-                                    "NO_NODE",
+                                    RefusalCode.NO_NODE,
                                     "there is no cluster and no node '" + q.getSubject()
                                             + "'; 'rota nodes' shows them"));
             if (revisions.product(cluster).modules().isEmpty()) {
                 PlanResult.Refused no = ReloadPlanner.noModules(cluster);
-                throw new Refusal(Refusal.Kind.REFUSED, no.code(), no.sentence());
+                throw Refusal.of(no);
             }
             List<String> nodes = ofNode.isPresent() ? List.of(q.getSubject()) : cluster.nodeNames();
             CompletableFuture<SortedMap<String, ModulesSeen>> asked = ofNode.isPresent()

@@ -1,5 +1,6 @@
 package dev.rota.coordinator.grpc;
 
+import dev.rota.coordinator.domain.DiagnosticCode;
 import dev.rota.coordinator.domain.Inventory;
 import dev.rota.coordinator.rollout.ModulesLeft;
 import dev.rota.coordinator.rollout.ReloadAnswers;
@@ -39,11 +40,11 @@ final class ModuleEnds {
     List<String> alarms() {
         List<String> all = new ArrayList<>();
         found.apart()
-                .forEach(a -> all.add(ModulesLeft.DIFFER + ": " + a.sentence() + "; 'rota doctor " + cluster
+                .forEach(a -> all.add(DiagnosticCode.MODULES_DIFFER.name() + ": " + a.sentence() + "; 'rota doctor " + cluster
                         + "' says how to complete it or take it back"));
         found.stale().forEach((node, s) -> {
             if (!s.why().isEmpty()) {
-                all.add(ModulesLeft.STALE + ": " + s.sentence(node));
+                all.add(DiagnosticCode.STALE_MODULES.name() + ": " + s.sentence(node));
             }
         });
         return all;
@@ -53,7 +54,7 @@ final class ModuleEnds {
     Optional<OpenEnds> unproven(String node) {
         return stale(node)
                 .map(s -> new OpenEnds(
-                        ModulesLeft.STALE,
+                        DiagnosticCode.STALE_MODULES.name(),
                         "a person: modules of " + node + " are not proven",
                         List.of(s.sentence(node)),
                         answers(s.reload())));
@@ -69,7 +70,7 @@ final class ModuleEnds {
                 .filter(a -> a.runs().values().stream().anyMatch(byNode -> byNode.containsKey(node)))
                 .findFirst()
                 .map(a -> new OpenEnds(
-                        ModulesLeft.DIFFER,
+                        DiagnosticCode.MODULES_DIFFER.name(),
                         "a person: " + node + " and others run different versions of modules",
                         List.of(a.sentence()),
                         answers(a.reload())));
@@ -79,7 +80,7 @@ final class ModuleEnds {
     void explain(Explanation.Builder b, boolean well) {
         found.apart().forEach(a -> b.addEvidence(a.sentence()).addAllAnswers(answers(a.reload())));
         if (well && !found.apart().isEmpty()) {
-            b.setCode(ModulesLeft.DIFFER)
+            b.setCode(DiagnosticCode.MODULES_DIFFER.name())
                     .setWaitingFor("a person: all nodes serve, and they run different versions of modules");
         }
     }
@@ -97,7 +98,7 @@ final class ModuleEnds {
         return open.isEmpty()
                 ? ended
                 : ended.toBuilder()
-                        .setCode(apart.isEmpty() ? ModulesLeft.STALE : ModulesLeft.DIFFER)
+                        .setCode(apart.isEmpty() ? DiagnosticCode.STALE_MODULES.name() : DiagnosticCode.MODULES_DIFFER.name())
                         .setWaitingFor("a person: it has ended before all nodes had the same modules")
                         .addAllEvidence(open)
                         .addAllAnswers(answers(rollout))

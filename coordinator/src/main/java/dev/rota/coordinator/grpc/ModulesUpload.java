@@ -1,5 +1,6 @@
 package dev.rota.coordinator.grpc;
 
+import dev.rota.contract.RefusalCode;
 import dev.rota.coordinator.artifact.ArchiveCheck;
 import dev.rota.coordinator.port.ArtifactStore;
 import dev.rota.coordinator.port.ArtifactStore.StoredArtifact;
@@ -78,7 +79,7 @@ final class ModulesUpload implements Upload<UploadModulesRequest, UploadedModule
                 catalogue.forget(stored.sha256());
                 throw new Refusal(
                         Refusal.Kind.REFUSED,
-                        "BAD_ARTIFACT",
+                        RefusalCode.BAD_ARTIFACT,
                         "the nodes cannot unpack what was sent: " + problem.get() + "; pack it again");
             }
             return gate.respond(
@@ -101,7 +102,7 @@ final class ModulesUpload implements Upload<UploadModulesRequest, UploadedModule
     }
 
     private static Refusal notStored(IOException e) {
-        return new Refusal(Refusal.Kind.REFUSED, "", "the files were not stored: " + e.getMessage());
+        return new Refusal(Refusal.Kind.REFUSED, "the files were not stored: " + e.getMessage());
     }
 
     @Override

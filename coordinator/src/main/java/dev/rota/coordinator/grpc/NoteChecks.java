@@ -1,5 +1,6 @@
 package dev.rota.coordinator.grpc;
 
+import dev.rota.contract.RefusalCode;
 import dev.rota.coordinator.domain.NoteRef;
 import dev.rota.coordinator.runtime.Refusal;
 import dev.rota.wire.operator.v1.NoteFile;
@@ -28,12 +29,12 @@ final class NoteChecks {
         }
         long size = note.getSizeBytes();
         if (size == 0) {
-            throw new Refusal(Refusal.Kind.USAGE, "NOTE_NOT_TEXT", "note " + path + " is empty");
+            throw new Refusal(Refusal.Kind.USAGE, RefusalCode.NOTE_NOT_TEXT, "note " + path + " is empty");
         }
         if (size < 0 || size > NoteRef.MAX_BYTES) {
             throw new Refusal(
                     Refusal.Kind.USAGE,
-                    "NOTE_TOO_LARGE",
+                    RefusalCode.NOTE_TOO_LARGE,
                     "note " + path + " has " + Long.toUnsignedString(size) + " bytes, at most " + NoteRef.MAX_BYTES
                             + " are taken");
         }

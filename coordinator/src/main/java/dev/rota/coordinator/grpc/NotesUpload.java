@@ -3,6 +3,7 @@ package dev.rota.coordinator.grpc;
 import com.google.protobuf.ByteString;
 import dev.rota.contract.Digest;
 import dev.rota.contract.Recipes;
+import dev.rota.contract.RefusalCode;
 import dev.rota.coordinator.domain.NoteRef;
 import dev.rota.coordinator.notes.text.Note;
 import dev.rota.coordinator.notes.text.NoteBytes;
@@ -81,7 +82,7 @@ final class NotesUpload implements Upload<ImportNotesRequest, NotesImport> {
         if (received.size() >= CoordinatorState.MAX_NOTES || total > CoordinatorState.MAX_NOTES_BYTES) {
             throw new Refusal(
                     Refusal.Kind.REFUSED,
-                    "TOO_MANY_NOTES",
+                    RefusalCode.TOO_MANY_NOTES,
                     "a product may have " + CoordinatorState.MAX_NOTES + " notes of "
                             + CoordinatorState.MAX_NOTES_BYTES
                             + " bytes together, and these are more: import only what speaks of upgrades");
@@ -112,7 +113,7 @@ final class NotesUpload implements Upload<ImportNotesRequest, NotesImport> {
                     "note " + file.getPath() + " came with SHA-256 " + actual + " instead of " + file.getSha256());
         }
         if (NoteBytes.decode(file.getPath(), content) instanceof Note.Unreadable bad) {
-            throw new Refusal(Refusal.Kind.USAGE, "NOTE_NOT_TEXT", "note " + bad.path() + " " + bad.problem());
+            throw new Refusal(Refusal.Kind.USAGE, RefusalCode.NOTE_NOT_TEXT, "note " + bad.path() + " " + bad.problem());
         }
         NoteRef ref = new NoteRef(file.getPath(), actual, content.length);
         if (!catalogue.holds(ref)) {
@@ -139,7 +140,7 @@ final class NotesUpload implements Upload<ImportNotesRequest, NotesImport> {
     }
 
     private static Refusal notStored(IOException e) {
-        return new Refusal(Refusal.Kind.REFUSED, "", "the notes were not stored: " + e.getMessage());
+        return new Refusal(Refusal.Kind.REFUSED, "the notes were not stored: " + e.getMessage());
     }
 
     @Override

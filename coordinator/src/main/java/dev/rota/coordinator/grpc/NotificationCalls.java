@@ -1,6 +1,7 @@
 package dev.rota.coordinator.grpc;
 
 import dev.rota.coordinator.codec.Times;
+import dev.rota.coordinator.domain.DiagnosticCode;
 import dev.rota.coordinator.domain.Notice;
 import dev.rota.coordinator.port.Clock;
 import dev.rota.coordinator.port.NoticeStore.Delivery;
@@ -108,7 +109,7 @@ public final class NotificationCalls {
     private static Problem problem(TargetHealth s) {
         String name = s.target().name();
         Problem.Builder b = Problem.newBuilder()
-                .setCode("NOTIFICATIONS")
+                .setCode(DiagnosticCode.NOTIFICATIONS.name())
                 .setSentence(
                         name + (s.failingSince().isPresent() ? " takes no notifications: " + s.said() : " missed some")
                                 + "; " + s.waiting() + " wait, " + s.lost() + " were given up")

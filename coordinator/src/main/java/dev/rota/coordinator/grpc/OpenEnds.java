@@ -1,10 +1,9 @@
 package dev.rota.coordinator.grpc;
 
+import dev.rota.contract.RefusalCode;
 import dev.rota.coordinator.domain.Compensation;
 import dev.rota.coordinator.domain.RecordedNode;
 import dev.rota.coordinator.rollout.CoordinatorState;
-import dev.rota.coordinator.rollout.Drift;
-import dev.rota.coordinator.rollout.LeftOvers;
 import dev.rota.wire.operator.v1.Answer;
 import dev.rota.wire.operator.v1.Explanation;
 import java.util.List;
@@ -24,7 +23,7 @@ record OpenEnds(String code, String waitingFor, List<String> evidence, List<Answ
                 .toList();
         if (!left.isEmpty()) {
             return Optional.of(new OpenEnds(
-                    LeftOvers.CODE,
+                    RefusalCode.LEFT_OVER.name(),
                     "a person: what a rollout has left over on " + node + " is to be undone",
                     left,
                     List.of(answer(
@@ -34,7 +33,7 @@ record OpenEnds(String code, String waitingFor, List<String> evidence, List<Answ
                 .map(RecordedNode::drift)
                 .filter(drift -> !drift.isEmpty())
                 .map(drift -> new OpenEnds(
-                        Drift.CODE,
+                        RefusalCode.DRIFT.name(),
                         "a person: " + node + " is not what was recorded",
                         drift,
                         List.of(answer(

@@ -4,6 +4,7 @@ import static dev.rota.coordinator.grpc.Requests.requestId;
 
 import dev.rota.contract.Phase;
 import dev.rota.contract.Recipe;
+import dev.rota.contract.RefusalCode;
 import dev.rota.coordinator.domain.Inventory;
 import dev.rota.coordinator.domain.Plan;
 import dev.rota.coordinator.plan.PlanRequest;
@@ -74,7 +75,7 @@ this.heartbeat = heartbeat;
         Inventory.Cluster cluster = config.inventory()
                 .clusterOf(q.getRestoreNode())
                 .orElseThrow(() -> new Refusal(
-                        Refusal.Kind.NOT_FOUND, "NO_NODE", "there is no node '" + q.getRestoreNode() + "'"));
+                        Refusal.Kind.NOT_FOUND, RefusalCode.NO_NODE, "there is no node '" + q.getRestoreNode() + "'"));
         return q.toBuilder().setCluster(cluster.name()).build();
     }
 
@@ -88,7 +89,7 @@ this.heartbeat = heartbeat;
                 .orElseGet(TreeMap::new);
         var b = PlanViews.plan(plan, dryRun).toBuilder().addAllLimits(LimitViews.of(plan, recipe, took, heartbeat));
         b.addAllWarnings(revisions.warnings(plan));
-        if (plan.policy().binding().isPresent()) {
+        if (plan.options().binding().isPresent()) {
             BindingViews.binding(plan, forecasts.of(plan)).ifPresent(b::setBinding);
         }
         return b.build();

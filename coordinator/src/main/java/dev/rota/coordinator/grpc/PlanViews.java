@@ -46,7 +46,7 @@ public final class PlanViews {
                 .setRecipeDigest(p.recipeDigest())
                 .setDryRun(dryRun)
                 .setEstimateMs(estimate(p.batches()))
-                .setFailure(failure(p.policy().failure()))
+                .setFailure(failure(p.options().failure()))
                 .setAgain(p.evidence().again())
                 .putAllBasis(p.basis())
                 .setOperation(p.operation().label())

@@ -1,5 +1,6 @@
 package dev.rota.coordinator.grpc;
 
+import dev.rota.contract.RefusalCode;
 import dev.rota.coordinator.port.Leadership;
 import io.grpc.Metadata;
 import io.grpc.Status;
@@ -17,7 +18,7 @@ final class Redirect {
         String name = leadership.leads() ? "" : leadership.leaderName();
         String address = name.isEmpty() ? "" : leadership.leaderAddress();
         Metadata trailers = new Metadata();
-        trailers.put(Answers.CODE, "NOT_LEADER");
+        trailers.put(Answers.CODE, RefusalCode.NOT_LEADER.name());
         if (!address.isEmpty()) {
             trailers.put(LEADER, address);
         }

@@ -3,6 +3,7 @@ package dev.rota.coordinator.grpc;
 import dev.rota.contract.Phase;
 import dev.rota.contract.Recipe;
 import dev.rota.contract.Recipes;
+import dev.rota.contract.RefusalCode;
 import dev.rota.contract.Version;
 import dev.rota.coordinator.artifact.ReleaseCheck;
 import dev.rota.coordinator.domain.Release;
@@ -109,7 +110,7 @@ final class ReleaseUpload implements Upload<AddReleaseRequest, dev.rota.wire.ope
                 catalogue.forget(stored.sha256());
                 throw new Refusal(
                         Refusal.Kind.REFUSED,
-                        "BAD_ARTIFACT",
+                        RefusalCode.BAD_ARTIFACT,
                         problem.get() + "; " + h.getProduct() + " " + h.getVersion() + " is not added");
             }
             Release release = new Release(
@@ -142,7 +143,7 @@ final class ReleaseUpload implements Upload<AddReleaseRequest, dev.rota.wire.ope
     }
 
     private static Refusal notStored(IOException e) {
-        return new Refusal(Refusal.Kind.REFUSED, "", "the artifact was not stored: " + e.getMessage());
+        return new Refusal(Refusal.Kind.REFUSED, "the artifact was not stored: " + e.getMessage());
     }
 
     @Override

@@ -33,7 +33,7 @@ final class RequestGate {
             return operator.name();
         }
         throw new Refusal(
-                Refusal.Kind.DENIED, "", caller + " may not do this; the role " + required.label() + " is needed");
+                Refusal.Kind.DENIED, caller + " may not do this; the role " + required.label() + " is needed");
     }
 
     void requireLeader() throws Refusal {

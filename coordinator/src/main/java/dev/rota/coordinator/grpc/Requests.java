@@ -1,6 +1,7 @@
 package dev.rota.coordinator.grpc;
 
 import dev.rota.contract.Recipes;
+import dev.rota.contract.RefusalCode;
 import dev.rota.contract.Version;
 import dev.rota.coordinator.runtime.Refusal;
 
@@ -31,7 +32,7 @@ final class Requests {
         if (recipes.find(name).isEmpty()) {
             throw new Refusal(
                     Refusal.Kind.NOT_FOUND,
-                    "NO_PRODUCT",
+                    RefusalCode.NO_PRODUCT,
                     "there is no recipe for product '" + name + "'; known are "
                             + String.join(
                                     ", ",
@@ -46,6 +47,6 @@ final class Requests {
     }
 
     static Refusal usage(String sentence) {
-        return new Refusal(Refusal.Kind.USAGE, "USAGE", sentence);
+        return new Refusal(Refusal.Kind.USAGE, RefusalCode.USAGE, sentence);
     }
 }

@@ -1,6 +1,7 @@
 package dev.rota.coordinator.grpc;
 
 import dev.rota.contract.Phase;
+import dev.rota.contract.RefusalCode;
 import dev.rota.coordinator.codec.Times;
 import dev.rota.coordinator.port.Clock;
 import dev.rota.coordinator.port.StepLogs;
@@ -95,7 +96,7 @@ public final class RolloutStreams {
         if (!q.getNode().isEmpty() && !s.nodes().containsKey(q.getNode())) {
             throw new Refusal(
                     Refusal.Kind.NOT_FOUND,
-                    "NO_NODE",
+                    RefusalCode.NO_NODE,
                     "there is no node '" + q.getNode() + "' in rollout " + s.id() + "; its nodes are "
                             + String.join(", ", s.nodes().keySet()));
         }

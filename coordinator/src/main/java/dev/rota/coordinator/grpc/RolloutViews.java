@@ -3,6 +3,7 @@ package dev.rota.coordinator.grpc;
 import dev.rota.contract.Phase;
 import dev.rota.coordinator.codec.Times;
 import dev.rota.coordinator.domain.Calendar;
+import dev.rota.coordinator.domain.DiagnosticCode;
 import dev.rota.coordinator.domain.Plan;
 import dev.rota.coordinator.rollout.Accounting;
 import dev.rota.coordinator.rollout.CanaryPause;
@@ -78,7 +79,7 @@ public final class RolloutViews {
         }
         if (s.status() instanceof RolloutStatus.Unconfirmed u) {
             b.setHold(Hold.newBuilder()
-                    .setCode(Why.MANUAL_STEP)
+                    .setCode(DiagnosticCode.MANUAL_STEP.name())
                     .setSentence(Why.manual(u))
                     .addAllEvidence(Why.toDo(s))
                     .setSince(Times.timestamp(u.since()))
@@ -88,7 +89,7 @@ public final class RolloutViews {
         b.addAllAlreadyBroken(Oversights.wire(s.overseen().known()));
         CanaryPause.of(s)
                 .ifPresent(pause -> b.setHold(Hold.newBuilder()
-                        .setCode(CanaryPause.CODE)
+                        .setCode(DiagnosticCode.PAUSED_AFTER_CANARY.name())
                         .setSentence(pause.sentence())
                         .addAllEvidence(pause.evidence(s))
                         .setSince(Times.timestamp(pause.since()))

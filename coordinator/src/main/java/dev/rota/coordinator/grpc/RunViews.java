@@ -4,10 +4,10 @@ import dev.rota.contract.yaml.Units;
 import dev.rota.coordinator.codec.Times;
 import dev.rota.coordinator.domain.Admission;
 import dev.rota.coordinator.domain.Calendar;
+import dev.rota.coordinator.domain.DiagnosticCode;
 import dev.rota.coordinator.domain.Plan;
 import dev.rota.coordinator.domain.Standstill;
 import dev.rota.coordinator.port.Clock;
-import dev.rota.coordinator.rollout.Why;
 import dev.rota.coordinator.runtime.AgentRegistry;
 import dev.rota.coordinator.runtime.RunOpening;
 import dev.rota.coordinator.runtime.StateReader;
@@ -186,7 +186,7 @@ final class RunViews {
         }
         if (r.byHand().isPresent()) {
             return Optional.of(Hold.newBuilder()
-                    .setCode(Why.MANUAL_STEP)
+                    .setCode(DiagnosticCode.MANUAL_STEP.name())
                     .setSentence(at(r) + " is for a person: " + r.byHand().get().text())
                     .setSince(Times.timestamp(r.work().orElseThrow().since()))
                     .addAnswers(answer(
@@ -241,7 +241,7 @@ final class RunViews {
     /** What a step would do, as it would be planned now. */
     static String outlook(Plan p) {
         long ms = PlanViews.plan(p, true).getEstimateMs();
-        return (p.staysAsItIs() ? p.from().text() : p.from() + " to " + p.to()) + ", "
+        return (p.operation().keepsReleaseAndData() ? p.from().text() : p.from() + " to " + p.to()) + ", "
                 + p.mode().label() + ", "
                 + p.members().size() + (p.members().size() == 1 ? " node" : " nodes")
                 + (ms == 0 ? "" : ", about " + Units.format(roughly(Duration.ofMillis(ms))));

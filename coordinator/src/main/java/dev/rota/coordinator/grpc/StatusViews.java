@@ -1,8 +1,10 @@
 package dev.rota.coordinator.grpc;
 
+import dev.rota.contract.RefusalCode;
 import dev.rota.contract.Version;
 import dev.rota.coordinator.codec.Times;
 import dev.rota.coordinator.domain.Calendar;
+import dev.rota.coordinator.domain.DiagnosticCode;
 import dev.rota.coordinator.domain.Inventory;
 import dev.rota.coordinator.domain.Membership;
 import dev.rota.coordinator.domain.NodeObservation;
@@ -11,6 +13,7 @@ import dev.rota.coordinator.port.Clock;
 import dev.rota.coordinator.port.Journal;
 import dev.rota.coordinator.rollout.ClusterFacts;
 import dev.rota.coordinator.rollout.Deeds;
+import dev.rota.coordinator.rollout.HoldCode;
 import dev.rota.coordinator.rollout.MixedVersions;
 import dev.rota.coordinator.rollout.NodeState;
 import dev.rota.coordinator.rollout.RolloutState;
@@ -149,7 +152,7 @@ final class StatusViews {
             b.setMixedSince(Times.timestamp(m.since()))
                     .setMixedLimitMs((int) m.limit().toMillis());
             if (m.tooLong(clock.now())) {
-                b.addAlarms(MixedVersions.CODE + ": " + m.sentence(clock.now()));
+                b.addAlarms(DiagnosticCode.MIXED_TOO_LONG.name() + ": " + m.sentence(clock.now()));
             }
         });
         return b.build();
@@ -163,12 +166,12 @@ final class StatusViews {
 
     private List<String> alarms(RolloutState r) {
         Stream<String> stall = Stall.of(r, clock.now())
-                .map(s -> Stall.CODE + ": " + s.subject() + " should have ended by " + s.since() + "; likely cause: "
+                .map(s -> DiagnosticCode.STALLED.name() + ": " + s.subject() + " should have ended by " + s.since() + "; likely cause: "
                         + s.cause(r, n -> agents.node(n).connected()))
                 .stream();
         Stream<String> calendar = Stream.of(forecasts.of(r).alarm())
                 .filter(alarm -> !alarm.isEmpty())
-                .map(alarm -> Forecasts.NEVER_FITS + ": " + alarm);
+                .map(alarm -> RefusalCode.NEVER_FITS.name() + ": " + alarm);
         Stream<String> silent = silentAgents.of(r.id()).stream().map(sentence -> Why.AGENT_SILENT + ": " + sentence);
         return Stream.of(silent, stall, calendar, Oversights.alarms(r).stream())
                 .flatMap(alarms -> alarms)
@@ -316,7 +319,7 @@ final class StatusViews {
             live.lastSeen().ifPresent(t -> b.setSince(Times.timestamp(t)));
             modules.stale(node).ifPresent(s -> b.addEvidence(s.sentence(node)));
             return b.setState("disconnected")
-                    .setCode("AGENT_SILENT")
+                    .setCode(HoldCode.AGENT_SILENT.name())
                     .setWaitingFor(
                             "the agent of " + node + " to connect; rota-agent check on the node says what is wrong")
                     .build();
@@ -331,7 +334,7 @@ final class StatusViews {
         Optional<String> alone = alone(c, node);
         if (alone.isPresent()) {
             return b.setState("not serving")
-                    .setCode("MEMBERS_DISAGREE")
+                    .setCode(RefusalCode.MEMBERS_DISAGREE.name())
                     .setWaitingFor(
                             "a person: " + node + " is outside the cluster; have the product join it again, by its own"
                                     + " commands, and put it back into the balancer")
@@ -344,7 +347,7 @@ final class StatusViews {
         }
         open.ifPresent(o -> b.addAllEvidence(o.evidence()));
         return b.setState(serving ? "serving" : "not serving")
-                .setCode(serving ? "" : "NODE_UNHEALTHY")
+                .setCode(serving ? "" : HoldCode.NODE_UNHEALTHY.name())
                 .setWaitingFor(serving ? "nothing" : "the product on " + node + " to become healthy")
                 .build();
     }

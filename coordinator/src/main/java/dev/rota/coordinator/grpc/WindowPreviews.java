@@ -70,7 +70,7 @@ final class WindowPreviews {
 
     private static boolean about(Plan plan, Window window) {
         return window.scope().covers(plan)
-                && plan.policy()
+                && plan.options()
                         .binding()
                         .filter(b -> b.window().isEmpty() || b.window().equals(window.name()))
                         .isPresent();

@@ -1,6 +1,7 @@
 package dev.rota.coordinator.plan;
 
 import dev.rota.contract.Phase;
+import dev.rota.contract.RefusalCode;
 import dev.rota.contract.Version;
 import dev.rota.coordinator.domain.Inventory;
 import dev.rota.coordinator.domain.ManualStep;
@@ -103,7 +104,7 @@ public final class BackPlanner {
         }
         return planned.isEmpty()
                 ? new Refused(
-                        "NOTHING_TO_TAKE_BACK",
+                        RefusalCode.NOTHING_TO_TAKE_BACK,
                         "no node runs what rollout " + past.id() + " has brought; there is nothing to take back")
                 : putBack.refused(planned, "taking rollout " + past.id() + " back")
                         .<PlanResult>map(r -> r)
@@ -145,7 +146,7 @@ public final class BackPlanner {
     private Optional<Refused> noCanaries() {
         return request.options().canaries().any()
                 ? Optional.of(new Refused(
-                        "CANARY", "a plan that takes a rollout back has no canaries: plan it without --canary"))
+                        RefusalCode.CANARY, "a plan that takes a rollout back has no canaries: plan it without --canary"))
                 : Optional.empty();
     }
 
@@ -153,7 +154,7 @@ public final class BackPlanner {
     static Optional<Refused> notEnded(RolledOut past) {
         return past.state()
                 .map(state -> new Refused(
-                        "NOT_ENDED",
+                        RefusalCode.NOT_ENDED,
                         "rollout " + past.id() + " is " + state + "; 'rota rollouts rollback " + past.id()
                                 + "' takes back the node it works on, in a full stop 'rota rollouts abort " + past.id()
                                 + "' ends it; then the whole can be taken back"));
@@ -163,7 +164,7 @@ public final class BackPlanner {
     static Optional<Refused> tooOld(RolledOut past, Inventory.Cluster cluster) {
         return past.later()
                 .map(later -> new Refused(
-                        "ROLLOUT_TOO_OLD",
+                        RefusalCode.ROLLOUT_TOO_OLD,
                         "rollout " + later + " of cluster " + cluster.name() + " came after " + past.id()
                                 + ", so the cluster is not as " + past.id() + " has left it; take back " + later
                                 + " first"));
@@ -176,7 +177,7 @@ public final class BackPlanner {
         }
         return switch (past.plan().operation().kind()) {
             case UPGRADE, ROLLBACK -> halfChanged().or(() -> tooOld(past, in.cluster()));
-            case RESTORE -> Optional.of(new Refused("RESTORED", "rollout " + past.id() + " has put a backup back; what was there before is in its own backup:" + " 'rota nodes restore NODE --backup " + past.id() + ".1'"));
+            case RESTORE -> Optional.of(new Refused(RefusalCode.RESTORED, "rollout " + past.id() + " has put a backup back; what was there before is in its own backup:" + " 'rota nodes restore NODE --backup " + past.id() + ".1'"));
             case REPAIR -> nothingToRollBack("has installed nothing: it has undone what earlier rollouts left over");
             case RESTART, PATCH -> nothingToRollBack("has left every node with the release it had, and only restarted it");
             case RELOAD -> nothingToRollBack("has left every node with the release it had: 'rota reload " + in.cluster().name() + " --from' loads the module files of before again");
@@ -184,14 +185,14 @@ public final class BackPlanner {
     }
 
     private Optional<Refused> nothingToRollBack(String why) {
-        return Optional.of(new Refused("NOTHING_TO_TAKE_BACK", "rollout " + past.id() + " " + why));
+        return Optional.of(new Refused(RefusalCode.NOTHING_TO_TAKE_BACK, "rollout " + past.id() + " " + why));
     }
 
     private Optional<Refused> halfChanged() {
         String plan = "'rota plan " + in.cluster().name();
         return past.halfChangedBy()
                 .map(by -> new Refused(
-                        "DATA_HALF_CHANGED",
+                        RefusalCode.DATA_HALF_CHANGED,
                         "rollout " + past.id() + " began with data that " + by + " had left half changed, and taking it"
                                 + " back would put that into service. If " + past.id() + " was given up, " + plan
                                 + " --rollback-of "
@@ -214,7 +215,7 @@ public final class BackPlanner {
         return strange.isEmpty()
                 ? Optional.empty()
                 : Optional.of(new Refused(
-                        "VERSIONS_CHANGED",
+                        RefusalCode.VERSIONS_CHANGED,
                         String.join(", ", strange) + ", and rollout " + past.id() + " has left "
                                 + done.hop().from() + " or " + done.hop().to()
                                 + " on every node; what has happened since cannot be taken back with it"));
@@ -232,7 +233,7 @@ public final class BackPlanner {
         List<String> lacking = lacking(hop.from());
         if (target.map(r -> r.withdrawn().isPresent()).orElse(!lacking.isEmpty())) {
             return Optional.of(new Refused(
-                    "RELEASE_MISSING",
+                    RefusalCode.RELEASE_MISSING,
                     "the way back leads to " + in.recipe().name() + " " + hop.from() + ", which "
                             + (target.isEmpty()
                                     ? "is not in the catalogue, nor on disk on " + String.join(", ", lacking)
@@ -242,12 +243,12 @@ public final class BackPlanner {
                             + " --file FILE'), then plan again"));
         }
         if (way == Reversibility.IRREVERSIBLE) {
-            return Optional.of(new Refused("NO_WAY_BACK", noWay(hop)));
+            return Optional.of(new Refused(RefusalCode.NO_WAY_BACK, noWay(hop)));
         }
         Decided decided = decide(hop, way);
         if (decided.mode() == Mode.FULL_STOP && request.options().mode().equals(Optional.of(Mode.SOFT))) {
             return Optional.of(new Refused(
-                    "SOFT_FORBIDDEN",
+                    RefusalCode.SOFT_FORBIDDEN,
                     "going back to " + hop.from() + " softly is not possible: "
                             + decided.reasons()
                                     .get(decided.reasons().size() - 1)
@@ -278,7 +279,7 @@ public final class BackPlanner {
         }
         if (detached.contains(order.get(order.size() - 1))) {
             return Optional.of(new Refused(
-                    "MEMBERS_DISAGREE",
+                    RefusalCode.MEMBERS_DISAGREE,
                     "the backup to restore is on " + order.get(order.size() - 1)
                             + ", which is outside the cluster; start it and join it to the others, then plan again"));
         }
@@ -393,13 +394,13 @@ public final class BackPlanner {
         int total = in.cluster().nodes().size();
         if (bounds.maxUnavailable() < 1) {
             return Optional.of(new Refused(
-                    "MAX_UNAVAILABLE",
+                    RefusalCode.MAX_UNAVAILABLE,
                     "going back node by node takes one out of service at a time, --max-unavailable " + bounds.max()
                             + " forbids that: allow 1, or ask for --mode full-stop"));
         }
         return total - 1 < bounds.minServing()
                 ? Optional.of(new Refused(
-                        "MIN_SERVING",
+                        RefusalCode.MIN_SERVING,
                         "with " + total + " nodes and one out of service only " + (total - 1)
                                 + " serve, fewer than --min-serving " + bounds.min()))
                 : Optional.empty();
@@ -434,7 +435,7 @@ public final class BackPlanner {
         return without.isEmpty()
                 ? Optional.empty()
                 : Optional.of(new Refused(
-                        "NO_BACKUP",
+                        RefusalCode.NO_BACKUP,
                         "rollout " + past.id() + " took no verified backup of " + String.join(", ", without)
                                 + " on the hop to " + done.hop().to()
                                 + ", and without one the data cannot be put back"));

@@ -1,5 +1,6 @@
 package dev.rota.coordinator.plan;
 
+import dev.rota.contract.RefusalCode;
 import dev.rota.coordinator.domain.CountOrPercent;
 import dev.rota.coordinator.domain.RolloutOptions;
 import dev.rota.coordinator.plan.PlanResult.Refused;
@@ -35,13 +36,13 @@ record Bounds(int maxUnavailable, int minServing, String maxAsked, String minAsk
     Optional<Refused> refused(int nodes) {
         if (maxUnavailable < 1) {
             return Optional.of(new Refused(
-                    "MAX_UNAVAILABLE",
+                    RefusalCode.MAX_UNAVAILABLE,
                     "a soft upgrade takes at least one node out of service at a time, --max-unavailable " + max()
                             + " forbids that: allow 1, or ask for --mode full-stop"));
         }
         return nodes - 1 < minServing
                 ? Optional.of(new Refused(
-                        "MIN_SERVING",
+                        RefusalCode.MIN_SERVING,
                         "with " + nodes + " nodes and one out of service only " + (nodes - 1) + " serve, fewer than "
                                 + "--min-serving " + min()))
                 : Optional.empty();

@@ -4,6 +4,7 @@ import dev.rota.contract.Change;
 import dev.rota.contract.OperationKind;
 import dev.rota.contract.Recipe.FullStop;
 import dev.rota.contract.Recipe.GateSettings;
+import dev.rota.contract.RefusalCode;
 import dev.rota.contract.Version;
 import dev.rota.coordinator.domain.Binding;
 import dev.rota.coordinator.domain.Citation;
@@ -63,19 +64,19 @@ final class HopPlanner {
         }
         if (!rollbackObstacle().isEmpty() && rollsBackAutomatically()) {
             return new Refused(
-                    "NO_WAY_BACK",
+                    RefusalCode.NO_WAY_BACK,
                     "rollback to " + hops.get(0).from() + " is impossible (" + rollbackObstacle()
                             + "); fix that, or plan without an automatic rollback (--on-failure, --at-close)");
         }
         Optional<String> noCanary = TurnOrder.refused(in, request.options().canaries(), todo);
         if (noCanary.isPresent()) {
-            return new Refused("CANARY", noCanary.get());
+            return new Refused(RefusalCode.CANARY, noCanary.get());
         }
         for (Hop hop : hops) {
             Optional<Release> target = in.release(hop.to());
             if (target.isEmpty()) {
                 return new Refused(
-                        Paths.PATH_FORBIDDEN,
+                        RefusalCode.PATH_FORBIDDEN,
                         "the way goes by " + hop.to() + ", which is not in the catalogue: add it ('rota releases add "
                                 + in.recipe().name() + " " + hop.to() + " --file FILE'), then plan again");
             }
@@ -86,7 +87,7 @@ final class HopPlanner {
         }
         if (request.options().canaries().any() && planned.stream().noneMatch(h -> h.mode() == Mode.SOFT)) {
             return new Refused(
-                    "CANARY",
+                    RefusalCode.CANARY,
                     "a full stop takes all nodes at once and has no canaries; plan without --canary to see why it is one");
         }
         Version from = planned.get(0).from();
@@ -135,7 +136,7 @@ final class HopPlanner {
 
     private Refused rolledBackBefore(FailedVersion f) {
         return new Refused(
-                "ROLLED_BACK_BEFORE",
+                RefusalCode.ROLLED_BACK_BEFORE,
                 in.cluster().name() + " was rolled back from " + f.version() + " in rollout " + f.rollout() + " at "
                         + f.at() + ": " + f.why() + "; if that will not happen again, say why: 'rota plan "
                         + in.cluster().name() + " --to " + upgrade.to() + " --again WHY'");
@@ -202,7 +203,7 @@ final class HopPlanner {
         if (decision.mode() == Mode.FULL_STOP && request.options().mode().equals(Optional.of(Mode.SOFT))) {
             String why = decision.reasons().get(decision.reasons().size() - 1).sentence();
             return Optional.of(
-                    new Refused("SOFT_FORBIDDEN", "a soft upgrade to " + hop.to() + " is not possible: " + why));
+                    new Refused(RefusalCode.SOFT_FORBIDDEN, "a soft upgrade to " + hop.to() + " is not possible: " + why));
         }
         return decision.mode() == Mode.SOFT ? bounds.refused(total) : Optional.empty();
     }

@@ -6,6 +6,7 @@ import dev.rota.contract.MigrationChain.Migration;
 import dev.rota.contract.PathRule;
 import dev.rota.contract.PathRule.BannedStep;
 import dev.rota.contract.Recipe;
+import dev.rota.contract.RefusalCode;
 import dev.rota.contract.Version;
 import dev.rota.coordinator.plan.PathResult.Found;
 import dev.rota.coordinator.plan.PathResult.Refused;
@@ -47,7 +48,7 @@ final class HopRules {
                 .toList();
         if (!absent.isEmpty()) {
             return new Refused(
-                    Paths.PATH_FORBIDDEN,
+                    RefusalCode.PATH_FORBIDDEN,
                     recipe.name() + " goes through every release, and from " + from + " to " + to
                             + " the catalogue lacks " + String.join(", ", absent) + ": " + add(absent.get(0))
                             + ", then plan again",
@@ -77,7 +78,7 @@ final class HopRules {
         }
         if (!absent.isEmpty()) {
             return new Refused(
-                    Paths.PATH_FORBIDDEN,
+                    RefusalCode.PATH_FORBIDDEN,
                     recipe.name() + " cannot skip a major release: the way from " + from + " to " + to + " is "
                             + String.join(", ", named) + ", " + to + ", and the catalogue has no release of "
                             + String.join(", ", absent) + ": add its newest ('rota releases add " + recipe.name()
@@ -114,7 +115,7 @@ final class HopRules {
             String next =
                     instead.isEmpty() ? "choose another release" : "take " + String.join(" or ", instead) + " instead";
             return new Refused(
-                    Paths.PATH_FORBIDDEN,
+                    RefusalCode.PATH_FORBIDDEN,
                     recipe.name() + " must not go from " + from + " to " + to + ": " + ban.why() + "; " + next,
                     instead);
         });
@@ -161,7 +162,7 @@ final class HopRules {
         Version stranger = chain.point(from, parts).isEmpty() ? from : to;
         List<Migration> steps = chain.steps();
         return new Refused(
-                Paths.PATH_FORBIDDEN,
+                RefusalCode.PATH_FORBIDDEN,
                 "no migration of " + recipe.name() + " leads to or from " + stranger.series(parts) + " (" + stranger
                         + "): its recipe knows them from " + steps.get(0).from() + " to "
                         + steps.get(steps.size() - 1).to()

@@ -3,6 +3,7 @@ package dev.rota.coordinator.plan;
 import dev.rota.contract.Recipe;
 import dev.rota.contract.Recipe.FullStop;
 import dev.rota.contract.Recipe.GateSettings;
+import dev.rota.contract.RefusalCode;
 import dev.rota.coordinator.domain.CountOrPercent;
 import dev.rota.coordinator.domain.Evidence;
 import dev.rota.coordinator.domain.Inventory;
@@ -67,7 +68,7 @@ final class Loading {
             ModulesSeen list = seen.get(node);
             if (list == null) {
                 return Optional.of(new Refused(
-                        "NODE_SILENT",
+                        RefusalCode.NODE_SILENT,
                         "the agent of node " + node + " does not say " + question + "; 'rota why " + node
                                 + "' says more, and an agent of a version before must be updated first"));
             }

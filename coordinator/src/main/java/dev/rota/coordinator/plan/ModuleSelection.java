@@ -1,5 +1,6 @@
 package dev.rota.coordinator.plan;
 
+import dev.rota.contract.RefusalCode;
 import dev.rota.coordinator.domain.ManualStep;
 import dev.rota.coordinator.domain.ModuleDigests;
 import dev.rota.coordinator.domain.ModuleSeen;
@@ -78,7 +79,7 @@ final class ModuleSelection {
         return unknown.isEmpty()
                 ? Optional.empty()
                 : Optional.of(new Refused(
-                        ReloadPlanner.UNKNOWN_MODULE,
+                        RefusalCode.UNKNOWN_MODULE,
                         (offered ? "the files that were sent have no " : "no node of " + cluster + " has a ") + noun
                                 + " "
                                 + String.join(", ", unknown) + "; 'rota nodes modules " + cluster
@@ -88,7 +89,7 @@ final class ModuleSelection {
     private Optional<Refused> broken() {
         return first(Change.BROKEN)
                 .map(p -> new Refused(
-                        "MODULE_BROKEN",
+                        RefusalCode.MODULE_BROKEN,
                         noun + " " + p.module().name() + " cannot be loaded on " + p.node() + ": "
                                 + p.module().detail() + "; no node was changed. "
                                 + (offered
@@ -112,7 +113,7 @@ final class ModuleSelection {
                         + cluster + "' has it run"
                 : "'rota restart " + cluster + "' restarts the nodes one after the other, and they run it then";
         return Optional.of(new Refused(
-                "STRUCTURAL_CHANGE",
+                RefusalCode.STRUCTURAL_CHANGE,
                 noun + " " + first.get().module().name() + " cannot be loaded while "
                         + first.get().node()
                         + " runs: " + first.get().module().detail()
@@ -131,7 +132,7 @@ final class ModuleSelection {
         }
         if (offered && asked().findAny().isEmpty()) {
             return Optional.of(new Refused(
-                    ReloadPlanner.UNKNOWN_MODULE,
+                    RefusalCode.UNKNOWN_MODULE,
                     "there is no " + noun + " of " + cluster + "'s product in the files that were sent"));
         }
         String details = names.isEmpty()
@@ -142,7 +143,7 @@ final class ModuleSelection {
                                 + p.module().detail())
                         .collect(Collectors.joining());
         return Optional.of(new Refused(
-                "NOTHING_CHANGED",
+                RefusalCode.NOTHING_CHANGED,
                 "every node of " + cluster + " runs "
                         + (names.isEmpty() ? "its " + noun + "s" : String.join(", ", names))
                         + " as " + (offered ? "in the files that were sent" : "installed")

@@ -1,5 +1,6 @@
 package dev.rota.coordinator.plan;
 
+import dev.rota.contract.RefusalCode;
 import dev.rota.coordinator.domain.Known;
 import dev.rota.coordinator.domain.Oversight;
 import dev.rota.coordinator.plan.PlanResult.Refused;
@@ -32,7 +33,7 @@ final class Overseeing {
                 ? Optional.empty()
                 : Optional.of(
                         new Refused(
-                                "NO_PROBE",
+                                RefusalCode.NO_PROBE,
                                 "a budget for downtime or failed probes needs an outside probe, and cluster "
                                         + in.cluster().name()
                                         + " has none: add 'probe:' to it in the coordinator's configuration, or plan without a budget"));

@@ -3,6 +3,7 @@ package dev.rota.coordinator.plan;
 import dev.rota.contract.Phase;
 import dev.rota.contract.Recipe;
 import dev.rota.contract.Recipe.PhaseSpec;
+import dev.rota.contract.RefusalCode;
 import dev.rota.coordinator.domain.Inventory;
 import dev.rota.coordinator.domain.ModuleSeen;
 import dev.rota.coordinator.domain.ModulesSeen;
@@ -26,8 +27,6 @@ import java.util.TreeMap;
  * says what to do.
  */
 public final class PatchPlanner {
-    /** The refusal where there is nothing to update. */
-    public static final String UP_TO_DATE = "UP_TO_DATE";
 
     /** What agents list among the packages of a host that waits for its next boot since an earlier update. */
     private static final String PENDING = "reboot";
@@ -87,7 +86,7 @@ public final class PatchPlanner {
                 .filter(e -> e.getValue().modules().size() >= MAX_PACKAGES)
                 .findFirst()
                 .map(e -> new Refused(
-                        "TOO_MANY_PACKAGES",
+                        RefusalCode.TOO_MANY_PACKAGES,
                         e.getKey() + " has " + MAX_PACKAGES + " packages or more to update: that is another release of"
                                 + " its operating system, which Rota does not install"));
     }
@@ -147,7 +146,7 @@ public final class PatchPlanner {
                 .limit(3)
                 .toList();
         return new Refused(
-                UP_TO_DATE,
+                RefusalCode.UP_TO_DATE,
                 "no node of " + in.cluster().name() + " has a"
                         + (choice.securityOnly() ? " security update" : "n update") + " to install"
                         + (held.isEmpty() ? "" : "; " + String.join("; ", held)));

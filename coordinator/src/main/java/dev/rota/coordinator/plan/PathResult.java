@@ -1,5 +1,6 @@
 package dev.rota.coordinator.plan;
 
+import dev.rota.contract.RefusalCode;
 import java.util.List;
 
 /** The way from one version to another, or why there is none. */
@@ -23,7 +24,7 @@ public sealed interface PathResult {
      * @param sentence what is in the way and what to do next
      * @param instead the stepping stones to take, in order, each a version or its leading numbers; empty when there are none
      */
-    record Refused(String code, String sentence, List<String> instead) implements PathResult {
+    record Refused(RefusalCode code, String sentence, List<String> instead) implements PathResult {
         /** Copies the stones. */
         public Refused {
             instead = List.copyOf(instead);

@@ -3,6 +3,7 @@ package dev.rota.coordinator.plan;
 import dev.rota.contract.Change;
 import dev.rota.contract.PathRule.SteppingStone;
 import dev.rota.contract.Recipe;
+import dev.rota.contract.RefusalCode;
 import dev.rota.contract.Version;
 import dev.rota.coordinator.plan.PathResult.Found;
 import dev.rota.coordinator.plan.PathResult.Refused;
@@ -15,8 +16,6 @@ import java.util.TreeMap;
 
 /** Finds the way from one version to another by the recipe's path rule. Total: every pair of versions ends in hops or a refusal. */
 public final class Paths {
-    static final String DOWNGRADE = "DOWNGRADE";
-    static final String PATH_FORBIDDEN = "PATH_FORBIDDEN";
     /** Of the releases that could serve as one stepping stone, so many of the newest are tried. */
     private static final int MAX_CANDIDATES = 16;
 
@@ -65,13 +64,13 @@ public final class Paths {
         String older = to + " is older than " + from;
         if (!recipe.downgradeAllowed()) {
             return new Refused(
-                    DOWNGRADE,
+                    RefusalCode.DOWNGRADE,
                     older + ", and the recipe of " + recipe.name()
                             + " does not allow downgrades; 'rota plan --rollback-of ROLLOUT' takes an upgrade back",
                     List.of());
         }
         if (!allowed) {
-            return new Refused(DOWNGRADE, older + "; if that is meant, add --allow-downgrade", List.of());
+            return new Refused(RefusalCode.DOWNGRADE, older + "; if that is meant, add --allow-downgrade", List.of());
         }
         return new Found(List.of(new Hop(from, to, Change.DOWNGRADE, known.skipped(from, to), List.of())));
     }
@@ -80,7 +79,7 @@ public final class Paths {
         Version minimum = recipe.path().minimum().orElse(from);
         if (from.compareNumbers(minimum) < 0) {
             return new Refused(
-                    PATH_FORBIDDEN,
+                    RefusalCode.PATH_FORBIDDEN,
                     recipe.name() + " can be upgraded from " + minimum + " on, and " + from + " is older: bring it to "
                             + minimum + " by its own procedure first",
                     List.of(minimum.text()));
@@ -145,7 +144,7 @@ public final class Paths {
                 .toList();
         String rest = all.size() == 1 ? "" : " (the whole way: " + String.join(", ", all) + ", " + to + ")";
         return new Refused(
-                PATH_FORBIDDEN,
+                RefusalCode.PATH_FORBIDDEN,
                 recipe.name() + " goes from " + from + " to " + to + " only by way of " + via
                         + (stone.why().isEmpty() ? "" : ": " + stone.why())
                         + "; the catalogue has no release of it, so add it "

@@ -2,6 +2,7 @@ package dev.rota.coordinator.plan;
 
 import dev.rota.contract.Phase;
 import dev.rota.contract.Recipe;
+import dev.rota.contract.RefusalCode;
 import dev.rota.contract.Version;
 import dev.rota.coordinator.domain.FailedVersion;
 import dev.rota.coordinator.domain.Inventory;
@@ -72,13 +73,13 @@ public record PlanInputs(
             NodeObservation o = observations.get(n.name());
             if (o == null) {
                 return Optional.of(new Refused(
-                        "NODE_SILENT",
+                        RefusalCode.NODE_SILENT,
                         "the agent of node " + n.name() + " does not answer; start it, then plan again"));
             }
             if (o.version().isEmpty()) {
                 String why = o.problems().isEmpty() ? "" : " (" + String.join("; ", o.problems()) + ")";
                 return Optional.of(new Refused(
-                        "VERSION_UNKNOWN",
+                        RefusalCode.VERSION_UNKNOWN,
                         "the product on node " + n.name() + " does not say its version" + why
                                 + "; start or repair it, then plan again. 'rota doctor "
                                 + cluster.name() + "' shows what an earlier rollout has stopped"));
@@ -88,7 +89,7 @@ public record PlanInputs(
         return apart.isEmpty()
                 ? Optional.empty()
                 : Optional.of(new Refused(
-                        "MEMBERS_DISAGREE",
+                        RefusalCode.MEMBERS_DISAGREE,
                         "the nodes of " + cluster.name() + " do not see each other: " + String.join("; ", apart)
                                 + "; have the product join them again, by its own commands, then plan again"));
     }

@@ -1,5 +1,6 @@
 package dev.rota.coordinator.plan;
 
+import dev.rota.contract.RefusalCode;
 import dev.rota.coordinator.domain.Plan;
 
 /** A plan, or why there is none. */
@@ -10,8 +11,13 @@ public sealed interface PlanResult {
     /**
      * No plan.
      *
-     * @param code stable word for scripts
+     * @param code the name of a {@link RefusalCode}, or the code with which an agent refused an inquiry
      * @param sentence what is in the way and what to do next
      */
-    record Refused(String code, String sentence) implements PlanResult {}
+    record Refused(String code, String sentence) implements PlanResult {
+        /** A refusal by the planner itself. */
+        public Refused(RefusalCode code, String sentence) {
+            this(code.name(), sentence);
+        }
+    }
 }

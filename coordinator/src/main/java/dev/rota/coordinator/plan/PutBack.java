@@ -2,6 +2,7 @@ package dev.rota.coordinator.plan;
 
 import dev.rota.contract.Phase;
 import dev.rota.contract.Recipe.FullStop;
+import dev.rota.contract.RefusalCode;
 import dev.rota.coordinator.domain.Evidence;
 import dev.rota.coordinator.domain.Inventory;
 import dev.rota.coordinator.domain.ManualStep;
@@ -44,7 +45,7 @@ final class PutBack {
     Optional<Refused> backupNeeded() {
         return loss.now() && Layout.joins(in.recipe())
                 ? Optional.of(new Refused(
-                        "BACKUP_NEEDED",
+                        RefusalCode.BACKUP_NEEDED,
                         "nodes of " + in.recipe().name()
                                 + " leave and join on the way, and none leaves without a backup"
                                 + " of what it holds: plan without --no-backup"))
@@ -61,7 +62,7 @@ final class PutBack {
         return since.filter(at -> !loss.sinceBackup() && !request.dryRun())
                 .map(
                         at -> new Refused(
-                                "DATA_LOST",
+                                RefusalCode.DATA_LOST,
                                 what + " overwrites the data with its backups: everything written to "
                                         + in.cluster().name() + " since " + at
                                         + " is lost. If that may be lost, say so with --accept-loss; --dry-run shows the plan"));

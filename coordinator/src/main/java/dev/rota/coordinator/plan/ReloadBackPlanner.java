@@ -1,6 +1,7 @@
 package dev.rota.coordinator.plan;
 
 import dev.rota.contract.Phase;
+import dev.rota.contract.RefusalCode;
 import dev.rota.coordinator.domain.ModuleSeen;
 import dev.rota.coordinator.domain.ModulesSeen;
 import dev.rota.coordinator.domain.Plan;
@@ -80,7 +81,7 @@ public final class ReloadBackPlanner {
     private Optional<Refused> refused() {
         RolledOut rollout = past.rollout();
         return BackPlanner.notEnded(rollout)
-                .or(() -> obstacle(rollout.plan()).map(why -> new Refused("NO_WAY_BACK", noWay(why))))
+                .or(() -> obstacle(rollout.plan()).map(why -> new Refused(RefusalCode.NO_WAY_BACK, noWay(why))))
                 .or(() -> BackPlanner.tooOld(rollout, in.cluster()));
     }
 
@@ -103,14 +104,14 @@ public final class ReloadBackPlanner {
         String id = past.rollout().id();
         if (!strange.isEmpty()) {
             return new Refused(
-                    "VERSIONS_CHANGED",
+                    RefusalCode.VERSIONS_CHANGED,
                     String.join("; ", strange) + ": that is neither what rollout " + id
                             + " has loaded nor what ran before; 'rota reload "
                             + in.cluster().name() + " --from DIRECTORY' has every node load the same");
         }
         if (changes.isEmpty()) {
             return new Refused(
-                    "NOTHING_TO_TAKE_BACK",
+                    RefusalCode.NOTHING_TO_TAKE_BACK,
                     "no node has a module that rollout " + id + " has loaded; there is nothing to take back");
         }
         Reload reload = new Reload(changes, Optional.empty(), Optional.of(id));

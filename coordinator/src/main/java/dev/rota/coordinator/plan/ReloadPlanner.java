@@ -2,6 +2,7 @@ package dev.rota.coordinator.plan;
 
 import dev.rota.contract.Phase;
 import dev.rota.contract.Recipe;
+import dev.rota.contract.RefusalCode;
 import dev.rota.coordinator.domain.Inventory;
 import dev.rota.coordinator.domain.ModulesSeen;
 import dev.rota.coordinator.domain.Reason;
@@ -20,11 +21,6 @@ import java.util.TreeMap;
  * and none leaves service. Total: every request ends in a plan or a refusal that says what to do.
  */
 public final class ReloadPlanner {
-    /** The refusal where a recipe knows no modules. */
-    public static final String NO_MODULES = "NO_MODULES";
-
-    /** The refusal where nobody has a module of that name. */
-    public static final String UNKNOWN_MODULE = "UNKNOWN_MODULE";
 
     private final Inventory.Cluster cluster;
     private final Choice choice;
@@ -64,7 +60,7 @@ public final class ReloadPlanner {
     /** There is nothing to ask the agents for. */
     public static Refused noModules(Inventory.Cluster cluster) {
         return new Refused(
-                NO_MODULES,
+                RefusalCode.NO_MODULES,
                 "the recipe " + cluster.recipe() + " does not say how the product loads modules while it runs; 'rota"
                         + " restart " + cluster.name() + "' restarts the nodes one after the other");
     }

@@ -4,6 +4,7 @@ import dev.rota.contract.Phase;
 import dev.rota.contract.Recipe;
 import dev.rota.contract.Recipe.FullStop;
 import dev.rota.contract.Recipe.GateSettings;
+import dev.rota.contract.RefusalCode;
 import dev.rota.contract.Version;
 import dev.rota.coordinator.domain.Evidence;
 import dev.rota.coordinator.domain.Inventory;
@@ -106,7 +107,7 @@ public final class RestartPlanner {
     private Optional<Refused> noCanaries() {
         return request.options().canaries().any()
                 ? Optional.of(new Refused(
-                        "CANARY", "a full stop takes all nodes at once and has no canaries: plan it without --canary"))
+                        RefusalCode.CANARY, "a full stop takes all nodes at once and has no canaries: plan it without --canary"))
                 : Optional.empty();
     }
 
@@ -119,7 +120,7 @@ public final class RestartPlanner {
                 ? "fewer than two nodes of " + in.cluster().name() + " serve"
                 : in.recipe().name() + " has no nodes that stand in for each other";
         return Optional.of(new Refused(
-                "OUTAGE",
+                RefusalCode.OUTAGE,
                 why + ", so a " + operation.label() + " is an outage; if that is meant, say so: 'rota " + operation.label() + " "
                         + in.cluster().name() + " --mode full-stop'"));
     }

@@ -1,6 +1,7 @@
 package dev.rota.coordinator.plan;
 
 import dev.rota.contract.Phase;
+import dev.rota.contract.RefusalCode;
 import dev.rota.contract.Version;
 import dev.rota.coordinator.domain.Inventory;
 import dev.rota.coordinator.domain.Mode;
@@ -86,11 +87,11 @@ public final class RestorePlanner {
                 .findFirst();
 
         if (chosen.isEmpty() || !chosen.get().version().equals(version)) {
-            return chosen.map(s -> ofAnother(s, version)).orElseGet(() -> new Refused("NO_BACKUP", none(what)));
+            return chosen.map(s -> ofAnother(s, version)).orElseGet(() -> new Refused(RefusalCode.NO_BACKUP, none(what)));
         }
         if (!chosen.get().sharedNode().equals(node) && usesSql()) {
             return new Refused(
-                    "NO_BACKUP",
+                    RefusalCode.NO_BACKUP,
                     "backup " + chosen.get().hop() + " of " + node + " has no SQL dump; use 'rota nodes restore "
                             + chosen.get().sharedNode() + " --backup "
                             + chosen.get().hop() + "'");
@@ -111,7 +112,7 @@ public final class RestorePlanner {
         return in.recipe().rollback().containsKey(Phase.RESTORE)
                 ? Optional.empty()
                 : Optional.of(new Refused(
-                        "NO_WAY_BACK",
+                        RefusalCode.NO_WAY_BACK,
                         "the recipe " + in.recipe().name() + " does not say how a backup is put back (rollback:"
                                 + " restore). 'rota nodes backups " + node
                                 + "' shows where it is; put it back by the product's own procedure"));
@@ -123,7 +124,7 @@ public final class RestorePlanner {
                 in.cluster().nodes().stream().map(standing::version).collect(Collectors.toCollection(TreeSet::new));
         return versions.size() > 1
                 ? Optional.of(new Refused(
-                        "MIXED_VERSIONS",
+                        RefusalCode.MIXED_VERSIONS,
                         "the nodes of " + in.cluster().name() + " have the versions " + versions
                                 + "; bring them to one version first, then plan again"))
                 : Optional.empty();
@@ -131,7 +132,7 @@ public final class RestorePlanner {
 
     private Refused ofAnother(Saved s, Version version) {
         return new Refused(
-                "BACKUP_OF_OTHER_RELEASE",
+                RefusalCode.BACKUP_OF_OTHER_RELEASE,
                 "backup " + s.hop() + " of " + node + " is of " + s.version() + ", and " + version
                         + " is installed there, which may not run on it; 'rota plan "
                         + in.cluster().name() + " --rollback-of " + s.rollout() + "' takes release and data back");

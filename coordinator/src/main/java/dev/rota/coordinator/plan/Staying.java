@@ -1,6 +1,7 @@
 package dev.rota.coordinator.plan;
 
 import dev.rota.contract.Recipe.GateSettings;
+import dev.rota.contract.RefusalCode;
 import dev.rota.contract.Version;
 import dev.rota.coordinator.domain.Inventory;
 import dev.rota.coordinator.domain.NodeObservation;
@@ -33,7 +34,7 @@ final class Staying {
                 .collect(Collectors.toCollection(TreeSet::new));
         return versions.size() > 1
                 ? Optional.of(new Refused(
-                        "MIXED_VERSIONS",
+                        RefusalCode.MIXED_VERSIONS,
                         "the nodes of " + in.cluster().name() + " run the versions " + versions
                                 + "; bring them to one first ('rota plan "
                                 + in.cluster().name() + " --to " + versions.last() + "'), then plan again"))
@@ -42,7 +43,7 @@ final class Staying {
 
     /** Why the canaries that were asked for cannot be. */
     Optional<Refused> canaries(List<Inventory.Node> nodes) {
-        return TurnOrder.refused(in, request.options().canaries(), nodes).map(why -> new Refused("CANARY", why));
+        return TurnOrder.refused(in, request.options().canaries(), nodes).map(why -> new Refused(RefusalCode.CANARY, why));
     }
 
     /** What all nodes run. */

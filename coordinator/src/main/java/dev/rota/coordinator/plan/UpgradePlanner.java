@@ -1,5 +1,6 @@
 package dev.rota.coordinator.plan;
 
+import dev.rota.contract.RefusalCode;
 import dev.rota.contract.Version;
 import dev.rota.coordinator.domain.Inventory;
 import dev.rota.coordinator.domain.Release;
@@ -23,12 +24,12 @@ public final class UpgradePlanner {
         }
         Release target = in.release(upgrade.to()).orElse(null);
         if (target == null) {
-            return new Refused("NO_RELEASE", "there is no release " + upgrade.to() + " of " + in.recipe().name());
+            return new Refused(RefusalCode.NO_RELEASE, "there is no release " + upgrade.to() + " of " + in.recipe().name());
         }
         Version to = target.version();
         if (target.withdrawn().isPresent()) {
             return new Refused(
-                    "RELEASE_WITHDRAWN",
+                    RefusalCode.RELEASE_WITHDRAWN,
                     in.recipe().name() + " " + to + " was withdrawn: "
                             + target.withdrawn().get().reason());
         }
@@ -40,13 +41,13 @@ public final class UpgradePlanner {
                 .filter(n -> !in.version(n).equals(to))
                 .toList();
         if (todo.isEmpty()) {
-            return new Refused("ALREADY_THERE", "every node of " + in.cluster().name() + " runs " + to + " already");
+            return new Refused(RefusalCode.ALREADY_THERE, "every node of " + in.cluster().name() + " runs " + to + " already");
         }
         TreeSet<Version> versions = new TreeSet<>();
         todo.forEach(n -> versions.add(in.version(n)));
         if (versions.size() > 1) {
             return new Refused(
-                    "MIXED_VERSIONS",
+                    RefusalCode.MIXED_VERSIONS,
                     "the nodes run " + versions + " beside " + to
                             + "; a cluster may hold at most two versions: bring the nodes to one version first");
         }
@@ -63,7 +64,7 @@ public final class UpgradePlanner {
                         .toList();
         if (hops.size() > MAX_HOPS) {
             return new Refused(
-                    Paths.PATH_FORBIDDEN,
+                    RefusalCode.PATH_FORBIDDEN,
                     "the way from " + from + " to " + to + " has " + hops.size() + " hops, a plan has at most "
                             + MAX_HOPS + ": plan a part of it first, 'rota plan "
                             + in.cluster().name() + " --to "
@@ -71,7 +72,7 @@ public final class UpgradePlanner {
         }
         if (hops.size() > 1 && todo.size() < in.cluster().nodes().size()) {
             return new Refused(
-                    "MIXED_VERSIONS",
+                    RefusalCode.MIXED_VERSIONS,
                     "some nodes run " + to + " already and the others " + from + ", from where the way goes by "
                             + hops.get(0).to()
                             + ": a cluster may hold at most two versions, so bring the nodes to one version"
@@ -85,7 +86,7 @@ public final class UpgradePlanner {
         return request.assume().keySet().stream()
                 .flatMap(key -> in.recipe().conditionLike(key).stream()
                         .map(near -> new Refused(
-                                "ASSUMPTION",
+                                RefusalCode.ASSUMPTION,
                                 "the recipe " + in.recipe().name() + " does not ask for '" + key + "'; did you mean '"
                                         + near + "'? It asks for "
                                         + String.join(", ", in.recipe().conditions()))))

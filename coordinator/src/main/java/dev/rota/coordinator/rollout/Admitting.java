@@ -164,7 +164,7 @@ final class Admitting {
 
     /** Whether the calendar has a say in the rollout, or had one where it is now. One it has nothing to do with goes on as ever. */
     static boolean waited(RolloutState s) {
-        return s.plan().policy().binding().isPresent()
+        return s.plan().options().binding().isPresent()
                 || !s.admission().equals(Admission.FREE)
                 || (s.status() instanceof Paused && open(s));
     }

@@ -1,5 +1,6 @@
 package dev.rota.coordinator.rollout;
 
+import dev.rota.contract.RefusalCode;
 import dev.rota.coordinator.domain.Admission;
 import dev.rota.coordinator.domain.Calendar;
 import dev.rota.coordinator.domain.Freeze;
@@ -21,7 +22,7 @@ final class CalendarEntries {
     static Outcome removed(CoordinatorState s, Entry.FreezeRemoved e) {
         SortedMap<String, Freeze> freezes = new TreeMap<>(s.calendar().freezes());
         return freezes.remove(e.name()) == null
-                ? new Outcome.Rejected("NO_FREEZE", "there is no freeze " + e.name())
+                ? new Outcome.Rejected(RefusalCode.NO_FREEZE, "there is no freeze " + e.name())
                 : Ledger.accepted(s.with(s.calendar().withFreezes(freezes)), e.requestId(), e.name());
     }
 
@@ -33,7 +34,7 @@ final class CalendarEntries {
 
     static Outcome released(CoordinatorState s, Entry.AllReleased e) {
         return s.calendar().standstill().isEmpty()
-                ? new Outcome.Rejected("NOT_HELD", "nothing is held by 'rota hold --all'")
+                ? new Outcome.Rejected(RefusalCode.NOT_HELD, "nothing is held by 'rota hold --all'")
                 : Ledger.accepted(s.with(s.calendar().with(Optional.empty())), e.requestId(), "all");
     }
 
@@ -54,7 +55,7 @@ final class CalendarEntries {
         windows.put(e.window().name(), e.window());
         return windows.size() > Calendar.MAX_WINDOWS
                 ? new Outcome.Rejected(
-                        "TOO_MANY_WINDOWS", "there are " + Calendar.MAX_WINDOWS + " windows already; remove one first")
+                        RefusalCode.TOO_MANY_WINDOWS, "there are " + Calendar.MAX_WINDOWS + " windows already; remove one first")
                 : Ledger.accepted(
                         s.with(s.calendar().withWindows(windows)),
                         e.requestId(),
@@ -64,18 +65,18 @@ final class CalendarEntries {
     static Outcome removed(CoordinatorState s, Entry.WindowRemoved e) {
         SortedMap<String, Window> windows = new TreeMap<>(s.calendar().windows());
         if (windows.remove(e.name()) == null) {
-            return new Outcome.Rejected(Admission.NO_WINDOW, "there is no window " + e.name());
+            return new Outcome.Rejected(RefusalCode.NO_WINDOW, "there is no window " + e.name());
         }
         Optional<RolloutState> bound = s.rollouts().values().stream()
                 .filter(r -> !r.status().ended())
                 .filter(r -> r.plan()
-                        .policy()
+                        .options()
                         .binding()
                         .filter(b -> b.window().equals(e.name()))
                         .isPresent())
                 .findFirst();
         return bound.<Outcome>map(r -> new Outcome.Rejected(
-                        "WINDOW_IN_USE",
+                        RefusalCode.WINDOW_IN_USE,
                         "rollout " + r.id() + " of cluster " + r.plan().cluster() + " is carried out in window "
                                 + e.name() + "; end it first (rota rollouts abort " + r.id()
                                 + "), or put another window in its place (rota windows add " + e.name()
@@ -90,7 +91,7 @@ final class CalendarEntries {
         freezes.put(f.name(), f);
         if (freezes.size() > Calendar.MAX_FREEZES) {
             return new Outcome.Rejected(
-                    "TOO_MANY_FREEZES", "there are " + Calendar.MAX_FREEZES + " freezes already; remove one first");
+                    RefusalCode.TOO_MANY_FREEZES, "there are " + Calendar.MAX_FREEZES + " freezes already; remove one first");
         }
         CoordinatorState frozen = admitting(
                 s.with(s.calendar().withFreezes(freezes)), f.at(), r -> f.stops(r.plan()) ? cut(r, f) : r.admission());

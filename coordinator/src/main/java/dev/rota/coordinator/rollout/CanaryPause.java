@@ -14,8 +14,6 @@ import java.util.Optional;
  * @param canaries that have had their turn, in its order
  */
 public record CanaryPause(Instant since, List<String> canaries) {
-    /** The code of a rollout that waits for a person to look at its canaries. */
-    public static final String CODE = "PAUSED_AFTER_CANARY";
 
     /** Copies the list. */
     public CanaryPause {

@@ -1,6 +1,7 @@
 package dev.rota.coordinator.rollout;
 
 import dev.rota.contract.Phase;
+import dev.rota.contract.RefusalCode;
 import dev.rota.contract.Version;
 import dev.rota.coordinator.domain.ManualStep;
 import dev.rota.coordinator.domain.NoteRef;
@@ -29,13 +30,13 @@ final class CatalogueEntries {
             return same
                     ? new Outcome.Accepted(s, known.get().key())
                     : new Outcome.Rejected(
-                            "RELEASE_EXISTS",
+                            RefusalCode.RELEASE_EXISTS,
                             r.product() + " " + r.version() + " is in the catalogue already and differs, with artifact "
                                     + known.get().artifact().sha256() + "; a release never changes");
         }
         if (s.releases().size() >= CoordinatorState.MAX_RELEASES) {
             return new Outcome.Rejected(
-                    "TOO_MANY_RELEASES",
+                    RefusalCode.TOO_MANY_RELEASES,
                     "the catalogue has " + s.releases().size() + " releases, which is the most it takes; "
                             + "'rota releases remove' takes one out");
         }
@@ -96,7 +97,7 @@ final class CatalogueEntries {
         Optional<String> need = need(s, r);
         if (need.isPresent()) {
             return new Outcome.Rejected(
-                    "RELEASE_NEEDED", r.product() + " " + r.version() + " is needed: " + need.get());
+                    RefusalCode.RELEASE_NEEDED, r.product() + " " + r.version() + " is needed: " + need.get());
         }
         SortedMap<String, Release> releases = new TreeMap<>(s.releases());
         releases.remove(r.key());
@@ -125,7 +126,7 @@ final class CatalogueEntries {
         return s.releasesOf(plan.product()).stream()
                 .filter(r -> installs(plan, r.version()))
                 .flatMap(r -> r.withdrawn().stream().map(w -> (Outcome) new Outcome.Rejected(
-                        "RELEASE_WITHDRAWN",
+                        RefusalCode.RELEASE_WITHDRAWN,
                         r.product() + " " + r.version() + " was withdrawn after the plan was made: " + w.reason())))
                 .findFirst();
     }
@@ -173,13 +174,13 @@ final class CatalogueEntries {
     }
 
     private static boolean installs(Plan plan, Version version) {
-        return !plan.restarts()
+        return !plan.operation().restartsInPlace()
                 && plan.reload().isEmpty()
                 && (plan.to().equals(version) || plan.path().stream().skip(1).anyMatch(version::equals));
     }
 
     private static Outcome none(String product, Version version) {
-        return new Outcome.Rejected("NO_RELEASE", "there is no release " + version + " of " + product);
+        return new Outcome.Rejected(RefusalCode.NO_RELEASE, "there is no release " + version + " of " + product);
     }
 
     private static CoordinatorState with(CoordinatorState s, Release r) {

@@ -59,7 +59,7 @@ final class Closing {
     /** In a full stop no node can stay as it is, or go back by itself: it goes on. */
     private static AtClose atClose(RolloutState s) {
         return s.hop().mode() == Mode.SOFT
-                ? s.plan().policy().binding().map(Binding::atClose).orElse(AtClose.FINISH)
+                ? s.plan().options().binding().map(Binding::atClose).orElse(AtClose.FINISH)
                 : AtClose.FINISH;
     }
 

@@ -28,7 +28,7 @@ final class Compensations {
         for (String node : s.plan().hops().get(0).detached()) {
             s = s.with(s.facts().after(Phase.LEAVE, node, false));
         }
-        if (!s.plan().repair()) {
+        if (!s.plan().operation().onlyCompensates()) {
             return s;
         }
         SortedSet<String> left = new TreeSet<>();

@@ -1,5 +1,6 @@
 package dev.rota.coordinator.rollout;
 
+import dev.rota.contract.RefusalCode;
 import dev.rota.coordinator.rollout.NodeState.Stuck;
 import dev.rota.coordinator.rollout.RolloutStatus.Barred;
 import dev.rota.coordinator.rollout.RolloutStatus.Held;
@@ -20,12 +21,12 @@ final class ControlHandler {
 
     static Transition confirmed(RolloutState s, Event.Confirmed e) {
         if (!(s.status() instanceof Unconfirmed u)) {
-            return new Rejected("NOT_NOW", "rollout " + s.id() + " is " + s.status().label() + " and waits for no confirmation");
+            return new Rejected(RefusalCode.NOT_NOW, "rollout " + s.id() + " is " + s.status().label() + " and waits for no confirmation");
         }
         List<String> unknown =
                 e.steps().stream().filter(id -> !u.open().contains(id)).toList();
         if (!unknown.isEmpty()) {
-            return new Rejected("NO_STEP",
+            return new Rejected(RefusalCode.NO_STEP,
                     "rollout " + s.id() + " does not wait for " + String.join(", ", unknown) + "; it waits for "
                             + String.join(", ", u.open()));
         }
@@ -63,7 +64,7 @@ final class ControlHandler {
                             : Advance.open(on));
         }
         if (s.status() instanceof Barred b) {
-            return new Rejected("NOT_NOW",
+            return new Rejected(RefusalCode.NOT_NOW,
                     "rollout " + s.id() + " waits for the calendar, and goes on by itself: " + b.sentence());
         }
         return s.status() instanceof Stopping st && !st.abort()
@@ -80,14 +81,14 @@ final class ControlHandler {
         }
         return s.status().waitsSince().isPresent()
                 ? new Accepted(Advance.abort(s, e.by(), e.at()))
-                : new Rejected("NOT_NOW",
+                : new Rejected(RefusalCode.NOT_NOW,
                         "rollout " + s.id()
                                 + " is aborting already: it ends at the next safe point; 'rota rollouts watch " + s.id()
                                 + "' follows it there");
     }
 
     private static Transition refuse(RolloutState s, String verb) {
-        return new Rejected("NOT_NOW", "rollout " + s.id() + " is " + s.status().label() + " and cannot be " + verb);
+        return new Rejected(RefusalCode.NOT_NOW, "rollout " + s.id() + " is " + s.status().label() + " and cannot be " + verb);
     }
 
     private static Transition rollback(RolloutState state, Event.Controlled e, boolean all) {
@@ -97,7 +98,7 @@ final class ControlHandler {
         if (all
                 && !state.hop().wayBack().obstacle().isEmpty()
                 && !state.facts().upgraded().isEmpty()) {
-            return new Rejected("NO_WAY_BACK",
+            return new Rejected(RefusalCode.NO_WAY_BACK,
                     "the upgraded nodes cannot be rolled back: "
                             + state.hop().wayBack().obstacle());
         }
@@ -107,7 +108,7 @@ final class ControlHandler {
             Optional<String> obstacle =
                     state.back().containsKey(node) ? Optional.empty() : WayBackFrom.obstacle(state, node);
             if (obstacle.isPresent()) {
-                return new Rejected("NO_WAY_BACK",
+                return new Rejected(RefusalCode.NO_WAY_BACK,
                         node + " cannot be rolled back: " + obstacle.get() + "; rota why " + state.id()
                                 + " shows what can be done");
             }
@@ -128,7 +129,7 @@ final class ControlHandler {
         for (Map.Entry<String, Stuck> stuck : Closing.stuck(state).entrySet()) {
             Optional<String> obstacle = Skipping.obstacle(state, stuck.getKey(), stuck.getValue());
             if (obstacle.isPresent()) {
-                return new Rejected("NOT_SAFE_TO_SKIP",
+                return new Rejected(RefusalCode.NOT_SAFE_TO_SKIP,
                         "rollout " + state.id() + " cannot go on without it: " + obstacle.get() + "; rota why "
                                 + state.id() + " shows what can be done");
             }

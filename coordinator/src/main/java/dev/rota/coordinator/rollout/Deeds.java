@@ -44,7 +44,7 @@ public final class Deeds {
         Succession succession = new Succession(all, state);
         Set<String> takenBack = succession.hopsTakenBack();
         Optional<String> later = succession.later().stream()
-                .filter(r -> r.plan().staysAsItIs() ? loadsTheSame(all, r, state) : !leftAllAsItWas(r))
+                .filter(r -> r.plan().operation().keepsReleaseAndData() ? loadsTheSame(all, r, state) : !leftAllAsItWas(r))
                 .map(RolloutState::id)
                 .reduce((a, b) -> b);
         return new RolledOut(
@@ -157,7 +157,7 @@ public final class Deeds {
     /** What the cluster's last rollout has {@link #left}. Repairs and full-stop rollbacks may only guess the release of a stopped node. */
     public static SortedMap<String, Version> installed(CoordinatorState all, String cluster) {
         return all.inOrder().stream()
-                .filter(r -> r.plan().cluster().equals(cluster) && !r.plan().repair())
+                .filter(r -> r.plan().cluster().equals(cluster) && !r.plan().operation().onlyCompensates())
                 .reduce((a, b) -> b)
                 .filter(r -> r.plan().takesBack().isEmpty() || r.plan().mode() == Mode.SOFT)
                 .map(Deeds::left)
@@ -201,7 +201,7 @@ public final class Deeds {
                     ? Reversibility.REVERSIBLE
                     : Reversibility.IRREVERSIBLE;
         }
-        if (state.plan().staysAsItIs()) {
+        if (state.plan().operation().keepsReleaseAndData()) {
             return Reversibility.REVERSIBLE;
         }
         return new Deeds(state)

@@ -16,8 +16,6 @@ import java.util.TreeSet;
 
 /** What nodes should run, and in what they differ from it. */
 public final class Drift {
-    /** The code of the refusal. */
-    public static final String CODE = "DRIFT";
 
     private Drift() {}
 

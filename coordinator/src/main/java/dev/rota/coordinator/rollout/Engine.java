@@ -1,5 +1,6 @@
 package dev.rota.coordinator.rollout;
 
+import dev.rota.contract.RefusalCode;
 import dev.rota.coordinator.rollout.NodeState.Gating;
 import dev.rota.coordinator.rollout.RolloutStatus.Barred;
 import dev.rota.coordinator.rollout.RolloutStatus.Held;
@@ -34,7 +35,7 @@ public final class Engine {
     public static Transition next(RolloutState state, Event event) {
         if (state.status().ended()) {
             return new Rejected(
-                    "ENDED",
+                    RefusalCode.ENDED,
                     "rollout " + state.id() + " has ended, it is "
                             + state.status().label()
                             + (event instanceof Event.Controlled c && c.control() == Event.Control.ROLLBACK
@@ -43,7 +44,7 @@ public final class Engine {
                                     : "; to go on from there, make a new plan"));
         }
         if (state.batch() < 0 && !(event instanceof Event.Began)) {
-            return new Rejected("NOT_BEGUN", "rollout " + state.id() + " has not begun");
+            return new Rejected(RefusalCode.NOT_BEGUN, "rollout " + state.id() + " has not begun");
         }
         Transition handled = event.accept(new Handlers(Closing.noticed(state, event.at())));
         if (!(handled instanceof Accepted accepted)) {
@@ -59,7 +60,7 @@ public final class Engine {
                     .filter(s -> SafetyRules.check(state, s).isEmpty())
                     .findFirst();
             if (held.isEmpty()) {
-                return new Rejected("SAFETY_RULE", violation.get().sentence());
+                return new Rejected(RefusalCode.SAFETY_RULE, violation.get().sentence());
             }
             after = held.get();
         }
@@ -93,7 +94,7 @@ public final class Engine {
     private record Handlers(RolloutState state) implements Event.Visitor<Transition> {
         @Override
         public Transition began(Event.Began e) {
-            return state.batch() >= 0 ? new Rejected("BEGUN", "rollout " + state.id() + " has begun already") : new Accepted(Advance.open(state.withBatch(0)));
+            return state.batch() >= 0 ? new Rejected(RefusalCode.BEGUN, "rollout " + state.id() + " has begun already") : new Accepted(Advance.open(state.withBatch(0)));
         }
 
         @Override

@@ -45,7 +45,7 @@ public final class FailedVersions {
                     .map(t -> new FailedVersion(
                             r.plan().from(), r.id(), s.at(), "rollout " + t.rollout() + " was taken back"));
         }
-        return !r.plan().staysAsItIs() && r.status() instanceof RolloutStatus.RolledBack b
+        return !r.plan().operation().keepsReleaseAndData() && r.status() instanceof RolloutStatus.RolledBack b
                 ? r.back().values().stream()
                         .filter(t -> !t.steps().isEmpty())
                         .findFirst()

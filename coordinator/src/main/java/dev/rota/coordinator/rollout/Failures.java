@@ -22,7 +22,7 @@ final class Failures {
      * @param mayPass trying again may help
      */
     static RolloutState failed(RolloutState s, String node, Stuck stuck, Held held, boolean mayPass, Instant now) {
-        FailurePolicy policy = s.plan().policy().failure();
+        FailurePolicy policy = s.plan().options().failure();
         if (s.back().containsKey(node)) {
             return hold(s.with(node, stuck), held);
         }

@@ -1,6 +1,7 @@
 package dev.rota.coordinator.rollout;
 
 import dev.rota.contract.Phase;
+import dev.rota.contract.RefusalCode;
 import dev.rota.coordinator.domain.Mode;
 import dev.rota.coordinator.domain.NodeObservation;
 import dev.rota.coordinator.domain.Plan;
@@ -22,7 +23,7 @@ final class GateHandler {
     static Transition looked(RolloutState s, Event.Looked e) {
         NodeState now = s.nodes().getOrDefault(e.node(), new NodeState.Waiting());
         if (!(now instanceof Gating g) || g.purpose() != e.purpose() || g.attempt() != e.attempt()) {
-            return new Rejected("LATE", "no such gate of " + e.node() + " is open");
+            return new Rejected(RefusalCode.LATE, "no such gate of " + e.node() + " is open");
         }
         boolean health = g.purpose() == GatePurpose.VERIFY;
         Instant from = health ? g.since().plus(s.plan().gate().initial()) : g.since();

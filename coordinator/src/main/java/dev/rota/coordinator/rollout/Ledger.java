@@ -1,6 +1,6 @@
 package dev.rota.coordinator.rollout;
 
-import dev.rota.coordinator.domain.Admission;
+import dev.rota.contract.RefusalCode;
 import dev.rota.coordinator.domain.Compensation;
 import dev.rota.coordinator.domain.Inventory;
 import dev.rota.coordinator.domain.Plan;
@@ -21,7 +21,7 @@ public final class Ledger {
         record Accepted(CoordinatorState state, String subject) implements Outcome {}
 
         /** Nothing changed. */
-        record Rejected(String code, String reason) implements Outcome {}
+        record Rejected(RefusalCode code, String reason) implements Outcome {}
     }
 
     /** Applies an entry. */
@@ -158,7 +158,7 @@ public final class Ledger {
         for (String id : e.ids()) {
             if (!left.removeIf(c -> c.id().equals(id))) {
                 return new Outcome.Rejected(
-                        LeftOvers.UNKNOWN, "nothing called " + id + " is left over in cluster " + e.cluster());
+                        RefusalCode.NO_PROBLEM, "nothing called " + id + " is left over in cluster " + e.cluster());
             }
         }
         return accepted(
@@ -187,7 +187,7 @@ public final class Ledger {
                 .findFirst();
         if (stranger.isPresent() || p.members().isEmpty()) {
             return new Outcome.Rejected(
-                    "PLAN_BROKEN",
+                    RefusalCode.PLAN_BROKEN,
                     "the plan has steps for '" + stranger.orElse("") + "', which is none of its members");
         }
         SortedMap<String, Plan> plans = new TreeMap<>(s.plans());
@@ -203,34 +203,34 @@ public final class Ledger {
     private static Outcome start(CoordinatorState s, Entry.RolloutStarted e) {
         Plan plan = s.plans().get(e.planId());
         if (plan == null) {
-            return new Outcome.Rejected("NO_PLAN", "there is no plan " + e.planId());
+            return new Outcome.Rejected(RefusalCode.NO_PLAN, "there is no plan " + e.planId());
         }
         Optional<RolloutState> same = s.rollouts().values().stream()
                 .filter(r -> r.plan().id().equals(plan.id()))
                 .findFirst();
         if (same.isPresent()) {
             return new Outcome.Rejected(
-                    "PLAN_APPLIED",
+                    RefusalCode.PLAN_APPLIED,
                     "plan " + shortId(plan) + " was applied already, as rollout "
                             + same.get().id() + " (" + same.get().status().label() + ")");
         }
-        Optional<Outcome> withdrawn = plan.repair() ? Optional.empty() : CatalogueEntries.withdrawn(s, plan);
+        Optional<Outcome> withdrawn = plan.operation().onlyCompensates() ? Optional.empty() : CatalogueEntries.withdrawn(s, plan);
         if (withdrawn.isPresent()) {
             return withdrawn.get();
         }
         Optional<RolloutState> active = s.active(plan.cluster());
         if (active.isPresent()) {
             return new Outcome.Rejected(
-                    "CLUSTER_BUSY",
+                    RefusalCode.CLUSTER_BUSY,
                     "rollout " + active.get().id() + " of cluster " + plan.cluster() + " is "
                             + active.get().status().label() + "; end it first");
         }
         if (s.rollouts().containsKey(e.rolloutId())) {
-            return new Outcome.Rejected("ROLLOUT_EXISTS", "there is a rollout " + e.rolloutId() + " already");
+            return new Outcome.Rejected(RefusalCode.ROLLOUT_EXISTS, "there is a rollout " + e.rolloutId() + " already");
         }
         if (!inventoryHolds(s, plan)) {
             return new Outcome.Rejected(
-                    Admission.STALE_PLAN,
+                    RefusalCode.STALE_PLAN,
                     "the nodes of cluster " + plan.cluster() + " have changed since plan " + shortId(plan)
                             + " was made; plan again");
         }
@@ -248,7 +248,7 @@ public final class Ledger {
                         e.requestId(),
                         e.rolloutId())
                 : new Outcome.Rejected(
-                        "NOT_STARTED",
+                        RefusalCode.NOT_STARTED,
                         "plan " + shortId(plan) + " cannot begin: " + ((Transition.Rejected) t).reason());
     }
 
@@ -270,11 +270,11 @@ public final class Ledger {
     private static Outcome change(CoordinatorState s, Entry.RolloutChanged e) {
         RolloutState r = s.rollouts().get(e.rolloutId());
         if (r == null) {
-            return new Outcome.Rejected("NO_ROLLOUT", "there is no rollout " + e.rolloutId());
+            return new Outcome.Rejected(RefusalCode.NO_ROLLOUT, "there is no rollout " + e.rolloutId());
         }
         if (r.revision() != e.expectedRevision()) {
             return new Outcome.Rejected(
-                    "STALE", "rollout " + r.id() + " is at revision " + r.revision() + ", not " + e.expectedRevision());
+                    RefusalCode.STALE, "rollout " + r.id() + " is at revision " + r.revision() + ", not " + e.expectedRevision());
         }
         Transition t = Engine.next(r, e.event());
         if (t instanceof Transition.Rejected no) {

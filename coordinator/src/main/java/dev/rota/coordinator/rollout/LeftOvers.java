@@ -10,11 +10,6 @@ import java.util.stream.Collectors;
 
 /** What rollouts that have ended left over keeps new ones from beginning. */
 public final class LeftOvers {
-    /** The code of the refusal. */
-    public static final String CODE = "LEFT_OVER";
-
-    /** The code of the refusal to deal with what is not left over. */
-    public static final String UNKNOWN = "NO_PROBLEM";
 
     private LeftOvers() {}
 
@@ -28,7 +23,7 @@ public final class LeftOvers {
                 .filter(c -> Compensation.TAKES_OUT.contains(c.phase()))
                 .filter(c -> plan.members().stream().anyMatch(m -> m.node().equals(c.node())))
                 .toList();
-        boolean takesNoneOut = plan.repair() || plan.operation().keepsNodesInService();
+        boolean takesNoneOut = plan.operation().onlyCompensates() || plan.operation().keepsNodesInService();
         if (out.isEmpty() || takesNoneOut || plan.mode() != Mode.SOFT || takesBack(plan, out)) {
             return Optional.empty();
         }

@@ -11,13 +11,11 @@ import java.util.Optional;
  * @param since when the first node served with another version than the rest
  */
 public record MixedVersions(Instant since, Duration limit) {
-    /** The code of the alarm. */
-    public static final String CODE = "MIXED_TOO_LONG";
 
     /** Of a rollout, ended ones included; empty when there is but one version. */
     public static Optional<MixedVersions> of(RolloutState s) {
         return s.mixedSince()
-                .map(since -> new MixedVersions(since, s.plan().policy().mixedLimit()));
+                .map(since -> new MixedVersions(since, s.plan().options().mixedLimit()));
     }
 
     /** Of a cluster, as its newest rollout has left it or sees it now. */

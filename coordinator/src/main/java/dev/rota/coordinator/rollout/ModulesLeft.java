@@ -22,11 +22,6 @@ import java.util.TreeSet;
  * @param at when the last rollout of the cluster ended; empty: none has since its first reload
  */
 public record ModulesLeft(List<Apart> apart, SortedMap<String, Unproven> unproven, Optional<Instant> at) {
-    /** The code of nodes that run different versions of a module. */
-    public static final String DIFFER = "MODULES_DIFFER";
-
-    /** The code of a node with files that it may not run. */
-    public static final String STALE = "STALE_MODULES";
 
     /**
      * Modules of which nodes run different versions.
@@ -114,7 +109,7 @@ public record ModulesLeft(List<Apart> apart, SortedMap<String, Unproven> unprove
             Optional<Reload> reload = r.plan().reload();
             if (reload.isPresent()) {
                 reload.get().changes().forEach((node, changes) -> read(r, node, changes));
-            } else if (r.plan().restarts()) {
+            } else if (r.plan().operation().restartsInPlace()) {
                 r.facts().verified().forEach(unproven::remove);
             } else {
                 SortedMap<String, Version> left = Deeds.left(r);

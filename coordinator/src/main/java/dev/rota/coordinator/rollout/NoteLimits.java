@@ -1,5 +1,6 @@
 package dev.rota.coordinator.rollout;
 
+import dev.rota.contract.RefusalCode;
 import dev.rota.coordinator.domain.NoteRef;
 import dev.rota.coordinator.rollout.Ledger.Outcome;
 import java.util.Collection;
@@ -16,7 +17,7 @@ public final class NoteLimits {
     public static Optional<Outcome.Rejected> exceeded(String product, Collection<NoteRef> notes) {
         if (notes.size() > CoordinatorState.MAX_NOTES) {
             return Optional.of(new Outcome.Rejected(
-                    "TOO_MANY_NOTES",
+                    RefusalCode.TOO_MANY_NOTES,
                     product + " would have " + notes.size() + " notes, at most " + CoordinatorState.MAX_NOTES
                             + " are kept" + ADVICE));
         }
@@ -24,7 +25,7 @@ public final class NoteLimits {
         return bytes <= CoordinatorState.MAX_NOTES_BYTES
                 ? Optional.empty()
                 : Optional.of(new Outcome.Rejected(
-                        "NOTES_TOO_LARGE",
+                        RefusalCode.NOTES_TOO_LARGE,
                         "the notes of " + product + " would have " + bytes + " bytes, at most "
                                 + CoordinatorState.MAX_NOTES_BYTES + " are kept" + ADVICE));
     }

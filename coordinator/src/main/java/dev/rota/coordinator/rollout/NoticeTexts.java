@@ -51,7 +51,7 @@ final class NoticeTexts {
                 .distinct()
                 .count();
         int over = was.facts().verified().size() + (was.facts().verified().contains(node) ? 0 : 1);
-        String with = was.plan().staysAsItIs() ? "" : " with " + hop.to();
+        String with = was.plan().operation().keepsReleaseAndData() ? "" : " with " + hop.to();
         return node + " has had its turn and serves" + with + "; " + over + " of " + turns + " are done";
     }
 

@@ -1,6 +1,7 @@
 package dev.rota.coordinator.rollout;
 
 import dev.rota.coordinator.domain.Admission;
+import dev.rota.coordinator.domain.DiagnosticCode;
 import dev.rota.coordinator.domain.Freeze;
 import dev.rota.coordinator.domain.Notice;
 import dev.rota.coordinator.domain.NoticeId;
@@ -250,9 +251,9 @@ public final class Notices {
                 held(r, h.code(), h.node(), h.sentence());
             }
         } else if (r.status() instanceof RolloutStatus.Unconfirmed u) {
-            held(r, Why.MANUAL_STEP, "", Why.manual(u));
+            held(r, DiagnosticCode.MANUAL_STEP.name(), "", Why.manual(u));
         } else {
-            CanaryPause.of(r).ifPresent(p -> held(r, CanaryPause.CODE, "", p.sentence()));
+            CanaryPause.of(r).ifPresent(p -> held(r, DiagnosticCode.PAUSED_AFTER_CANARY.name(), "", p.sentence()));
         }
     }
 

@@ -1,5 +1,6 @@
 package dev.rota.coordinator.rollout;
 
+import dev.rota.contract.RefusalCode;
 import dev.rota.coordinator.rollout.Ledger.Outcome;
 import dev.rota.coordinator.script.Run;
 import dev.rota.coordinator.script.RunMachine;
@@ -14,11 +15,11 @@ final class RunEntries {
         Runs runs = s.runs();
         Optional<Run> other = runs.unfinished(e.script().name());
         if (other.isPresent()) {
-            return new Outcome.Rejected("RUN_UNFINISHED", "run " + other.get().id() + " has not ended");
+            return new Outcome.Rejected(RefusalCode.RUN_UNFINISHED, "run " + other.get().id() + " has not ended");
         }
         if (runs.unfinished().size() >= Runs.MAX_UNFINISHED) {
             return new Outcome.Rejected(
-                    "TOO_MANY_RUNS",
+                    RefusalCode.TOO_MANY_RUNS,
                     Runs.MAX_UNFINISHED
                             + " runs have not ended; 'rota run list' shows them, 'rota run abort NAME' ends one");
         }
@@ -31,11 +32,11 @@ final class RunEntries {
     static Outcome apply(CoordinatorState s, Entry.RunChanged e) {
         Optional<Run> run = s.runs().find(e.runId());
         if (run.isEmpty()) {
-            return new Outcome.Rejected("NO_RUN", "there is no run " + e.runId());
+            return new Outcome.Rejected(RefusalCode.NO_RUN, "there is no run " + e.runId());
         }
         if (run.get().revision() != e.expectedRevision()) {
             return new Outcome.Rejected(
-                    "STALE",
+                    RefusalCode.STALE,
                     "run " + e.runId() + " is at revision " + run.get().revision() + ", not " + e.expectedRevision());
         }
         RunMachine.Move move = RunMachine.next(run.get(), e.event());

@@ -1,5 +1,6 @@
 package dev.rota.coordinator.rollout;
 
+import dev.rota.coordinator.domain.DiagnosticCode;
 import dev.rota.coordinator.domain.Notice;
 import dev.rota.coordinator.domain.NoticeId;
 import dev.rota.coordinator.domain.NoticeKind;
@@ -28,7 +29,7 @@ final class RunNotices {
         } else if (run.byHand().isPresent()) {
             String sentence = "script " + name + " waits for a person at " + step + ": "
                     + run.byHand().get().text();
-            return one(index, at, run, NoticeKind.HELD, Why.MANUAL_STEP, sentence, "rota run confirm " + name);
+            return one(index, at, run, NoticeKind.HELD, DiagnosticCode.MANUAL_STEP.name(), sentence, "rota run confirm " + name);
         } else if (run.status() instanceof RunStatus.Succeeded) {
             String sentence = "script " + name + " is done";
             return one(index, at, run, NoticeKind.FINISHED, "succeeded", sentence, "rota run show " + run.id());

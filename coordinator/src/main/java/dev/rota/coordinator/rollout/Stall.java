@@ -19,8 +19,6 @@ import java.util.stream.Stream;
  * @param subject what should have ended, for an operator
  */
 public record Stall(Instant since, Optional<String> node, Optional<Phase> phase, String subject) {
-    /** The code of a rollout that does not move. */
-    public static final String CODE = "STALLED";
 
     /** How long a rollout may stand still beyond its own deadlines before that is an alarm: a change of leader takes less. */
     public static final Duration BOUND = Duration.ofMinutes(5);

@@ -1,6 +1,7 @@
 package dev.rota.coordinator.rollout;
 
 import dev.rota.contract.Phase;
+import dev.rota.contract.RefusalCode;
 import dev.rota.contract.StepCode;
 import dev.rota.coordinator.domain.Plan;
 import dev.rota.coordinator.domain.StepReport;
@@ -35,7 +36,7 @@ final class StepResultHandler {
                 || !e.key().rolloutId().equals(s.id())
                 || w.phase() != e.key().phase()
                 || w.attempt() != e.key().attempt()) {
-            return new Rejected("LATE", "step " + e.key() + " is not under way");
+            return new Rejected(RefusalCode.LATE, "step " + e.key() + " is not under way");
         }
         StepReport r = e.report();
         Plan.PlannedStep step = Outstanding.step(s, node, w.step()).orElseThrow();

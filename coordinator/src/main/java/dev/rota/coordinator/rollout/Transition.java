@@ -1,5 +1,7 @@
 package dev.rota.coordinator.rollout;
 
+import dev.rota.contract.RefusalCode;
+
 /** The answer of the state machine to an event. */
 public sealed interface Transition {
     /** The new state; what must be done once it is committed, {@link Outstanding} says. */
@@ -10,5 +12,5 @@ public sealed interface Transition {
      *
      * @param code stable word
      */
-    record Rejected(String code, String reason) implements Transition {}
+    record Rejected(RefusalCode code, String reason) implements Transition {}
 }

@@ -64,7 +64,7 @@ final class WayBackFrom {
     }
 
     private Optional<String> obstacle() {
-        if (state.plan().repair()) {
+        if (state.plan().operation().onlyCompensates()) {
             return Optional.of("it installs nothing that could be taken back");
         }
         if (undoesSomething()) {

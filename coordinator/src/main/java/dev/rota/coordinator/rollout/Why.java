@@ -2,6 +2,7 @@ package dev.rota.coordinator.rollout;
 
 import dev.rota.contract.Phase;
 import dev.rota.coordinator.domain.Calendar;
+import dev.rota.coordinator.domain.DiagnosticCode;
 import dev.rota.coordinator.domain.ManualStep;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -30,9 +31,6 @@ public record Why(
     /** The code of a rollout that waits for an agent that does not answer. */
     public static final String AGENT_SILENT = HoldCode.AGENT_SILENT.name();
 
-    /** The code of a rollout that waits for a confirmation. */
-    public static final String MANUAL_STEP = "MANUAL_STEP";
-
     /** Something a person may answer, and the command that does it. */
     public record Answer(String name, String effect, String command) {}
 
@@ -59,7 +57,7 @@ public record Why(
         List<String> evidence = new ArrayList<>(List.of(mixed.sentence(now)));
         evidence.addAll(why.evidence());
         return new Why(
-                why.code().isEmpty() && mixed.tooLong(now) ? MixedVersions.CODE : why.code(),
+                why.code().isEmpty() && mixed.tooLong(now) ? DiagnosticCode.MIXED_TOO_LONG.name() : why.code(),
                 why.state(),
                 why.waitingFor(),
                 why.since(),
@@ -74,7 +72,7 @@ public record Why(
                 new ArrayList<>(List.of("likely cause: " + cause, "it was waiting for " + why.waitingFor()));
         evidence.addAll(why.evidence());
         return new Why(
-                Stall.CODE,
+                DiagnosticCode.STALLED.name(),
                 why.state(),
                 "nothing that could still come: " + stall.subject() + " should have ended long ago",
                 Optional.of(stall.since()),
@@ -104,7 +102,7 @@ public record Why(
                     answers(s));
         } else if (s.status() instanceof RolloutStatus.Unconfirmed u) {
             return new Why(
-                    MANUAL_STEP,
+                    DiagnosticCode.MANUAL_STEP.name(),
                     u.label(),
                     "a person: " + manual(u),
                     Optional.of(u.since()),
@@ -115,7 +113,7 @@ public record Why(
         } else if (s.status() instanceof RolloutStatus.Paused p) {
             return CanaryPause.of(s)
                     .map(pause -> new Why(
-                            CanaryPause.CODE,
+                            DiagnosticCode.PAUSED_AFTER_CANARY.name(),
                             p.label(),
                             "a person: " + pause.sentence(),
                             Optional.of(p.at()),
@@ -315,7 +313,7 @@ public record Why(
             }
             evidence.addAll(underWay(s, node));
             return Optional.of(new Why(
-                    passing ? "" : blocked.isPresent() ? Blocked.CODE : "GATE_NOT_PASSED",
+                    passing ? "" : blocked.isPresent() ? Blocked.CODE : DiagnosticCode.GATE_NOT_PASSED.name(),
                     s.status().label(),
                     "the " + g.purpose().label() + " gate of " + node + onItsWay(s, node)
                             + (passing ? ", which holds and must stay so" : " to hold")
@@ -329,7 +327,7 @@ public record Why(
         }
         if (e.getValue() instanceof NodeState.Retrying r) {
             return Optional.of(new Why(
-                    "RETRYING",
+                    DiagnosticCode.RETRYING.name(),
                     s.status().label(),
                     "the pause before " + r.phase().label() + " of " + node + " is tried again, until " + r.until(),
                     Optional.empty(),

@@ -1,5 +1,6 @@
 package dev.rota.coordinator.runtime;
 
+import dev.rota.contract.RefusalCode;
 import dev.rota.coordinator.domain.Inventory;
 import dev.rota.coordinator.domain.NodeObservation;
 import dev.rota.coordinator.domain.RecordedNode;
@@ -71,7 +72,7 @@ public final class Acceptance {
                 .cluster(subject)
                 .orElseThrow(() -> new Refusal(
                         Kind.NOT_FOUND,
-                        "NO_NODE",
+                        RefusalCode.NO_NODE,
                         "there is no node or cluster '" + subject + "'; 'rota nodes' shows them"));
     }
 
@@ -84,7 +85,7 @@ public final class Acceptance {
             if (o == null || o.version().isEmpty()) {
                 throw new Refusal(
                         Kind.REFUSED,
-                        o == null ? "NODE_SILENT" : "VERSION_UNKNOWN",
+                        o == null ? RefusalCode.NODE_SILENT : RefusalCode.VERSION_UNKNOWN,
                         "what " + n + " runs is not known: "
                                 + (o == null ? "its agent does not answer" : "the product does not say its version")
                                 + "; start it, then again");

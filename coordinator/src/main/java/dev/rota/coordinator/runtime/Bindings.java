@@ -1,5 +1,6 @@
 package dev.rota.coordinator.runtime;
 
+import dev.rota.contract.RefusalCode;
 import dev.rota.contract.yaml.Units;
 import dev.rota.coordinator.domain.Admission;
 import dev.rota.coordinator.domain.Binding;
@@ -36,7 +37,7 @@ final class Bindings {
         }
         String name = binding.get().window();
         if (name.isEmpty() && calendar.windows().isEmpty()) {
-            throw new Refusal(Kind.NOT_FOUND, Admission.NO_WINDOW, "there is no window; 'rota windows add' makes one");
+            throw new Refusal(Kind.NOT_FOUND, RefusalCode.NO_WINDOW, "there is no window; 'rota windows add' makes one");
         }
         if (!name.isEmpty() && !calendar.windows().containsKey(name)) {
             throw CalendarChanges.noWindow(name, calendar);
@@ -45,7 +46,7 @@ final class Bindings {
 
     /** The window a plan is bound to is there, is about it, and opens at all. */
     static void usable(Calendar calendar, Plan plan) throws Refusal {
-        Optional<Binding> binding = plan.policy().binding();
+        Optional<Binding> binding = plan.options().binding();
         known(calendar, binding);
         if (binding.isEmpty()) {
             return;
@@ -55,7 +56,7 @@ final class Bindings {
             if (calendar.windows().values().stream().noneMatch(w -> w.scope().covers(plan))) {
                 throw new Refusal(
                         Kind.REFUSED,
-                        Admission.NO_WINDOW,
+                        RefusalCode.NO_WINDOW,
                         "no window is about " + what(plan) + "; 'rota windows' shows what they are about");
             }
             return;
@@ -63,14 +64,14 @@ final class Bindings {
         if (!named.scope().covers(plan)) {
             throw new Refusal(
                     Kind.REFUSED,
-                    "WINDOW_SCOPE",
+                    RefusalCode.WINDOW_SCOPE,
                     "window " + named.name() + " is not about " + what(plan) + ": it is for "
                             + others(named.scope(), plan));
         }
         Optional<String> problem = Openings.problem(named);
         if (problem.isPresent()) {
             throw new Refusal(
-                    Kind.REFUSED, "WINDOW_BROKEN", "window " + named.name() + " never opens: " + problem.get());
+                    Kind.REFUSED, RefusalCode.WINDOW_BROKEN, "window " + named.name() + " never opens: " + problem.get());
         }
     }
 
@@ -96,7 +97,7 @@ final class Bindings {
 
     /** The plan with what its phases may well take, if it is bound to a window. */
     Plan bound(Plan plan, Inventory.Cluster cluster) throws Refusal {
-        Optional<Binding> asked = plan.policy().binding();
+        Optional<Binding> asked = plan.options().binding();
         if (asked.isEmpty()) {
             return plan;
         }
@@ -104,7 +105,7 @@ final class Bindings {
         var longest = Measured.longest(state.get(), cluster, Measured.What.of(plan));
         var atMost = Allowance.of(plan, revisions.product(cluster), longest);
         return plan.with(
-                plan.policy().with(new Binding(asked.get().window(), asked.get().atClose(), atMost)));
+                plan.options().with(new Binding(asked.get().window(), asked.get().atClose(), atMost)));
     }
 
     /** Whoever does not want to wait is told when it would begin. What may run before a window opens does not count as a beginning. */
@@ -116,7 +117,7 @@ final class Bindings {
                 if (why.isPresent()) {
                     throw new Refusal(
                             Kind.REFUSED,
-                            Admission.OUTSIDE_WINDOW,
+                            RefusalCode.OUTSIDE_WINDOW,
                             "it would have to wait: " + why.get()
                                     + admission
                                             .next()

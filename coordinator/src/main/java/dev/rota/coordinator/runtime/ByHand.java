@@ -1,10 +1,10 @@
 package dev.rota.coordinator.runtime;
 
+import dev.rota.contract.RefusalCode;
 import dev.rota.coordinator.domain.Compensation;
 import dev.rota.coordinator.domain.Inventory;
 import dev.rota.coordinator.rollout.CoordinatorState;
 import dev.rota.coordinator.rollout.Entry;
-import dev.rota.coordinator.rollout.LeftOvers;
 import dev.rota.coordinator.runtime.Refusal.Kind;
 import java.util.List;
 import java.util.Optional;
@@ -56,14 +56,14 @@ public final class ByHand {
                     .findFirst()
                     .orElseThrow(() -> new Refusal(
                             Kind.NOT_FOUND,
-                            LeftOvers.UNKNOWN,
+                            RefusalCode.NO_PROBLEM,
                             "nothing called " + id + " is left over in cluster " + cluster
                                     + "; 'rota doctor' shows what is"));
             if (Compensation.TAKES_OUT.contains(c.phase())
                     && there.filter(k -> k.nodeNames().contains(c.node())).isPresent()) {
                 throw new Refusal(
                         Kind.REFUSED,
-                        "TO_BE_PROVEN",
+                        RefusalCode.TO_BE_PROVEN,
                         "that " + c.node() + " serves again is proven, not said: 'rota doctor " + cluster
                                 + " --fix' looks at it");
             }

@@ -1,6 +1,6 @@
 package dev.rota.coordinator.runtime;
 
-import dev.rota.coordinator.domain.Admission;
+import dev.rota.contract.RefusalCode;
 import dev.rota.coordinator.domain.Calendar;
 import dev.rota.coordinator.domain.Freeze;
 import dev.rota.coordinator.domain.Standstill;
@@ -9,7 +9,6 @@ import dev.rota.coordinator.port.Clock;
 import dev.rota.coordinator.rollout.Entry;
 import dev.rota.coordinator.runtime.Refusal.Kind;
 import dev.rota.coordinator.window.Openings;
-import java.util.Locale;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import org.slf4j.Logger;
@@ -46,7 +45,7 @@ public final class CalendarChanges {
                 Window before = calendar().windows().get(window.name());
                 opens(window);
                 if (before != null && !replace) {
-                    throw taken("window", window.name(), before.by());
+                    throw taken("window", RefusalCode.WINDOW_EXISTS, window.name(), before.by());
                 }
                 WindowUse.added(state.get(), window).notUnderWay();
                 proposer.propose(new Entry.WindowAdded(requestId, window));
@@ -65,7 +64,7 @@ public final class CalendarChanges {
         if (!Openings.after(window, clock.now()).hasNext()) {
             throw new Refusal(
                     Kind.USAGE,
-                    "WINDOW_OVER",
+                    RefusalCode.WINDOW_OVER,
                     "window " + window.name() + " would never open: all of it is over; it begins at " + window.start()
                             + " " + window.zone()
                             + (window.rule().isEmpty() ? " and does not recur" : " and recurs by " + window.rule()));
@@ -74,13 +73,13 @@ public final class CalendarChanges {
 
     /** The refusal of a window that can never open. */
     public static Refusal broken(Window window, String problem) {
-        return new Refusal(Kind.USAGE, "WINDOW_BROKEN", "window " + window.name() + ": " + problem);
+        return new Refusal(Kind.USAGE, RefusalCode.WINDOW_BROKEN, "window " + window.name() + ": " + problem);
     }
 
-    private static Refusal taken(String what, String name, String by) {
+    private static Refusal taken(String what, RefusalCode code, String name, String by) {
         return new Refusal(
                 Kind.REFUSED,
-                what.toUpperCase(Locale.ROOT) + "_EXISTS",
+                code,
                 "there is a " + what + " " + name + " already, of " + by
                         + "; take another name, or --replace to have this one in its place");
     }
@@ -121,7 +120,7 @@ public final class CalendarChanges {
             if (!repeated(requestId, named.name())) {
                 Freeze same = calendar().freezes().get(named.name());
                 if (same != null && same.to().isAfter(freeze.at()) && !replace) {
-                    throw taken("freeze", named.name(), same.by());
+                    throw taken("freeze", RefusalCode.FREEZE_EXISTS, named.name(), same.by());
                 }
                 proposer.propose(new Entry.FreezeAdded(requestId, named));
                 proposer.onCommit(() -> LOG.info(
@@ -155,7 +154,7 @@ public final class CalendarChanges {
             if (!repeated(requestId, name)) {
                 if (before == null) {
                     throw unknown(
-                            "freeze", "NO_FREEZE", name, calendar().freezes().keySet());
+                            "freeze", RefusalCode.NO_FREEZE, name, calendar().freezes().keySet());
                 }
                 proposer.propose(new Entry.FreezeRemoved(requestId, name, by, clock.now()));
                 proposer.onCommit(() -> LOG.info("{} removes freeze {}", by, name));
@@ -189,10 +188,10 @@ public final class CalendarChanges {
 
     /** The refusal of a window that is not in the calendar. */
     public static Refusal noWindow(String name, Calendar calendar) {
-        return unknown("window", Admission.NO_WINDOW, name, calendar.windows().keySet());
+        return unknown("window", RefusalCode.NO_WINDOW, name, calendar.windows().keySet());
     }
 
-    private static Refusal unknown(String what, String code, String name, Iterable<String> known) {
+    private static Refusal unknown(String what, RefusalCode code, String name, Iterable<String> known) {
         String names = String.join(", ", known);
         return new Refusal(
                 Kind.NOT_FOUND,
@@ -209,7 +208,7 @@ public final class CalendarChanges {
         if (before.filter(s -> !s.equals(subject)).isPresent()) {
             throw new Refusal(
                     Kind.USAGE,
-                    "REQUEST_ID",
+                    RefusalCode.REQUEST_ID,
                     "request " + requestId + " was carried out before, for " + before.get() + "; this one, for "
                             + subject + ", needs an id of its own");
         }

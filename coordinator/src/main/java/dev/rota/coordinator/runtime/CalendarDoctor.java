@@ -1,7 +1,9 @@
 package dev.rota.coordinator.runtime;
 
+import dev.rota.contract.RefusalCode;
 import dev.rota.coordinator.domain.Admission;
 import dev.rota.coordinator.domain.Calendar;
+import dev.rota.coordinator.domain.DiagnosticCode;
 import dev.rota.coordinator.domain.Inventory;
 import dev.rota.coordinator.domain.Lengths;
 import dev.rota.coordinator.domain.Window;
@@ -79,7 +81,7 @@ public final class CalendarDoctor {
         return finding(
                 "",
                 "",
-                "CLOCK_JUMPED",
+                DiagnosticCode.CLOCK_JUMPED.name(),
                 "the clock of coordinator " + members.own() + " went "
                         + (jump.by().isNegative() ? "back" : "forward") + " by "
                         + Lengths.text(jump.by().abs()) + " at once; what opened or closed in that time did so unseen",
@@ -95,7 +97,7 @@ public final class CalendarDoctor {
             return Optional.of(finding(
                     "",
                     "",
-                    "WINDOW_BROKEN",
+                    RefusalCode.WINDOW_BROKEN.name(),
                     "window " + w.name() + " never opens: " + problem.get(),
                     Optional.empty(),
                     "",
@@ -106,7 +108,7 @@ public final class CalendarDoctor {
                 : Optional.of(finding(
                         "",
                         "",
-                        "WINDOW_OVER",
+                        RefusalCode.WINDOW_OVER.name(),
                         "window " + w.name() + " does not open any more",
                         Optional.empty(),
                         "",
@@ -122,7 +124,7 @@ public final class CalendarDoctor {
                 .ifPresent(r -> all.add(finding(
                         cluster.name(),
                         "",
-                        Forecasts.NEVER_FITS,
+                        RefusalCode.NEVER_FITS.name(),
                         "rollout " + r.id() + " cannot be finished in the openings that come: "
                                 + forecasts.of(r).alarm(),
                         Optional.empty(),

@@ -1,5 +1,6 @@
 package dev.rota.coordinator.runtime;
 
+import dev.rota.contract.RefusalCode;
 import dev.rota.coordinator.domain.Calendar;
 import dev.rota.coordinator.domain.Freeze;
 import dev.rota.coordinator.domain.Window;
@@ -125,7 +126,7 @@ public final class CalendarImports {
         if (entries.size() > MAX_CHANGES) {
             throw new Refusal(
                     Refusal.Kind.REFUSED,
-                    "TOO_MANY_CHANGES",
+                    RefusalCode.TOO_MANY_CHANGES,
                     "the file would change " + entries.size() + " windows or freezes, and there may be "
                             + Calendar.MAX_WINDOWS + " and " + Calendar.MAX_FREEZES
                             + " at all; export the calendar of maintenance alone");

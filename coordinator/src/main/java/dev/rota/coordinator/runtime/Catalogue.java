@@ -1,5 +1,6 @@
 package dev.rota.coordinator.runtime;
 
+import dev.rota.contract.RefusalCode;
 import dev.rota.contract.Version;
 import dev.rota.coordinator.domain.NoteRef;
 import dev.rota.coordinator.domain.Release;
@@ -247,7 +248,7 @@ private static final int NAMED = 5;
             String newest = String.join(", ", known.subList(Math.max(0, known.size() - NAMED), known.size()));
             throw new Refusal(
                     Kind.NOT_FOUND,
-                    "NO_RELEASE",
+                    RefusalCode.NO_RELEASE,
                     "there is no release " + version + " of " + product + " in the catalogue"
                             + (known.isEmpty() ? "" : ", whose newest are " + newest)
                             + "; rota releases add puts it there");
@@ -297,7 +298,7 @@ private static final int NAMED = 5;
         if (store.find(sha256).isEmpty()) {
             throw new Refusal(
                     Kind.UNAVAILABLE,
-                    "NOT_STORED",
+                    RefusalCode.NOT_STORED,
                     "the bytes of " + name + " are not stored here any more; try again");
         }
     }

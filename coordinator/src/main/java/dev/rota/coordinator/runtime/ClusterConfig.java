@@ -1,6 +1,7 @@
 package dev.rota.coordinator.runtime;
 
 import dev.rota.contract.Recipes;
+import dev.rota.contract.RefusalCode;
 import dev.rota.coordinator.domain.Inventory;
 import dev.rota.coordinator.port.ClusterChecks;
 import dev.rota.coordinator.port.NamedCommand;
@@ -36,7 +37,7 @@ public final class ClusterConfig {
                 .cluster(name)
                 .orElseThrow(() -> new Refusal(
                         Kind.NOT_FOUND,
-                        "NO_CLUSTER",
+                        RefusalCode.NO_CLUSTER,
                         "there is no cluster '" + name + "'; known are: "
                                 + String.join(
                                         ", ",

@@ -1,16 +1,16 @@
 package dev.rota.coordinator.runtime;
 
+import dev.rota.contract.RefusalCode;
 import dev.rota.coordinator.domain.Compensation;
+import dev.rota.coordinator.domain.DiagnosticCode;
 import dev.rota.coordinator.domain.Inventory;
 import dev.rota.coordinator.domain.NodeObservation;
 import dev.rota.coordinator.plan.Repair;
 import dev.rota.coordinator.port.Clock;
-import dev.rota.coordinator.rollout.Drift;
-import dev.rota.coordinator.rollout.ModulesLeft;
+import dev.rota.coordinator.rollout.HoldCode;
 import dev.rota.coordinator.rollout.ReloadAnswers;
 import dev.rota.coordinator.rollout.RolloutState;
 import dev.rota.coordinator.rollout.RolloutStatus;
-import dev.rota.coordinator.rollout.Stall;
 import dev.rota.coordinator.rollout.Why;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -80,7 +80,7 @@ public final class Doctor {
                             "",
                             cluster.name(),
                             n,
-                            Drift.CODE,
+                            RefusalCode.DRIFT.name(),
                             n + " " + String.join("; ", r.drift()),
                             r.driftSince(),
                             "",
@@ -104,7 +104,7 @@ public final class Doctor {
         Why why = Why.explain(r, n -> agents.node(n).connected(), clock.now());
         List<String> silent = silentAgents.of(r.id());
         boolean forAPerson = r.status().waitsSince().isPresent() && !(r.status() instanceof RolloutStatus.Barred);
-        if (!forAPerson && silent.isEmpty() && !why.code().equals(Stall.CODE)) {
+        if (!forAPerson && silent.isEmpty() && !why.code().equals(DiagnosticCode.STALLED.name())) {
             return Optional.empty();
         }
         return Optional.of(new Finding(
@@ -125,13 +125,13 @@ public final class Doctor {
         ModuleWatch.Findings found = moduleWatch.of(cluster);
         found.apart()
                 .forEach(a ->
-                        all.add(module(cluster, "", ModulesLeft.DIFFER, a.sentence(), a.reload(), advice(a.reload()))));
+                        all.add(module(cluster, "", DiagnosticCode.MODULES_DIFFER.name(), a.sentence(), a.reload(), advice(a.reload()))));
         found.stale().forEach((node, s) -> {
             String advice = advice(s.reload());
             all.add(module(
                     cluster,
                     node,
-                    ModulesLeft.STALE,
+                    DiagnosticCode.STALE_MODULES.name(),
                     s.sentence(node),
                     s.reload(),
                     advice.isEmpty()
@@ -154,7 +154,7 @@ public final class Doctor {
     /** A node that is not well, of which nothing else is known. */
     private Optional<Finding> down(String cluster, String node) {
         LiveNode live = agents.node(node);
-        String code = live.connected() ? "NODE_UNHEALTHY" : "AGENT_SILENT";
+        String code = live.connected() ? HoldCode.NODE_UNHEALTHY.name() : HoldCode.AGENT_SILENT.name();
         String sentence = live.connected()
                 ? live.observation()
                         .filter(o -> !o.healthy())
@@ -219,10 +219,10 @@ public final class Doctor {
     /** What is left over, with what keeps it from being undone. */
     public static Finding finding(String cluster, Compensation c, Optional<String> why) {
         String code = switch (c.phase()) {
-            case DRAIN -> "DRAINED";
-            case LEAVE -> "OUTSIDE";
-            case STOP -> "STOPPED";
-            default -> "NOT_TAKEN_BACK";
+            case DRAIN -> DiagnosticCode.DRAINED.name();
+            case LEAVE -> DiagnosticCode.OUTSIDE.name();
+            case STOP -> DiagnosticCode.STOPPED.name();
+            default -> DiagnosticCode.NOT_TAKEN_BACK.name();
         };
         return new Finding(
                 c.id(),

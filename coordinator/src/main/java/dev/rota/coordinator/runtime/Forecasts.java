@@ -1,5 +1,6 @@
 package dev.rota.coordinator.runtime;
 
+import dev.rota.contract.RefusalCode;
 import dev.rota.coordinator.domain.Binding;
 import dev.rota.coordinator.domain.Calendar;
 import dev.rota.coordinator.domain.Plan;
@@ -23,8 +24,6 @@ import java.util.concurrent.ConcurrentHashMap;
  * thread.
  */
 public final class Forecasts {
-    /** The code of what cannot be done in the openings that come. */
-    public static final String NEVER_FITS = "NEVER_FITS";
 
     private static final Duration KEPT = Duration.ofSeconds(15);
     private static final int MOST_KEPT = 500;
@@ -66,13 +65,13 @@ public final class Forecasts {
 
     /** All of a plan that is bound to a window can be done in the openings that come. */
     void fits(Plan plan) throws Refusal {
-        Optional<Binding> binding = plan.policy().binding();
+        Optional<Binding> binding = plan.options().binding();
         String alarm = binding.isEmpty() ? "" : of(plan).alarm();
         if (!alarm.isEmpty()) {
             String window = binding.get().window();
             throw new Refusal(
                     Kind.REFUSED,
-                    NEVER_FITS,
+                    RefusalCode.NEVER_FITS,
                     "the " + plan.operation().label() + " of " + plan.cluster() + " does not fit: " + alarm
                             + ". 'rota windows preview " + (window.isEmpty() ? "--cluster " + plan.cluster() : window)
                             + "' shows what comes; longer or more openings help, or a shorter health gate"
@@ -82,7 +81,7 @@ public final class Forecasts {
 
     private static boolean asked(RolloutState r) {
         boolean waits = r.status() instanceof RolloutStatus.Barred;
-        return !r.status().ended() && (waits || r.plan().policy().binding().isPresent());
+        return !r.status().ended() && (waits || r.plan().options().binding().isPresent());
     }
 
     private record Rest(int batch, Instant from) {}

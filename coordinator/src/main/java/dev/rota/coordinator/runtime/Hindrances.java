@@ -2,13 +2,12 @@ package dev.rota.coordinator.runtime;
 
 import dev.rota.contract.Recipe;
 import dev.rota.contract.Recipes;
-import dev.rota.coordinator.domain.Admission;
+import dev.rota.contract.RefusalCode;
 import dev.rota.coordinator.domain.Inventory;
 import dev.rota.coordinator.domain.NodeObservation;
 import dev.rota.coordinator.domain.Plan;
 import dev.rota.coordinator.domain.PlannedHop;
 import dev.rota.coordinator.domain.Release;
-import dev.rota.coordinator.rollout.Drift;
 import dev.rota.coordinator.rollout.LeftOvers;
 import dev.rota.coordinator.rollout.RolloutState;
 import dev.rota.coordinator.runtime.Refusal.Kind;
@@ -105,7 +104,7 @@ public final class Hindrances {
             if (r.plan().id().equals(plan.id())) {
                 throw new Refusal(
                         Kind.REFUSED,
-                        "PLAN_APPLIED",
+                        RefusalCode.PLAN_APPLIED,
                         "plan " + plan.id().substring(0, 12) + " was applied already, as rollout " + r.id() + " ("
                                 + r.status().label() + "); "
                                 + (r.status().ended()
@@ -120,7 +119,7 @@ public final class Hindrances {
     void noDrift(Inventory.Cluster cluster, Map<String, NodeObservation> view) throws Refusal {
         Optional<String> why = DriftWatch.refusal(state.get(), cluster, view, agents::node, config.recipes());
         if (why.isPresent()) {
-            throw new Refusal(Kind.REFUSED, Drift.CODE, why.get());
+            throw new Refusal(Kind.REFUSED, RefusalCode.DRIFT, why.get());
         }
     }
 
@@ -128,7 +127,7 @@ public final class Hindrances {
     void nothingLeftOver(Plan plan) throws Refusal {
         Optional<String> why = LeftOvers.refusal(state.get(), plan);
         if (why.isPresent()) {
-            throw new Refusal(Kind.REFUSED, LeftOvers.CODE, why.get());
+            throw new Refusal(Kind.REFUSED, RefusalCode.LEFT_OVER, why.get());
         }
     }
 
@@ -138,7 +137,7 @@ public final class Hindrances {
         if (active.isPresent()) {
             throw new Refusal(
                     Kind.REFUSED,
-                    "CLUSTER_BUSY",
+                    RefusalCode.CLUSTER_BUSY,
                     "rollout " + active.get().id() + " of cluster " + cluster + " is "
                             + active.get().status().label() + "; rota why "
                             + active.get().id()
@@ -162,7 +161,7 @@ public final class Hindrances {
     private static Refusal stale(Plan plan, String what) {
         return new Refusal(
                 Kind.REFUSED,
-                Admission.STALE_PLAN,
+                RefusalCode.STALE_PLAN,
                 "plan " + plan.id().substring(0, 12) + " is stale: " + what + "; make a new plan");
     }
 
@@ -172,14 +171,14 @@ public final class Hindrances {
         if (revision.isEmpty()) {
             throw new Refusal(
                     Kind.REFUSED,
-                    Admission.STALE_PLAN,
+                    RefusalCode.STALE_PLAN,
                     "the coordinator's recipe " + cluster.recipe() + " has changed since; make a new plan");
         }
         Optional<String> node = revisions.lacking(revision.get(), cluster.nodeNames());
         if (node.isPresent()) {
             throw new Refusal(
                     Kind.REFUSED,
-                    "RECIPE_DIFFERS",
+                    RefusalCode.RECIPE_DIFFERS,
                     "the agent of " + node.get() + " has another recipe " + cluster.recipe()
                             + " than the coordinator; install the same file on both"
                             + (Recipes.isBuiltIn(revision.get()) ? ", or the same release of Rota" : ""));
@@ -192,7 +191,7 @@ public final class Hindrances {
             Release.Withdrawal w = release.withdrawn().get();
             throw new Refusal(
                     Kind.REFUSED,
-                    "RELEASE_WITHDRAWN",
+                    RefusalCode.RELEASE_WITHDRAWN,
                     release.product() + " " + release.version() + " was withdrawn by " + w.by() + ": " + w.reason());
         }
     }
@@ -203,7 +202,7 @@ public final class Hindrances {
         if (changed.isPresent()) {
             throw stale(plan, changed.get());
         }
-        if (!plan.staysAsItIs()) {
+        if (!plan.operation().keepsReleaseAndData()) {
             for (PlannedHop hop : plan.hops()) {
                 if (!hop.usesLocalRelease()) {
                     notWithdrawn(state.get().release(plan.product(), hop.to()).orElseThrow());

@@ -1,5 +1,6 @@
 package dev.rota.coordinator.runtime;
 
+import dev.rota.contract.RefusalCode;
 import dev.rota.coordinator.port.ArtifactPeers;
 import dev.rota.coordinator.port.ArtifactSpread;
 import dev.rota.coordinator.port.ArtifactStore.StoredArtifact;
@@ -75,7 +76,7 @@ public final class MajorityCopies implements ArtifactSpread {
             } else if (open == 0) {
                 result.completeExceptionally(new Refusal(
                         Refusal.Kind.UNAVAILABLE,
-                        "NOT_REPLICATED",
+                        RefusalCode.NOT_REPLICATED,
                         (artifacts == 1 ? "the bytes are" : "the bytes of " + artifacts + " files are") + " on " + has
                                 + (has == 1 ? " coordinator" : " coordinators") + ", " + needed + " are needed ("
                                 + String.join("; ", missing) + "); try again"));

@@ -1,5 +1,6 @@
 package dev.rota.coordinator.runtime;
 
+import dev.rota.contract.RefusalCode;
 import dev.rota.coordinator.port.Journal;
 import dev.rota.coordinator.port.Journal.Member;
 import dev.rota.coordinator.port.Journal.Role;
@@ -40,7 +41,7 @@ Optional<Member> member = find(name);
             if (member.isEmpty() || !member.get().connected()) {
                 throw new Refusal(
                         member.isEmpty() ? Kind.NOT_FOUND : Kind.REFUSED,
-                        "NOT_CONNECTED",
+                        RefusalCode.NOT_CONNECTED,
                         "coordinator '" + name + "' is not connected; start it with a configuration that lists all"
                                 + " coordinators, then add it; connected are " + names(connected()));
             }
@@ -55,7 +56,7 @@ Optional<Member> member = find(name);
                     if (find(name).isEmpty()) {
                         throw new Refusal(
                                 Kind.NOT_FOUND,
-                                "NO_COORDINATOR",
+                                RefusalCode.NO_COORDINATOR,
                                 "there is no coordinator '" + name + "'; there are " + names(journal.members()));
                     }
                     dispensable(name);
@@ -77,7 +78,7 @@ Optional<Member> member = find(name);
             if (others.isEmpty()) {
                 throw new Refusal(
                         Kind.REFUSED,
-                        "NO_SUCCESSOR",
+                        RefusalCode.NO_SUCCESSOR,
                         "no other coordinator that votes is connected; nobody could take over from " + members.own());
             }
             return () -> bounded(journal.stepDown()).thenApply(done -> false);
@@ -89,12 +90,12 @@ Optional<Member> member = find(name);
                 voters().stream().filter(m -> !m.name().equals(name)).toList();
         if (left.isEmpty()) {
             throw new Refusal(
-                    Kind.REFUSED, "LAST_COORDINATOR", name + " is the last coordinator; nothing would be left");
+                    Kind.REFUSED, RefusalCode.LAST_COORDINATOR, name + " is the last coordinator; nothing would be left");
         }
         if (name.equals(members.own())) {
             throw new Refusal(
                     Kind.REFUSED,
-                    "LEADS",
+                    RefusalCode.LEADS,
                     name + " leads; give the leadership away first: rota coordinators step-down");
         }
         List<Member> reachable = left.stream().filter(Member::connected).toList();
@@ -102,7 +103,7 @@ Optional<Member> member = find(name);
         if (reachable.size() < needed) {
             throw new Refusal(
                     Kind.REFUSED,
-                    "NO_MAJORITY_LEFT",
+                    RefusalCode.NO_MAJORITY_LEFT,
                     "without " + name + " there would be " + left.size() + " coordinators, of which " + needed
                             + " must be reachable and " + reachable.size()
                             + (reachable.size() == 1 ? " is" : " are") + " (" + names(reachable)
@@ -124,11 +125,11 @@ Optional<Member> member = find(name);
         }
         if (cause instanceof JournalException e) {
             return new Refusal(
-                    e.outcomeUnknown() ? Kind.UNAVAILABLE : Kind.REFUSED, "JOURNAL", String.valueOf(e.getMessage()));
+                    e.outcomeUnknown() ? Kind.UNAVAILABLE : Kind.REFUSED, RefusalCode.JOURNAL, String.valueOf(e.getMessage()));
         }
         return new Refusal(
                 Kind.UNAVAILABLE,
-                "JOURNAL",
+                RefusalCode.JOURNAL,
                 "the change was not confirmed within " + LIMIT_SECONDS
                         + " s and may still come; rota coordinators list shows it");
     }

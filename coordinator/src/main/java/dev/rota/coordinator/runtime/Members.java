@@ -1,5 +1,6 @@
 package dev.rota.coordinator.runtime;
 
+import dev.rota.contract.RefusalCode;
 import dev.rota.coordinator.codec.FeatureLevel;
 import dev.rota.coordinator.port.Journal;
 import dev.rota.coordinator.port.Leadership;
@@ -113,7 +114,7 @@ public final class Members implements Leadership {
                 .filter(level -> level < featureLevel())
                 .map(level -> new Refusal(
                         Refusal.Kind.REFUSED,
-                        "FEATURE_LEVEL",
+                        RefusalCode.FEATURE_LEVEL,
                         "coordinator " + name + " supports feature level " + level + ", and the journal is at level "
                                 + featureLevel() + "; upgrade it first"));
     }

@@ -1,5 +1,6 @@
 package dev.rota.coordinator.runtime;
 
+import dev.rota.contract.RefusalCode;
 import dev.rota.coordinator.domain.Notice;
 import dev.rota.coordinator.domain.NoticeBacklog;
 import dev.rota.coordinator.port.Clock;
@@ -96,7 +97,7 @@ public final class Notifications implements AutoCloseable {
                 .findFirst()
                 .orElseThrow(() -> new Refusal(
                         Refusal.Kind.NOT_FOUND,
-                        "NO_TARGET",
+                        RefusalCode.NO_TARGET,
                         "the leader's configuration has no notifications to '" + name + "'"
                                 + (names.isEmpty() ? " nor to anybody else" : "; it has " + String.join(", ", names))));
     }

@@ -117,7 +117,7 @@ try { return planners.apply(revisions.system(cluster.nodeNames())).prepare(state
         }
         Plan plan = PlanCodec.address(bindings.bound(((PlanResult.Planned) result).plan(), cluster));
         // Fills the cache, so that the check on the loop need not expand recurrence rules.
-        plan.policy().binding().ifPresent(binding -> forecasts.of(plan));
+        plan.options().binding().ifPresent(binding -> forecasts.of(plan));
         return plan;
     }
 

@@ -2,6 +2,7 @@ package dev.rota.coordinator.runtime;
 
 import dev.rota.contract.OperationKind;
 import dev.rota.contract.Recipe;
+import dev.rota.contract.RefusalCode;
 import dev.rota.contract.Version;
 import dev.rota.coordinator.codec.ReloadCodec;
 import dev.rota.coordinator.codec.StepCodec;
@@ -98,8 +99,8 @@ public final class Planning {
         boolean unknown = state.release(past.plan().product(), past.plan().from()).isEmpty();
         return (in, request) -> {
             PlanResult result = BackPlanner.plan(in, request, past, loss);
-            return unknown && result instanceof PlanResult.Refused no && no.code().equals("RELEASE_MISSING")
-                    ? new PlanResult.Refused("NO_RELEASE", no.sentence()) : result;
+            return unknown && result instanceof PlanResult.Refused no && RefusalCode.RELEASE_MISSING.matches(no.code())
+                    ? new PlanResult.Refused(RefusalCode.NO_RELEASE, no.sentence()) : result;
         };
     }
 
@@ -124,7 +125,7 @@ public final class Planning {
         public CompletableFuture<Prepared> rollback(OperationRequest.Rollback rollback) throws Refusal {
             RolloutState past = RolloutLookup.find(state, rollback.rollout());
             if (!past.plan().cluster().equals(cluster.name())) {
-                throw new Refusal(Kind.NOT_FOUND, "NO_ROLLOUT", "rollout " + past.id() + " is one of cluster " + past.plan().cluster() + ", not of " + cluster.name());
+                throw new Refusal(Kind.NOT_FOUND, RefusalCode.NO_ROLLOUT, "rollout " + past.id() + " is one of cluster " + past.plan().cluster() + ", not of " + cluster.name());
             }
             return past.plan().operation() instanceof Reload reload ? reloadRollback(past.id(), reload) : ready(rollback, now -> rollbackPlanner(now, past.id(), rollback.loss()));
         }
@@ -142,7 +143,7 @@ public final class Planning {
         public CompletableFuture<Prepared> restore(OperationRequest.Restore restore) throws Refusal {
             Restoring known = backups(state, restore);
             if (known.saved().stream().noneMatch(s -> restore.backup().isEmpty() || s.hop().equals(restore.backup()))) {
-                throw new Refusal(Kind.REFUSED, "NO_BACKUP", RestorePlanner.none(known));
+                throw new Refusal(Kind.REFUSED, RefusalCode.NO_BACKUP, RestorePlanner.none(known));
             }
             return ready(restore, now -> {
                 Restoring backups = backups(now, restore);
@@ -184,7 +185,7 @@ public final class Planning {
         private Reload repeatable(String rollout) throws Refusal {
             RolloutState r = RolloutLookup.find(state, rollout);
             if (!r.plan().cluster().equals(cluster.name()) || !(r.plan().operation() instanceof Reload reload)) {
-                throw new Refusal(Kind.NOT_FOUND, "NO_ROLLOUT", "rollout " + r.id() + " has loaded no modules of cluster " + cluster.name() + "; 'rota rollouts list' shows what each has done");
+                throw new Refusal(Kind.NOT_FOUND, RefusalCode.NO_ROLLOUT, "rollout " + r.id() + " has loaded no modules of cluster " + cluster.name() + "; 'rota rollouts list' shows what each has done");
             }
             if (reload.artifact().isPresent()) {
                 stored(reload.artifact().get().sha256());
@@ -200,7 +201,7 @@ public final class Planning {
         }
 
         private StoredArtifact stored(String sha256) throws Refusal {
-            return artifacts.apply(sha256).orElseThrow(() -> new Refusal(Kind.NOT_FOUND, "FILES_GONE", "the coordinator does not have the files " + sha256 + " (any more): send them again, 'rota reload " + cluster.name() + " --from FILE'"));
+            return artifacts.apply(sha256).orElseThrow(() -> new Refusal(Kind.NOT_FOUND, RefusalCode.FILES_GONE, "the coordinator does not have the files " + sha256 + " (any more): send them again, 'rota reload " + cluster.name() + " --from FILE'"));
         }
 
         private Release usableRelease(Version version) throws Refusal {

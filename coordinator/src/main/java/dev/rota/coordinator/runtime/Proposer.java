@@ -1,5 +1,6 @@
 package dev.rota.coordinator.runtime;
 
+import dev.rota.contract.RefusalCode;
 import dev.rota.coordinator.port.JournalException;
 import dev.rota.coordinator.port.JournalFullException;
 import dev.rota.coordinator.port.NotLeaderException;
@@ -315,7 +316,7 @@ public final class Proposer {
                         ? redirect.apply(e)
                         : new Refusal(
                                 cause instanceof JournalFullException ? Refusal.Kind.REFUSED : Refusal.Kind.UNAVAILABLE,
-                                "JOURNAL",
+                                RefusalCode.JOURNAL,
                                 cause instanceof JournalException
                                         ? Futures.reason(cause)
                                         : "the journal failed: " + cause));

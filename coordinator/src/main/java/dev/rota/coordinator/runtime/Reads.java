@@ -1,5 +1,6 @@
 package dev.rota.coordinator.runtime;
 
+import dev.rota.contract.RefusalCode;
 import dev.rota.coordinator.port.Journal;
 import dev.rota.coordinator.port.JournalException;
 import dev.rota.coordinator.port.NotLeaderException;
@@ -88,7 +89,7 @@ public final class Reads {
         } else {
             answer.completeExceptionally(new Refusal(
                     Refusal.Kind.UNAVAILABLE,
-                    "NO_MAJORITY",
+                    RefusalCode.NO_MAJORITY,
                     "no majority of the coordinators confirms that this one leads: "
                             + (cause instanceof TimeoutException
                                     ? "no answer within " + LIMIT.toSeconds() + " s"

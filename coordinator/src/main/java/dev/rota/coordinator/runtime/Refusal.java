@@ -1,7 +1,7 @@
 package dev.rota.coordinator.runtime;
 
+import dev.rota.contract.RefusalCode;
 import dev.rota.coordinator.plan.PlanResult;
-import dev.rota.coordinator.plan.ReloadPlanner;
 
 /** A request that cannot be granted. The message is one sentence for an operator. */
 public final class Refusal extends Exception {
@@ -22,8 +22,13 @@ public final class Refusal extends Exception {
     }
 
     /** Creates the refusal with its stable code and sentence. */
-    public Refusal(Kind kind, String code, String sentence) {
-        this(kind, code, sentence, "");
+    public Refusal(Kind kind, RefusalCode code, String sentence) {
+        this(kind, code.name(), sentence, "");
+    }
+
+    /** A refusal whose kind needs no further code. */
+    public Refusal(Kind kind, String sentence) {
+        this(kind, "", sentence, "");
     }
 
     private Refusal(Kind kind, String code, String sentence, String leader) {
@@ -34,14 +39,14 @@ public final class Refusal extends Exception {
     }
 
     /** No plan can be made. */
-    static Refusal of(PlanResult.Refused no) {
-        Kind kind = no.code().equals(ReloadPlanner.UNKNOWN_MODULE) || no.code().equals("NO_RELEASE") ? Kind.NOT_FOUND : Kind.REFUSED;
-        return new Refusal(kind, no.code(), no.sentence());
+    public static Refusal of(PlanResult.Refused no) {
+        Kind kind = RefusalCode.UNKNOWN_MODULE.matches(no.code()) || RefusalCode.NO_RELEASE.matches(no.code()) ? Kind.NOT_FOUND : Kind.REFUSED;
+        return new Refusal(kind, no.code(), no.sentence(), "");
     }
 
     /** Only the leader can do it; {@code leader} is where it is, {@code host:port}, empty when that is not known. */
     static Refusal notLeader(String sentence, String leader) {
-        return new Refusal(Kind.UNAVAILABLE, "NOT_LEADER", sentence, leader);
+        return new Refusal(Kind.UNAVAILABLE, RefusalCode.NOT_LEADER.name(), sentence, leader);
     }
 
     /** Its kind. */

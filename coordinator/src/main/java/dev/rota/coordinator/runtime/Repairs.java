@@ -1,6 +1,7 @@
 package dev.rota.coordinator.runtime;
 
 import dev.rota.contract.Recipe;
+import dev.rota.contract.RefusalCode;
 import dev.rota.coordinator.codec.PlanCodec;
 import dev.rota.coordinator.domain.Compensation;
 import dev.rota.coordinator.domain.Inventory;
@@ -13,7 +14,6 @@ import dev.rota.coordinator.port.Clock;
 import dev.rota.coordinator.rollout.CoordinatorState;
 import dev.rota.coordinator.rollout.Deeds;
 import dev.rota.coordinator.rollout.Entry;
-import dev.rota.coordinator.rollout.LeftOvers;
 import dev.rota.coordinator.rollout.RolloutState;
 import dev.rota.coordinator.runtime.Refusal.Kind;
 import java.util.ArrayList;
@@ -135,7 +135,7 @@ public final class Repairs {
         if (!unknown.isEmpty()) {
             throw new Refusal(
                     Kind.NOT_FOUND,
-                    LeftOvers.UNKNOWN,
+                    RefusalCode.NO_PROBLEM,
                     "nothing called " + String.join(", ", unknown) + " is left over in cluster " + cluster.name()
                             + "; 'rota doctor " + cluster.name() + "' shows what is");
         }

@@ -1,5 +1,6 @@
 package dev.rota.coordinator.runtime;
 
+import dev.rota.contract.RefusalCode;
 import dev.rota.coordinator.codec.FeatureLevel;
 import dev.rota.coordinator.codec.JournalState;
 import dev.rota.coordinator.port.Journal;
@@ -131,7 +132,7 @@ final class Replica implements Journal.Listener {
                 before,
                 before.state().equals(tip)
                         ? before.decide(entry, ledger)
-                        : before.rejected("STALE", "the state changed while the request was being decided; try again"));
+                        : before.rejected(RefusalCode.STALE, "the state changed while the request was being decided; try again"));
     }
 
     /** Raises the feature level if every coordinator supports a higher one. Nothing is decided until that append has ended. */

@@ -1,6 +1,7 @@
 package dev.rota.coordinator.runtime;
 
 import dev.rota.contract.RolloutNumbers;
+import dev.rota.contract.StepCode;
 import dev.rota.coordinator.codec.StepCodec;
 import dev.rota.coordinator.codec.Times;
 import dev.rota.coordinator.domain.StepKey;
@@ -22,7 +23,7 @@ import java.util.stream.Stream;
  * Such a rollout describes a cluster that has changed since. It may start no more steps, and can only be aborted.
  */
 public final class RestoreCheck {
-    static final String CODE = "STEP_CONFLICT";
+    static final String CODE = StepCode.STEP_CONFLICT.name();
 
     /** Records the conflict with the refused step, so that it outlasts the leader and the agent that found it. */
     private static final String FACT = "rota.conflict";

@@ -1,5 +1,6 @@
 package dev.rota.coordinator.runtime;
 
+import dev.rota.contract.StepCode;
 import dev.rota.coordinator.codec.StepCodec;
 import dev.rota.coordinator.codec.Times;
 import dev.rota.coordinator.domain.StepKey;
@@ -29,7 +30,7 @@ final class Results {
      * An agent refused the order of a former leader. That says nothing about the step: the same step may be under way by order of
      * this leader, and its own result is still to come.
      */
-    private static final String STALE_TERM = "STALE_TERM";
+    private static final String STALE_TERM = StepCode.STALE_TERM.name();
 
     private static final Logger LOG = LoggerFactory.getLogger(Results.class);
 

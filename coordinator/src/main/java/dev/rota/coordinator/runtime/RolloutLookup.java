@@ -1,5 +1,6 @@
 package dev.rota.coordinator.runtime;
 
+import dev.rota.contract.RefusalCode;
 import dev.rota.coordinator.rollout.CoordinatorState;
 import dev.rota.coordinator.rollout.RolloutState;
 import dev.rota.coordinator.runtime.Refusal.Kind;
@@ -30,7 +31,7 @@ public final class RolloutLookup {
         }
         throw new Refusal(
                 Kind.NOT_FOUND,
-                "NO_ROLLOUT",
+                RefusalCode.NO_ROLLOUT,
                 begins.isEmpty()
                         ? "there is no rollout '" + ref + "'; rota rollouts list shows them"
                         : "'" + ref + "' is the beginning of " + begins.size() + " rollouts");

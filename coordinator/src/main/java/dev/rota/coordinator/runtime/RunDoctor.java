@@ -1,6 +1,6 @@
 package dev.rota.coordinator.runtime;
 
-import dev.rota.coordinator.rollout.Why;
+import dev.rota.coordinator.domain.DiagnosticCode;
 import dev.rota.coordinator.runtime.Doctor.Finding;
 import dev.rota.coordinator.script.Run;
 import dev.rota.coordinator.script.RunStatus;
@@ -24,7 +24,7 @@ public final class RunDoctor {
         if (r.status() instanceof RunStatus.Stopped s) {
             return Optional.of(finding(
                     r,
-                    "RUN_STOPPED",
+                    DiagnosticCode.RUN_STOPPED.name(),
                     at + s.end().said(),
                     s.end().to(),
                     "once the cause is gone, run the script again; or end it: rota run abort "
@@ -33,7 +33,7 @@ public final class RunDoctor {
         return r.byHand()
                 .map(m -> finding(
                         r,
-                        Why.MANUAL_STEP,
+                        DiagnosticCode.MANUAL_STEP.name(),
                         at + m.text(),
                         r.work().orElseThrow().since(),
                         "when it is done: rota run confirm " + r.script().name()));

@@ -1,7 +1,8 @@
 package dev.rota.coordinator.runtime;
 
+import dev.rota.contract.RefusalCode;
 import dev.rota.coordinator.domain.Admission;
-import dev.rota.coordinator.plan.PatchPlanner;
+import dev.rota.coordinator.domain.DiagnosticCode;
 import dev.rota.coordinator.port.CheckAnswer;
 import dev.rota.coordinator.port.Clock;
 import dev.rota.coordinator.rollout.CoordinatorState;
@@ -12,7 +13,6 @@ import dev.rota.coordinator.rollout.RolloutStatus;
 import dev.rota.coordinator.script.Question;
 import dev.rota.coordinator.script.Run;
 import dev.rota.coordinator.script.RunEvent;
-import dev.rota.coordinator.script.RunMachine;
 import dev.rota.coordinator.script.RunStatus;
 import dev.rota.coordinator.script.Script;
 import dev.rota.coordinator.script.StepEnd;
@@ -36,19 +36,15 @@ import org.slf4j.LoggerFactory;
  * request that begins it has the attempt's id, and so does an announcement; what is asked may be asked twice.
  */
 public final class ScriptRunner {
-    /** Why a step has failed whose rollout did not succeed. */
-    public static final String ROLLOUT_FAILED = "ROLLOUT_FAILED";
-    /** Why a step has failed that asks something. */
-    public static final String CHECK_FAILED = "CHECK_FAILED";
 
     /** How long a plan is tried again that could not be made for a reason that passes, such as agents that still connect. */
     static final Duration PATIENCE = Duration.ofMinutes(2);
     /** Between two tries of the same thing. */
     static final Duration PAUSE = Duration.ofSeconds(5);
 
-    private static final Set<String> PASSING = Set.of("NODE_SILENT", Admission.STALE_PLAN, "NOT_NOW");
+    private static final Set<String> PASSING = Set.of(RefusalCode.NODE_SILENT.name(), Admission.STALE_PLAN, RefusalCode.NOT_NOW.name());
     private static final Set<String> NOTHING_TO_DO =
-            Set.of("ALREADY_THERE", "NOTHING_CHANGED", PatchPlanner.UP_TO_DATE);
+            Set.of(RefusalCode.ALREADY_THERE.name(), RefusalCode.NOTHING_CHANGED.name(), RefusalCode.UP_TO_DATE.name());
 
     private static final Logger LOG = LoggerFactory.getLogger(ScriptRunner.class);
 
@@ -144,11 +140,11 @@ public final class ScriptRunner {
                     run,
                     step.onlyIf().orElseThrow(),
                     () -> new RunEvent.ConditionHeld(now()),
-                    said -> ended(StepEnd.Outcome.SKIPPED, "CONDITION", said));
+                    said -> ended(StepEnd.Outcome.SKIPPED, DiagnosticCode.CONDITION.name(), said));
         } else if (step.task() instanceof Task.Operation o) {
             operate(run, w, o);
         } else if (step.task() instanceof Task.Check c) {
-            ask(run, c.question(), this::done, said -> ended(StepEnd.Outcome.FAILED, CHECK_FAILED, said));
+            ask(run, c.question(), this::done, said -> ended(StepEnd.Outcome.FAILED, DiagnosticCode.CHECK_FAILED.name(), said));
         } else if (step.task() instanceof Task.Announcement a) {
             announce(run, a.text());
         } else if (step.task() instanceof Task.Pause p
@@ -205,7 +201,7 @@ public final class ScriptRunner {
         if (begun.isPresent()) {
             happened(run, new RunEvent.RolloutBegun(begun.get(), now()));
         } else if (run.status() instanceof RunStatus.Aborting a) {
-            happened(run, ended(StepEnd.Outcome.FAILED, RunMachine.ABORTED, "ended by " + a.by()));
+            happened(run, ended(StepEnd.Outcome.FAILED, DiagnosticCode.ABORTED.name(), "ended by " + a.by()));
         } else {
             // The plan needs no request id: only applying it must not happen twice.
 var unused = plans.plan("", what.request(), run.by())
@@ -241,7 +237,7 @@ var unused = plans.plan("", what.request(), run.by())
         return same
                 ? apply.apply()
                 : CompletableFuture.failedFuture(
-                        new Refusal(Refusal.Kind.REFUSED, "NOT_NOW", "run " + run.id() + " has changed"));
+                        new Refusal(Refusal.Kind.REFUSED, RefusalCode.NOT_NOW, "run " + run.id() + " has changed"));
     }
 
     private interface Apply {
@@ -256,7 +252,7 @@ var unused = plans.plan("", what.request(), run.by())
                     run,
                     ended(
                             StepEnd.Outcome.FAILED,
-                            "INTERNAL",
+                            DiagnosticCode.INTERNAL.name(),
                             "the coordinator failed: " + cause + "; its log says more"));
             return;
         }
@@ -286,11 +282,11 @@ var unused = plans.plan("", what.request(), run.by())
     private void follow(Run run, String id) {
         Optional<RolloutState> rollout = state.get().rollout(id);
         if (rollout.isEmpty()) {
-            happened(run, ended(StepEnd.Outcome.FAILED, ROLLOUT_FAILED, "rollout " + id + " is no longer remembered"));
+            happened(run, ended(StepEnd.Outcome.FAILED, DiagnosticCode.ROLLOUT_FAILED.name(), "rollout " + id + " is no longer remembered"));
         } else if (rollout.get().status() instanceof RolloutStatus.Succeeded) {
             happened(run, done());
         } else if (rollout.get().status().ended()) {
-            happened(run, ended(StepEnd.Outcome.FAILED, ROLLOUT_FAILED, badly(rollout.get())));
+            happened(run, ended(StepEnd.Outcome.FAILED, DiagnosticCode.ROLLOUT_FAILED.name(), badly(rollout.get())));
         } else if (run.status() instanceof RunStatus.Aborting a) {
             abort(run, a, rollout.get());
         }

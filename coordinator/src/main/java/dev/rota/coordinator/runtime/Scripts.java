@@ -1,6 +1,7 @@
 package dev.rota.coordinator.runtime;
 
 import dev.rota.contract.OperationKind;
+import dev.rota.contract.RefusalCode;
 import dev.rota.contract.Version;
 import dev.rota.coordinator.domain.Admission;
 import dev.rota.coordinator.domain.Binding;
@@ -139,7 +140,7 @@ public final class Scripts {
             if (!admission.open(now())) {
                 throw new Refusal(
                         Kind.REFUSED,
-                        Admission.OUTSIDE_WINDOW,
+                        RefusalCode.OUTSIDE_WINDOW,
                         "it would have to wait: " + admission.sentence()
                                 + admission
                                         .next()
@@ -156,7 +157,7 @@ public final class Scripts {
     private void check(int step, String key, Question q, Checkup found) {
         questions
                 .problem(q)
-                .ifPresent(why -> found.problems().add(new Problem(step, key + ".command", "NO_COMMAND", why, false)));
+                .ifPresent(why -> found.problems().add(new Problem(step, key + ".command", RefusalCode.NO_COMMAND.name(), why, false)));
     }
 
     /** Whether names and versions are known; {@code first}: nothing is done to any cluster before it. */
@@ -167,7 +168,7 @@ public final class Scripts {
             if (o.kind() == OperationKind.RELOAD
                     && revisions.product(cluster).modules().isEmpty()) {
                 var no = ReloadPlanner.noModules(cluster);
-                throw new Refusal(Kind.NOT_FOUND, no.code(), no.sentence());
+                throw new Refusal(Kind.NOT_FOUND, RefusalCode.NO_MODULES, no.sentence());
             }
             if (first) {
                 hindrances.notBusy(cluster.name());
@@ -189,7 +190,7 @@ public final class Scripts {
         try {
             found.plans().put(number, made.join());
         } catch (CompletionException e) {
-            if (!(e.getCause() instanceof Refusal no) || no.code().equals("NOT_LEADER")) {
+            if (!(e.getCause() instanceof Refusal no) || RefusalCode.NOT_LEADER.matches(no.code())) {
                 throw e;
             }
             if (ScriptRunner.nothingToDo(no)) {
@@ -211,7 +212,7 @@ public final class Scripts {
         if (config.inventory().cluster(script.name()).isPresent()) {
             throw new Refusal(
                     Kind.USAGE,
-                    "NAME_TAKEN",
+                    RefusalCode.NAME_TAKEN,
                     "'" + script.name()
                             + "' is a cluster: its rollouts and the runs of the script would have the same names");
         }
@@ -228,7 +229,7 @@ public final class Scripts {
         }
         throw new Refusal(
                 Kind.REFUSED,
-                "RUN_UNFINISHED",
+                RefusalCode.RUN_UNFINISHED,
                 "run " + run.get().id()
                         + " is under way, and the script was another one when it began: wait until it has ended"
                         + " or stopped, or end it with 'rota run abort " + script.name() + "'");
@@ -300,7 +301,7 @@ public final class Scripts {
                 .runs()
                 .named(ref)
                 .orElseThrow(() -> new Refusal(
-                        Kind.NOT_FOUND, "NO_RUN", "there is no run '" + ref + "'; 'rota run list' shows them"));
+                        Kind.NOT_FOUND, RefusalCode.NO_RUN, "there is no run '" + ref + "'; 'rota run list' shows them"));
     }
 
     private Instant now() {

@@ -126,7 +126,7 @@ final class Staleness {
 
     /** A release that hops of the plan lead to, and that is not in the catalogue as it was. */
     Optional<String> releases(Plan plan, List<PlannedHop> hops) {
-        return plan.staysAsItIs()
+        return plan.operation().keepsReleaseAndData()
                 ? Optional.empty()
                 : hops.stream()
                         .filter(h -> !h.usesLocalRelease())

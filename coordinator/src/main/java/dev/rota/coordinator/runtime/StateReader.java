@@ -1,5 +1,6 @@
 package dev.rota.coordinator.runtime;
 
+import dev.rota.contract.RefusalCode;
 import dev.rota.coordinator.domain.Plan;
 import dev.rota.coordinator.rollout.CoordinatorState;
 import dev.rota.coordinator.rollout.RolloutState;
@@ -44,7 +45,7 @@ public final class StateReader {
                     : plans.isEmpty()
                             ? "there is no plan '" + ref + "'"
                             : "'" + ref + "' is the beginning of several plans";
-            throw new Refusal(Kind.NOT_FOUND, "NO_PLAN", why);
+            throw new Refusal(Kind.NOT_FOUND, RefusalCode.NO_PLAN, why);
         }
         return Objects.requireNonNull(plans.get(plans.firstKey()));
     }

@@ -34,7 +34,7 @@ final class WaitingPlans {
     Admission admission(RolloutState r, Admission calendar, Instant now) {
         boolean asked = r.status() instanceof RolloutStatus.Barred
                 && r.untouched()
-                && !r.plan().repair()
+                && !r.plan().operation().onlyCompensates()
                 && !calendar.code().equals(Admission.ALL_HELD);
         if (!asked) {
             looks.remove(r.id());

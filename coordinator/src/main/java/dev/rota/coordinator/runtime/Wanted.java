@@ -27,7 +27,7 @@ final class Wanted {
                 .forEach(notes ->
                         notes.forEach(n -> all.put(n.sha256(), new StoredArtifact(n.sha256(), n.sizeBytes()))));
         s.rollouts().values().stream()
-                .filter(r -> !r.status().ended() && !r.plan().repair())
+                .filter(r -> !r.status().ended() && !r.plan().operation().onlyCompensates())
                 .flatMap(r -> r.plan().hops().stream())
                 .map(PlannedHop::artifact)
                 .filter(a -> !a.fileName().isEmpty())

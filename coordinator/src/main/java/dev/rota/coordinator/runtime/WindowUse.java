@@ -1,5 +1,6 @@
 package dev.rota.coordinator.runtime;
 
+import dev.rota.contract.RefusalCode;
 import dev.rota.coordinator.domain.Plan;
 import dev.rota.coordinator.domain.Window;
 import dev.rota.coordinator.rollout.CoordinatorState;
@@ -13,7 +14,6 @@ import java.util.TreeMap;
 
 /** What would be left without a window if one was no longer there, or not as it is. */
 final class WindowUse {
-    private static final String CODE = "WINDOW_IN_USE";
     private static final int SHORT_ID = 12;
 
     private final CoordinatorState state;
@@ -81,7 +81,7 @@ final class WindowUse {
     }
 
     private static boolean has(Plan plan, SortedMap<String, Window> windows) {
-        return plan.policy()
+        return plan.options()
                 .binding()
                 .filter(b -> windows.values().stream()
                         .filter(w -> b.window().isEmpty() || b.window().equals(w.name()))
@@ -97,6 +97,6 @@ final class WindowUse {
     }
 
     private static Refusal refusal(String sentence) {
-        return new Refusal(Kind.REFUSED, CODE, sentence);
+        return new Refusal(Kind.REFUSED, RefusalCode.WINDOW_IN_USE, sentence);
     }
 }

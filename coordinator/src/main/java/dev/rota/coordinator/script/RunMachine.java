@@ -1,5 +1,7 @@
 package dev.rota.coordinator.script;
 
+import dev.rota.contract.RefusalCode;
+import dev.rota.coordinator.domain.DiagnosticCode;
 import dev.rota.coordinator.script.RunStatus.Aborted;
 import dev.rota.coordinator.script.RunStatus.Aborting;
 import dev.rota.coordinator.script.RunStatus.Stopped;
@@ -11,11 +13,6 @@ import java.util.Optional;
 
 /** The one way runs change. Total: an event that does not fit is rejected, and nothing changes. */
 public final class RunMachine {
-    /** Why a step is over that an operator has ended. */
-    public static final String ABORTED = "ABORTED";
-
-    /** Why a script that was changed does not go on with a run. */
-    public static final String OTHER_STEPS = "OTHER_STEPS";
 
     private RunMachine() {}
 
@@ -29,7 +26,7 @@ public final class RunMachine {
          *
          * @param code stable word
          */
-        record Rejected(String code, String reason) implements Move {}
+        record Rejected(RefusalCode code, String reason) implements Move {}
     }
 
     /** What the event makes of the run. */
@@ -43,7 +40,7 @@ public final class RunMachine {
         } else if (run.status() instanceof Aborting a) {
             return aborting(run, a, event);
         }
-        return new Move.Rejected("ENDED", "run " + run.id() + " has ended; run the script again for another one");
+        return new Move.Rejected(RefusalCode.ENDED, "run " + run.id() + " has ended; run the script again for another one");
     }
 
     private static Move waiting(Run run, Waiting w, RunEvent event) {
@@ -80,7 +77,7 @@ public final class RunMachine {
         if (event instanceof RunEvent.Resumed e) {
             return e.script().beginsAs(run.script(), run.ends().size())
                     ? new Move.To(run.resumed(e.script(), s.end().attempt() + 1, e.by(), e.at()))
-                    : new Move.Rejected(OTHER_STEPS, otherSteps(run));
+                    : new Move.Rejected(RefusalCode.OTHER_STEPS, otherSteps(run));
         } else if (event instanceof RunEvent.Aborted e) {
             return new Move.To(run.last(s.end(), new Aborted(e.by(), e.at())));
         }
@@ -105,7 +102,7 @@ public final class RunMachine {
     }
 
     private static Run aborted(Run run, Working w, String by, Instant at) {
-        StepEnd end = new StepEnd(w.attempt(), Outcome.FAILED, ABORTED, "ended by " + by, w.rollout(), w.since(), at);
+        StepEnd end = new StepEnd(w.attempt(), Outcome.FAILED, DiagnosticCode.ABORTED.name(), "ended by " + by, w.rollout(), w.since(), at);
         return run.last(end, new Aborted(by, at));
     }
 
@@ -127,10 +124,10 @@ public final class RunMachine {
         Optional<String> what = run.step().map(s -> "step " + run.number() + " of run " + run.id());
         String subject = what.orElse("run " + run.id());
         if (event instanceof RunEvent.Confirmed) {
-            return new Move.Rejected("NOT_NOW", subject + " waits for nothing that a person confirms");
+            return new Move.Rejected(RefusalCode.NOT_NOW, subject + " waits for nothing that a person confirms");
         }
         return new Move.Rejected(
-                "NOT_NOW",
+                RefusalCode.NOT_NOW,
                 event instanceof RunEvent.Aborted
                         ? "run " + run.id() + " is aborting already: it ends with its rollout"
                         : subject + " is at another point");

@@ -20,7 +20,7 @@ record Bound(boolean free, List<Window> windows, String missing) {
     private static final Bound FREE = new Bound(true, List.of(), "");
 
     static Bound of(Calendar calendar, Plan plan) {
-        Optional<Binding> binding = plan.policy().binding();
+        Optional<Binding> binding = plan.options().binding();
         if (binding.isEmpty()) {
             return FREE;
         }

@@ -85,7 +85,7 @@ final class CalendarSamples {
                 "sunday",
                 AtClose.ROLLBACK,
                 new TreeMap<>(Map.of(Phase.STOP, Duration.ofSeconds(9), Phase.VERIFY, Duration.ofMillis(4500))));
-        return p.with(p.policy().with(binding)).withId("c".repeat(64));
+        return p.with(p.options().with(binding)).withId("c".repeat(64));
     }
 
     static Map<String, Entry> entries() {

@@ -178,7 +178,7 @@ class EntryCodecTest {
                 .plan();
         FailurePolicy failure = new FailurePolicy(3, Duration.ofSeconds(5), FailurePolicy.Then.ROLLBACK_NODE);
         Plan cut = Plans.withBatches(plan, plan.batches().subList(0, 2));
-        return Plans.on(Plans.withPolicy(cut, RolloutOptions.DEFAULT.with(failure)), "d".repeat(64), new TreeMap<>())
+        return Plans.on(Plans.withOptions(cut, RolloutOptions.DEFAULT.with(failure)), "d".repeat(64), new TreeMap<>())
                 .withId("c".repeat(64));
     }
 

@@ -106,7 +106,7 @@ final class States {
     }
 
     static CoordinatorState full() {
-        Plan kept = Plans.withPolicy(
+        Plan kept = Plans.withOptions(
                         plan(),
                         RolloutOptions.DEFAULT.with(new FailurePolicy(2, Duration.ofSeconds(7), FailurePolicy.Then.ROLLBACK_ALL)))
                 .withId("c".repeat(64));

@@ -91,7 +91,7 @@ class PatchPlannerTest {
         s.packages().put("n1", Patches.seen(Patches.pack("db", "15", "16", Change.NONE, "held at this version")));
 
         PlanResult.Refused no = refused(s.result(ALL));
-        assertThat(no.code()).isEqualTo(PatchPlanner.UP_TO_DATE);
+        assertThat(no.code()).isEqualTo("UP_TO_DATE");
         assertThat(no.sentence()).contains("db of n1 is held at this version");
     }
 

@@ -48,7 +48,7 @@ class PathLawsTest {
                 found++;
             } else {
                 PathResult.Refused refused = (PathResult.Refused) result;
-                assertThat(refused.code()).isIn("PATH_FORBIDDEN", "DOWNGRADE");
+                assertThat(refused.code().name()).isIn("PATH_FORBIDDEN", "DOWNGRADE");
                 assertThat(refused.sentence()).contains(recipe.name());
             }
         }

@@ -274,7 +274,7 @@ class ReloadPlannerTest {
             assertThat(lines(p.plan())).contains("reload n3: n3 install reload verify");
             assertThat(lines(p.plan()).get(3)).startsWith("reload n3");
             assertThat(p.plan().turns().pausesBefore()).containsExactly(2);
-            assertThat(p.plan().policy().failure()).isEqualTo(FailurePolicy.DEFAULT);
+            assertThat(p.plan().options().failure()).isEqualTo(FailurePolicy.DEFAULT);
         });
     }
 }

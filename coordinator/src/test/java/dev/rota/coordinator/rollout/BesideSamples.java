@@ -68,7 +68,7 @@ final class BesideSamples {
         Situation s = Situation.of("shop", "23.01", "23.04", "n3", "n2", "n1").bounds(2, 1);
         Plan p = s.plan();
         FailurePolicy failure = new FailurePolicy(0, Duration.ofSeconds(1), then);
-        return Drive.of(s, Plans.withPolicy(p, p.policy().with(failure)))
+        return Drive.of(s, Plans.withOptions(p, p.options().with(failure)))
                 .untilWorking("n1", Phase.BACKUP)
                 .only("n2", n -> n instanceof Working w && w.phase() == Phase.STOP);
     }
@@ -100,7 +100,7 @@ final class BesideSamples {
         Situation s = Situation.of("shop", "23.01", "23.04", "n3", "n2", "n1").bounds(2, 1);
         Plan p = s.plan();
         FailurePolicy failure = new FailurePolicy(1, Duration.ofSeconds(1), FailurePolicy.Then.ROLLBACK_NODE);
-        return Drive.of(s, Plans.withPolicy(p, p.policy().with(failure)))
+        return Drive.of(s, Plans.withOptions(p, p.options().with(failure)))
                 .untilWorking("n1", Phase.BACKUP)
                 .only("n2", n -> n instanceof Working w && w.phase() == Phase.STOP)
                 .only("n1", n -> n instanceof Working w && w.phase() == Phase.DRAIN)
@@ -115,7 +115,7 @@ final class BesideSamples {
         Situation s = Situation.of("desk", "1.0", "1.1", "n2", "n1", "n3").bounds(2, 1);
         Plan p = s.plan();
         FailurePolicy failure = new FailurePolicy(1, Duration.ofSeconds(1), FailurePolicy.Then.ROLLBACK_ALL);
-        return Drive.of(s, Plans.withPolicy(p, p.policy().with(failure)))
+        return Drive.of(s, Plans.withOptions(p, p.options().with(failure)))
                 .until(r -> r.node("n2") instanceof Working w && w.phase() == Phase.STOP)
                 .only("n1", n -> n instanceof Working w && w.phase() == Phase.STOP)
                 .answer("n2", Outcome.TIMED_OUT)

@@ -40,7 +40,7 @@ class CatalogueEntriesTest {
             return a.subject();
         }
         reason = ((Rejected) outcome).reason();
-        return ((Rejected) outcome).code();
+        return ((Rejected) outcome).code().name();
     }
 
     private String add(String version) {

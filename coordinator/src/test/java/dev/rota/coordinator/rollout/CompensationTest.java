@@ -198,7 +198,7 @@ class CompensationTest {
 
     @Test
     void noPolicyTakesANodeBackForAnUndoThatFails() {
-        Plan plan = Plans.withPolicy(
+        Plan plan = Plans.withOptions(
                 desk().plan(),
                 RolloutOptions.DEFAULT.with(new FailurePolicy(0, Duration.ofSeconds(1), FailurePolicy.Then.ROLLBACK_ALL)));
         Drive d = Drive.of(desk(), plan)

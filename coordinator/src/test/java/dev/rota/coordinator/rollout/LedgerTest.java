@@ -38,7 +38,7 @@ class LedgerTest {
             state = a.state();
             return a.subject();
         }
-        return ((Rejected) outcome).code();
+        return ((Rejected) outcome).code().name();
     }
 
     private Plan planned() {
@@ -233,7 +233,7 @@ class LedgerTest {
         apply(new Entry.PlanMade("", down));
         Ledger.Outcome outcome = Ledger.apply(state, start("", "r1", down));
         assertThat(outcome).isInstanceOfSatisfying(Rejected.class, r -> {
-            assertThat(r.code()).isEqualTo("NOT_STARTED");
+            assertThat(r.code().name()).isEqualTo("NOT_STARTED");
             assertThat(r.reason()).contains("downgrade");
         });
     }

@@ -74,6 +74,6 @@ class MixedVersionsTest {
         held.control(Control.ABORT).until(r -> r.status().ended());
         assertThat(Why.explain(held.rollout(), n -> true, held.now().plus(Duration.ofHours(2)))
                         .code())
-                .isEqualTo(MixedVersions.CODE);
+                .isEqualTo("MIXED_TOO_LONG");
     }
 }

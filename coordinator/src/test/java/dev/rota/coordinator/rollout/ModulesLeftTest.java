@@ -68,7 +68,7 @@ class ModulesLeftTest {
     void theSameGoesForAReloadWhoseFailedNodeWentBack() {
         Drive d = Drive.of(
                 Reloads.of(NODES).situation(),
-                Plans.withPolicy(
+                Plans.withOptions(
                         offered(),
                         RolloutOptions.DEFAULT.with(new FailurePolicy(0, FailurePolicy.DEFAULT_BACKOFF, Then.ROLLBACK_NODE))));
         d.untilWorking("n2", Phase.RELOAD)

@@ -332,7 +332,7 @@ class OversightTest {
         Plan p = Situation.of("shop", "23.01", "23.04", "n1", "n2", "n3").plan();
         RolloutOptions back = RolloutOptions.DEFAULT.with(new FailurePolicy(0, Duration.ofSeconds(1), FailurePolicy.Then.ROLLBACK_NODE))
                 .with(budget(1000));
-        Drive d = Drive.of(Situation.of("shop", "23.01", "23.04", "n1", "n2", "n3"), Plans.withPolicy(p, back))
+        Drive d = Drive.of(Situation.of("shop", "23.01", "23.04", "n1", "n2", "n3"), Plans.withOptions(p, back))
                 .untilWorking("n1", Phase.STOP)
                 .wait(Duration.ofSeconds(2));
         fails(d, 1001);

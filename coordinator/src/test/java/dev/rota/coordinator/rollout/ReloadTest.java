@@ -26,7 +26,7 @@ class ReloadTest {
     private static Drive reload(FailurePolicy.Then then) {
         Reloads r = Reloads.changed(NODES);
         FailurePolicy failure = new FailurePolicy(0, FailurePolicy.DEFAULT_BACKOFF, then);
-        return Drive.of(r.situation(), Plans.withPolicy(r.plan(), RolloutOptions.DEFAULT.with(failure)));
+        return Drive.of(r.situation(), Plans.withOptions(r.plan(), RolloutOptions.DEFAULT.with(failure)));
     }
 
     private static List<String> steps(RolloutState r, String node) {
@@ -112,7 +112,7 @@ class ReloadTest {
             r.module(n, "carts", Change.CODE, "");
         }
         FailurePolicy failure = new FailurePolicy(0, FailurePolicy.DEFAULT_BACKOFF, FailurePolicy.Then.ROLLBACK_NODE);
-        Drive d = Drive.of(r.situation(), Plans.withPolicy(r.plan(), RolloutOptions.DEFAULT.with(failure)))
+        Drive d = Drive.of(r.situation(), Plans.withOptions(r.plan(), RolloutOptions.DEFAULT.with(failure)))
                 .untilWorking("n1", Phase.RELOAD);
         d.answer("n1", Outcome.FAILED);
 

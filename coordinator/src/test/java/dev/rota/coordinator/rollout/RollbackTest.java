@@ -48,7 +48,7 @@ class RollbackTest {
     }
 
     private static Drive with(Situation s, int retries, Then then) {
-        return Drive.of(s, Plans.withPolicy(s.plan(), RolloutOptions.DEFAULT.with(new FailurePolicy(retries, PAUSE, then))));
+        return Drive.of(s, Plans.withOptions(s.plan(), RolloutOptions.DEFAULT.with(new FailurePolicy(retries, PAUSE, then))));
     }
 
     private static Drive failedAt(Drive d, String node, Phase phase) {

@@ -204,7 +204,7 @@ class SideBySideTest {
     private static Drive policy(Situation s, FailurePolicy.Then then) {
         Plan p = s.plan();
         FailurePolicy failure = new FailurePolicy(0, Duration.ofSeconds(10), then);
-        return Drive.of(s, Plans.withPolicy(p, p.policy().with(failure)));
+        return Drive.of(s, Plans.withOptions(p, p.options().with(failure)));
     }
 
     /** n2 fails while n3 stands before its take-out gate. */

@@ -54,7 +54,7 @@ class StallTest {
         assertThat(d.rollout().node("n1")).isInstanceOf(Gating.class);
         assertThat(Stall.of(d.rollout(), d.now())).isPresent();
         Why why = Why.explain(d.rollout(), n -> true, d.now());
-        assertThat(why.code()).isEqualTo(Stall.CODE);
+        assertThat(why.code()).isEqualTo("STALLED");
         assertThat(why.evidence().get(0)).startsWith("likely cause: ");
         assertThat(why.answers()).isNotEmpty();
     }

@@ -372,7 +372,7 @@ public final class TransitionTable {
                 "Gating (verify, policy rollback, nothing to leave)",
                 Drive.of(
                                 goesBack,
-                                Plans.withPolicy(
+                                Plans.withOptions(
                                         goesBack.plan(),
                                         RolloutOptions.DEFAULT.with(new FailurePolicy(
                                                 0, Duration.ofSeconds(1), FailurePolicy.Then.ROLLBACK_NODE))))
@@ -662,7 +662,7 @@ public final class TransitionTable {
     /** A soft upgrade with this policy, at the start of its preparations. */
     private static Drive with(FailurePolicy failure) {
         Situation shop = Situation.of("shop", "23.01", "23.04", "n1", "n2");
-        return Drive.of(shop, Plans.withPolicy(shop.plan(), RolloutOptions.DEFAULT.with(failure)));
+        return Drive.of(shop, Plans.withOptions(shop.plan(), RolloutOptions.DEFAULT.with(failure)));
     }
 
     private static Drive retrying(Drive d) {
@@ -726,7 +726,7 @@ public final class TransitionTable {
     /** Where retries are left, one that fails does so in a way that may pass. */
     private static StepReport report(RolloutState s, Outcome o, boolean backup) {
         StepReport r = Drive.report(o, backup);
-        boolean retries = s.plan().policy().failure().retries() > 0 && o == Outcome.FAILED;
+        boolean retries = s.plan().options().failure().retries() > 0 && o == Outcome.FAILED;
         return new StepReport(
                 r.outcome(),
                 retries ? "EXIT_STATUS" : r.code(),

@@ -186,7 +186,7 @@ class RunMachineTest {
         for (Script other : List.of(script("sunday", steps), script("sunday", Arrays.copyOf(steps, 1)))) {
             assertThat(RunMachine.next(stopped, new RunEvent.Resumed(other, "bob", AT)))
                     .isInstanceOfSatisfying(RunMachine.Move.Rejected.class, no -> {
-                        assertThat(no.code()).isEqualTo("OTHER_STEPS");
+                        assertThat(no.code().name()).isEqualTo("OTHER_STEPS");
                         assertThat(no.reason())
                                 .startsWith("steps 1 to 2 of run sunday-1 are over")
                                 .contains("rota run abort sunday");

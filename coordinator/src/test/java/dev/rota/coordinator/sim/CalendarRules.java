@@ -111,7 +111,7 @@ final class CalendarRules {
         for (PlannedStep step : lane) {
             comes |= step.phase() == key.phase();
             Duration most = s.plan()
-                    .policy()
+                    .options()
                     .binding()
                     .map(Binding::atMost)
                     .map(m -> m.get(step.phase()))

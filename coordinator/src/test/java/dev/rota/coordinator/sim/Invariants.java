@@ -167,7 +167,7 @@ final class Invariants {
         versions(soft);
         clients();
         data(soft);
-        if (soft && !plan.repair()) {
+        if (soft && !plan.operation().onlyCompensates()) {
             slots(rollout);
         }
         compensations(rollout, facts);

@@ -87,7 +87,7 @@ final class Night {
     boolean open(Calendar calendar, Plan plan, Instant t) {
         return calendar.standstill().isEmpty()
                 && calendar.freezes().values().stream().noneMatch(f -> f.stops(plan) && f.covers(t))
-                && (plan.policy().binding().isEmpty() || spans.stream().anyMatch(s -> s.covers(t)));
+                && (plan.options().binding().isEmpty() || spans.stream().anyMatch(s -> s.covers(t)));
     }
 
     /** How long that will be so from an instant on at which it is; without a window at most a day. */

@@ -116,8 +116,8 @@ final class Nights {
         for (Phase phase : Phase.values()) {
             atMost.put(phase, phase == Phase.VERIFY ? verify : step);
         }
-        RolloutOptions policy = scenario.plan().policy().with(new Binding("", atClose, atMost));
-        return new Nights(scenario.with(Plans.withPolicy(scenario.plan(), policy)), releases);
+        RolloutOptions policy = scenario.plan().options().with(new Binding("", atClose, atMost));
+        return new Nights(scenario.with(Plans.withOptions(scenario.plan(), policy)), releases);
     }
 
     /** With an answer to steps that fail. */

@@ -185,7 +185,7 @@ record Scenario(String name, Plan plan, Inventory inventory, Recipes recipes, Li
 
     /** The same plan with this policy. */
     Scenario with(FailurePolicy failure) {
-        return with(Plans.withPolicy(plan, plan.policy().with(failure)));
+        return with(Plans.withOptions(plan, plan.options().with(failure)));
     }
 
     /** The same cluster with another plan. */

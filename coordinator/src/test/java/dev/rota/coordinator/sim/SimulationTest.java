@@ -286,7 +286,7 @@ class SimulationTest {
 
     private List<String> run(long seed, int lastLines) {
         Scenario scenario = SCENARIOS.get((int) (seed % SCENARIOS.size()));
-        Scenario s = withPolicy(scenario, seed);
+        Scenario s = withOptions(scenario, seed);
         int faults = (int) (seed / SCENARIOS.size() % (MOST_FAULTS + 1));
         Operator.Habits habits =
                 new Operator.Habits(seed % 3 == 0 ? 10 : 0, seed % 7 == 0 ? 5 : 0, seed % 5 < 2 ? 70 : 0);
@@ -305,7 +305,7 @@ class SimulationTest {
         }
     }
 
-    private static Scenario withPolicy(Scenario scenario, long seed) {
+    private static Scenario withOptions(Scenario scenario, long seed) {
         if (scenario.plan().mode() != Mode.SOFT || seed % 5 < 3) {
             return scenario;
         } else if (seed % 5 == 4) {

@@ -60,7 +60,7 @@ class TimetableTest {
 
     private static Plan bound(String window) {
         Binding binding = new Binding(window, AtClose.FINISH, new TreeMap<>());
-        return Plans.withPolicy(FREE, FREE.policy().with(binding));
+        return Plans.withOptions(FREE, FREE.options().with(binding));
     }
 
     private static Timetable timetable(List<Window> windows, Freeze... freezes) {

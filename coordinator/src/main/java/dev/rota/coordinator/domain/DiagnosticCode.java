@@ -1,0 +1,29 @@
+package dev.rota.coordinator.domain;
+
+/**
+ * Conditions that {@code rota why}, {@code rota doctor} and script results report besides holds and refusals. The names reach clients as
+ * text, so they must not change.
+ */
+public enum DiagnosticCode {
+    ABORTED,
+    CHECK_FAILED,
+    CLOCK_JUMPED,
+    CONDITION,
+    COORDINATOR,
+    DRAINED,
+    GATE_NOT_PASSED,
+    INTERNAL,
+    MANUAL_STEP,
+    MIXED_TOO_LONG,
+    MODULES_DIFFER,
+    NOTIFICATIONS,
+    NOT_TAKEN_BACK,
+    OUTSIDE,
+    PAUSED_AFTER_CANARY,
+    RETRYING,
+    ROLLOUT_FAILED,
+    RUN_STOPPED,
+    STALE_MODULES,
+    STALLED,
+    STOPPED
+}
