@@ -1,18 +1,27 @@
 package dev.rota.cli;
 
 import static com.tngtech.archunit.base.DescribedPredicate.not;
+import static com.tngtech.archunit.core.domain.JavaClass.Predicates.belongToAnyOf;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAPackage;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAnyPackage;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static com.tngtech.archunit.library.Architectures.layeredArchitecture;
 import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
+import static java.util.stream.Collectors.counting;
+import static java.util.stream.Collectors.groupingBy;
+import static org.assertj.core.api.Assertions.assertThat;
 
+import com.tngtech.archunit.core.domain.JavaClass;
+import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.importer.ImportOption.DoNotIncludeTests;
 import com.tngtech.archunit.junit.AnalyzeClasses;
 import com.tngtech.archunit.junit.ArchTest;
 import com.tngtech.archunit.lang.ArchRule;
+import dev.rota.contract.OperationKind;
+import dev.rota.contract.RefusalCode;
 import java.time.Instant;
+import java.util.Map;
 
 @AnalyzeClasses(packages = "dev.rota.cli", importOptions = DoNotIncludeTests.class)
 class ArchitectureTest {
@@ -23,14 +32,15 @@ class ArchitectureTest {
             .resideInAPackage("dev.rota.cli.view..")
             .should()
             .onlyDependOnClassesThat(resideInAnyPackage(
-                    "dev.rota.cli.view..",
-                    "dev.rota.wire.operator.v1",
-                    "com.google.protobuf",
-                    "com.google.protobuf.util",
-                    "java.lang..",
-                    "java.util..",
-                    "java.time..",
-                    "org.jspecify.annotations"));
+                            "dev.rota.cli.view..",
+                            "dev.rota.wire.operator.v1",
+                            "com.google.protobuf",
+                            "com.google.protobuf.util",
+                            "java.lang..",
+                            "java.util..",
+                            "java.time..",
+                            "org.jspecify.annotations")
+                    .or(belongToAnyOf(OperationKind.class, RefusalCode.class)));
 
     @ArchTest
     static final ArchRule viewsReadNoClock = noClasses()
@@ -75,6 +85,16 @@ class ArchitectureTest {
             .mayOnlyBeAccessedByLayers("command", "app");
 
     @ArchTest
-    static final ArchRule noCycles =
-            slices().matching("dev.rota.cli.(**)").should().beFreeOfCycles();
+    static final ArchRule noCycles = slices().matching("dev.rota.(**)").should().beFreeOfCycles();
+
+    @ArchTest
+    static void packagesHaveAtMost25Classes(JavaClasses classes) {
+        Map<String, Long> sizes = classes.stream()
+                .filter(c -> c.isTopLevelClass() && !c.getSimpleName().equals("package-info"))
+                .collect(groupingBy(JavaClass::getPackageName, counting()));
+
+        assertThat(sizes)
+                .isNotEmpty()
+                .allSatisfy((name, size) -> assertThat(size).as(name).isLessThanOrEqualTo(25));
+    }
 }

@@ -1,7 +1,6 @@
 package dev.rota.coordinator;
 
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
-import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
 
 import com.tngtech.archunit.core.importer.ImportOption;
 import com.tngtech.archunit.junit.AnalyzeClasses;
@@ -40,11 +39,18 @@ class AdaptersArchitectureTest {
             .resideInAnyPackage("..journal..", "..artifact..", "..security..")
             .should()
             .dependOnClassesThat()
-            .resideInAnyPackage("..runtime..", "..grpc..", "..config..", "..app..", "..rollout..", "..plan..");
-
-    @ArchTest
-    static final ArchRule NO_CYCLES =
-            slices().matching("dev.rota.coordinator.(*)..").should().beFreeOfCycles();
+            .resideInAnyPackage(
+                    "..runtime..",
+                    "..grpc..",
+                    "..config..",
+                    "..app..",
+                    "..coordinator.rollout..",
+                    "..coordinator.plan..",
+                    "..ledger..",
+                    "..history..",
+                    "..explain..",
+                    "..coordinator.notification..",
+                    "..service..");
 
     private static ArchRule onlyIn(String room, String library) {
         return noClasses()

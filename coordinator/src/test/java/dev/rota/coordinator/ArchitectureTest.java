@@ -2,19 +2,31 @@ package dev.rota.coordinator;
 
 import static com.tngtech.archunit.core.domain.JavaCall.Predicates.target;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.assignableTo;
+import static com.tngtech.archunit.core.domain.JavaClass.Predicates.equivalentTo;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAPackage;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAnyPackage;
 import static com.tngtech.archunit.core.domain.properties.HasName.Predicates.nameMatching;
 import static com.tngtech.archunit.core.domain.properties.HasOwner.Predicates.With.owner;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
+import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.methods;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static com.tngtech.archunit.library.Architectures.layeredArchitecture;
 import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
+import static java.util.stream.Collectors.counting;
+import static java.util.stream.Collectors.groupingBy;
+import static org.assertj.core.api.Assertions.assertThat;
 
+import com.tngtech.archunit.base.DescribedPredicate;
+import com.tngtech.archunit.core.domain.JavaClass;
+import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.importer.ImportOption.DoNotIncludeTests;
 import com.tngtech.archunit.junit.AnalyzeClasses;
 import com.tngtech.archunit.junit.ArchTest;
 import com.tngtech.archunit.lang.ArchRule;
+import dev.rota.coordinator.ledger.CoordinatorState;
+import dev.rota.coordinator.rollout.state.RolloutState;
+import dev.rota.coordinator.runtime.Coordinator;
+import dev.rota.coordinator.service.OperatorWiring;
 import java.nio.file.Files;
 import java.time.Clock;
 import java.time.Instant;
@@ -24,6 +36,7 @@ import java.time.ZoneId;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Random;
 import java.util.Timer;
 import java.util.UUID;
@@ -32,16 +45,22 @@ import java.util.UUID;
 @AnalyzeClasses(packages = "dev.rota.coordinator", importOptions = DoNotIncludeTests.class)
 class ArchitectureTest {
     private static final String[] CORE = {
-        "dev.rota.coordinator.domain",
-        "dev.rota.coordinator.plan",
-        "dev.rota.coordinator.rollout",
-        "dev.rota.coordinator.script",
-        "dev.rota.coordinator.window",
+        "dev.rota.coordinator.domain..",
+        "dev.rota.coordinator.plan..",
+        "dev.rota.coordinator.rollout..",
+        "dev.rota.coordinator.ledger..",
+        "dev.rota.coordinator.history..",
+        "dev.rota.coordinator.explain..",
+        "dev.rota.coordinator.notification..",
+        "dev.rota.coordinator.script..",
+        "dev.rota.coordinator.calendar",
         "dev.rota.coordinator.notes.."
     };
 
+    private static final DescribedPredicate<JavaClass> STATE =
+            equivalentTo(RolloutState.class).or(equivalentTo(CoordinatorState.class));
     private static final String NOTES = "dev.rota.coordinator.notes..";
-    private static final String WINDOW = "dev.rota.coordinator.window";
+    private static final String CALENDAR = "dev.rota.coordinator.calendar";
     private static final String[] PARSING = {"java.nio", "java.nio.charset", "org.commonmark.."};
 
     /** Anything new in the core must be argued for here: every member must come to the same state from the same entries. */
@@ -92,7 +111,7 @@ class ArchitectureTest {
     @ArchTest
     static final ArchRule onlyWindowsRecur = noClasses()
             .that()
-            .resideOutsideOfPackage(WINDOW)
+            .resideOutsideOfPackage(CALENDAR)
             .should()
             .dependOnClassesThat()
             .resideInAPackage("org.dmfs..");
@@ -102,10 +121,10 @@ class ArchitectureTest {
             .that()
             .resideInAnyPackage(CORE)
             .and()
-            .resideOutsideOfPackage(WINDOW)
+            .resideOutsideOfPackage(CALENDAR)
             .should()
             .dependOnClassesThat()
-            .resideInAPackage(WINDOW)
+            .resideInAPackage(CALENDAR)
             .orShould()
             .dependOnClassesThat(assignableTo(ZoneId.class));
 
@@ -191,7 +210,7 @@ class ArchitectureTest {
 
     /** The server is wired in {@code app}. */
     @ArchTest
-    static final ArchRule onlyTheServicesKnowGrpc = noClasses()
+    static final ArchRule onlyTheTransportUsesGrpc = noClasses()
             .that()
             .resideOutsideOfPackages("..coordinator.grpc..", "..coordinator.app..")
             .should()
@@ -242,17 +261,20 @@ class ArchitectureTest {
             .layer("core")
             .definedBy(CORE)
             .layer("codec")
-            .definedBy("..coordinator.codec..", "..coordinator.ics..")
+            .definedBy("..coordinator.codec..", "..coordinator.calendar.ics..")
             .layer("port")
             .definedBy("..coordinator.port..")
             .layer("runtime")
             .definedBy("..coordinator.runtime..")
+            .layer("service")
+            .definedBy("..coordinator.service..")
+            .layer("security")
+            .definedBy("..coordinator.security..")
             .layer("adapters")
             .definedBy(
                     "..coordinator.journal..",
                     "..coordinator.grpc..",
                     "..coordinator.artifact..",
-                    "..coordinator.security..",
                     "..coordinator.config..",
                     "..coordinator.check..",
                     "..coordinator.logs..")
@@ -262,14 +284,62 @@ class ArchitectureTest {
             .mayNotBeAccessedByAnyLayer()
             .whereLayer("adapters")
             .mayOnlyBeAccessedByLayers("app")
-            .whereLayer("runtime")
+            .whereLayer("service")
             .mayOnlyBeAccessedByLayers("adapters", "app")
+            .whereLayer("security")
+            .mayOnlyBeAccessedByLayers("service", "adapters", "app")
+            .whereLayer("runtime")
+            .mayOnlyBeAccessedByLayers("service", "adapters", "app")
             .whereLayer("port")
-            .mayOnlyBeAccessedByLayers("runtime", "adapters", "app")
+            .mayOnlyBeAccessedByLayers("runtime", "service", "security", "adapters", "app")
             .whereLayer("codec")
-            .mayOnlyBeAccessedByLayers("port", "runtime", "adapters", "app");
+            .mayOnlyBeAccessedByLayers("port", "runtime", "service", "adapters", "app");
 
+    /** Every package is a slice of its own, parents included. */
     @ArchTest
     static final ArchRule packagesDependInOneDirection =
-            slices().matching("dev.rota.coordinator.(*)..").should().beFreeOfCycles();
+            slices().matching("dev.rota.(**)").should().beFreeOfCycles();
+
+    @ArchTest
+    static void packagesHaveAtMost25Classes(JavaClasses classes) {
+        Map<String, Long> sizes = classes.stream()
+                .filter(c -> c.isTopLevelClass() && !c.getSimpleName().equals("package-info"))
+                .collect(groupingBy(JavaClass::getPackageName, counting()));
+
+        assertThat(sizes)
+                .isNotEmpty()
+                .allSatisfy((name, size) -> assertThat(size).as(name).isLessThanOrEqualTo(25));
+    }
+
+    /** These methods are public only because the engine and the state are separate packages. They bypass the safety rules. */
+    @ArchTest
+    static final ArchRule onlyTheEngineLedgerAndCodecsChangeState = methods()
+            .that()
+            .areDeclaredInClassesThat(STATE)
+            .and()
+            .haveRawReturnType(STATE)
+            .and()
+            .areNotStatic()
+            .should()
+            .onlyBeCalled()
+            .byClassesThat(
+                    resideInAnyPackage("..coordinator.rollout..", "..coordinator.ledger..", "..coordinator.codec.."));
+
+    @ArchTest
+    static final ArchRule onlyWiringDependsOnCoordinator = noClasses()
+            .that()
+            .resideOutsideOfPackage("..coordinator.app")
+            .and()
+            .doNotBelongToAnyOf(Coordinator.class, OperatorWiring.class)
+            .should()
+            .dependOnClassesThat()
+            .belongToAnyOf(Coordinator.class);
+
+    @ArchTest
+    static final ArchRule theServiceLayerIsIndependentOfGrpc = noClasses()
+            .that()
+            .resideInAPackage("..coordinator.service..")
+            .should()
+            .dependOnClassesThat()
+            .resideInAnyPackage("io.grpc..", "..coordinator.grpc..");
 }

@@ -1,6 +1,6 @@
 package dev.rota.bench;
 
-import dev.rota.coordinator.journal.Peers;
+import dev.rota.coordinator.journal.JournalPeers;
 import dev.rota.coordinator.journal.RaftJournal;
 import dev.rota.coordinator.port.JournalException;
 import dev.rota.coordinator.security.Authority;
@@ -89,13 +89,13 @@ final class CommitTimes implements AutoCloseable {
         for (String name : addresses.keySet()) {
             Path tls = directory.resolve(name + "-tls");
             authority.issueCoordinator(name, List.of("127.0.0.1")).writeTo(tls);
-            Peers peers = new Peers(
+            JournalPeers peers = new JournalPeers(
                     addresses,
                     PeerTls.context(
                             tls.resolve(Credentials.CA_FILE),
                             tls.resolve(Credentials.CERTIFICATE_FILE),
                             tls.resolve(Credentials.KEY_FILE)),
-                    Peers.Detection.NORMAL);
+                    JournalPeers.Detection.NORMAL);
             journals.add(new RaftJournal(directory.resolve(name), name, Optional.of(peers)));
         }
         return journals;

@@ -2,9 +2,9 @@ package dev.rota.bench;
 
 import dev.rota.contract.Version;
 import dev.rota.coordinator.notes.NotesReader;
-import dev.rota.coordinator.notes.Phrases;
+import dev.rota.coordinator.notes.RecipePhrases;
 import dev.rota.coordinator.notes.language.Assumptions;
-import dev.rota.coordinator.notes.language.Hop;
+import dev.rota.coordinator.notes.language.VersionHop;
 import dev.rota.coordinator.notes.text.NoteBytes;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
@@ -44,11 +44,11 @@ final class Notes implements Benchmark {
     }
 
     private static double reading(byte[] note) {
-        NotesReader reader = new NotesReader(Phrases.general("demo"));
+        NotesReader reader = new NotesReader(RecipePhrases.general("demo"));
         long start = System.nanoTime();
         reader.read(
                 List.of(NoteBytes.decode("note.md", note)),
-                new Hop(Version.parse("2.0"), Version.parse("2.1")),
+                new VersionHop(Version.parse("2.0"), Version.parse("2.1")),
                 Assumptions.none());
         return Rates.perSecond((double) note.length / MB, start);
     }

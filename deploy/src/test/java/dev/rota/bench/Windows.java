@@ -1,9 +1,9 @@
 package dev.rota.bench;
 
-import dev.rota.coordinator.domain.Scope;
-import dev.rota.coordinator.domain.Window;
-import dev.rota.coordinator.window.Opening;
-import dev.rota.coordinator.window.Openings;
+import dev.rota.coordinator.calendar.Opening;
+import dev.rota.coordinator.calendar.Openings;
+import dev.rota.coordinator.domain.calendar.Scope;
+import dev.rota.coordinator.domain.calendar.Window;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalDateTime;

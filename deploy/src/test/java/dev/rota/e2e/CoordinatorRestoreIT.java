@@ -21,7 +21,8 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("e2e")
 class CoordinatorRestoreIT {
     @Test
-    void aRestartThatIsRepeatedAfterARestoreRestartsEveryNodeAgain(@TempDir Path directory) throws IOException, InterruptedException, Unavailable {
+    void aRestartThatIsRepeatedAfterARestoreRestartsEveryNodeAgain(@TempDir Path directory)
+            throws IOException, InterruptedException, Unavailable {
         try (Scene scene = new Scene(directory, Optional.empty(), 2, Map.of())) {
             Installation rota = scene.rota();
             Path backup = directory.resolve("coordinator-backup");
@@ -55,7 +56,8 @@ class CoordinatorRestoreIT {
         rota.startCoordinator();
         rota.awaitServing();
         Map<String, Integer> before = scene.counted();
-        rota.rota("restart", scene.cluster(), "--stable", "0s", "--gate-every", "200ms", "--apply").orThrow("rota restart");
+        rota.rota("restart", scene.cluster(), "--stable", "0s", "--gate-every", "200ms", "--apply")
+                .orThrow("rota restart");
         String id = Json.text(scene.awaitSucceeded(), "id");
         for (String node : scene.product().nodes()) {
             assertThat(before).containsEntry(node + " start", scene.product().counted(node, "start") - 1);
@@ -65,11 +67,20 @@ class CoordinatorRestoreIT {
 
     private static Optional<String> advisedTerm(Installation rota) throws IOException {
         String log = Files.readString(rota.coordinators().log("demo"));
-        return Pattern.compile("raise-term --config FILE (\\d+)'").matcher(log).results().map(m -> m.group(1)).findFirst();
+        return Pattern.compile("raise-term --config FILE (\\d+)'")
+                .matcher(log)
+                .results()
+                .map(m -> m.group(1))
+                .findFirst();
     }
 
     private static void raiseTerm(Installation rota, String term) throws IOException, InterruptedException {
-        run(rota.program("rota-coordinator"), "raise-term", "--config", rota.data().resolveSibling("coordinator.yaml").toString(), term);
+        run(
+                rota.program("rota-coordinator"),
+                "raise-term",
+                "--config",
+                rota.data().resolveSibling("coordinator.yaml").toString(),
+                term);
     }
 
     private static void run(String... command) throws IOException, InterruptedException {

@@ -75,15 +75,27 @@ class DatabasesIT {
                 dumpsByFirstRelease = released;
                 backUpAndRestore(Map.of("database", "pgsql", "database_name", name), upgrade);
                 postgres.sql("cloud", "drop table rota_restore");
-                assertThat(dump(postgres)).as("Nextcloud, released: %s", released).isEqualTo(before).contains("Käse");
+                assertThat(dump(postgres))
+                        .as("Nextcloud, released: %s", released)
+                        .isEqualTo(before)
+                        .contains("Käse");
 
                 Change restore = mattermost("postgres", name, secret, upgrade);
                 postgres.sql("cloud", "create table after_the_first_node (id int)");
                 restore.make();
                 postgres.sql("cloud", "drop table after_the_first_node; comment on table systems is null");
-                assertThat(dump(postgres)).as("Mattermost, released: %s", released).isEqualTo(before);
+                assertThat(dump(postgres))
+                        .as("Mattermost, released: %s", released)
+                        .isEqualTo(before);
             }
-            ejabberd("postgresql", upgrade, "cloud", "127.0.0.1", String.valueOf(postgres.port()), Postgres.USER, Postgres.PASSWORD);
+            ejabberd(
+                    "postgresql",
+                    upgrade,
+                    "cloud",
+                    "127.0.0.1",
+                    String.valueOf(postgres.port()),
+                    Postgres.USER,
+                    Postgres.PASSWORD);
             assertThat(dump(postgres)).as("ejabberd").isEqualTo(before);
             assertThat(postgres.sql("cloud", "insert into oc_files (name) values ('next') returning id"))
                     .startsWith("4");
@@ -109,12 +121,23 @@ class DatabasesIT {
             Change upgrade = () -> server.sql("cloud", UPGRADE);
             for (boolean released : List.of(false, true)) {
                 dumpsByFirstRelease = released;
-                backUpAndRestore(Map.of("database_name", "cloud", "database_password", server.options().toString()), upgrade);
+                backUpAndRestore(
+                        Map.of(
+                                "database_name",
+                                "cloud",
+                                "database_password",
+                                server.options().toString()),
+                        upgrade);
                 server.sql("cloud", "drop table rota_restore");
-                assertThat(server.dump(both)).as("Nextcloud, released: %s", released).isEqualTo(before).contains("Käse");
+                assertThat(server.dump(both))
+                        .as("Nextcloud, released: %s", released)
+                        .isEqualTo(before)
+                        .contains("Käse");
 
                 Change restore = mattermost("mysql", "cloud", server.options(), upgrade);
-                assertThat(server.dump(both)).as("Mattermost, released: %s", released).isEqualTo(before);
+                assertThat(server.dump(both))
+                        .as("Mattermost, released: %s", released)
+                        .isEqualTo(before);
                 server.sql("mysql", "drop database cloud");
                 restore.make();
 
@@ -123,7 +146,9 @@ class DatabasesIT {
                     server.sql("hub", UPGRADE);
                 });
                 server.sql("cloud", "drop table rota_restore");
-                assertThat(server.dump(both)).as("Seafile, released: %s", released).isEqualTo(before);
+                assertThat(server.dump(both))
+                        .as("Seafile, released: %s", released)
+                        .isEqualTo(before);
             }
             String socket = server.sql("mysql", "select @@socket").strip();
             ejabberd("mysql", upgrade, "cloud", "unix:" + socket, "0", MariaDb.USER, MariaDb.PASSWORD);
@@ -207,10 +232,18 @@ class DatabasesIT {
     }
 
     /** Dumps, upgrades and restores; returns the restore, to repeat it as another node would. */
-    private Change mattermost(String kind, String name, Path secret, Change upgrade) throws IOException, InterruptedException {
+    private Change mattermost(String kind, String name, Path secret, Change upgrade)
+            throws IOException, InterruptedException {
         Path root = Files.createTempDirectory(directory, "mattermost");
-        Map<String, String> values =
-                Map.of("root", root.toString(), "database", kind, "database_name", name, "database_password", secret.toString());
+        Map<String, String> values = Map.of(
+                "root",
+                root.toString(),
+                "database",
+                kind,
+                "database_name",
+                name,
+                "database_password",
+                secret.toString());
         carryOut("mattermost", false, "dump the database", values);
         unpackDump(Path.of(root + ".rota"));
         upgrade.make();
@@ -221,7 +254,8 @@ class DatabasesIT {
 
     private void seafile(Path options, Change upgrade) throws IOException, InterruptedException {
         Path top = Files.createTempDirectory(directory, "seafile");
-        Map<String, String> values = Map.of("top", top.toString(), "databases", "cloud hub", "dump_options", options.toString());
+        Map<String, String> values =
+                Map.of("top", top.toString(), "databases", "cloud hub", "dump_options", options.toString());
         carryOut("seafile", false, "dump the databases", values);
         unpackDump(top.resolve("rota"));
         upgrade.make();
@@ -229,7 +263,9 @@ class DatabasesIT {
     }
 
     private static void unpackDump(Path work) throws IOException {
-        Files.move(work.resolve("dump"), Files.createDirectory(work.resolve("restored")).resolve("dump"));
+        Files.move(
+                work.resolve("dump"),
+                Files.createDirectory(work.resolve("restored")).resolve("dump"));
     }
 
     /** For a stopped node, whose saved settings are database, server, port, user and password. */
@@ -275,7 +311,9 @@ class DatabasesIT {
         String whole = Files.readString(dump);
         for (String damaged : List.of(whole.substring(0, whole.length() / 2), "nonsense;\n" + whole)) {
             Files.writeString(dump, damaged);
-            assertThat(commands.carryOut("nextcloud", Phase.RESTORE, true, back, values).exit()).isOne();
+            assertThat(commands.carryOut("nextcloud", Phase.RESTORE, true, back, values)
+                            .exit())
+                    .isOne();
         }
         Files.writeString(dump, whole);
         values.put("node.name", "n2");
@@ -286,7 +324,8 @@ class DatabasesIT {
     private void carryOut(String recipe, boolean back, String title, Map<String, String> values)
             throws IOException, InterruptedException {
         commands.useReleased(dumpsByFirstRelease && !back);
-        commands.carryOut(recipe, back ? Phase.RESTORE : Phase.BACKUP, back, title, values).orThrow(title);
+        commands.carryOut(recipe, back ? Phase.RESTORE : Phase.BACKUP, back, title, values)
+                .orThrow(title);
         commands.useReleased(false);
     }
 

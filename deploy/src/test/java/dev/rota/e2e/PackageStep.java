@@ -1,15 +1,15 @@
 package dev.rota.e2e;
 
-import dev.rota.agent.action.ActionFailure;
-import dev.rota.agent.action.Actions;
-import dev.rota.agent.action.ArtifactRef;
-import dev.rota.agent.action.Context;
-import dev.rota.agent.action.Deadline;
-import dev.rota.agent.action.Expansion;
-import dev.rota.agent.action.InstalledReleases;
-import dev.rota.agent.action.Places;
-import dev.rota.agent.action.RollbackSurvey;
-import dev.rota.agent.action.Task;
+import dev.rota.agent.action.ActionDispatcher;
+import dev.rota.agent.action.api.ActionFailure;
+import dev.rota.agent.action.api.ActionTask;
+import dev.rota.agent.action.api.ArtifactRef;
+import dev.rota.agent.action.api.DataLayout;
+import dev.rota.agent.action.api.Deadline;
+import dev.rota.agent.action.api.StepContext;
+import dev.rota.agent.action.api.TemplateExpander;
+import dev.rota.agent.action.observe.InstalledReleases;
+import dev.rota.agent.action.observe.RollbackSurvey;
 import dev.rota.agent.exec.RunAs;
 import dev.rota.agent.file.Digests;
 import dev.rota.contract.BundleManifest;
@@ -60,11 +60,11 @@ final class PackageStep {
     public static void main(String[] args) throws IOException, InterruptedException {
         Path scratch = Files.createTempDirectory("step");
         if (args[1].equals("survey")) {
-            Context context = context(scratch, Map.of("package", args[0]), List.of());
+            StepContext context = context(scratch, Map.of("package", args[0]), List.of());
             System.out.println(RollbackSurvey.of(context) + " artifact=" + new InstalledReleases(context).artifact());
             return;
         }
-        Context context = context(
+        StepContext context = context(
                 scratch,
                 Map.of("package", args[0], "release.previous", args[2], "release.version", args[3]),
                 List.of(args).subList(4, args.length));
@@ -76,10 +76,10 @@ final class PackageStep {
                 .work();
         Path job = scratch.resolve(System.getenv().getOrDefault("JOB", "job"));
         try {
-            new Actions()
+            new ActionDispatcher()
                     .perform(
                             context.values().work(work),
-                            new Task(
+                            new ActionTask(
                                     context,
                                     job,
                                     Deadline.in(Duration.ofMinutes(3), context.clock()),
@@ -90,13 +90,14 @@ final class PackageStep {
         }
     }
 
-    private static Context context(Path scratch, Map<String, String> values, List<String> release) throws IOException {
+    private static StepContext context(Path scratch, Map<String, String> values, List<String> release)
+            throws IOException {
         Path file = release.isEmpty() ? scratch : artifact(scratch, release);
-        return new Context(
+        return new StepContext(
                 RecipeLoader.load(Files.writeString(scratch.resolve("shop.yaml"), RECIPE)),
-                new Expansion(values),
+                new TemplateExpander(values),
                 RunAs.self(),
-                new Places(Path.of("/var/lib/rota-agent")),
+                new DataLayout(Path.of("/var/lib/rota-agent")),
                 release.isEmpty()
                         ? Optional.empty()
                         : Optional.of(new ArtifactRef(

@@ -1,28 +1,29 @@
 package dev.rota.e2e;
 
-import java.time.Duration;
-import java.nio.file.Files;
-import java.io.IOException;
-import com.google.gson.JsonElement;
-import com.google.gson.JsonObject;
-import java.util.List;
-import java.util.Map;
-import dev.rota.demo.Network;
-import java.util.Optional;
-import java.nio.file.Path;
-import dev.rota.demo.Processes;
-import java.util.Set;
-import java.util.stream.Stream;
-import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.api.Test;
-import dev.rota.demo.Unavailable;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assumptions.assumeFalse;
-import org.junit.jupiter.api.Tag;
-import dev.rota.demo.Stage;
+
+import com.google.gson.JsonElement;
+import com.google.gson.JsonObject;
 import dev.rota.demo.Installation;
 import dev.rota.demo.Json;
+import dev.rota.demo.Network;
+import dev.rota.demo.Processes;
+import dev.rota.demo.Stage;
+import dev.rota.demo.Unavailable;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 /** Upgrades Rota itself, process by process, from a build of release d9bb2f7 that has a rollout held. */
 @Tag("e2e")
@@ -72,7 +73,9 @@ class ReleasedVersionIT {
             lead(rota, Set.of("c3"));
             assertSameRollout(rota.rollout(), finished);
             restart(rota, "c3");
-            await("feature level 7").atMost(Scene.LONG).until(() -> Json.number(coordinators(rota), "featureLevel") == 7);
+            await("feature level 7")
+                    .atMost(Scene.LONG)
+                    .until(() -> Json.number(coordinators(rota), "featureLevel") == 7);
             rota.awaitServing();
             assertSameRollout(rota.rollout(), finished);
             rota.rota("apply", restart, "--wait").orThrow("restart");
@@ -90,7 +93,9 @@ class ReleasedVersionIT {
     }
 
     private static String plan(Installation rota, String... words) throws IOException, InterruptedException {
-        String[] all = Stream.concat(Stream.of(words), Stream.of("--stable", "0s", "--gate-every", "200ms", "--output", "json")).toArray(String[]::new);
+        String[] all = Stream.concat(
+                        Stream.of(words), Stream.of("--stable", "0s", "--gate-every", "200ms", "--output", "json"))
+                .toArray(String[]::new);
         return Json.text(Json.parse(rota.rota(all).orThrow(words[0])), "id");
     }
 
@@ -106,14 +111,25 @@ class ReleasedVersionIT {
     }
 
     private static boolean caughtUp(JsonObject list) {
-        return !Json.text(list, "leaderName").isEmpty() && !Json.flag(list, "mayBeOld")
-                && Json.list(list, "coordinators").asList().stream().map(JsonElement::getAsJsonObject).allMatch(c -> Json.flag(c, "connected") && Json.number(c, "behind") == 0);
+        return !Json.text(list, "leaderName").isEmpty()
+                && !Json.flag(list, "mayBeOld")
+                && Json.list(list, "coordinators").asList().stream()
+                        .map(JsonElement::getAsJsonObject)
+                        .allMatch(c -> Json.flag(c, "connected") && Json.number(c, "behind") == 0);
     }
 
     private static void restartAgent(Installation rota, String node) throws IOException, InterruptedException {
         rota.stopAgent(node);
         rota.startAgent(node);
-        await("the agents connect").atMost(Scene.LONG).until(() -> Json.list(Json.parse(rota.rota("nodes", "shop", "--output", "json").orThrow("nodes")), "nodes").asList().stream().allMatch(n -> Json.flag(n.getAsJsonObject(), "connected")));
+        await("the agents connect")
+                .atMost(Scene.LONG)
+                .until(() -> Json.list(
+                                Json.parse(rota.rota("nodes", "shop", "--output", "json")
+                                        .orThrow("nodes")),
+                                "nodes")
+                        .asList()
+                        .stream()
+                        .allMatch(n -> Json.flag(n.getAsJsonObject(), "connected")));
     }
 
     private void lead(Installation rota, Set<String> wanted) {
@@ -129,17 +145,25 @@ class ReleasedVersionIT {
 
     /** Asks with the current command line, which knows the feature level. Everything else uses the released one. */
     private JsonObject coordinators(Installation rota) throws IOException, InterruptedException {
-        Processes.Outcome outcome = run(rota.environment(), current.resolve("deploy/bin/rota").toString(), "coordinators", "list", "--output", "json");
+        Processes.Outcome outcome = run(
+                rota.environment(),
+                current.resolve("deploy/bin/rota").toString(),
+                "coordinators",
+                "list",
+                "--output",
+                "json");
         return outcome.exit() == 0 ? Json.parse(outcome.output()) : new JsonObject();
     }
 
     private Path released() throws IOException, InterruptedException {
-        Processes.Outcome built = run(Map.of(), current.resolve("deploy/lib/released.sh").toString());
+        Processes.Outcome built =
+                run(Map.of(), current.resolve("deploy/lib/released.sh").toString());
         assumeFalse(built.exit() == UNAVAILABLE, built.output());
         return Path.of(built.orThrow("released.sh").lines().reduce((a, b) -> b).orElseThrow());
     }
 
-    private Processes.Outcome run(Map<String, String> environment, String... command) throws IOException, InterruptedException {
+    private Processes.Outcome run(Map<String, String> environment, String... command)
+            throws IOException, InterruptedException {
         try (Processes processes = new Processes(installed)) {
             return processes.run(List.of(command), environment, installed, Duration.ofMinutes(15), line -> {});
         }

@@ -1,6 +1,6 @@
 package dev.rota.history;
 
-import dev.rota.coordinator.journal.Peers;
+import dev.rota.coordinator.journal.JournalPeers;
 import dev.rota.coordinator.journal.RaftJournal;
 import dev.rota.coordinator.port.Journal;
 import dev.rota.coordinator.security.PeerTls;
@@ -65,10 +65,10 @@ public final class JournalProcess implements Journal.Listener {
                     parts[0], new InetSocketAddress(InetAddress.getLoopbackAddress(), Integer.parseInt(parts[1])));
         }
         Path tls = directory.resolve("tls-" + name);
-        Peers peers = new Peers(
+        JournalPeers peers = new JournalPeers(
                 addresses,
                 PeerTls.context(tls.resolve("ca.pem"), tls.resolve("cert.pem"), tls.resolve("key.pem")),
-                Peers.Detection.NORMAL);
+                JournalPeers.Detection.NORMAL);
         RaftJournal journal = new RaftJournal(directory.resolve("journal-" + name), name, Optional.of(peers));
         JournalProcess process = new JournalProcess(name, directory);
         journal.start(process);

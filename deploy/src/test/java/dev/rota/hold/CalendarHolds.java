@@ -1,20 +1,20 @@
 package dev.rota.hold;
 
 import dev.rota.contract.Phase;
-import dev.rota.coordinator.domain.Admission;
-import dev.rota.coordinator.domain.Binding.AtClose;
-import dev.rota.coordinator.domain.Calendar;
-import dev.rota.coordinator.domain.Freeze;
-import dev.rota.coordinator.domain.Plan;
-import dev.rota.coordinator.domain.Scope;
-import dev.rota.coordinator.domain.Standstill;
+import dev.rota.coordinator.calendar.Timetable;
 import dev.rota.coordinator.domain.StepReport.Outcome;
-import dev.rota.coordinator.domain.Window;
+import dev.rota.coordinator.domain.calendar.Calendar;
+import dev.rota.coordinator.domain.calendar.CalendarAdmission;
+import dev.rota.coordinator.domain.calendar.Freeze;
+import dev.rota.coordinator.domain.calendar.GlobalPause;
+import dev.rota.coordinator.domain.calendar.Scope;
+import dev.rota.coordinator.domain.calendar.Window;
+import dev.rota.coordinator.domain.plan.Plan;
+import dev.rota.coordinator.domain.plan.WindowBinding.AtClose;
 import dev.rota.coordinator.fixture.Drive;
 import dev.rota.coordinator.fixture.Night;
 import dev.rota.coordinator.fixture.Situation;
-import dev.rota.coordinator.rollout.RolloutStatus.Barred;
-import dev.rota.coordinator.window.Timetable;
+import dev.rota.coordinator.rollout.state.RolloutStatus.WaitingForCalendar;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalDateTime;
@@ -50,14 +50,14 @@ final class CalendarHolds {
                                 "incident 4711",
                                 "ben",
                                 NOW))))));
-        all.put("all-held", waits(OPEN.with(Optional.of(new Standstill("the storage is failing", "ben", NOW)))));
+        all.put("all-held", waits(OPEN.with(Optional.of(new GlobalPause("the storage is failing", "ben", NOW)))));
         all.put("no-window", waits(Calendar.empty()));
         all.put(
                 "clock-skew",
                 waits(
                         OPEN,
-                        Admission.closed(
-                                Admission.CLOCK_SKEW,
+                        CalendarAdmission.closed(
+                                CalendarAdmission.CLOCK_SKEW,
                                 "the clock of coordinator c1 is more than 5s ahead of those of the agents and the other"
                                         + " coordinators; set it right, and all goes on by itself",
                                 Optional.empty())));
@@ -65,8 +65,8 @@ final class CalendarHolds {
                 "stale-plan",
                 waits(
                         CLOSED,
-                        Admission.closed(
-                                Admission.STALE_PLAN,
+                        CalendarAdmission.closed(
+                                CalendarAdmission.STALE_PLAN,
                                 "plan 9f86d081884c is stale: node n2 ran 23.01 and now runs 23.04; make a new plan",
                                 Optional.empty())));
         Drive closing = drive(AtClose.HOLD, says(OPEN)).untilWorking("n2", Phase.STOP);
@@ -93,11 +93,11 @@ final class CalendarHolds {
         return Night.bound(Holds.chat().plan(), atClose);
     }
 
-    private static Admission says(Calendar calendar) {
+    private static CalendarAdmission says(Calendar calendar) {
         return new Timetable(calendar).admission(plan(AtClose.FINISH), NOW);
     }
 
-    private static Drive drive(AtClose atClose, Admission admission) {
+    private static Drive drive(AtClose atClose, CalendarAdmission admission) {
         return Drive.of(Holds.chat(), plan(atClose), admission);
     }
 
@@ -105,7 +105,8 @@ final class CalendarHolds {
         return waits(calendar, says(calendar));
     }
 
-    private static String waits(Calendar calendar, Admission admission) {
-        return Holds.why(drive(AtClose.FINISH, admission).until(r -> r.status() instanceof Barred), calendar);
+    private static String waits(Calendar calendar, CalendarAdmission admission) {
+        return Holds.why(
+                drive(AtClose.FINISH, admission).until(r -> r.status() instanceof WaitingForCalendar), calendar);
     }
 }

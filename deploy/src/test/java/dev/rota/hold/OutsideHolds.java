@@ -1,13 +1,13 @@
 package dev.rota.hold;
 
 import dev.rota.contract.Phase;
-import dev.rota.coordinator.domain.BlockerAnswer;
-import dev.rota.coordinator.domain.ProbeSight;
-import dev.rota.coordinator.domain.Sight;
+import dev.rota.coordinator.domain.monitoring.BlockerResult;
+import dev.rota.coordinator.domain.monitoring.ExternalCheckResults;
+import dev.rota.coordinator.domain.monitoring.ProbeResult;
 import dev.rota.coordinator.fixture.Drive;
 import dev.rota.coordinator.fixture.Watched;
-import dev.rota.coordinator.rollout.Event;
-import dev.rota.coordinator.rollout.NodeState.Gating;
+import dev.rota.coordinator.rollout.state.Event;
+import dev.rota.coordinator.rollout.state.NodeState.Gating;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.LinkedHashMap;
@@ -44,22 +44,22 @@ final class OutsideHolds {
         return Watched.drive(Holds.chat(), Watched.blocker());
     }
 
-    private static void look(Drive d, Function<Instant, Sight> sight) {
+    private static void look(Drive d, Function<Instant, ExternalCheckResults> sight) {
         if (d.rollout().node("n2") instanceof Gating g) {
-            d.send(new Event.Looked("n2", g.purpose(), g.attempt(), d.view(), sight.apply(d.now()), d.now()));
+            d.send(new Event.GateObserved("n2", g.purpose(), g.attempt(), d.view(), sight.apply(d.now()), d.now()));
         }
     }
 
-    private static Sight blocked(Instant now) {
-        return new Sight(
-                Optional.of(new ProbeSight(now, true, "", Optional.empty())),
-                List.of(new BlockerAnswer(
+    private static ExternalCheckResults blocked(Instant now) {
+        return new ExternalCheckResults(
+                Optional.of(new ProbeResult(now, true, "", Optional.empty())),
+                List.of(new BlockerResult(
                         Watched.ALERTS.name(), true, "the answer has '\"state\":\"active\"': \"state\":\"active\"")));
     }
 
-    private static Sight failing(Instant now) {
-        return new Sight(
-                Optional.of(new ProbeSight(now, false, "no connection: Connection refused", Optional.of(now))),
-                List.of(new BlockerAnswer(Watched.ALERTS.name(), false, "")));
+    private static ExternalCheckResults failing(Instant now) {
+        return new ExternalCheckResults(
+                Optional.of(new ProbeResult(now, false, "no connection: Connection refused", Optional.of(now))),
+                List.of(new BlockerResult(Watched.ALERTS.name(), false, "")));
     }
 }

@@ -1,26 +1,26 @@
 package dev.rota.plan;
 
-import dev.rota.cli.view.PlanView;
 import dev.rota.cli.view.layout.Page;
+import dev.rota.cli.view.plan.PlanView;
 import dev.rota.contract.Digest;
 import dev.rota.contract.Recipe;
 import dev.rota.contract.Recipes;
 import dev.rota.contract.Version;
-import dev.rota.coordinator.codec.PlanCodec;
-import dev.rota.coordinator.domain.Inventory;
-import dev.rota.coordinator.domain.NodeObservation;
-import dev.rota.coordinator.domain.NoteRef;
-import dev.rota.coordinator.domain.Release;
+import dev.rota.coordinator.codec.domain.PlanCodec;
+import dev.rota.coordinator.domain.catalogue.NoteRef;
+import dev.rota.coordinator.domain.catalogue.Release;
+import dev.rota.coordinator.domain.inventory.Inventory;
+import dev.rota.coordinator.domain.inventory.NodeObservation;
 import dev.rota.coordinator.fixture.PlanRequests;
-import dev.rota.coordinator.grpc.PlanViews;
 import dev.rota.coordinator.notes.text.Note;
-import dev.rota.coordinator.notes.text.Source;
-import dev.rota.coordinator.plan.Basis;
+import dev.rota.coordinator.notes.text.SourceText;
+import dev.rota.coordinator.plan.MonitoringInputs;
 import dev.rota.coordinator.plan.OperationRequest;
-import dev.rota.coordinator.plan.Outlook;
+import dev.rota.coordinator.plan.PlanBasis;
 import dev.rota.coordinator.plan.PlanInputs;
 import dev.rota.coordinator.plan.PlanResult;
-import dev.rota.coordinator.plan.UpgradePlanner;
+import dev.rota.coordinator.plan.upgrade.UpgradePlanner;
+import dev.rota.coordinator.service.view.PlanViews;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -76,7 +76,7 @@ final class Planning {
 
     /** A file of notes. */
     Planning note(String path, String text) {
-        notes.add(Source.of(path, text));
+        notes.add(SourceText.of(path, text));
         refs.add(new NoteRef(path, Digest.sha256(text), text.getBytes(StandardCharsets.UTF_8).length));
         return this;
     }
@@ -95,7 +95,8 @@ final class Planning {
 
     /** What the command prints. */
     String to(String version) {
-        var upgrade = new OperationRequest.Upgrade(Version.parse(version), allowDowngrade, new TreeMap<>(assume), "", "");
+        var upgrade =
+                new OperationRequest.Upgrade(Version.parse(version), allowDowngrade, new TreeMap<>(assume), "", "");
         Inventory.Cluster cluster = new Inventory.Cluster(
                 "prod",
                 recipe.name(),
@@ -107,14 +108,15 @@ final class Planning {
                         recipe,
                         releases,
                         notes,
-                        Basis.notes(refs),
+                        PlanBasis.notes(refs),
                         seen,
                         Map.of(),
                         List.of(),
                         NOW,
                         "ops",
-                        Outlook.none()),
-                PlanRequests.of("prod", upgrade).request(), upgrade);
+                        MonitoringInputs.none()),
+                PlanRequests.of("prod", upgrade).request(),
+                upgrade);
         return result instanceof PlanResult.Planned p
                 ? stable(PlanView.text(PlanViews.plan(PlanCodec.address(p.plan()), false), PAGE, false))
                 : refused((PlanResult.Refused) result);

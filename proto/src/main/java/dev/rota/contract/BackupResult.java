@@ -15,6 +15,8 @@ public record BackupResult(String sha256, long sizeBytes) {
     public static Optional<BackupResult> of(Map<String, String> facts) {
         String sha256 = facts.getOrDefault(SHA256, "");
         String size = facts.getOrDefault(BYTES, "");
-        return sha256.isEmpty() ? Optional.empty() : Optional.of(new BackupResult(sha256, size.matches("\\d{1,18}") ? Long.parseLong(size) : 0));
+        return sha256.isEmpty()
+                ? Optional.empty()
+                : Optional.of(new BackupResult(sha256, size.matches("\\d{1,18}") ? Long.parseLong(size) : 0));
     }
 }

@@ -92,7 +92,8 @@ final class RecipeReader {
                 version.get("series").map(n -> n.integer(1, MAX_SERIES)).orElse(DEFAULT_SERIES);
         boolean membersKnown = root.get("members").filter(node -> !isNone(node)).isPresent();
         QueryReader queries = new QueryReader(templates);
-        Map<String, String> texts = scripts.map(map -> ScriptReader.read(map, directory)).orElse(Map.of());
+        Map<String, String> texts =
+                scripts.map(map -> ScriptReader.read(map, directory)).orElse(Map.of());
         byte[] whole = ScriptReader.inline(text, root, texts).getBytes(StandardCharsets.UTF_8);
         if (whole.length > RecipeLoader.MAX_BYTES) {
             scripts.ifPresent(map -> map.problem("the recipe and its scripts together are larger than 1 MB"));

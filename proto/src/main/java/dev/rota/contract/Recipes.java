@@ -73,7 +73,9 @@ public final class Recipes {
     /** The revision of a recipe with that digest, if it is one of its {@link #revisions}. */
     public Optional<Recipe> find(String name, String digest) {
         Predicate<Recipe> wanted = recipe -> recipe.digest().equals(digest);
-        return find(name).filter(wanted).or(() -> revisions(name).stream().filter(wanted).findFirst());
+        return find(name)
+                .filter(wanted)
+                .or(() -> revisions(name).stream().filter(wanted).findFirst());
     }
 
     /**
@@ -120,7 +122,8 @@ public final class Recipes {
         String written = isBuiltIn(recipe)
                 ? resource(recipe.source().substring(BUILT_IN_SOURCE.length()))
                 : RecipeLoader.text(Path.of(recipe.source()));
-        return ScriptReader.inline(written, YamlDocument.parse(written, recipe.source()).map(), recipe.scripts());
+        return ScriptReader.inline(
+                written, YamlDocument.parse(written, recipe.source()).map(), recipe.scripts());
     }
 
     /**

@@ -90,8 +90,10 @@ final class ScriptReader {
         if (scripts.isEmpty() || !hasFiles(root.require(SECTION).map())) {
             return text;
         }
-        if (!root.at(SECTION).endsWith(":1") || !root.at().equals(root.at(root.keys().get(0)))) {
-            root.problems().add(root.at(SECTION), "with script files, top-level keys must not be indented or in braces");
+        if (!root.at(SECTION).endsWith(":1")
+                || !root.at().equals(root.at(root.keys().get(0)))) {
+            root.problems()
+                    .add(root.at(SECTION), "with script files, top-level keys must not be indented or in braces");
             return text;
         }
         List<String> lines = text.lines().toList();
@@ -101,9 +103,11 @@ final class ScriptReader {
             end--;
         }
         StringBuilder whole = new StringBuilder();
-        lines.subList(0, lineIndex(root, SECTION)).forEach(line -> whole.append(line).append('\n'));
+        lines.subList(0, lineIndex(root, SECTION))
+                .forEach(line -> whole.append(line).append('\n'));
         whole.append(SECTION).append(":\n");
-        scripts.forEach((name, script) -> whole.append("  ").append(name).append(": ").append(block(script)));
+        scripts.forEach(
+                (name, script) -> whole.append("  ").append(name).append(": ").append(block(script)));
         lines.subList(end, lines.size()).forEach(line -> whole.append(line).append('\n'));
         return whole.toString();
     }
@@ -117,7 +121,9 @@ final class ScriptReader {
         String indentation = script.equals(script.stripLeading()) ? "" : "2";
         String chomping = script.endsWith("\n\n") ? "+" : script.endsWith("\n") ? "" : "-";
         StringBuilder block = new StringBuilder("|" + indentation + chomping + "\n");
-        script.lines().forEach(line -> block.append(line.isEmpty() ? "" : "    ").append(line).append('\n'));
+        script.lines()
+                .forEach(line ->
+                        block.append(line.isEmpty() ? "" : "    ").append(line).append('\n'));
         return block.toString();
     }
 

@@ -66,8 +66,32 @@ public enum StepCode {
     /** Whether the cause may be transient, so that an automatic retry can help. */
     public boolean retryable() {
         return switch (this) {
-            case EXIT_STATUS, UNEXPECTED_OUTPUT, HTTP_STATUS, NOT_PROVEN, TIMED_OUT, COMMAND_LOST, CHANGED, IO_ERROR, BUSY -> true;
-            case OK, NOT_STARTED, DIGEST_MISMATCH, DISK_FULL, NO_ARTIFACT, BAD_ARCHIVE, BAD_PATH, BACKUP_UNREADABLE, BACKUP_MISSING, BACKUP_CHANGED, STALE_TERM, RECIPE_MISMATCH, NO_PHASE, MISSING_VALUE, BAD_REQUEST, STEP_CONFLICT, INTERNAL -> false;
+            case EXIT_STATUS,
+                    UNEXPECTED_OUTPUT,
+                    HTTP_STATUS,
+                    NOT_PROVEN,
+                    TIMED_OUT,
+                    COMMAND_LOST,
+                    CHANGED,
+                    IO_ERROR,
+                    BUSY -> true;
+            case OK,
+                    NOT_STARTED,
+                    DIGEST_MISMATCH,
+                    DISK_FULL,
+                    NO_ARTIFACT,
+                    BAD_ARCHIVE,
+                    BAD_PATH,
+                    BACKUP_UNREADABLE,
+                    BACKUP_MISSING,
+                    BACKUP_CHANGED,
+                    STALE_TERM,
+                    RECIPE_MISMATCH,
+                    NO_PHASE,
+                    MISSING_VALUE,
+                    BAD_REQUEST,
+                    STEP_CONFLICT,
+                    INTERNAL -> false;
         };
     }
 }

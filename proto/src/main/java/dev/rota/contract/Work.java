@@ -92,7 +92,15 @@ public sealed interface Work {
 
         @Override
         public Run expand(Substitution values) {
-            return new Run(values.texts(command), values.texts(environment), values.text(directory), values.text(stdin), exit, values.patterns(expect), values.patterns(reject), values.text(log));
+            return new Run(
+                    values.texts(command),
+                    values.texts(environment),
+                    values.text(directory),
+                    values.text(stdin),
+                    exit,
+                    values.patterns(expect),
+                    values.patterns(reject),
+                    values.text(log));
         }
 
         @Override
@@ -336,7 +344,13 @@ public sealed interface Work {
 
         @Override
         public Service expand(Substitution values) {
-            return new Service(values.text(unit), verb, values.texts(command), values.text(pidFile), values.text(log), values.text(directory));
+            return new Service(
+                    values.text(unit),
+                    verb,
+                    values.texts(command),
+                    values.text(pidFile),
+                    values.text(log),
+                    values.text(directory));
         }
 
         @Override
@@ -391,7 +405,13 @@ public sealed interface Work {
 
         @Override
         public Haproxy expand(Substitution values) {
-            return new Haproxy(values.text(socket), values.text(backend), values.text(server), values.text(page), state, values.text(authorization));
+            return new Haproxy(
+                    values.text(socket),
+                    values.text(backend),
+                    values.text(server),
+                    values.text(page),
+                    state,
+                    values.text(authorization));
         }
 
         @Override
@@ -452,7 +472,14 @@ public sealed interface Work {
 
         @Override
         public Http expand(Substitution values) {
-            return new Http(method, values.text(url), values.text(body), values.texts(headers), status, values.patterns(expect), values.patterns(reject));
+            return new Http(
+                    method,
+                    values.text(url),
+                    values.text(body),
+                    values.texts(headers),
+                    status,
+                    values.patterns(expect),
+                    values.patterns(reject));
         }
 
         @Override

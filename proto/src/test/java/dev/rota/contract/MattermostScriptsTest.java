@@ -273,7 +273,9 @@ class MattermostScriptsTest {
         assertThat(chat.run(Phase.BACKUP, "dump the database").code()).isZero();
         assertThat(dump)
                 .content()
-                .startsWith(top + "/chat/config/rota-dump.secret --no-comments --no-password --exclude-table=rota_restore --dbname=mattermost\n");
+                .startsWith(
+                        top
+                                + "/chat/config/rota-dump.secret --no-comments --no-password --exclude-table=rota_restore --dbname=mattermost\n");
     }
 
     @Test
@@ -285,8 +287,13 @@ class MattermostScriptsTest {
         assertThat(dump).content().contains("--add-drop-database --databases -- mattermost");
         chat.text("chat.rota/restored/dump/database.sql", Files.readString(dump));
         chat.program("mysql", "cat >'" + top + "/received' && echo restored");
-        assertThat(chat.run(Phase.RESTORE, true, "put the database back, once for all nodes").code()).isZero();
-        assertThat(top.resolve("received")).content().startsWith("SELECT GET_LOCK('rota', 36000);\n").contains(Files.readString(dump));
+        assertThat(chat.run(Phase.RESTORE, true, "put the database back, once for all nodes")
+                        .code())
+                .isZero();
+        assertThat(top.resolve("received"))
+                .content()
+                .startsWith("SELECT GET_LOCK('rota', 36000);\n")
+                .contains(Files.readString(dump));
     }
 
     @Test

@@ -36,7 +36,8 @@ class RecipesTest {
     })
     void releasedRevisionsKeepTheirDigests(String name, String digest) {
         Recipes recipes = Recipes.load(null);
-        assertThat(Digest.sha256(Recipes.text(recipes.find(name, digest).orElseThrow()))).isEqualTo(digest);
+        assertThat(Digest.sha256(Recipes.text(recipes.find(name, digest).orElseThrow())))
+                .isEqualTo(digest);
         assertThat(recipes.revisions(name)).startsWith(recipes.find(name).orElseThrow());
     }
 

@@ -32,7 +32,8 @@ class ScriptReaderTest {
     private Path directory;
 
     private Path write(String name, String text) throws IOException {
-        return Files.writeString(Files.createDirectories(directory.resolve("recipes")).resolve(name), text);
+        return Files.writeString(
+                Files.createDirectories(directory.resolve("recipes")).resolve(name), text);
     }
 
     private Recipe load(String section, String script) throws IOException {

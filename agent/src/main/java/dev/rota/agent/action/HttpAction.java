@@ -1,5 +1,11 @@
 package dev.rota.agent.action;
 
+import dev.rota.agent.action.api.Action;
+import dev.rota.agent.action.api.ActionFailure;
+import dev.rota.agent.action.api.ActionResult;
+import dev.rota.agent.action.api.ActionTask;
+import dev.rota.agent.action.api.HttpClient;
+import dev.rota.agent.action.api.PreviewText;
 import dev.rota.contract.StepCode;
 import dev.rota.contract.Work;
 import java.io.IOException;
@@ -12,8 +18,8 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Sends one HTTP request. Only a refused connection is tried again, shortly: once something was sent it may have taken effect, and
- * sending it again is for whoever reads the failure to decide.
+ * Sends one HTTP request. Retries only refused connections, and only briefly, because a request that was sent may have
+ * taken effect.
  */
 final class HttpAction implements Action<Work.Http> {
     private static final int TRIES = 3;
@@ -23,7 +29,8 @@ final class HttpAction implements Action<Work.Http> {
     private static final Duration BETWEEN_TRIES = Duration.ofMillis(300);
 
     @Override
-    public Done perform(Work.Http work, Task task) throws ActionFailure, IOException, InterruptedException {
+    public ActionResult perform(Work.Http work, ActionTask task)
+            throws ActionFailure, IOException, InterruptedException {
         Instant begun = task.context().clock().instant();
         String what = work.method() + " " + work.url();
         HttpClient.Answer answer = answer(work, task, what);
@@ -32,7 +39,7 @@ final class HttpAction implements Action<Work.Http> {
             throw new ActionFailure(StepCode.HTTP_STATUS, what + " " + refusal.get(), answer.body());
         }
         Instant now = task.context().clock().instant();
-        return new Done(now, Duration.between(begun, now).toMillis(), Map.of(), answer.body());
+        return new ActionResult(now, Duration.between(begun, now).toMillis(), Map.of(), answer.body());
     }
 
     @Override
@@ -40,15 +47,15 @@ final class HttpAction implements Action<Work.Http> {
         List<String> lines = new ArrayList<>(List.of("http " + work.method() + " " + work.url()));
         // a header may hold a password, which belongs on no screen
         work.headers().keySet().forEach(name -> lines.add("with header " + name));
-        work.body().ifPresent(body -> lines.add("sends " + WorkText.quoted(body)));
+        work.body().ifPresent(body -> lines.add("sends " + PreviewText.quoted(body)));
         if (!work.status().isEmpty()) {
-            lines.add("good answers: " + WorkText.numbers(work.status()));
+            lines.add("good answers: " + PreviewText.numbers(work.status()));
         }
-        lines.addAll(WorkText.answers(work.expect(), work.reject()));
+        lines.addAll(PreviewText.answers(work.expect(), work.reject()));
         return lines;
     }
 
-    private static HttpClient.Answer answer(Work.Http work, Task task, String what)
+    private static HttpClient.Answer answer(Work.Http work, ActionTask task, String what)
             throws ActionFailure, InterruptedException {
         for (int left = TRIES - 1; ; left--) {
             try {

@@ -7,7 +7,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
 
-/** The newest of what a product wrote to its log. */
+/** Reads the end of a product's log file. */
 final class LogTail {
     private static final int BYTES = 4096;
 

@@ -1,5 +1,12 @@
 package dev.rota.agent.action;
 
+import dev.rota.agent.action.api.Action;
+import dev.rota.agent.action.api.ActionFailure;
+import dev.rota.agent.action.api.ActionResult;
+import dev.rota.agent.action.api.ActionTask;
+import dev.rota.agent.action.api.JobCommandRunner;
+import dev.rota.agent.action.api.OutputExpectations;
+import dev.rota.agent.action.api.PreviewText;
 import dev.rota.agent.exec.CommandLine;
 import dev.rota.contract.Work;
 import java.io.IOException;
@@ -8,32 +15,36 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** Runs a command; it outlives the agent and runs once for each action directory. */
+/** Runs a command that survives an agent restart, at most once per action directory. */
 final class RunAction implements Action<Work.Run> {
     @Override
-    public Done perform(Work.Run work, Task task) throws ActionFailure, IOException, InterruptedException {
+    public ActionResult perform(Work.Run work, ActionTask task)
+            throws ActionFailure, IOException, InterruptedException {
         CommandLine command = task.context().commandLine(work);
-        JobCommands.Ended ended = JobCommands.run(command, task);
-        Optional<Expectations.Mismatch> refusal = Expectations.mismatch(work, ended.exit(), ended.output());
+        JobCommandRunner.Ended ended = JobCommandRunner.run(command, task);
+        Optional<OutputExpectations.Mismatch> refusal = OutputExpectations.mismatch(work, ended.exit(), ended.output());
         if (refusal.isPresent()) {
             throw new ActionFailure(
                     refusal.get().code(),
                     "'" + command.text() + "' " + refusal.get().text(),
                     ended.output());
         }
-        return new Done(ended.at(), ended.spentMs(), Map.of(), ended.output());
+        return new ActionResult(ended.at(), ended.spentMs(), Map.of(), ended.output());
     }
 
     @Override
     public List<String> preview(Work.Run work) {
-        List<String> lines = new ArrayList<>(List.of("run " + WorkText.command(work.command())));
-        lines.addAll(WorkText.variables("with", work.environment()));
+        List<String> lines = new ArrayList<>(List.of("run " + PreviewText.command(work.command())));
+        lines.addAll(PreviewText.variables("with", work.environment()));
         work.directory().ifPresent(directory -> lines.add("in " + directory));
-        work.stdin().ifPresent(text -> lines.add("reads " + WorkText.quoted(text)));
+        work.stdin().ifPresent(text -> lines.add("reads " + PreviewText.quoted(text)));
         if (!work.exit().equals(List.of(0))) {
-            lines.add(work.exit().isEmpty() ? "any exit code is good" : "good exit codes: " + WorkText.numbers(work.exit()));
+            lines.add(
+                    work.exit().isEmpty()
+                            ? "any exit code is good"
+                            : "good exit codes: " + PreviewText.numbers(work.exit()));
         }
-        lines.addAll(WorkText.answers(work.expect(), work.reject()));
+        lines.addAll(PreviewText.answers(work.expect(), work.reject()));
         return lines;
     }
 
@@ -48,7 +59,7 @@ final class RunAction implements Action<Work.Run> {
     }
 
     @Override
-    public boolean canResume(Work.Run work, Task task, boolean sameBoot) throws IOException {
-        return JobCommands.canResume(task, sameBoot);
+    public boolean canResume(Work.Run work, ActionTask task, boolean sameBoot) throws IOException {
+        return JobCommandRunner.canResume(task, sameBoot);
     }
 }

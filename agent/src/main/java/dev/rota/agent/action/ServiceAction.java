@@ -1,5 +1,12 @@
 package dev.rota.agent.action;
 
+import dev.rota.agent.action.api.Action;
+import dev.rota.agent.action.api.ActionFailure;
+import dev.rota.agent.action.api.ActionResult;
+import dev.rota.agent.action.api.ActionTask;
+import dev.rota.agent.action.api.JobCommandRunner;
+import dev.rota.agent.action.api.OutputExpectations;
+import dev.rota.agent.action.api.PreviewText;
 import dev.rota.agent.exec.CommandLine;
 import dev.rota.agent.exec.Daemons;
 import dev.rota.agent.exec.PidFile;
@@ -23,7 +30,8 @@ final class ServiceAction implements Action<Work.Service> {
     private static final String START = "START";
 
     @Override
-    public Done perform(Work.Service work, Task task) throws ActionFailure, IOException, InterruptedException {
+    public ActionResult perform(Work.Service work, ActionTask task)
+            throws ActionFailure, IOException, InterruptedException {
         if (!work.unit().isEmpty()) {
             return systemd(work, task);
         }
@@ -40,7 +48,7 @@ final class ServiceAction implements Action<Work.Service> {
         String file = "process id file " + work.pidFile().orElse("");
         return work.command().isEmpty()
                 ? List.of("end the process of " + work.pidFile().orElse("") + " with TERM, near the deadline with KILL")
-                : List.of("start " + WorkText.command(work.command()), file);
+                : List.of("start " + PreviewText.command(work.command()), file);
     }
 
     @Override
@@ -49,9 +57,9 @@ final class ServiceAction implements Action<Work.Service> {
     }
 
     @Override
-    public boolean canResume(Work.Service work, Task task, boolean sameBoot) throws IOException {
+    public boolean canResume(Work.Service work, ActionTask task, boolean sameBoot) throws IOException {
         boolean command = !work.unit().isEmpty() || verb(work).equals(START);
-        return command && JobCommands.canResume(task, sameBoot);
+        return command && JobCommandRunner.canResume(task, sameBoot);
     }
 
     @Override
@@ -70,7 +78,8 @@ final class ServiceAction implements Action<Work.Service> {
     }
 
     /** Units are the system's: the recipe's user does not apply. */
-    private static Done systemd(Work.Service work, Task task) throws ActionFailure, IOException, InterruptedException {
+    private static ActionResult systemd(Work.Service work, ActionTask task)
+            throws ActionFailure, IOException, InterruptedException {
         String verb = verb(work).toLowerCase(Locale.ROOT);
         CommandLine command = new CommandLine(
                 List.of("systemctl", verb, "--", work.unit()),
@@ -78,13 +87,13 @@ final class ServiceAction implements Action<Work.Service> {
                 Optional.empty(),
                 Optional.empty(),
                 RunAs.self());
-        return ended(command, JobCommands.run(command, task));
+        return ended(command, JobCommandRunner.run(command, task));
     }
 
-    private static Done start(Work.Service work, PidFile file, Task task)
+    private static ActionResult start(Work.Service work, PidFile file, ActionTask task)
             throws ActionFailure, IOException, InterruptedException {
         if (file.running().isPresent()) {
-            return Done.at(task.context().clock().instant());
+            return ActionResult.at(task.context().clock().instant());
         }
         CommandLine daemon = new CommandLine(
                 work.command(),
@@ -94,22 +103,22 @@ final class ServiceAction implements Action<Work.Service> {
                 task.context().user());
         Path log = Path.of(work.log().orElse("/dev/null"));
         CommandLine starter = Daemons.starter(daemon, pidFile(work), log);
-        return ended(daemon, JobCommands.run(starter, task));
+        return ended(daemon, JobCommandRunner.run(starter, task));
     }
 
-    private static Done ended(CommandLine command, JobCommands.Ended ended) throws ActionFailure {
+    private static ActionResult ended(CommandLine command, JobCommandRunner.Ended ended) throws ActionFailure {
         if (ended.exit() != 0) {
-            String said = Expectations.excerpt(ended.output());
+            String said = OutputExpectations.excerpt(ended.output());
             throw new ActionFailure(
                     StepCode.EXIT_STATUS,
                     "'" + command.text() + "' ended with exit code " + ended.exit()
                             + (said.isEmpty() ? "" : ": " + said),
                     ended.output());
         }
-        return new Done(ended.at(), ended.spentMs(), Map.of(), ended.output());
+        return new ActionResult(ended.at(), ended.spentMs(), Map.of(), ended.output());
     }
 
-    private static Done stop(Work.Service work, PidFile file, Task task)
+    private static ActionResult stop(Work.Service work, PidFile file, ActionTask task)
             throws ActionFailure, IOException, InterruptedException {
         Instant begun = task.context().clock().instant();
         Duration left = task.deadline().remaining();
@@ -117,9 +126,10 @@ final class ServiceAction implements Action<Work.Service> {
         Instant giveUp = task.deadline().at();
         if (!Daemons.stop(file, task.context().user(), giveUp.minus(ahead), giveUp)) {
             throw new ActionFailure(
-                    StepCode.TIMED_OUT, "the process of " + work.pidFile().orElse("") + " still runs after it was killed");
+                    StepCode.TIMED_OUT,
+                    "the process of " + work.pidFile().orElse("") + " still runs after it was killed");
         }
         Instant now = task.context().clock().instant();
-        return new Done(now, Duration.between(begun, now).toMillis(), Map.of(), "");
+        return new ActionResult(now, Duration.between(begun, now).toMillis(), Map.of(), "");
     }
 }

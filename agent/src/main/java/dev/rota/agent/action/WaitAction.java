@@ -1,11 +1,14 @@
 package dev.rota.agent.action;
 
+import dev.rota.agent.action.api.Action;
+import dev.rota.agent.action.api.ActionResult;
+import dev.rota.agent.action.api.ActionTask;
 import dev.rota.contract.Work;
 
-/** Does nothing: the proof is the action. */
+/** A no-op action, used to wait for its {@code until} conditions. */
 final class WaitAction implements Action<Work.Wait> {
     @Override
-    public Done perform(Work.Wait work, Task task) {
-        return Done.at(task.context().clock().instant());
+    public ActionResult perform(Work.Wait work, ActionTask task) {
+        return ActionResult.at(task.context().clock().instant());
     }
 }

@@ -1,4 +1,4 @@
-/** What a recipe can ask for: one class for each kind of action, the conditions, and the observation of the product. */
+/** Runs recipe actions: dispatch by kind of work, dry runs, and the command, service, HTTP and wait actions. */
 @NullMarked
 package dev.rota.agent.action;
 

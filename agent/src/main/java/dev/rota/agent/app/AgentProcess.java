@@ -2,15 +2,15 @@ package dev.rota.agent.app;
 
 import dev.rota.agent.config.Settings;
 import dev.rota.agent.exec.ProcessTable;
-import dev.rota.agent.file.Durable;
-import dev.rota.agent.job.Backups;
-import dev.rota.agent.job.Contexts;
-import dev.rota.agent.job.Jobs;
+import dev.rota.agent.file.DurableFiles;
+import dev.rota.agent.job.BackupStore;
+import dev.rota.agent.job.ContextFactory;
+import dev.rota.agent.job.JobManager;
 import dev.rota.agent.job.SelfTest;
-import dev.rota.agent.job.Subjects;
-import dev.rota.agent.job.Terms;
+import dev.rota.agent.job.StepTargets;
+import dev.rota.agent.job.store.TermStore;
+import dev.rota.agent.link.AgentIdentity;
 import dev.rota.agent.link.CoordinatorLink;
-import dev.rota.agent.link.Identity;
 import dev.rota.agent.link.TlsChannels;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -25,7 +25,7 @@ import java.util.concurrent.Executors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** A running agent. */
+/** Starts and stops the components of a running agent. */
 final class AgentProcess {
     private static final Logger LOG = LoggerFactory.getLogger(AgentProcess.class);
 
@@ -33,8 +33,8 @@ final class AgentProcess {
     private final TlsChannels channels;
     private final ExecutorService pool = Wiring.pool();
     private final CoordinatorLink link;
-    private final Contexts contexts;
-    private final Jobs jobs;
+    private final ContextFactory contexts;
+    private final JobManager jobs;
 
     /** Reads what an earlier run has left; connects to nothing yet. */
     AgentProcess(Settings settings) throws IOException {
@@ -43,14 +43,14 @@ final class AgentProcess {
                 settings.tls().ca().toFile(),
                 settings.tls().cert().toFile(),
                 settings.tls().key().toFile());
-        Identity identity = new Identity(
+        AgentIdentity identity = new AgentIdentity(
                 settings.node(),
                 RotaAgent.Version.text(),
                 settings.recipe().name(),
                 settings.recipe().digest(),
                 ProcessTable.bootId(),
                 instance(settings.data()));
-        Terms terms = new Terms(settings.data());
+        TermStore terms = new TermStore(settings.data());
         this.link = new CoordinatorLink(
                 identity,
                 settings.coordinators(),
@@ -58,25 +58,25 @@ final class AgentProcess {
                 terms,
                 Executors.newSingleThreadScheduledExecutor(r -> Wiring.daemon(r, "link")),
                 new SplittableRandom());
-        Subjects subjects = Wiring.subjects(settings, link.artifacts());
+        StepTargets subjects = Wiring.subjects(settings, link.artifacts());
         this.contexts = subjects.product();
-        this.jobs = new Jobs(
+        this.jobs = new JobManager(
                 subjects,
                 terms,
                 settings.limits().jobs(),
-                new Backups(contexts.places(), settings.keepBackups()),
+                new BackupStore(contexts.places(), settings.keepBackups()),
                 link);
     }
 
     /** Made once for a data directory. */
     private static String instance(Path data) throws IOException {
         Path file = data.resolve("instance");
-        Optional<String> known = Durable.readText(file).map(String::strip).filter(text -> !text.isEmpty());
+        Optional<String> known = DurableFiles.readText(file).map(String::strip).filter(text -> !text.isEmpty());
         if (known.isPresent()) {
             return known.get();
         }
         String made = UUID.randomUUID().toString();
-        Durable.write(file, made + "\n");
+        DurableFiles.write(file, made + "\n");
         return made;
     }
 

@@ -1,7 +1,7 @@
 package dev.rota.agent.app;
 
 import dev.rota.agent.config.Settings;
-import dev.rota.agent.file.Durable;
+import dev.rota.agent.file.DurableFiles;
 import dev.rota.agent.job.SelfTest;
 import java.io.IOException;
 import java.util.Optional;
@@ -12,7 +12,7 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
 
-/** {@code rota-agent check}: says whether the agent could run with a configuration, without connecting. */
+/** {@code rota-agent check}: validates the configuration without connecting. */
 @Command(
         name = "check",
         mixinStandardHelpOptions = true,
@@ -50,8 +50,8 @@ final class CheckCommand implements Callable<Integer> {
     }
 
     private void tryHost(Settings settings) throws IOException, InterruptedException {
-        Durable.directories(settings.data(), DataLock.MODE);
-        Optional<String> problem = Quietly.run(() -> SelfTest.run(Wiring.offline(settings)));
+        DurableFiles.directories(settings.data(), DataLock.MODE);
+        Optional<String> problem = LogSilencer.run(() -> SelfTest.run(Wiring.offline(settings)));
         if (problem.isPresent()) {
             throw new IOException(config.file() + " is good, but this host fails the agent's self-test in "
                     + settings.data() + ": " + problem.get());

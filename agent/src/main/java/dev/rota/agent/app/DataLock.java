@@ -1,6 +1,6 @@
 package dev.rota.agent.app;
 
-import dev.rota.agent.file.Durable;
+import dev.rota.agent.file.DurableFiles;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.channels.OverlappingFileLockException;
@@ -10,7 +10,7 @@ import java.nio.file.attribute.PosixFilePermission;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.Set;
 
-/** Keeps a second agent out of a data directory: two would run every step twice. */
+/** Locks the data directory against a second agent, which would run every step twice. */
 final class DataLock {
     /** Of the data directory: others may pass through to the artifacts and backups that are theirs, and see nothing else. */
     static final Set<PosixFilePermission> MODE = PosixFilePermissions.fromString("rwx--x--x");
@@ -27,7 +27,7 @@ final class DataLock {
      * @throws IOException if another agent has it
      */
     static DataLock take(Path data) throws IOException {
-        Durable.directories(data, MODE);
+        DurableFiles.directories(data, MODE);
         FileChannel channel =
                 FileChannel.open(data.resolve("lock"), StandardOpenOption.CREATE, StandardOpenOption.WRITE);
         if (!locked(channel)) {

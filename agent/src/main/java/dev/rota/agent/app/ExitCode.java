@@ -1,6 +1,6 @@
 package dev.rota.agent.app;
 
-/** How {@code rota-agent} ends. */
+/** The exit codes of {@code rota-agent}. */
 enum ExitCode {
     /** As asked. */
     OK(0),

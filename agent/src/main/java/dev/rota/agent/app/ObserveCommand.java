@@ -1,9 +1,9 @@
 package dev.rota.agent.app;
 
-import dev.rota.agent.action.Observer;
-import dev.rota.agent.action.Survey;
+import dev.rota.agent.action.observe.ProductObserver;
+import dev.rota.agent.action.observe.Survey;
 import dev.rota.agent.config.Settings;
-import dev.rota.agent.job.Contexts;
+import dev.rota.agent.job.ContextFactory;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.util.Optional;
@@ -15,7 +15,7 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
 
-/** {@code rota-agent observe}: prints what the agent would report of the product. */
+/** {@code rota-agent observe}: prints the observation the agent would report. */
 @Command(
         name = "observe",
         mixinStandardHelpOptions = true,
@@ -38,11 +38,11 @@ final class ObserveCommand implements Callable<Integer> {
         Settings settings = config.load();
         ExecutorService pool = Wiring.pool();
         try {
-            Contexts contexts = Wiring.offline(settings);
+            ContextFactory contexts = Wiring.offline(settings);
             Optional<String> undiscovered = Wiring.prepareQueries(contexts);
-            Observer observer = new Observer(contexts.observation(), pool);
+            ProductObserver observer = new ProductObserver(contexts.observation(), pool);
             PrintWriter out = spec.commandLine().getOut();
-            Observer.describe(observer.look(replicas, true))
+            ProductObserver.describe(observer.observe(replicas, true))
                     .forEach((name, value) -> out.println(name + ": " + value.replace("\n", "\n  ")));
             undiscovered.ifPresent(why -> out.println("discovery failed: " + why));
             contexts.parameters()

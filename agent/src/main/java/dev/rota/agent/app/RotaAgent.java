@@ -17,7 +17,7 @@ import picocli.CommandLine.ParseResult;
 import picocli.CommandLine.ScopeType;
 import picocli.CommandLine.Spec;
 
-/** The command line of the agent. Exit codes: 0 as asked, 1 a fault of the agent or its host, 2 usage or configuration. */
+/** The agent's entry point. Exit codes: 0 success, 1 agent or host failure, 2 usage or configuration error. */
 @Command(
         name = "rota-agent",
         description = "Carries out the steps of a rolling upgrade on this node.",

@@ -9,7 +9,7 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Spec;
 
-/** {@code rota-agent run}: connects and serves until it is told to stop (TERM, INT). Running steps go on after a restart. */
+/** {@code rota-agent run}: connects and serves until SIGTERM or SIGINT. Steps in progress resume after a restart. */
 @Command(
         name = "run",
         mixinStandardHelpOptions = true,
@@ -30,7 +30,7 @@ final class RunCommand implements Callable<Integer> {
         boolean verbose = spec.commandLine().getParseResult().originalArgs().contains("--verbose");
         // held, like all of this, until the process ends
         DataLock lock = DataLock.take(settings.data());
-        Logs logs = Logs.open(settings.data(), verbose);
+        Logging logs = Logging.open(settings.data(), verbose);
         AgentProcess agent = new AgentProcess(settings);
         CountDownLatch stop = new CountDownLatch(1);
         Runtime.getRuntime().addShutdownHook(new Thread(() -> {

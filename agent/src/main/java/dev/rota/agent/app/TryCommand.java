@@ -1,11 +1,11 @@
 package dev.rota.agent.app;
 
-import dev.rota.agent.action.Expansion;
-import dev.rota.agent.action.Observer;
-import dev.rota.agent.action.Places;
-import dev.rota.agent.file.Trees;
-import dev.rota.agent.job.Contexts;
-import dev.rota.agent.job.Trial;
+import dev.rota.agent.action.api.DataLayout;
+import dev.rota.agent.action.api.TemplateExpander;
+import dev.rota.agent.action.observe.ProductObserver;
+import dev.rota.agent.file.FileTrees;
+import dev.rota.agent.job.ContextFactory;
+import dev.rota.agent.job.PhaseTrial;
 import dev.rota.contract.Phase;
 import dev.rota.contract.Recipe;
 import dev.rota.contract.Values;
@@ -31,7 +31,7 @@ import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
-/** {@code rota-agent try}: shows what a phase of a recipe would do on this node, or does it, without a coordinator. */
+/** {@code rota-agent try}: previews or runs a recipe phase on this node without a coordinator. */
 @Command(
         name = "try",
         mixinStandardHelpOptions = true,
@@ -83,7 +83,7 @@ final class TryCommand implements Callable<Integer> {
             throw new ParameterException(spec.commandLine(), "--dry-run and --yes exclude each other");
         }
         TrySetup setup = new TrySetup(TrySetup.recipe(named), Optional.ofNullable(config), given);
-        Trial.Part part = part();
+        PhaseTrial.Part part = part();
         Recipe.PhaseSpec found = part.in(setup.recipe())
                 .orElseThrow(() -> new ParameterException(
                         spec.commandLine(),
@@ -94,8 +94,8 @@ final class TryCommand implements Callable<Integer> {
                                         setup.recipe().phases().keySet().stream()
                                                 .map(Phase::label)
                                                 .toList())));
-        Contexts contexts = setup.contexts(yes);
-        Trial trial = new Trial(contexts, part, known(setup, contexts, found), Optional.ofNullable(artifact));
+        ContextFactory contexts = setup.contexts(yes);
+        PhaseTrial trial = new PhaseTrial(contexts, part, known(setup, contexts, found), Optional.ofNullable(artifact));
         if (yes) {
             return carryOut(contexts, trial);
         }
@@ -106,21 +106,23 @@ final class TryCommand implements Callable<Integer> {
         return (dryRun ? ExitCode.OK : ExitCode.USAGE).code();
     }
 
-    private Trial.Part part() {
+    private PhaseTrial.Part part() {
         Phase known = Phase.of(phase)
                 .orElseThrow(() -> new ParameterException(spec.commandLine(), "'" + phase + "' is no phase"));
-        return new Trial.Part(known, back, undo);
+        return new PhaseTrial.Part(known, back, undo);
     }
 
     /** What was given, and what this node knows itself: a product that runs is taken for the release to go to, as in a restart. */
-    private static Map<String, String> known(TrySetup setup, Contexts contexts, Recipe.PhaseSpec phase)
+    private static Map<String, String> known(TrySetup setup, ContextFactory contexts, Recipe.PhaseSpec phase)
             throws InterruptedException {
         Map<String, String> values = new TreeMap<>(setup.values());
         if (contexts.node().equals(values.getOrDefault(Values.NODE_NAME, contexts.node()))) {
             values.putIfAbsent(
                     Values.NODE_MEMBER, contexts.observation().values().text("${" + Values.NODE_MEMBER + "}"));
         }
-        if ((Expansion.uses(phase, Values.RELEASE_VERSION) || Expansion.uses(phase, Values.RELEASE_PREVIOUS)) && !values.containsKey(Values.RELEASE_VERSION)) {
+        if ((TemplateExpander.uses(phase, Values.RELEASE_VERSION)
+                        || TemplateExpander.uses(phase, Values.RELEASE_PREVIOUS))
+                && !values.containsKey(Values.RELEASE_VERSION)) {
             String version = version(contexts);
             if (!version.isEmpty()) {
                 values.put(Values.RELEASE_VERSION, version);
@@ -130,16 +132,18 @@ final class TryCommand implements Callable<Integer> {
         return values;
     }
 
-    private static String version(Contexts contexts) throws InterruptedException {
+    private static String version(ContextFactory contexts) throws InterruptedException {
         ExecutorService pool = Wiring.pool();
         try {
-            return new Observer(contexts.observation(), pool).look(false).version();
+            return new ProductObserver(contexts.observation(), pool)
+                    .observe(false)
+                    .version();
         } finally {
             pool.shutdownNow();
         }
     }
 
-    private void show(Contexts contexts, Trial trial, Recipe.PhaseSpec found) throws InterruptedException {
+    private void show(ContextFactory contexts, PhaseTrial trial, Recipe.PhaseSpec found) throws InterruptedException {
         PrintWriter out = spec.commandLine().getOut();
         String where = found.on() == Recipe.On.PEER ? ", which a serving peer of it carries out" : "";
         String once = found.once() ? ", on one node of the cluster only" : "";
@@ -150,12 +154,12 @@ final class TryCommand implements Callable<Integer> {
         trial.preview(found).forEach(out::println);
     }
 
-    private int carryOut(Contexts contexts, Trial trial) throws IOException, InterruptedException {
+    private int carryOut(ContextFactory contexts, PhaseTrial trial) throws IOException, InterruptedException {
         PrintWriter out = spec.commandLine().getOut();
         PrintWriter err = spec.commandLine().getErr();
         if (config != null) {
-            List<String> busy =
-                    Trial.underWay(new Places(contexts.places().data().resolveSibling("")));
+            List<String> busy = PhaseTrial.inProgress(
+                    new DataLayout(contexts.places().data().resolveSibling("")));
             if (!busy.isEmpty()) {
                 throw new IOException("this node's agent is in the middle of a step: " + String.join(", ", busy));
             }
@@ -165,14 +169,14 @@ final class TryCommand implements Callable<Integer> {
                         + " is carried out on this node, now. No coordinator watches, no other node is asked whether it can do without this one,"
                         + " and nothing takes it back.");
         StringBuffer told = new StringBuffer();
-        StepResult result = Quietly.run(() -> trial.run(progress -> {
+        StepResult result = LogSilencer.run(() -> trial.run(progress -> {
             told.append(progress.getOutput());
             tell(progress, out);
         }));
         boolean needed = result.containsFacts("backup.path")
                 || !contexts.recipe().scripts().isEmpty();
         if (config == null && !needed) {
-            Trees.delete(contexts.places().data());
+            FileTrees.delete(contexts.places().data());
         }
         String spent = "commands " + result.getCommandMs() + " ms, waiting " + result.getWaitMs() + " ms";
         if (result.getOutcome() == StepOutcome.STEP_OUTCOME_DONE) {

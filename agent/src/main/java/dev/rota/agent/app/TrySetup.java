@@ -1,13 +1,13 @@
 package dev.rota.agent.app;
 
-import dev.rota.agent.action.ArtifactSource;
-import dev.rota.agent.action.Places;
+import dev.rota.agent.action.api.ArtifactSource;
+import dev.rota.agent.action.api.DataLayout;
 import dev.rota.agent.config.HostChecks;
 import dev.rota.agent.config.Settings;
 import dev.rota.agent.config.SettingsLoader;
 import dev.rota.agent.exec.RunAs;
-import dev.rota.agent.file.Durable;
-import dev.rota.agent.job.Contexts;
+import dev.rota.agent.file.DurableFiles;
+import dev.rota.agent.job.ContextFactory;
 import dev.rota.agent.job.NodeParameters;
 import dev.rota.contract.Parameters;
 import dev.rota.contract.Recipe;
@@ -29,7 +29,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 
 /**
- * What a recipe is tried with: the configuration of this node's agent, or only what was given on the command line.
+ * The settings for {@code rota-agent try}, from the agent's configuration or from the command line alone.
  *
  * @param given values by name, of the recipe's parameters and of what a coordinator would say
  */
@@ -63,19 +63,19 @@ record TrySetup(Recipe recipe, Optional<Path> config, Map<String, String> given)
      * @param real files are going to be written; below the agent's data directory, else in a new temporary one
      * @throws ConfigException if something is missing or unknown
      */
-    Contexts contexts(boolean real) throws IOException, InterruptedException {
+    ContextFactory contexts(boolean real) throws IOException, InterruptedException {
         refuseUnknown();
-        Contexts contexts = create(real || Wiring.needsFiles(recipe));
+        ContextFactory contexts = create(real || Wiring.needsFiles(recipe));
         // A stopped product cannot be discovered; the stored values or the defaults apply then.
         var unused = Wiring.prepareQueries(contexts);
         return contexts;
     }
 
-    private Contexts create(boolean real) throws IOException {
+    private ContextFactory create(boolean real) throws IOException {
         if (config.isPresent()) {
             Settings settings = SettingsLoader.load(config.get(), new HostChecks(Clock.systemUTC()), recipe);
-            Contexts agents = Wiring.offline(settings);
-            return at(new Places(directory(settings.data(), real)), agents);
+            ContextFactory agents = Wiring.offline(settings);
+            return at(new DataLayout(directory(settings.data(), real)), agents);
         }
         Path data = real ? Files.createTempDirectory("rota-try-") : Path.of("/tmp/rota-try");
         if (real) {
@@ -84,12 +84,12 @@ record TrySetup(Recipe recipe, Optional<Path> config, Map<String, String> given)
         String node = Optional.ofNullable(given.get(Values.NODE_NAME))
                 .orElse(InetAddress.getLocalHost().getHostName());
         NodeParameters parameters = parameters(node);
-        return new Contexts(
+        return new ContextFactory(
                 node,
                 recipe,
                 parameters,
                 RunAs.user(Settings.user(recipe, node, parameters.values())),
-                new Places(data),
+                new DataLayout(data),
                 (sha256, offset, limit, sink) -> {
                     throw new ArtifactSource.UnavailableException("no artifact was given: --artifact FILE");
                 },
@@ -98,16 +98,16 @@ record TrySetup(Recipe recipe, Optional<Path> config, Map<String, String> given)
                 Clock.systemUTC());
     }
 
-    /** A directory beside the agent's own steps, which may be under way. */
+    /** A directory beside the agent's own steps, which may be in progress. */
     private static Path directory(Path data, boolean real) throws IOException {
         Path own = data.resolve("try");
         if (real) {
-            Durable.directories(data, DataLock.MODE);
-            Durable.directories(own, DataLock.MODE);
+            DurableFiles.directories(data, DataLock.MODE);
+            DurableFiles.directories(own, DataLock.MODE);
             // What the recipe has saved about the node also holds in a trial.
-            Path state = new Places(data).state();
-            Path link = new Places(own).state();
-            Durable.directories(state, DataLock.MODE);
+            Path state = new DataLayout(data).state();
+            Path link = new DataLayout(own).state();
+            DurableFiles.directories(state, DataLock.MODE);
             if (!Files.exists(link)) {
                 Files.createSymbolicLink(link, own.relativize(state));
             }
@@ -115,8 +115,8 @@ record TrySetup(Recipe recipe, Optional<Path> config, Map<String, String> given)
         return own;
     }
 
-    private static Contexts at(Places places, Contexts agents) {
-        return new Contexts(
+    private static ContextFactory at(DataLayout places, ContextFactory agents) {
+        return new ContextFactory(
                 agents.node(),
                 agents.recipe(),
                 agents.parameters(),

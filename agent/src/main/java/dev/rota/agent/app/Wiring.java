@@ -1,13 +1,13 @@
 package dev.rota.agent.app;
 
-import dev.rota.agent.action.ArtifactSource;
-import dev.rota.agent.action.Places;
+import dev.rota.agent.action.api.ArtifactSource;
+import dev.rota.agent.action.api.DataLayout;
 import dev.rota.agent.config.Settings;
 import dev.rota.agent.exec.RunAs;
-import dev.rota.agent.file.Durable;
-import dev.rota.agent.job.Contexts;
+import dev.rota.agent.file.DurableFiles;
+import dev.rota.agent.job.ContextFactory;
 import dev.rota.agent.job.NodeParameters;
-import dev.rota.agent.job.Subjects;
+import dev.rota.agent.job.StepTargets;
 import dev.rota.contract.Recipe;
 import java.io.IOException;
 import java.time.Clock;
@@ -19,7 +19,7 @@ import java.util.concurrent.SynchronousQueue;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 
-/** Puts the parts together. */
+/** Creates the agent's components from its settings. */
 final class Wiring {
     /** Two looks at a time, each with up to four questions. */
     private static final int MAX_POOL = 16;
@@ -47,7 +47,7 @@ final class Wiring {
     }
 
     /** Contexts for an agent that is not connected. */
-    static Contexts offline(Settings settings) throws IOException {
+    static ContextFactory offline(Settings settings) throws IOException {
         return contexts(settings, (sha256, offset, limit, sink) -> {
             throw new ArtifactSource.UnavailableException("not connected");
         });
@@ -58,10 +58,10 @@ final class Wiring {
      *
      * @return what failed; queries that depend on neither still work
      */
-    static Optional<String> prepareQueries(Contexts contexts) throws InterruptedException {
+    static Optional<String> prepareQueries(ContextFactory contexts) throws InterruptedException {
         try {
             if (needsFiles(contexts.recipe())) {
-                Durable.directories(contexts.places().data(), DataLock.MODE);
+                DurableFiles.directories(contexts.places().data(), DataLock.MODE);
                 contexts.writeFiles();
             }
         } catch (IOException e) {
@@ -76,30 +76,31 @@ final class Wiring {
     }
 
     /** Contexts for what is about the product. */
-    static Contexts contexts(Settings settings, ArtifactSource source) throws IOException {
+    static ContextFactory contexts(Settings settings, ArtifactSource source) throws IOException {
         return contexts(settings, new Settings.Handling(settings.recipe(), settings.configured()), source);
     }
 
     /** Contexts for what is about the product, and for what is about the operating system. */
-    static Subjects subjects(Settings settings, ArtifactSource source) throws IOException {
-        List<Contexts> earlier = new ArrayList<>();
+    static StepTargets subjects(Settings settings, ArtifactSource source) throws IOException {
+        List<ContextFactory> earlier = new ArrayList<>();
         for (Settings.Handling revision : settings.earlier()) {
             earlier.add(contexts(settings, revision, source));
         }
-        return new Subjects(contexts(settings, source), Optional.of(contexts(settings, settings.system(), source)), earlier);
+        return new StepTargets(
+                contexts(settings, source), Optional.of(contexts(settings, settings.system(), source)), earlier);
     }
 
-    private static Contexts contexts(Settings settings, Settings.Handling handling, ArtifactSource source)
+    private static ContextFactory contexts(Settings settings, Settings.Handling handling, ArtifactSource source)
             throws IOException {
         NodeParameters parameters = new NodeParameters(handling.recipe(), settings.node(), handling.parameters());
         RunAs user = RunAs.user(Settings.user(handling.recipe(), settings.node(), parameters.values()));
         parameters.load(settings.data());
-        return new Contexts(
+        return new ContextFactory(
                 settings.node(),
                 handling.recipe(),
                 parameters,
                 user,
-                new Places(settings.data()),
+                new DataLayout(settings.data()),
                 source,
                 settings.limits().outputBytes(),
                 settings.limits().diskFloorBytes(),

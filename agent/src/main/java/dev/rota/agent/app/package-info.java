@@ -1,4 +1,4 @@
-/** The rota-agent program: command line, logging, and the wiring of all parts. */
+/** The rota-agent program: command line, logging and wiring. */
 @NullMarked
 package dev.rota.agent.app;
 

@@ -19,7 +19,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
-/** Checks what the configuration names on this host: files, their modes, certificates, directories, users. */
+/** Validates the files, permissions, certificates, directories and users named in the configuration. */
 public final class HostChecks {
     private static final Set<PosixFilePermission> KEY_MODE =
             EnumSet.of(PosixFilePermission.OWNER_READ, PosixFilePermission.OWNER_WRITE);

@@ -9,7 +9,7 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * A checked configuration: everything in it can be used as it is.
+ * The agent's validated configuration.
  *
  * @param node this node's name
  * @param coordinators {@code host:port} of each coordinator

@@ -24,7 +24,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
 
-/** Reads the agent's configuration file and everything it names, and reports all that is wrong at once. */
+/** Loads the agent's configuration and the files it names, reporting all errors together. */
 public final class SettingsLoader {
     private static final String DEFAULT_DATA = "/var/lib/rota-agent";
     private static final long MB = 1024L * 1024;
@@ -118,7 +118,8 @@ public final class SettingsLoader {
         recipe.filter(r -> parameters.keySet().containsAll(r.parameters().keySet()))
                 .ifPresent(r -> checks.user(map.at("recipe"), Settings.user(r, node, parameters), problems));
         throwAll(problems, others);
-        List<Handling> earlier = earlier(recipes.orElseThrow(), recipe.orElseThrow().name(), node, configured("parameters", map));
+        List<Handling> earlier =
+                earlier(recipes.orElseThrow(), recipe.orElseThrow().name(), node, configured("parameters", map));
         if (!recipe.orElseThrow().name().equals(Recipes.SYSTEM)) {
             earlier.addAll(earlier(recipes.orElseThrow(), Recipes.SYSTEM, node, configured("system", map)));
         }

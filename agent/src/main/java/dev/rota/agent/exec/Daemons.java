@@ -8,10 +8,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.OptionalLong;
 
-/** Plain daemons: processes with a process id file, in a session of their own, that survive the agent. */
+/** Starts and stops daemons that have a PID file, run in their own session and outlive the agent. */
 public final class Daemons {
     private static final Duration POLL = Duration.ofMillis(10);
-    private static final String SCRIPT = Scripts.load("daemon.sh");
+    private static final String SCRIPT = BundledScripts.load("daemon.sh");
 
     private Daemons() {}
 

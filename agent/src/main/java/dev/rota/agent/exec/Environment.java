@@ -3,7 +3,7 @@ package dev.rota.agent.exec;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** The environment of every command: the same wherever the agent was started from, and nothing of the agent's own. */
+/** Builds a fixed environment for commands, independent of the agent's own. */
 final class Environment {
     private static final String DEFAULT_PATH = "/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin";
 

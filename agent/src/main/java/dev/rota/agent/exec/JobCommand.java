@@ -1,6 +1,6 @@
 package dev.rota.agent.exec;
 
-import dev.rota.agent.file.Durable;
+import dev.rota.agent.file.DurableFiles;
 import java.io.File;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -18,15 +18,15 @@ import java.util.OptionalInt;
 import java.util.OptionalLong;
 
 /**
- * A command that outlives the agent, with its traces in a directory of its own: whoever asks later, this agent process or the
- * next one, finds out whether it was started, runs, or how it ended. It is run at most once for a directory, however often
- * {@link #start} is called and whatever is killed: the process that creates the file {@code pid} is the one that runs it.
+ * A command that outlives the agent and records its status in its own directory, where a restarted agent can read it.
+ * Runs at most once per directory despite crashes or repeated calls to {@link #start}: only the process that creates
+ * the file {@code pid} runs it.
  */
 public final class JobCommand {
     /** Marks the agent's wrapper among the processes of the host. */
     static final String MARK = "rota-job";
 
-    private static final String SCRIPT = Scripts.load("job.sh");
+    private static final String SCRIPT = BundledScripts.load("job.sh");
     /** A wrapper is this quick from creating its files to filling them, or it was killed in between. */
     private static final Duration SETTLING = Duration.ofSeconds(2);
 
@@ -56,7 +56,7 @@ public final class JobCommand {
      */
     public Process start(CommandLine command, long keepBytes) throws IOException {
         // not flushed: after a loss of power the command is gone too, and its traces are not believed
-        Durable.directory(directory);
+        DurableFiles.directory(directory);
         make("in", command.stdin().orElse(""));
         make("out", "");
         make("out.tail", "");
@@ -91,7 +91,7 @@ public final class JobCommand {
             return Status.EXITED;
         }
         Path pidFile = directory.resolve("pid");
-        Optional<String> pid = Durable.readText(pidFile);
+        Optional<String> pid = DurableFiles.readText(pidFile);
         if (pid.isEmpty()) {
             return Status.ABSENT;
         }
@@ -126,7 +126,7 @@ public final class JobCommand {
     }
 
     private OptionalInt code(String file) throws IOException {
-        String text = Durable.readText(directory.resolve(file)).orElse("").strip();
+        String text = DurableFiles.readText(directory.resolve(file)).orElse("").strip();
         return text.matches("\\d{1,3}") ? OptionalInt.of(Integer.parseInt(text)) : OptionalInt.empty();
     }
 
@@ -159,7 +159,7 @@ public final class JobCommand {
 
     /** The process number of the command's wrapper, which is its process group too; empty if it was not started. */
     public OptionalLong group() throws IOException {
-        String pid = Durable.readText(directory.resolve("pid")).orElse("");
+        String pid = DurableFiles.readText(directory.resolve("pid")).orElse("");
         return pid.endsWith("\n") ? OptionalLong.of(Long.parseLong(pid.split(" ", 2)[0])) : OptionalLong.empty();
     }
 
@@ -178,6 +178,8 @@ public final class JobCommand {
 
     /** What the wrapper itself complained about; empty as a rule. */
     public String wrapperErrors() throws IOException {
-        return Durable.readText(directory.resolve("wrapper.err")).orElse("").strip();
+        return DurableFiles.readText(directory.resolve("wrapper.err"))
+                .orElse("")
+                .strip();
     }
 }

@@ -9,7 +9,7 @@ import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.regex.Pattern;
 
-/** The kept output of a {@link JobCommand}: its beginning, and its end when there was more. */
+/** Reads the retained output of a {@link JobCommand}: the beginning and, if truncated, the end. */
 public final class JobOutput {
     private static final Pattern END = Pattern.compile("\\x1erota-end \\d+ \\d+\\x1e");
     private static final String CUT = "\n[... output cut ...]\n";

@@ -1,14 +1,14 @@
 package dev.rota.agent.exec;
 
-import dev.rota.agent.file.Durable;
+import dev.rota.agent.file.DurableFiles;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.OptionalLong;
 
 /**
- * A process id file. One that {@link Daemons} wrote has a neighbour {@code <file>.started} with start time and boot, which tells
- * the daemon from a later process of the same number; for a product's own file only the number can be asked for.
+ * Reads a PID file. {@link Daemons} also writes {@code <file>.started} with the start time and boot id to detect PID
+ * reuse. For a product's own PID file, only the PID can be checked.
  */
 public final class PidFile {
     private final Path file;
@@ -22,7 +22,7 @@ public final class PidFile {
 
     /** The process of the file, if it runs. */
     public OptionalLong running() throws IOException {
-        String first = Durable.readText(file).orElse("").strip().split("\\s", 2)[0];
+        String first = DurableFiles.readText(file).orElse("").strip().split("\\s", 2)[0];
         if (!first.matches("\\d{1,10}")) {
             return OptionalLong.empty();
         }
@@ -31,7 +31,7 @@ public final class PidFile {
         if (pid <= 1 || start.isEmpty()) {
             return OptionalLong.empty();
         }
-        String expected = Durable.readText(started).orElse("").strip();
+        String expected = DurableFiles.readText(started).orElse("").strip();
         boolean same = expected.isEmpty() || expected.equals(start.getAsLong() + " " + ProcessTable.bootId());
         return same ? OptionalLong.of(pid) : OptionalLong.empty();
     }

@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 
-/** What runs on this host, read from {@code /proc}. A zombie does not run. */
+/** Inspects processes through {@code /proc}. Zombies count as not running. */
 public final class ProcessTable {
     private static final Path PROC = Path.of("/proc");
     /** Position of the parent, of the process group and of the start time among the fields behind the command name in {@code stat}. */

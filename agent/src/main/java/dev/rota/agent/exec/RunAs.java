@@ -10,7 +10,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 
-/** Who a command runs as. An agent that is not root cannot change it, and does not try. */
+/** The user a command runs as. Only an agent running as root switches users. */
 public final class RunAs {
     private static final RunAs SELF = new RunAs("", List.of(), Map.of(), Optional.empty());
 

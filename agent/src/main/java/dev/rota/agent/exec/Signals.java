@@ -48,7 +48,7 @@ public final class Signals {
     private static void kill(String signal, String target, RunAs user) throws InterruptedException {
         List<String> argv = List.of("/bin/sh", "-c", "kill -s \"$1\" -- \"$2\"", "rota-kill", signal, target);
         try {
-            Commands.run(new CommandLine(argv, Map.of(), Optional.empty(), Optional.empty(), user), SENDING);
+            CommandRunner.run(new CommandLine(argv, Map.of(), Optional.empty(), Optional.empty(), user), SENDING);
         } catch (IOException e) {
             throw new IllegalStateException("cannot start /bin/sh to send a signal", e);
         }

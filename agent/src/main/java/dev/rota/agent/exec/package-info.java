@@ -1,4 +1,4 @@
-/** Operating-system processes: commands with a time limit, commands that outlive the agent, and what runs on this host. */
+/** Starts, inspects and signals operating system processes. */
 @NullMarked
 package dev.rota.agent.exec;
 

@@ -3,7 +3,7 @@ package dev.rota.agent.file;
 import java.io.IOException;
 import java.nio.file.Path;
 
-/** Writing would leave less free space than the configured floor. */
+/** Thrown when a write would leave less than the configured minimum of free space. */
 public final class DiskFullException extends IOException {
     private static final long serialVersionUID = 1L;
 

@@ -1,4 +1,4 @@
-/** Files that survive a crash, and whole trees: durable writes, replacing, deleting, ownership. */
+/** Crash-safe file writes and operations on directory trees. */
 @NullMarked
 package dev.rota.agent.file;
 

@@ -1,9 +1,10 @@
 package dev.rota.agent.job;
 
+import dev.rota.agent.job.store.JobId;
 import dev.rota.agent.step.Verdict;
 import dev.rota.wire.agent.v1.StepProgress;
 
-/** Passes on what a step does while it runs, in bounded pieces, and keeps the last part for its result. */
+/** Forwards a running step's output in bounded chunks and retains the tail for its result. */
 final class JobReporter {
     private static final int MAX_PIECE = 8_192;
     private static final String CUT = "[... output cut ...]\n";

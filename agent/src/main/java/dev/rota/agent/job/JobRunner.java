@@ -1,19 +1,20 @@
 package dev.rota.agent.job;
 
-import dev.rota.agent.action.ActionFailure;
-import dev.rota.agent.action.Actions;
-import dev.rota.agent.action.Conditions;
-import dev.rota.agent.action.Context;
-import dev.rota.agent.action.Deadline;
-import dev.rota.agent.action.Done;
-import dev.rota.agent.action.Facts;
-import dev.rota.agent.action.Task;
+import dev.rota.agent.action.ActionDispatcher;
+import dev.rota.agent.action.FactParser;
+import dev.rota.agent.action.api.ActionFailure;
+import dev.rota.agent.action.api.ActionResult;
+import dev.rota.agent.action.api.ActionTask;
+import dev.rota.agent.action.api.Deadline;
+import dev.rota.agent.action.api.StepContext;
+import dev.rota.agent.action.observe.ConditionEvaluator;
 import dev.rota.agent.exec.ProcessTable;
-import dev.rota.agent.file.Space;
+import dev.rota.agent.file.DiskSpace;
+import dev.rota.agent.job.store.JobDirectory;
 import dev.rota.agent.step.JobEvent;
 import dev.rota.agent.step.JobMachine;
 import dev.rota.agent.step.JobState;
-import dev.rota.agent.step.Move;
+import dev.rota.agent.step.JobTransition;
 import dev.rota.agent.step.Outcome;
 import dev.rota.agent.step.Verdict;
 import dev.rota.contract.Recipe;
@@ -24,10 +25,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
 
-/**
- * Carries one step out, from wherever its directory says it stands: before anything is done that can be seen from outside, the
- * state that leads to it is on the disk.
- */
+/** Runs or resumes one step. Persists each state before causing the side effect it leads to. */
 final class JobRunner {
     /** Even a proof whose time is over is looked for once, for this long. */
     private static final Duration SHORTEST_LOOK = Duration.ofSeconds(2);
@@ -36,9 +34,9 @@ final class JobRunner {
 
     private final JobDirectory directory;
     private final Recipe.PhaseSpec phase;
-    private final Context context;
-    private final Conditions conditions;
-    private final Actions actions;
+    private final StepContext context;
+    private final ConditionEvaluator conditions;
+    private final ActionDispatcher actions;
     private final Duration timeout;
     private final JobReporter reporter;
     private final boolean takesFacts;
@@ -50,15 +48,15 @@ final class JobRunner {
     JobRunner(
             JobDirectory directory,
             Recipe.PhaseSpec phase,
-            Context context,
-            Actions actions,
+            StepContext context,
+            ActionDispatcher actions,
             Duration timeout,
             JobReporter reporter,
             boolean takesFacts) {
         this.directory = directory;
         this.phase = phase;
         this.context = context;
-        this.conditions = new Conditions(context);
+        this.conditions = new ConditionEvaluator(context);
         this.actions = actions;
         this.timeout = timeout;
         this.reporter = reporter;
@@ -111,11 +109,11 @@ final class JobRunner {
     }
 
     private JobState moved(JobState state, JobEvent event) {
-        Move move = machine.next(state, event);
-        if (move instanceof Move.To to) {
+        JobTransition move = machine.next(state, event);
+        if (move instanceof JobTransition.To to) {
             return to.state();
         }
-        throw new IllegalStateException(((Move.Rejected) move).reason());
+        throw new IllegalStateException(((JobTransition.Rejected) move).reason());
     }
 
     private JobEvent event(JobState state) throws InterruptedException {
@@ -138,7 +136,8 @@ final class JobRunner {
         reporter.begin(s.index(), phase.actions().size(), title(s.index()));
         Deadline deadline = stepDeadline(s);
         if (deadline.passed()) {
-            return failed(s, StepCode.TIMED_OUT, "the step's time of " + seconds(timeout) + " was over before this", "");
+            return failed(
+                    s, StepCode.TIMED_OUT, "the step's time of " + seconds(timeout) + " was over before this", "");
         }
         Duration before = conditions.answering();
         boolean done = !action.unless().isEmpty()
@@ -152,23 +151,24 @@ final class JobRunner {
         Recipe.Action action = action(s.index());
         reporter.begin(s.index(), phase.actions().size(), title(s.index()));
         Work work = context.values().work(action.work());
-        Task task = new Task(
+        ActionTask task = new ActionTask(
                 context, directory.action(s.index(), s.round()), deadline(s, s.since(), action), reporter::output);
         try {
             if (resuming && !actions.canResume(work, task, s.bootId().equals(ProcessTable.bootId()))) {
                 return new JobEvent.Lost();
             }
             resuming = false;
-            Done done = actions.perform(work, task);
+            ActionResult done = actions.perform(work, task);
             reporter.keep(done.output());
-            return new JobEvent.WorkEnded(done.endedAt(), done.spentMs(), takesFacts ? Facts.of(done) : done.facts());
+            return new JobEvent.WorkEnded(
+                    done.endedAt(), done.spentMs(), takesFacts ? FactParser.of(done) : done.facts());
         } catch (ActionFailure e) {
             return failed(s, e.code(), e.message(), withEvidence(e.output(), actions.evidence(work)));
         } catch (IOException e) {
             if (Thread.currentThread().isInterrupted()) {
                 throw interrupted(e);
             }
-            StepCode code = Space.isFull(e) ? StepCode.DISK_FULL : StepCode.IO_ERROR;
+            StepCode code = DiskSpace.isFull(e) ? StepCode.DISK_FULL : StepCode.IO_ERROR;
             return failed(s, code, String.valueOf(e), "");
         } finally {
             resuming = false;
@@ -193,7 +193,7 @@ final class JobRunner {
         }
         Deadline deadline = deadline(s, s.since(), action);
         Instant reportAt = now().plus(REPORT_EVERY);
-        Lifeline lifeline = new Lifeline(action.alive(), conditions, context.clock());
+        LivenessCheck lifeline = new LivenessCheck(action.alive(), conditions, context.clock());
         while (true) {
             boolean last = deadline.passed();
             Deadline look = new Deadline(later(deadline.at(), now().plus(SHORTEST_LOOK)), context.clock());

@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-/** What is special about steps that change modules of a product that goes on running. */
+/** Validates and tracks steps that change modules of a running product. */
 final class ModuleSteps {
     private static final int MAX_NAMES = 200;
     private static final Set<Phase> CHANGING = EnumSet.of(Phase.INSTALL, Phase.RELOAD);

@@ -1,10 +1,10 @@
 package dev.rota.agent.job;
 
-import dev.rota.agent.action.ActionFailure;
-import dev.rota.agent.action.Context;
-import dev.rota.agent.action.Deadline;
-import dev.rota.agent.action.Product;
-import dev.rota.agent.file.Durable;
+import dev.rota.agent.action.api.ActionFailure;
+import dev.rota.agent.action.api.Deadline;
+import dev.rota.agent.action.api.StepContext;
+import dev.rota.agent.action.observe.ProductQueries;
+import dev.rota.agent.file.DurableFiles;
 import dev.rota.contract.Parameters;
 import dev.rota.contract.Recipe;
 import dev.rota.contract.yaml.Problems;
@@ -45,7 +45,7 @@ public final class NodeParameters {
     public void load(Path data) throws IOException {
         if (recipe.installation().discover().isPresent()) {
             Properties stored = new Properties();
-            stored.load(new StringReader(Durable.readText(file(data)).orElse("")));
+            stored.load(new StringReader(DurableFiles.readText(file(data)).orElse("")));
             Map<String, String> values = new TreeMap<>();
             stored.forEach((name, value) -> values.put(name.toString(), value.toString()));
             discovered = values;
@@ -80,7 +80,7 @@ public final class NodeParameters {
      * @param force also if the last attempt is recent
      * @return why the last attempt failed
      */
-    synchronized Optional<String> refresh(Context context, boolean force) throws InterruptedException {
+    synchronized Optional<String> refresh(StepContext context, boolean force) throws InterruptedException {
         Optional<Recipe.Query> query = recipe.installation().discover();
         Instant now = context.clock().instant();
         boolean due = force
@@ -92,7 +92,7 @@ public final class NodeParameters {
         attempted = now;
         try {
             Map<String, String> found = new TreeMap<>();
-            new Product(context)
+            new ProductQueries(context)
                     .pairs(query.get(), Deadline.in(LIMIT, context.clock()), "the installation")
                     .forEach(pair -> found.put(pair.getKey(), pair.getValue()));
             found.keySet().retainAll(recipe.parameters().keySet());
@@ -114,7 +114,7 @@ public final class NodeParameters {
         properties.putAll(values);
         StringWriter text = new StringWriter();
         properties.store(text, "Discovered parameters of the recipe " + recipe.name());
-        Durable.write(file(data), text.toString());
+        DurableFiles.write(file(data), text.toString());
     }
 
     private Path file(Path data) {

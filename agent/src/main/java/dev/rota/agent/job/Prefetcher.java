@@ -1,11 +1,11 @@
 package dev.rota.agent.job;
 
-import dev.rota.agent.action.ActionFailure;
-import dev.rota.agent.action.Actions;
-import dev.rota.agent.action.ArtifactRef;
-import dev.rota.agent.action.Context;
-import dev.rota.agent.action.Deadline;
-import dev.rota.agent.action.Task;
+import dev.rota.agent.action.ActionDispatcher;
+import dev.rota.agent.action.api.ActionFailure;
+import dev.rota.agent.action.api.ActionTask;
+import dev.rota.agent.action.api.ArtifactRef;
+import dev.rota.agent.action.api.Deadline;
+import dev.rota.agent.action.api.StepContext;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Optional;
@@ -13,24 +13,24 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Fetches and unpacks an artifact before a step asks for it, one at a time. Nothing depends on it: what has arrived when it fails
- * or is interrupted is what the step's own fetch goes on from.
+ * Downloads and unpacks artifacts ahead of their step, one at a time. After a failure or interruption, the step resumes
+ * the partial download.
  */
 final class Prefetcher {
     private static final Logger LOG = LoggerFactory.getLogger(Prefetcher.class);
     private static final Duration LIMIT = Duration.ofHours(1);
 
-    private final Actions actions;
+    private final ActionDispatcher actions;
     private Optional<Running> running = Optional.empty();
 
-    Prefetcher(Actions actions) {
+    Prefetcher(ActionDispatcher actions) {
         this.actions = actions;
     }
 
     private record Running(String sha256, Thread thread) {}
 
     /** Begins to fetch the context's artifact, instead of another one that is on its way. */
-    synchronized void begin(ArtifactRef artifact, Context context) {
+    synchronized void begin(ArtifactRef artifact, StepContext context) {
         if (running.filter(
                         r -> r.sha256().equals(artifact.sha256()) && r.thread().isAlive())
                 .isPresent()) {
@@ -56,10 +56,10 @@ final class Prefetcher {
         running = Optional.empty();
     }
 
-    private void fetch(ArtifactRef artifact, Context context) {
+    private void fetch(ArtifactRef artifact, StepContext context) {
         try {
-            Task task =
-                    new Task(context, context.places().artifacts(), Deadline.in(LIMIT, context.clock()), output -> {});
+            ActionTask task = new ActionTask(
+                    context, context.places().artifacts(), Deadline.in(LIMIT, context.clock()), output -> {});
             actions.prepare(task);
             LOG.info("{} is here ahead of its rollout", artifact.fileName());
         } catch (ActionFailure | IOException e) {

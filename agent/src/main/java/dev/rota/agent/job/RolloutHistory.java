@@ -1,7 +1,10 @@
 package dev.rota.agent.job;
 
-import dev.rota.agent.action.Places;
-import dev.rota.agent.file.Durable;
+import dev.rota.agent.action.api.DataLayout;
+import dev.rota.agent.file.DurableFiles;
+import dev.rota.agent.job.store.JobDirectory;
+import dev.rota.agent.job.store.JobId;
+import dev.rota.agent.job.store.JobStore;
 import dev.rota.contract.RolloutNumbers;
 import dev.rota.wire.agent.v1.AcceptedStep;
 import dev.rota.wire.agent.v1.RunStep;
@@ -37,11 +40,12 @@ final class RolloutHistory {
     private long stored;
 
     /** Also reads the job and backup directories: earlier releases left nothing else. */
-    RolloutHistory(Places places, JobStore store) throws IOException {
+    RolloutHistory(DataLayout places, JobStore store) throws IOException {
         file = places.data().resolve("highest-rollout");
-        String text = Durable.readText(file).orElse("0").strip();
+        String text = DurableFiles.readText(file).orElse("0").strip();
         if (!text.matches("\\d{1,18}")) {
-            throw new IOException(file + " does not hold a number: '" + text + "'; remove it to derive the number from the job and backup directories");
+            throw new IOException(file + " does not hold a number: '" + text
+                    + "'; remove it to derive the number from the job and backup directories");
         }
         stored = Long.parseLong(text);
         Map<JobId, JobDirectory> jobs = store.all();
@@ -92,13 +96,16 @@ final class RolloutHistory {
     /** Makes the number durable; must succeed before job directories are pruned. Writes once per rollout. */
     void save() throws IOException {
         if (highest > stored) {
-            Durable.write(file, highest + "\n");
+            DurableFiles.write(file, highest + "\n");
             stored = highest;
         }
     }
 
     StepHistory toWire() {
-        return StepHistory.newBuilder().setHighestRollout(highest).addAllSteps(steps).build();
+        return StepHistory.newBuilder()
+                .setHighestRollout(highest)
+                .addAllSteps(steps)
+                .build();
     }
 
     private void append(AcceptedStep step) {
@@ -109,6 +116,10 @@ final class RolloutHistory {
     }
 
     private static AcceptedStep step(RunStep order, Instant at) {
-        return AcceptedStep.newBuilder().setId(order.getId()).setToken(order.getToken()).setAt(Results.timestamp(at)).build();
+        return AcceptedStep.newBuilder()
+                .setId(order.getId())
+                .setToken(order.getToken())
+                .setAt(StepResults.timestamp(at))
+                .build();
     }
 }

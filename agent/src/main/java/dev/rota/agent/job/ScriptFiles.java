@@ -1,8 +1,8 @@
 package dev.rota.agent.job;
 
-import dev.rota.agent.action.Places;
-import dev.rota.agent.file.Durable;
-import dev.rota.agent.file.Trees;
+import dev.rota.agent.action.api.DataLayout;
+import dev.rota.agent.file.DurableFiles;
+import dev.rota.agent.file.FileTrees;
 import dev.rota.contract.Recipe;
 import dev.rota.contract.Values;
 import java.io.IOException;
@@ -18,7 +18,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 
-/** Keeps the scripts of a recipe as files that commands of the recipe's user can read. */
+/** Writes a recipe's scripts to files readable by the recipe's user. */
 final class ScriptFiles {
     private static final Set<PosixFilePermission> DIRECTORY = PosixFilePermissions.fromString("rwxr-xr-x");
     private static final Set<PosixFilePermission> FILE = PosixFilePermissions.fromString("rw-r--r--");
@@ -26,7 +26,7 @@ final class ScriptFiles {
     private ScriptFiles() {}
 
     /** Where each script is, by the name of its value. */
-    static Map<String, String> values(Recipe recipe, Places places) {
+    static Map<String, String> values(Recipe recipe, DataLayout places) {
         Map<String, String> values = new TreeMap<>();
         recipe.scripts()
                 .keySet()
@@ -37,13 +37,13 @@ final class ScriptFiles {
     }
 
     /** Removes the files of all other recipes. */
-    static void retain(List<Recipe> recipes, Places places) throws IOException {
+    static void retain(List<Recipe> recipes, DataLayout places) throws IOException {
         List<Path> own = recipes.stream().map(r -> places.scripts(r.digest())).toList();
         Path all = own.get(0).resolveSibling("");
         if (Files.isDirectory(all)) {
             try (DirectoryStream<Path> stream = Files.newDirectoryStream(all, entry -> !own.contains(entry))) {
                 for (Path old : stream) {
-                    Trees.delete(old);
+                    FileTrees.delete(old);
                 }
             }
         }
@@ -51,23 +51,23 @@ final class ScriptFiles {
 
     /** Replaces a directory by one with a numbered file for each SQL statement. */
     static void writeStatements(List<String> statements, Path directory) throws IOException {
-        Trees.delete(directory);
-        Durable.directories(directory, DIRECTORY);
+        FileTrees.delete(directory);
+        DurableFiles.directories(directory, DIRECTORY);
         for (int i = 0; i < statements.size(); i++) {
             writeFile(directory.resolve(String.format(Locale.ROOT, "%04d.sql", i + 1)), statements.get(i) + "\n");
         }
     }
 
     private static void writeFile(Path file, String text) throws IOException {
-        if (!Durable.readText(file).equals(Optional.of(text))) {
-            Durable.write(file, text);
+        if (!DurableFiles.readText(file).equals(Optional.of(text))) {
+            DurableFiles.write(file, text);
         }
         Files.setPosixFilePermissions(file, FILE);
     }
 
     static void write(Recipe recipe, Path own) throws IOException {
         if (!recipe.scripts().isEmpty()) {
-            Durable.directories(own, DIRECTORY);
+            DurableFiles.directories(own, DIRECTORY);
         }
         for (Map.Entry<String, String> script : recipe.scripts().entrySet()) {
             writeFile(own.resolve(script.getKey()), script.getValue());

@@ -1,10 +1,11 @@
 package dev.rota.agent.job;
 
-import dev.rota.agent.action.ActionFailure;
-import dev.rota.agent.action.ArtifactSource;
-import dev.rota.agent.action.Places;
+import dev.rota.agent.action.api.ActionFailure;
+import dev.rota.agent.action.api.ArtifactSource;
+import dev.rota.agent.action.api.DataLayout;
 import dev.rota.agent.file.Digests;
-import dev.rota.agent.file.Trees;
+import dev.rota.agent.file.FileTrees;
+import dev.rota.agent.job.store.TermStore;
 import dev.rota.contract.Recipe;
 import dev.rota.contract.RecipeLoader;
 import dev.rota.wire.agent.v1.Artifact;
@@ -28,8 +29,8 @@ import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Tries on this host what steps are made of, in a directory below the agent's data that is deleted afterwards: better here than in
- * the middle of an upgrade. It also has the JVM load and compile what the first real step will need.
+ * Runs sample steps in a temporary directory to find host problems before an upgrade. Also warms up the JVM for the
+ * first real step.
  */
 public final class SelfTest {
     private static final Duration LIMIT = Duration.ofMinutes(2);
@@ -37,11 +38,11 @@ public final class SelfTest {
     private static final int FILES = 32;
     private static final String ROLLOUT = "selftest";
 
-    private final Contexts contexts;
+    private final ContextFactory contexts;
     private final Path root;
     private final BlockingQueue<StepResult> results = new ArrayBlockingQueue<>(4);
 
-    private SelfTest(Contexts contexts, Path root) {
+    private SelfTest(ContextFactory contexts, Path root) {
         this.contexts = contexts;
         this.root = root;
     }
@@ -52,23 +53,23 @@ public final class SelfTest {
      * @param real the contexts of real steps: the test has their user, data directory and limits
      * @return what does not work, or nothing
      */
-    public static Optional<String> run(Contexts real) throws InterruptedException {
+    public static Optional<String> run(ContextFactory real) throws InterruptedException {
         Path root = real.places()
                 .data()
                 .resolve("selftest-" + ProcessHandle.current().pid());
         try {
             try {
-                Trees.delete(root);
+                FileTrees.delete(root);
                 return new SelfTest(contexts(real, root), root).steps();
             } finally {
-                Trees.delete(root);
+                FileTrees.delete(root);
             }
         } catch (IOException e) {
             return Optional.of(e.toString());
         }
     }
 
-    private static Contexts contexts(Contexts real, Path root) throws IOException {
+    private static ContextFactory contexts(ContextFactory real, Path root) throws IOException {
         Recipe recipe;
         try (InputStream in = SelfTest.class.getResourceAsStream("selftest.yaml")) {
             if (in == null) {
@@ -76,12 +77,12 @@ public final class SelfTest {
             }
             recipe = RecipeLoader.load(new String(in.readAllBytes(), StandardCharsets.UTF_8), "selftest.yaml");
         }
-        return new Contexts(
+        return new ContextFactory(
                 real.node(),
                 recipe,
                 Map.of("root", root.resolve("root").toString()),
                 real.user(),
-                new Places(root.resolve("data")),
+                new DataLayout(root.resolve("data")),
                 (sha256, offset, limit, sink) -> send(root.resolve("root/plain.tar.gz"), offset, sink),
                 real.outputBytes(),
                 real.diskFloorBytes(),
@@ -104,7 +105,8 @@ public final class SelfTest {
             @Override
             public void progress(StepProgress progress) {}
         };
-        try (Jobs jobs = new Jobs(contexts, new Terms(contexts.places().data()), 1, listener)) {
+        try (JobManager jobs =
+                new JobManager(contexts, new TermStore(contexts.places().data()), 1, listener)) {
             jobs.run(order("backup").build());
             Optional<String> failure = failure();
             if (failure.isPresent()) {

@@ -1,7 +1,7 @@
 package dev.rota.agent.job;
 
-import dev.rota.agent.action.Places;
-import dev.rota.agent.file.Durable;
+import dev.rota.agent.action.api.DataLayout;
+import dev.rota.agent.file.DurableFiles;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Collection;
@@ -10,8 +10,8 @@ import java.util.SortedSet;
 import java.util.TreeSet;
 
 /**
- * Modules whose files were changed while the code of before may still run. A name is on the disk before its file is touched, and stays
- * until it is proven that what runs is what the file holds: whatever is killed in between, the node says so. May be used by any thread.
+ * Tracks modules whose files may be newer than the running code. A name is persisted before its file changes and
+ * removed once the running code is verified, so the record survives crashes. Thread-safe.
  */
 public final class StaleModules {
     private final Path file;
@@ -20,9 +20,9 @@ public final class StaleModules {
     private long changes;
 
     /** Reads what an earlier agent process has left. */
-    StaleModules(Places places) throws IOException {
+    StaleModules(DataLayout places) throws IOException {
         this.file = places.staleModules();
-        Durable.readText(file).ifPresent(text -> text.lines().forEach(names::add));
+        DurableFiles.readText(file).ifPresent(text -> text.lines().forEach(names::add));
     }
 
     /** Their names, in order. */
@@ -64,6 +64,6 @@ public final class StaleModules {
     }
 
     private void save() throws IOException {
-        Durable.write(file, names.isEmpty() ? "" : String.join("\n", names) + "\n");
+        DurableFiles.write(file, names.isEmpty() ? "" : String.join("\n", names) + "\n");
     }
 }

@@ -1,4 +1,4 @@
-/** Job directories: what survives a crash of the agent, and the workers that carry steps out exactly once. */
+/** Validates and runs steps, each at most once, and reports their results. */
 @NullMarked
 package dev.rota.agent.job;
 

@@ -4,10 +4,9 @@ import java.time.Duration;
 import java.util.random.RandomGenerator;
 
 /**
- * How long to wait before the next try: from 50 ms, doubled each time, to 1 s, so that a rollout goes on soon after a new leader was
- * elected, and from the 15th on to 5 s; or what the coordinator asked for where that is longer; up to a minute with a coordinator that
- * takes connections and does not get round to answering. Jittered, so that a fleet does not come back in step. A coordinator that was
- * away sees about as many tries a second as it has agents, divided by the spread.
+ * Computes jittered reconnect delays. They double from 50 ms to 1 s so that rollouts resume quickly after an election,
+ * and grow to 5 s from the 15th attempt, or to the coordinator's requested spread if longer. An overloaded coordinator
+ * gets up to a minute. After an outage, the connection rate is about the number of agents divided by the spread.
  */
 public final class Backoff {
     private static final Duration FIRST = Duration.ofMillis(50);

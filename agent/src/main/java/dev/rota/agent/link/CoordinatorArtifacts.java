@@ -1,7 +1,7 @@
 package dev.rota.agent.link;
 
-import dev.rota.agent.action.ActionFailure;
-import dev.rota.agent.action.ArtifactSource;
+import dev.rota.agent.action.api.ActionFailure;
+import dev.rota.agent.action.api.ArtifactSource;
 import dev.rota.contract.StepCode;
 import dev.rota.wire.agent.v1.AgentLinkGrpc;
 import dev.rota.wire.agent.v1.ArtifactChunk;
@@ -15,7 +15,7 @@ import java.time.Duration;
 import java.util.Iterator;
 import java.util.Optional;
 
-/** Streams artifacts from the coordinator the agent is connected to, at the pace of the disk. */
+/** Streams artifacts from the connected coordinator, with flow control. */
 final class CoordinatorArtifacts implements ArtifactSource {
     private volatile Optional<Channel> channel = Optional.empty();
 

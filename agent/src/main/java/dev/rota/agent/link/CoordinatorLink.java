@@ -1,11 +1,11 @@
 package dev.rota.agent.link;
 
 import com.google.protobuf.Timestamp;
-import dev.rota.agent.action.ArtifactSource;
-import dev.rota.agent.job.Contexts;
+import dev.rota.agent.action.api.ArtifactSource;
+import dev.rota.agent.job.ContextFactory;
 import dev.rota.agent.job.JobListener;
-import dev.rota.agent.job.Jobs;
-import dev.rota.agent.job.Terms;
+import dev.rota.agent.job.JobManager;
+import dev.rota.agent.job.store.TermStore;
 import dev.rota.wire.agent.v1.AgentMessage;
 import dev.rota.wire.agent.v1.CoordinatorMessage;
 import dev.rota.wire.agent.v1.Heartbeat;
@@ -36,8 +36,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Keeps the agent connected to whichever coordinator leads, hands its orders to {@link Jobs}, and sends what is to be told. Everything
- * happens on one thread, so that messages never interleave; steps and looks at the product run elsewhere.
+ * Maintains the connection to the leader, passes step requests to {@code JobManager} and sends reports. One thread
+ * handles all messages; steps and observations run on other threads.
  */
 public final class CoordinatorLink implements JobListener, AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(CoordinatorLink.class);
@@ -47,21 +47,21 @@ public final class CoordinatorLink implements JobListener, AutoCloseable {
 
     private static final int MAX_QUEUED_PROGRESS = 64;
 
-    private final Identity identity;
+    private final AgentIdentity identity;
     private final ChannelFactory channels;
-    private final Terms terms;
+    private final TermStore terms;
     private final ScheduledExecutorService thread;
-    private final Route route;
-    private final Patience patience = new Patience(System::nanoTime);
-    private final Refusals refusals;
+    private final CoordinatorSelector route;
+    private final SilenceTimeout patience = new SilenceTimeout(System::nanoTime);
+    private final RejectionLog refusals;
     private final CoordinatorArtifacts artifacts = new CoordinatorArtifacts();
     private final AtomicInteger queuedProgress = new AtomicInteger();
     private final List<ScheduledFuture<?>> timers = new ArrayList<>();
 
-    private @Nullable Jobs jobs;
-    private @Nullable Observations observations;
+    private @Nullable JobManager jobs;
+    private @Nullable ObservationQueue observations;
     private Executor lists = Runnable::run;
-    private @Nullable Session session;
+    private @Nullable LinkSession session;
     private boolean welcomed;
     private boolean closed;
     private Clock clock = Clock.systemUTC();
@@ -76,18 +76,18 @@ public final class CoordinatorLink implements JobListener, AutoCloseable {
      * @param thread a single thread that belongs to this link
      */
     public CoordinatorLink(
-            Identity identity,
+            AgentIdentity identity,
             List<String> coordinators,
             ChannelFactory channels,
-            Terms terms,
+            TermStore terms,
             ScheduledExecutorService thread,
             RandomGenerator random) {
         this.identity = identity;
         this.channels = channels;
         this.terms = terms;
         this.thread = thread;
-        this.route = new Route(coordinators, new Backoff(random));
-        this.refusals = new Refusals(identity.node(), coordinators.size(), System::nanoTime);
+        this.route = new CoordinatorSelector(coordinators, new Backoff(random));
+        this.refusals = new RejectionLog(identity.node(), coordinators.size(), System::nanoTime);
     }
 
     /** Artifacts from the coordinator this link is connected to. */
@@ -96,11 +96,11 @@ public final class CoordinatorLink implements JobListener, AutoCloseable {
     }
 
     /** Begins to connect; returns at once. */
-    public void start(Jobs steps, Contexts contexts, ExecutorService pool, Clock time) {
+    public void start(JobManager steps, ContextFactory contexts, ExecutorService pool, Clock time) {
         onThread(() -> {
             clock = time;
             jobs = steps;
-            observations = new Observations(contexts, steps.stale(), pool, this::onThread, this::send, time);
+            observations = new ObservationQueue(contexts, steps.stale(), pool, this::onThread, this::send, time);
             lists = pool;
             connect();
         });
@@ -123,7 +123,7 @@ public final class CoordinatorLink implements JobListener, AutoCloseable {
         }
         onThread(() -> {
             queuedProgress.decrementAndGet();
-            Session current = session;
+            LinkSession current = session;
             if (welcomed && current != null) {
                 current.sendIfReady(
                         AgentMessage.newBuilder().setProgress(progress).build());
@@ -154,7 +154,7 @@ public final class CoordinatorLink implements JobListener, AutoCloseable {
         connectedNanos = System.nanoTime();
         try {
             ManagedChannel channel = channels.open(coordinator, this::onThread);
-            Session fresh = new Session(channel, new Events(coordinator));
+            LinkSession fresh = new LinkSession(channel, new Events(coordinator));
             session = fresh;
             fresh.open();
             fresh.send(hello());
@@ -167,7 +167,7 @@ public final class CoordinatorLink implements JobListener, AutoCloseable {
         }
     }
 
-    private void giveUp(Session silent, String why) {
+    private void giveUp(LinkSession silent, String why) {
         patience.gaveUp();
         route.overloaded();
         silent.end(why);
@@ -206,7 +206,7 @@ public final class CoordinatorLink implements JobListener, AutoCloseable {
         }
     }
 
-    private final class Events implements Session.Events {
+    private final class Events implements LinkSession.Events {
         private final String coordinator;
 
         Events(String coordinator) {
@@ -214,7 +214,7 @@ public final class CoordinatorLink implements JobListener, AutoCloseable {
         }
 
         @Override
-        public void message(Session from, CoordinatorMessage message) {
+        public void message(LinkSession from, CoordinatorMessage message) {
             patience.heard();
             try {
                 CoordinatorLink.this.message(from, coordinator, message);
@@ -225,7 +225,7 @@ public final class CoordinatorLink implements JobListener, AutoCloseable {
         }
 
         @Override
-        public void ended(Session from, Status.Code code, String why, Optional<String> leader) {
+        public void ended(LinkSession from, Status.Code code, String why, Optional<String> leader) {
             if (refusals.ended(coordinator, code, why, leader)) {
                 LOG.debug("not connected to {}: {}", coordinator, why);
             } else if (welcomed) {
@@ -239,9 +239,9 @@ public final class CoordinatorLink implements JobListener, AutoCloseable {
         }
     }
 
-    private void message(Session from, String coordinator, CoordinatorMessage message) throws IOException {
-        Jobs steps = jobs;
-        Observations looks = observations;
+    private void message(LinkSession from, String coordinator, CoordinatorMessage message) throws IOException {
+        JobManager steps = jobs;
+        ObservationQueue looks = observations;
         if (steps == null || looks == null) {
             return;
         }
@@ -251,10 +251,11 @@ public final class CoordinatorLink implements JobListener, AutoCloseable {
             case PREFETCH -> steps.prefetch(message.getPrefetch());
             case RESULT_ACK -> steps.acknowledge(message.getResultAck().getId());
             case OBSERVE -> {
-                looks.use(steps.subjects().of(identity.recipe(), message.getObserve().getRecipeDigest()));
+                looks.use(steps.subjects()
+                        .of(identity.recipe(), message.getObserve().getRecipeDigest()));
                 looks.request(
                         message.getObserve().getRequestId(),
-                        new Observations.Questions(
+                        new ObservationQueue.Questions(
                                 message.getObserve().getReplicas(),
                                 message.getObserve().getMaster(),
                                 message.getObserve().getSurvey()));
@@ -281,7 +282,8 @@ public final class CoordinatorLink implements JobListener, AutoCloseable {
         }
     }
 
-    private void welcome(Session from, String coordinator, Welcome welcome, Jobs steps, Observations looks)
+    private void welcome(
+            LinkSession from, String coordinator, Welcome welcome, JobManager steps, ObservationQueue looks)
             throws IOException {
         if (!terms.admit(welcome.getTerm())) {
             from.end("its term " + welcome.getTerm() + " is over, this agent has seen " + terms.highest());
@@ -300,12 +302,12 @@ public final class CoordinatorLink implements JobListener, AutoCloseable {
         long observeMs = Math.max(500, Integer.toUnsignedLong(welcome.getObserveMs()));
         every(heartbeatMs, () -> heartbeat(from));
         every(
-                Math.min(heartbeatMs, Patience.LOOK_EVERY.toMillis()),
+                Math.min(heartbeatMs, SilenceTimeout.LOOK_EVERY.toMillis()),
                 () -> patience.lost().ifPresent(why -> giveUp(from, why)));
-        every(observeMs, () -> looks.request(0, Observations.Questions.NONE));
+        every(observeMs, () -> looks.request(0, ObservationQueue.Questions.NONE));
         every(RESEND_EVERY.toMillis(), () -> resend(steps));
         resend(steps);
-        looks.request(0, Observations.Questions.NONE);
+        looks.request(0, ObservationQueue.Questions.NONE);
     }
 
     private interface Listing {
@@ -327,7 +329,7 @@ public final class CoordinatorLink implements JobListener, AutoCloseable {
         });
     }
 
-    private void heartbeat(Session to) {
+    private void heartbeat(LinkSession to) {
         patience.asked();
         sequence++;
         heartbeatNanos = System.nanoTime();
@@ -342,7 +344,7 @@ public final class CoordinatorLink implements JobListener, AutoCloseable {
                 .build());
     }
 
-    private void resend(Jobs steps) {
+    private void resend(JobManager steps) {
         for (StepResult result : steps.unacknowledged()) {
             send(AgentMessage.newBuilder().setResult(result).build());
         }
@@ -355,7 +357,7 @@ public final class CoordinatorLink implements JobListener, AutoCloseable {
     }
 
     private void send(AgentMessage message) {
-        Session current = session;
+        LinkSession current = session;
         if (current != null) {
             current.send(message);
         }
@@ -377,7 +379,7 @@ public final class CoordinatorLink implements JobListener, AutoCloseable {
     public void close() {
         onThread(() -> {
             closed = true;
-            Session current = session;
+            LinkSession current = session;
             if (current != null) {
                 current.end("the agent is stopping");
             }

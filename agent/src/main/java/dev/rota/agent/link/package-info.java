@@ -1,4 +1,4 @@
-/** The connection to the coordinator; the only user of gRPC. */
+/** The connection to the coordinator; the only package that uses gRPC. */
 @NullMarked
 package dev.rota.agent.link;
 

@@ -3,7 +3,7 @@ package dev.rota.agent.step;
 import java.time.Instant;
 import java.util.Map;
 
-/** What can happen to a step. */
+/** An input to the step state machine. */
 public sealed interface JobEvent {
     /**
      * The action's {@code unless} holds.

@@ -4,7 +4,7 @@ import java.time.Duration;
 import java.time.Instant;
 
 /**
- * Where a step stands. Each state offers only the moves that are legal from it; {@link JobMachine} picks the move for an event.
+ * The state of a step. Each state offers only its legal transitions; {@link JobMachine} selects one for each event.
  *
  * <pre>
  *  Asking(i) --already done--------------------------> Asking(i+1) | Finished
@@ -15,7 +15,7 @@ import java.time.Instant;
  */
 public sealed interface JobState {
     /** What has been found and spent so far. */
-    Ledger ledger();
+    StepMeasurements ledger();
 
     /** Calls the function for this kind of state. */
     <R> R match(Cases<R> cases);
@@ -37,7 +37,7 @@ public sealed interface JobState {
      * @param index of the action, from 0
      * @param round how often the action's work was lost before
      */
-    record Asking(int index, int round, Ledger ledger) implements JobState {
+    record Asking(int index, int round, StepMeasurements ledger) implements JobState {
         @Override
         public <R> R match(Cases<R> cases) {
             return cases.asking(this);
@@ -54,7 +54,7 @@ public sealed interface JobState {
      * @param since when its intent was recorded; the action's deadline counts from here
      * @param bootId the boot it was started in: a process of another boot is gone for certain
      */
-    record Working(int index, int round, Instant since, String bootId, Ledger ledger) implements JobState {
+    record Working(int index, int round, Instant since, String bootId, StepMeasurements ledger) implements JobState {
         @Override
         public <R> R match(Cases<R> cases) {
             return cases.working(this);
@@ -75,19 +75,19 @@ public sealed interface JobState {
      * @param since when the action began
      * @param ended when its work ended; waiting counts from here
      */
-    record Proving(int index, int round, Instant since, Instant ended, Ledger ledger) implements JobState {
+    record Proving(int index, int round, Instant since, Instant ended, StepMeasurements ledger) implements JobState {
         @Override
         public <R> R match(Cases<R> cases) {
             return cases.proving(this);
         }
 
-        Ledger proven(Instant at) {
+        StepMeasurements proven(Instant at) {
             return ledger.withWait(Duration.between(ended, at).toMillis());
         }
     }
 
     /** The step has ended; nothing follows. */
-    record Finished(Verdict verdict, Ledger ledger) implements JobState {
+    record Finished(Verdict verdict, StepMeasurements ledger) implements JobState {
         @Override
         public <R> R match(Cases<R> cases) {
             return cases.finished(this);

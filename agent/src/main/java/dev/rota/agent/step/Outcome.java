@@ -1,6 +1,6 @@
 package dev.rota.agent.step;
 
-/** How a step ended. */
+/** The final status of a step. */
 public enum Outcome {
     /** All actions are done and proven. */
     DONE,

@@ -3,7 +3,7 @@ package dev.rota.agent.step;
 import dev.rota.contract.StepCode;
 
 /**
- * How a step ended and why.
+ * A step's outcome with its cause and output.
  *
  * @param message one sentence for an operator, at most {@value #MAX_MESSAGE} characters; empty when done
  * @param failedAction title of the action that failed; empty when done

@@ -1,4 +1,4 @@
-/** The state machine of one step, pure: what may follow what, and what has been found so far; no clock, no files, no threads. */
+/** The pure state machine of one step: no clock, files or threads. */
 @NullMarked
 package dev.rota.agent.step;
 

@@ -1,6 +1,16 @@
 package dev.rota.agent.action;
 
 import dev.rota.agent.TestRecipes;
+import dev.rota.agent.action.api.ActionFailure;
+import dev.rota.agent.action.api.ActionResult;
+import dev.rota.agent.action.api.ActionTask;
+import dev.rota.agent.action.api.ArtifactRef;
+import dev.rota.agent.action.api.ArtifactSource;
+import dev.rota.agent.action.api.DataLayout;
+import dev.rota.agent.action.api.Deadline;
+import dev.rota.agent.action.api.StepContext;
+import dev.rota.agent.action.api.TemplateExpander;
+import dev.rota.agent.action.observe.ConditionEvaluator;
 import dev.rota.agent.exec.RunAs;
 import dev.rota.contract.Condition;
 import dev.rota.contract.Work;
@@ -14,23 +24,23 @@ import java.util.Map;
 import java.util.Optional;
 
 /** Carries single actions out in a directory of the test. */
-final class Bench {
+public final class Bench {
     final Path root;
-    final Context context;
-    private final Actions actions = new Actions();
+    public final StepContext context;
+    private final ActionDispatcher actions = new ActionDispatcher();
     private int next;
 
-    Bench(Path root) {
+    public Bench(Path root) {
         this(root, Optional.empty(), nowhere(), 0);
     }
 
-    Bench(Path root, Optional<ArtifactRef> artifact, ArtifactSource source, long diskFloorBytes) {
+    public Bench(Path root, Optional<ArtifactRef> artifact, ArtifactSource source, long diskFloorBytes) {
         this.root = root;
-        this.context = new Context(
+        this.context = new StepContext(
                 TestRecipes.withPhases("  stop: {do: [{run: [\"true\"]}]}\n"),
-                new Expansion(Map.of("root", root.toString(), "node.name", "n1", "node.member", "m-n1")),
+                new TemplateExpander(Map.of("root", root.toString(), "node.name", "n1", "node.member", "m-n1")),
                 RunAs.self(),
-                new Places(root.resolve("data")),
+                new DataLayout(root.resolve("data")),
                 artifact,
                 source,
                 65_536,
@@ -38,44 +48,44 @@ final class Bench {
                 Clock.systemUTC());
     }
 
-    static ArtifactSource nowhere() {
+    public static ArtifactSource nowhere() {
         return (sha256, offset, limit, sink) -> {
             throw new ArtifactSource.UnavailableException("there is none");
         };
     }
 
-    Deadline deadline() {
+    public Deadline deadline() {
         return Deadline.in(Duration.ofSeconds(30), Clock.systemUTC());
     }
 
-    Task task(Duration within) {
-        return new Task(context, root.resolve("a" + next++), Deadline.in(within, Clock.systemUTC()), text -> {});
+    ActionTask task(Duration within) {
+        return new ActionTask(context, root.resolve("a" + next++), Deadline.in(within, Clock.systemUTC()), text -> {});
     }
 
-    Done perform(Work work) throws ActionFailure, IOException, InterruptedException {
+    public ActionResult perform(Work work) throws ActionFailure, IOException, InterruptedException {
         return perform(work, Duration.ofSeconds(30));
     }
 
-    Done perform(Work work, Duration within) throws ActionFailure, IOException, InterruptedException {
+    ActionResult perform(Work work, Duration within) throws ActionFailure, IOException, InterruptedException {
         return actions.perform(context.values().work(work), task(within));
     }
 
-    Conditions.Answer ask(Condition condition) throws InterruptedException {
-        return new Conditions(context).ask(context.values().condition(condition), deadline());
+    public ConditionEvaluator.Answer ask(Condition condition) throws InterruptedException {
+        return new ConditionEvaluator(context).evaluate(context.values().condition(condition), deadline());
     }
 
-    Path file(String name, String content) throws IOException {
+    public Path file(String name, String content) throws IOException {
         Path path = root.resolve(name);
         Files.createDirectories(path.resolveSibling(""));
         return Files.writeString(path, content);
     }
 
-    static Work.Run run(String... command) {
+    public static Work.Run run(String... command) {
         return new Work.Run(
                 List.of(command), Map.of(), Optional.empty(), Optional.empty(), List.of(0), List.of(), List.of());
     }
 
-    static Work.Http get(String url) {
+    public static Work.Http get(String url) {
         return http("GET", url);
     }
 

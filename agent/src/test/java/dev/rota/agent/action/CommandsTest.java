@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import dev.rota.agent.TestRecipes;
+import dev.rota.agent.action.api.ActionFailure;
 import dev.rota.agent.exec.PidFile;
 import dev.rota.agent.exec.ProcessTable;
 import dev.rota.contract.Condition;
@@ -43,11 +44,16 @@ class CommandsTest {
     void judgesExitCodeAndOutput() throws ActionFailure, IOException, InterruptedException {
         bench.perform(judged(List.of(0, 3), List.of("^fin"), List.of("error"), "echo begun; echo fine; exit 3"));
         bench.perform(judged(List.of(), List.of(), List.of(), "exit 42"));
-        assertFails(judged(List.of(0, 3), List.of(), List.of(), "exit 4"), StepCode.EXIT_STATUS, "exit code 4, not 0 or 3");
         assertFails(
-                judged(List.of(0), List.of("^ine"), List.of(), "echo fine"), StepCode.UNEXPECTED_OUTPUT, "lacks '^ine'");
+                judged(List.of(0, 3), List.of(), List.of(), "exit 4"), StepCode.EXIT_STATUS, "exit code 4, not 0 or 3");
         assertFails(
-                judged(List.of(0), List.of(), List.of("Err.r"), "echo Error"), StepCode.UNEXPECTED_OUTPUT, "has 'Err.r'");
+                judged(List.of(0), List.of("^ine"), List.of(), "echo fine"),
+                StepCode.UNEXPECTED_OUTPUT,
+                "lacks '^ine'");
+        assertFails(
+                judged(List.of(0), List.of(), List.of("Err.r"), "echo Error"),
+                StepCode.UNEXPECTED_OUTPUT,
+                "has 'Err.r'");
     }
 
     @Test

@@ -3,6 +3,10 @@ package dev.rota.agent.action;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.rota.agent.action.api.ActionFailure;
+import dev.rota.agent.action.api.ArtifactRef;
+import dev.rota.agent.action.api.ArtifactSource;
+import dev.rota.agent.action.api.DataLayout;
 import dev.rota.agent.file.Digests;
 import dev.rota.contract.StepCode;
 import dev.rota.contract.Work;
@@ -50,11 +54,11 @@ class FetchTest {
     }
 
     private Path file(ArtifactRef ref) {
-        return new Places(dir.resolve("data")).artifact(ref);
+        return new DataLayout(dir.resolve("data")).artifact(ref);
     }
 
     private Path part(ArtifactRef ref) {
-        return new Places(dir.resolve("data")).artifactPart(ref);
+        return new DataLayout(dir.resolve("data")).artifactPart(ref);
     }
 
     @Test

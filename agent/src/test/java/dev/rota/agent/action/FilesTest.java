@@ -3,6 +3,7 @@ package dev.rota.agent.action;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.rota.agent.action.api.ActionFailure;
 import dev.rota.contract.StepCode;
 import dev.rota.contract.Work;
 import java.io.IOException;

@@ -5,6 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.sun.net.httpserver.HttpServer;
+import dev.rota.agent.action.api.ActionFailure;
+import dev.rota.agent.action.api.ActionResult;
+import dev.rota.agent.action.observe.ConditionEvaluator;
 import dev.rota.contract.Condition;
 import dev.rota.contract.StepCode;
 import dev.rota.contract.Work;
@@ -85,7 +88,7 @@ class HttpTest {
 
     @Test
     void sendsMethodBodyAndHeaders() throws ActionFailure, IOException, InterruptedException {
-        Done done = bench.perform(new Work.Http(
+        ActionResult done = bench.perform(new Work.Http(
                 "POST",
                 url("/drain"),
                 Optional.of("node=${node.name}"),
@@ -135,7 +138,7 @@ class HttpTest {
         assertThat(bench.ask(new Condition.HttpAnswers(Bench.get(url("/")))).holds())
                 .isTrue();
         assertThat(bench.ask(new Condition.HttpAnswers(Bench.get(url("/status/500")))))
-                .isEqualTo(new Conditions.Answer(
+                .isEqualTo(new ConditionEvaluator.Answer(
                         false, "GET " + url("/status/500") + " was answered with status 500: it is well"));
         assertThat(bench.ask(new Condition.HttpAnswers(Bench.get("http://127.0.0.1:" + freePort() + "/")))
                         .holds())

@@ -3,6 +3,8 @@ package dev.rota.agent.action;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.rota.agent.action.api.ActionFailure;
+import dev.rota.agent.action.api.ActionResult;
 import dev.rota.contract.ProxyState;
 import dev.rota.contract.Work;
 import java.io.BufferedReader;
@@ -60,7 +62,8 @@ class ProxyTest {
         thread.start();
     }
 
-    private Done tell(ProxyState state, Duration within) throws ActionFailure, IOException, InterruptedException {
+    private ActionResult tell(ProxyState state, Duration within)
+            throws ActionFailure, IOException, InterruptedException {
         Work work = new Work.Haproxy(
                 "127.0.0.1:" + socket.getLocalPort(), "web", Optional.of("n1"), Optional.empty(), state);
         return new Bench(root).perform(work, within);

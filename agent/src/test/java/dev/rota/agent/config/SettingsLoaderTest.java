@@ -79,8 +79,12 @@ class SettingsLoaderTest {
     @Test
     void offersEarlierRevisionsOnlyIfTheyAcceptTheParameters() throws IOException {
         assertThat(earlierRecipes("balancer: http://lb")).containsOnly("ejabberd", "system");
-        assertThat(earlierRecipes("root: /opt/e")).as("a required parameter is missing").containsOnly("system");
-        assertThat(earlierRecipes("balancer: http://lb\n  layout: package")).as("a newer parameter is set").containsOnly("system");
+        assertThat(earlierRecipes("root: /opt/e"))
+                .as("a required parameter is missing")
+                .containsOnly("system");
+        assertThat(earlierRecipes("balancer: http://lb\n  layout: package"))
+                .as("a newer parameter is set")
+                .containsOnly("system");
     }
 
     private List<String> earlierRecipes(String parameters) throws IOException {

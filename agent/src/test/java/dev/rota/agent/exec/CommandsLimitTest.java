@@ -17,7 +17,7 @@ class CommandsLimitTest {
 
     @Test
     void boundsOutput() throws IOException, InterruptedException {
-        Commands.Result result = Commands.run(
+        CommandRunner.Result result = CommandRunner.run(
                 shell("head -c 3000000 /dev/zero | tr '\\0' x; echo end", Optional.empty()), Duration.ofSeconds(30));
         assertThat(result.exit()).isZero();
         assertThat(result.output()).hasSize(256 * 1024);
@@ -25,17 +25,17 @@ class CommandsLimitTest {
 
     @Test
     void endsWhatNeverStopsWriting() throws IOException, InterruptedException {
-        Commands.Result result = Commands.run(shell("yes", Optional.empty()), Duration.ofMillis(200));
+        CommandRunner.Result result = CommandRunner.run(shell("yes", Optional.empty()), Duration.ofMillis(200));
         assertThat(result.timedOut()).isTrue();
         assertThat(result.output()).startsWith("y\ny\n");
     }
 
     @Test
     void givesStandardInput() throws IOException, InterruptedException {
-        assertThat(Commands.run(shell("cat", Optional.of("given")), Duration.ofSeconds(10))
+        assertThat(CommandRunner.run(shell("cat", Optional.of("given")), Duration.ofSeconds(10))
                         .output())
                 .isEqualTo("given");
-        assertThat(Commands.run(shell("exit 0", Optional.of("x".repeat(200_000))), Duration.ofSeconds(10))
+        assertThat(CommandRunner.run(shell("exit 0", Optional.of("x".repeat(200_000))), Duration.ofSeconds(10))
                         .exit())
                 .isZero();
     }
@@ -44,7 +44,7 @@ class CommandsLimitTest {
     void saysWhatCannotBeStarted() {
         CommandLine nowhere = new CommandLine(
                 List.of("true"), Map.of(), Optional.of("/no/such/directory"), Optional.empty(), RunAs.self());
-        assertThatThrownBy(() -> Commands.run(nowhere, Duration.ofSeconds(1)))
+        assertThatThrownBy(() -> CommandRunner.run(nowhere, Duration.ofSeconds(1)))
                 .isInstanceOf(IOException.class)
                 .hasMessageContaining("/no/such/directory");
     }

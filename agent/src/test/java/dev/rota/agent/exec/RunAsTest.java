@@ -39,8 +39,8 @@ class RunAsTest {
     void rootRunsCommandsAsTheUser() throws IOException, InterruptedException {
         assumeTrue(RunAs.agentIsRoot(), "needs root");
         RunAs nobody = RunAs.user("nobody");
-        Commands.Result direct =
-                Commands.run(as(nobody, "sh", "-c", "id -un; echo $HOME $USER"), Duration.ofSeconds(10));
+        CommandRunner.Result direct =
+                CommandRunner.run(as(nobody, "sh", "-c", "id -un; echo $HOME $USER"), Duration.ofSeconds(10));
         assertThat(direct.output()).startsWith("nobody\n").contains("nobody\n").doesNotContain("root");
         JobCommand job = new JobCommand(dir.resolve("a0"));
         job.start(as(nobody, "sh", "-c", "id -un; id -G; umask"), 4096);

@@ -1,5 +1,6 @@
 package dev.rota.agent.job;
 
+import dev.rota.agent.job.store.JobDirectory;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -14,7 +15,7 @@ public final class AgentUnderTest {
         Path root = Path.of(args[0]);
         CountDownLatch ended = new CountDownLatch(1);
         try (Scene scene = new Scene(root, Files.readString(Path.of(args[1])))) {
-            Jobs jobs = scene.jobs();
+            JobManager jobs = scene.jobs();
             boolean known = new JobDirectory(scene.jobPath()).exists();
             jobs.resume();
             if (!known) {
@@ -29,7 +30,7 @@ public final class AgentUnderTest {
         }
     }
 
-    private static void watch(Jobs jobs, CountDownLatch ended) {
+    private static void watch(JobManager jobs, CountDownLatch ended) {
         org.awaitility.Awaitility.await()
                 .forever()
                 .until(() -> !jobs.unacknowledged().isEmpty());

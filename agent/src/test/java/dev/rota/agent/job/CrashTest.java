@@ -8,8 +8,10 @@ import dev.rota.agent.exec.JobCommand;
 import dev.rota.agent.exec.ProcessTable;
 import dev.rota.agent.exec.RunAs;
 import dev.rota.agent.exec.Signals;
+import dev.rota.agent.job.store.JobDirectory;
+import dev.rota.agent.job.store.StepFile;
 import dev.rota.agent.step.JobState;
-import dev.rota.agent.step.Ledger;
+import dev.rota.agent.step.StepMeasurements;
 import dev.rota.wire.agent.v1.StepOutcome;
 import dev.rota.wire.agent.v1.StepResult;
 import java.io.IOException;
@@ -62,7 +64,7 @@ class CrashTest {
 
     private static JobState working(int index, String boot) {
         Instant now = Instant.now();
-        return new JobState.Working(index, 0, now, boot, Ledger.begin(now));
+        return new JobState.Working(index, 0, now, boot, StepMeasurements.begin(now));
     }
 
     private static StepResult resumed(Scene scene) throws IOException {
@@ -171,7 +173,7 @@ class CrashTest {
     void betweenTwoActions() throws IOException {
         Scene s = scene(TWO_ACTIONS);
         JobDirectory directory = accepted(s);
-        directory.save(new JobState.Asking(1, 0, Ledger.begin(Instant.now())));
+        directory.save(new JobState.Asking(1, 0, StepMeasurements.begin(Instant.now())));
         assertDone(resumed(s));
         assertThat(s.lines("count")).containsExactly("second");
     }
@@ -184,7 +186,7 @@ class CrashTest {
                 """.formatted(COUNT));
         JobDirectory directory = accepted(s);
         Instant now = Instant.now();
-        directory.save(new JobState.Proving(0, 0, now, now, Ledger.begin(now)));
+        directory.save(new JobState.Proving(0, 0, now, now, StepMeasurements.begin(now)));
         Files.createFile(dir.resolve("proof"));
         assertDone(resumed(s));
         assertThat(s.lines("count")).isEmpty();
@@ -199,7 +201,7 @@ class CrashTest {
                 """);
         JobDirectory directory = accepted(s);
         Instant before = Instant.now().minusSeconds(30);
-        directory.save(new JobState.Proving(0, 0, before, before, Ledger.begin(before)));
+        directory.save(new JobState.Proving(0, 0, before, before, StepMeasurements.begin(before)));
         Files.createFile(dir.resolve("proof"));
         assertDone(resumed(s));
     }
@@ -264,7 +266,7 @@ class CrashTest {
         Scene s = scene("- run: [sleep, \"300\"]\n  within: 1s\n");
         JobDirectory directory = accepted(s);
         Instant before = Instant.now().minusSeconds(5);
-        directory.save(new JobState.Working(0, 0, before, ProcessTable.bootId(), Ledger.begin(before)));
+        directory.save(new JobState.Working(0, 0, before, ProcessTable.bootId(), StepMeasurements.begin(before)));
         JobCommand earlier = new JobCommand(directory.action(0, 0));
         earlier.start(command("echo begun; sleep 300"), 4096);
         await().until(() -> earlier.status() == JobCommand.Status.RUNNING);
@@ -282,7 +284,7 @@ class CrashTest {
                 .setId(Scene.ID)
                 .setOutcome(StepOutcome.STEP_OUTCOME_DONE)
                 .build());
-        Jobs jobs = s.jobs();
+        JobManager jobs = s.jobs();
         jobs.resume();
         assertThat(jobs.unacknowledged()).hasSize(1);
         assertThat(jobs.open()).containsExactly(Scene.ID);
@@ -301,7 +303,7 @@ class CrashTest {
                 .setOutcome(StepOutcome.STEP_OUTCOME_DONE)
                 .build());
         directory.ack();
-        Jobs jobs = s.jobs();
+        JobManager jobs = s.jobs();
         jobs.resume();
         assertThat(jobs.unacknowledged()).isEmpty();
         jobs.run(s.order());
@@ -313,7 +315,7 @@ class CrashTest {
     void theRecipeWasChangedMeanwhile() throws IOException {
         Scene before = scene(TWO_ACTIONS);
         JobDirectory directory = accepted(before);
-        directory.save(new JobState.Asking(1, 0, Ledger.begin(Instant.now())));
+        directory.save(new JobState.Asking(1, 0, StepMeasurements.begin(Instant.now())));
         Scene after = scene("- run: [%s]\n".formatted(COUNT));
         StepResult result = resumed(after);
         assertThat(result.getOutcome()).isEqualTo(StepOutcome.STEP_OUTCOME_FAILED);
@@ -353,7 +355,7 @@ class CrashTest {
                   until: [{file: "${root}/go"}]
                 """);
         Path plain = Files.writeString(dir.resolve("plain"), "data");
-        Jobs first = s.jobs();
+        JobManager first = s.jobs();
         first.run(s.order());
         await().until(() -> Files.notExists(plain));
         first.close();

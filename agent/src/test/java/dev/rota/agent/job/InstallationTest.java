@@ -3,9 +3,9 @@ package dev.rota.agent.job;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import dev.rota.agent.action.ArtifactSource;
-import dev.rota.agent.action.Places;
-import dev.rota.agent.action.Survey;
+import dev.rota.agent.action.api.ArtifactSource;
+import dev.rota.agent.action.api.DataLayout;
+import dev.rota.agent.action.observe.Survey;
 import dev.rota.agent.exec.RunAs;
 import dev.rota.contract.Recipe;
 import dev.rota.contract.RecipeLoader;
@@ -56,12 +56,12 @@ class InstallationTest {
         this.root = root;
     }
 
-    private Contexts agent(Map<String, String> configured) throws IOException {
+    private ContextFactory agent(Map<String, String> configured) throws IOException {
         ArtifactSource none = (sha256, offset, limit, sink) -> {
             throw new ArtifactSource.UnavailableException("there is none");
         };
-        Contexts contexts = new Contexts(
-                "n1", RECIPE, configured, RunAs.self(), new Places(root), none, 65_536, 0, Clock.systemUTC());
+        ContextFactory contexts = new ContextFactory(
+                "n1", RECIPE, configured, RunAs.self(), new DataLayout(root), none, 65_536, 0, Clock.systemUTC());
         contexts.writeFiles();
         contexts.parameters().load(root);
         return contexts;
@@ -79,7 +79,7 @@ class InstallationTest {
     @Test
     void aDiscoveredValueReplacesTheDefaultButNotTheConfiguration() throws IOException, InterruptedException {
         Files.writeString(root.resolve("found"), "layout=deb\nroot=/elsewhere\nunknown=1\n");
-        Contexts agent = agent(Map.of("root", root.toString()));
+        ContextFactory agent = agent(Map.of("root", root.toString()));
 
         assertThat(agent.discover(false)).isEmpty();
 
@@ -93,7 +93,7 @@ class InstallationTest {
         assertThat(agent(Map.of("root", root.toString())).discover(false)).isEmpty();
         Files.delete(root.resolve("found"));
 
-        Contexts restarted = agent(Map.of("root", root.toString()));
+        ContextFactory restarted = agent(Map.of("root", root.toString()));
 
         assertThat(restarted.discover(true)).get().asString().contains("exit code 1");
         assertThat(restarted.parameters().values()).containsEntry("home", "/srv/Müller = a\\b");
@@ -101,7 +101,7 @@ class InstallationTest {
 
     @Test
     void aSurveyHasFactsAndWarningsOrAnError() throws IOException, InterruptedException {
-        Contexts agent = agent(Map.of("root", root.toString()));
+        ContextFactory agent = agent(Map.of("root", root.toString()));
         assertThat(Survey.of(agent.observation()).error()).contains("exit code 1");
         Files.writeString(root.resolve("facts"), "storage=sqlite\nwarning=one\nwarning=two\n");
 

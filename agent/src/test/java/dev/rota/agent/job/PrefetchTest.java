@@ -3,7 +3,7 @@ package dev.rota.agent.job;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import dev.rota.agent.action.ArtifactSource;
+import dev.rota.agent.action.api.ArtifactSource;
 import dev.rota.agent.file.Digests;
 import dev.rota.wire.agent.v1.Artifact;
 import dev.rota.wire.agent.v1.Prefetch;
@@ -29,7 +29,7 @@ class PrefetchTest {
     private final CountDownLatch release = new CountDownLatch(1);
     private Artifact artifact = Artifact.getDefaultInstance();
     private Scene scene;
-    private Jobs jobs;
+    private JobManager jobs;
 
     @BeforeEach
     void start() throws IOException {

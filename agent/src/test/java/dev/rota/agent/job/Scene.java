@@ -1,9 +1,10 @@
 package dev.rota.agent.job;
 
 import dev.rota.agent.TestRecipes;
-import dev.rota.agent.action.ArtifactSource;
-import dev.rota.agent.action.Places;
+import dev.rota.agent.action.api.ArtifactSource;
+import dev.rota.agent.action.api.DataLayout;
 import dev.rota.agent.exec.RunAs;
+import dev.rota.agent.job.store.TermStore;
 import dev.rota.contract.Recipe;
 import dev.rota.wire.agent.v1.RunStep;
 import dev.rota.wire.agent.v1.StepId;
@@ -35,7 +36,7 @@ final class Scene implements JobListener, AutoCloseable {
     ArtifactSource source = (sha256, offset, limit, sink) -> {
         throw new ArtifactSource.UnavailableException("there is none");
     };
-    private Optional<Jobs> jobs = Optional.empty();
+    private Optional<JobManager> jobs = Optional.empty();
 
     /** A recipe that is there already, with these values for its parameters. */
     Scene(Path root, Recipe recipe, Map<String, String> parameters) {
@@ -104,11 +105,19 @@ final class Scene implements JobListener, AutoCloseable {
     }
 
     /** Starts an agent process, so to speak. */
-    Jobs jobs() throws IOException {
+    JobManager jobs() throws IOException {
         Path data = Files.createDirectories(root.resolve("data"));
-        Contexts contexts = new Contexts(
-                "n1", recipe, parameters, RunAs.self(), new Places(data), source, 1024 * 1024, 0, Clock.systemUTC());
-        Jobs opened = new Jobs(contexts, new Terms(data), 10, this);
+        ContextFactory contexts = new ContextFactory(
+                "n1",
+                recipe,
+                parameters,
+                RunAs.self(),
+                new DataLayout(data),
+                source,
+                1024 * 1024,
+                0,
+                Clock.systemUTC());
+        JobManager opened = new JobManager(contexts, new TermStore(data), 10, this);
         jobs = Optional.of(opened);
         return opened;
     }
@@ -130,6 +139,6 @@ final class Scene implements JobListener, AutoCloseable {
 
     @Override
     public void close() {
-        jobs.ifPresent(Jobs::close);
+        jobs.ifPresent(JobManager::close);
     }
 }

@@ -2,7 +2,7 @@ package dev.rota.agent.job;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.rota.agent.action.Places;
+import dev.rota.agent.action.api.DataLayout;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -14,7 +14,7 @@ class StaleModulesTest {
     private Path data;
 
     private StaleModules process() throws IOException {
-        return new StaleModules(new Places(data));
+        return new StaleModules(new DataLayout(data));
     }
 
     @Test

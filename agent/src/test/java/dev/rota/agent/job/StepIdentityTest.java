@@ -23,7 +23,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** A stored result answers only the request it was produced for. */
 class StepIdentityTest {
     private final Scene scene;
-    private Jobs jobs;
+    private JobManager jobs;
 
     StepIdentityTest(@TempDir Path directory) throws IOException {
         scene = new Scene(directory, "- run: [sh, -c, 'echo ran >> " + directory.resolve("runs") + "']\n");
@@ -57,7 +57,8 @@ class StepIdentityTest {
     void aResendGetsTheStoredResultWhicheverReleaseSendsIt(String first, String again) throws IOException {
         StepResult result = answer(order(first));
         restartAgent();
-        assertThat(answer(order(again).setTerm(2).putValues("backup.shared", ""))).isEqualTo(result);
+        assertThat(answer(order(again).setTerm(2).putValues("backup.shared", "")))
+                .isEqualTo(result);
         assertThat(result.getToken()).isEqualTo(first);
         assertThat(scene.lines("runs")).hasSize(1);
     }
@@ -80,7 +81,10 @@ class StepIdentityTest {
     @Test
     void withoutTokensTheRequestsAreCompared() {
         answer(order(""));
-        assertThat(List.of(order("").setRecipeDigest("other"), order("").putValues("node.member", "other"), order("").setBack(true)))
+        assertThat(List.of(
+                        order("").setRecipeDigest("other"),
+                        order("").putValues("node.member", "other"),
+                        order("").setBack(true)))
                 .allSatisfy(other -> assertThat(answer(other).getCode()).isEqualTo("STEP_CONFLICT"));
     }
 
@@ -93,7 +97,9 @@ class StepIdentityTest {
         restartAgent();
         assertThat(List.of(before, jobs.history())).allSatisfy(history -> {
             assertThat(history.getHighestRollout()).isEqualTo(10);
-            assertThat(history.getStepsList()).extracting(AcceptedStep::getToken).containsExactly("of chat-10");
+            assertThat(history.getStepsList())
+                    .extracting(AcceptedStep::getToken)
+                    .containsExactly("of chat-10");
         });
     }
 

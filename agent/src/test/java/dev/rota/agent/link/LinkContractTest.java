@@ -4,11 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dev.rota.agent.TestRecipes;
-import dev.rota.agent.action.Places;
+import dev.rota.agent.action.api.DataLayout;
 import dev.rota.agent.exec.RunAs;
-import dev.rota.agent.job.Contexts;
-import dev.rota.agent.job.Jobs;
-import dev.rota.agent.job.Terms;
+import dev.rota.agent.job.ContextFactory;
+import dev.rota.agent.job.JobManager;
+import dev.rota.agent.job.store.TermStore;
 import dev.rota.contract.Recipe;
 import dev.rota.wire.agent.v1.AgentMessage;
 import dev.rota.wire.agent.v1.Artifact;
@@ -80,8 +80,8 @@ class LinkContractTest {
 
     private void agent(List<String> coordinators) throws IOException {
         Path data = dir.resolve("data");
-        Terms terms = new Terms(Files.createDirectories(data));
-        Identity identity = new Identity("n1", "1", recipe.name(), recipe.digest(), "boot", "one");
+        TermStore terms = new TermStore(Files.createDirectories(data));
+        AgentIdentity identity = new AgentIdentity("n1", "1", recipe.name(), recipe.digest(), "boot", "one");
         CoordinatorLink link = new CoordinatorLink(
                 identity,
                 coordinators,
@@ -91,17 +91,17 @@ class LinkContractTest {
                 terms,
                 Executors.newSingleThreadScheduledExecutor(),
                 new SplittableRandom(1));
-        Contexts contexts = new Contexts(
+        ContextFactory contexts = new ContextFactory(
                 "n1",
                 recipe,
                 Map.of("root", dir.toString()),
                 RunAs.self(),
-                new Places(data),
+                new DataLayout(data),
                 link.artifacts(),
                 1024 * 1024,
                 0,
                 Clock.systemUTC());
-        Jobs jobs = new Jobs(contexts, terms, 10, link);
+        JobManager jobs = new JobManager(contexts, terms, 10, link);
         jobs.resume();
         link.start(jobs, contexts, pool, Clock.systemUTC());
         open.add(link);

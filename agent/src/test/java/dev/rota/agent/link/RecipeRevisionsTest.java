@@ -3,13 +3,13 @@ package dev.rota.agent.link;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import dev.rota.agent.action.Places;
+import dev.rota.agent.action.api.DataLayout;
 import dev.rota.agent.exec.RunAs;
-import dev.rota.agent.job.Backups;
-import dev.rota.agent.job.Contexts;
-import dev.rota.agent.job.Jobs;
-import dev.rota.agent.job.Subjects;
-import dev.rota.agent.job.Terms;
+import dev.rota.agent.job.BackupStore;
+import dev.rota.agent.job.ContextFactory;
+import dev.rota.agent.job.JobManager;
+import dev.rota.agent.job.StepTargets;
+import dev.rota.agent.job.store.TermStore;
 import dev.rota.contract.Recipe;
 import dev.rota.contract.RecipeLoader;
 import dev.rota.wire.agent.v1.AgentMessage;
@@ -41,22 +41,24 @@ class RecipeRevisionsTest {
     private final Path data;
     private final FakeCoordinator coordinator;
     private final CoordinatorLink link;
-    private final Jobs jobs;
+    private final JobManager jobs;
 
     RecipeRevisionsTest(@TempDir Path data) throws IOException {
         this.data = data;
         String address = UUID.randomUUID() + ":1";
         coordinator = new FakeCoordinator(address);
-        Terms terms = new Terms(data);
+        TermStore terms = new TermStore(data);
         link = new CoordinatorLink(
-                new Identity("n1", "1", "shop", CURRENT.digest(), "boot", "one"),
+                new AgentIdentity("n1", "1", "shop", CURRENT.digest(), "boot", "one"),
                 List.of(address),
-                (target, executor) -> InProcessChannelBuilder.forName(target).executor(executor).build(),
+                (target, executor) -> InProcessChannelBuilder.forName(target)
+                        .executor(executor)
+                        .build(),
                 terms,
                 Executors.newSingleThreadScheduledExecutor(),
                 new SplittableRandom(1));
-        Subjects subjects = new Subjects(contexts(CURRENT), Optional.empty(), List.of(contexts(EARLIER)));
-        jobs = new Jobs(subjects, terms, 10, new Backups(new Places(data), 1), link);
+        StepTargets subjects = new StepTargets(contexts(CURRENT), Optional.empty(), List.of(contexts(EARLIER)));
+        jobs = new JobManager(subjects, terms, 10, new BackupStore(new DataLayout(data), 1), link);
         link.start(jobs, subjects.product(), pool, Clock.systemUTC());
         await().until(() -> coordinator.count(AgentMessage::hasObservation) > 0);
     }
@@ -76,9 +78,17 @@ class RecipeRevisionsTest {
                 """.formatted(output), "shop.yaml");
     }
 
-    private Contexts contexts(Recipe recipe) {
-        return new Contexts(
-                "n1", recipe, Map.of("root", data.toString()), RunAs.self(), new Places(data), link.artifacts(), 65_536, 0, Clock.systemUTC());
+    private ContextFactory contexts(Recipe recipe) {
+        return new ContextFactory(
+                "n1",
+                recipe,
+                Map.of("root", data.toString()),
+                RunAs.self(),
+                new DataLayout(data),
+                link.artifacts(),
+                65_536,
+                0,
+                Clock.systemUTC());
     }
 
     @AfterEach
@@ -106,8 +116,18 @@ class RecipeRevisionsTest {
     }
 
     private String errorOfStep(int attempt, Recipe recipe) {
-        StepId id = StepId.newBuilder().setRolloutId("r1").setNode("n1").setPhase("check").setAttempt(attempt).build();
-        coordinator.order(RunStep.newBuilder().setId(id).setTerm(1).setRecipe("shop").setRecipeDigest(recipe.digest()).build());
+        StepId id = StepId.newBuilder()
+                .setRolloutId("r1")
+                .setNode("n1")
+                .setPhase("check")
+                .setAttempt(attempt)
+                .build();
+        coordinator.order(RunStep.newBuilder()
+                .setId(id)
+                .setTerm(1)
+                .setRecipe("shop")
+                .setRecipeDigest(recipe.digest())
+                .build());
         return coordinator.awaitResult(id).getCode();
     }
 
@@ -116,10 +136,10 @@ class RecipeRevisionsTest {
                 .setObserve(Observe.newBuilder().setRequestId(request).setRecipeDigest(digest))
                 .build());
         return await().until(
-                () -> coordinator.received.stream()
-                        .filter(message -> message.getObservation().getRequestId() == request)
-                        .map(message -> message.getObservation().getRunningVersion())
-                        .findFirst(),
-                Optional::isPresent);
+                        () -> coordinator.received.stream()
+                                .filter(message -> message.getObservation().getRequestId() == request)
+                                .map(message -> message.getObservation().getRunningVersion())
+                                .findFirst(),
+                        Optional::isPresent);
     }
 }

@@ -15,7 +15,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 class JobMachineTest {
     private static final Instant T0 = Instant.parse("2026-01-01T00:00:00Z");
-    private static final Ledger EMPTY = Ledger.begin(T0);
+    private static final StepMeasurements EMPTY = StepMeasurements.begin(T0);
     private static final Map<String, JobState> STATES = Map.of(
             "asking", new JobState.Asking(0, 0, EMPTY),
             "working", new JobState.Working(0, 0, T0, "boot", EMPTY),
@@ -58,8 +58,8 @@ class JobMachineTest {
             finished, fail,         rejected
             """)
     void everyEventInEveryState(String state, String event, String expected) {
-        Move move = new JobMachine(2).next(at(STATES, state), at(EVENTS, event));
-        assertThat(move instanceof Move.To to ? describe(to.state()) : "rejected")
+        JobTransition move = new JobMachine(2).next(at(STATES, state), at(EVENTS, event));
+        assertThat(move instanceof JobTransition.To to ? describe(to.state()) : "rejected")
                 .isEqualTo(expected);
     }
 
@@ -105,10 +105,10 @@ class JobMachineTest {
 
     @Test
     void theLastActionEndsTheStep() {
-        Move move = new JobMachine(1).next(at(STATES, "proving"), new JobEvent.Proven(T0.plusSeconds(3)));
+        JobTransition move = new JobMachine(1).next(at(STATES, "proving"), new JobEvent.Proven(T0.plusSeconds(3)));
         assertThat(move)
                 .isInstanceOfSatisfying(
-                        Move.To.class,
+                        JobTransition.To.class,
                         to -> assertThat(to.state()).isInstanceOfSatisfying(JobState.Finished.class, f -> {
                             assertThat(f.verdict().outcome()).isEqualTo(Outcome.DONE);
                             assertThat(f.ledger().waitMs()).isEqualTo(2000);
@@ -118,7 +118,7 @@ class JobMachineTest {
 
     @Test
     void timesAddUpAndFactsAreReplaced() {
-        Ledger ledger = EMPTY.withWork(10, Map.of("a", "1", "b", "1"))
+        StepMeasurements ledger = EMPTY.withWork(10, Map.of("a", "1", "b", "1"))
                 .withWork(20, Map.of("a", "2"))
                 .withWait(5)
                 .withWait(6);
@@ -133,7 +133,7 @@ class JobMachineTest {
         for (int i = 0; i < 1000; i++) {
             many.put("fact" + i, "x".repeat(5000));
         }
-        Ledger ledger = EMPTY.withWork(0, many);
+        StepMeasurements ledger = EMPTY.withWork(0, many);
         assertThat(ledger.facts()).hasSize(700);
         assertThat(ledger.facts().values()).allMatch(v -> v.length() == 4096);
     }
@@ -157,7 +157,7 @@ class JobMachineTest {
             List<JobState> next = new ArrayList<>();
             for (JobState state : frontier) {
                 for (JobEvent event : EVENTS.values()) {
-                    if (machine.next(state, event) instanceof Move.To to) {
+                    if (machine.next(state, event) instanceof JobTransition.To to) {
                         assertThat(position(to.state())).isGreaterThanOrEqualTo(position(state));
                         assertThat(state).isNotInstanceOf(JobState.Finished.class);
                         next.add(to.state());

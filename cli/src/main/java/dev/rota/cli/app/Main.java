@@ -2,7 +2,7 @@ package dev.rota.cli.app;
 
 import dev.rota.cli.client.NettyClientFactory;
 import dev.rota.cli.command.Rota;
-import dev.rota.cli.command.Session;
+import dev.rota.cli.command.base.Session;
 import java.io.FileDescriptor;
 import java.io.FileOutputStream;
 import java.io.OutputStreamWriter;

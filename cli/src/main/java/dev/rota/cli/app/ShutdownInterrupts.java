@@ -8,8 +8,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 
 /**
- * Ctrl-C as the JVM tells of it: a shutdown hook interrupts the command and holds the exit until the command has said its last word. The JVM
- * itself then ends with 128 plus the signal's number: 130.
+ * Handles Ctrl-C with a shutdown hook that interrupts the command and waits for its final output. The JVM then exits
+ * with code 130.
  */
 final class ShutdownInterrupts implements Interrupts {
     /** Longest the exit is held up. */

@@ -4,7 +4,7 @@ import dev.rota.cli.client.Pacer;
 import java.time.Duration;
 import java.util.concurrent.TimeUnit;
 
-/** The machine's own time. */
+/** Implements {@code Pacer} with the system's monotonic clock. */
 final class SystemPacer implements Pacer {
     private final long start = System.nanoTime();
 

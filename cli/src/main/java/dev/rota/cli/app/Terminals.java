@@ -5,7 +5,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/** Finds out what standard output is. */
+/** Detects whether standard output is a terminal, and its size. */
 final class Terminals {
     private static final Pattern SIZE = Pattern.compile("(\\d{1,5}) (\\d{1,5})");
 

@@ -1,7 +1,7 @@
 package dev.rota.cli.client;
 
 /**
- * Where a coordinator listens.
+ * The host and port of a coordinator.
  *
  * @param host name or address; an IPv6 address without brackets
  * @param port 1 to 65535

@@ -1,6 +1,6 @@
 package dev.rota.cli.client;
 
-/** Makes the client for one command. */
+/** Creates the client for one command. */
 @FunctionalInterface
 public interface ClientFactory {
     /**
@@ -8,5 +8,5 @@ public interface ClientFactory {
      *
      * @throws dev.rota.cli.exit.CommandFailure if the identity cannot be used
      */
-    OperatorClient open(Target target);
+    OperatorClient open(ConnectionSettings target);
 }

@@ -13,7 +13,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.function.LongFunction;
 
-/** Fetches a file over HTTP into a local one. What it holds is for the caller to verify. */
+/** Downloads a file over HTTP. The caller verifies its content. */
 public final class Download {
     /** Biggest file that is fetched: the biggest artifact a coordinator takes. */
     private static final long MAX_BYTES = 64L << 30;

@@ -18,8 +18,8 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The coordinators' addresses, each with its channel once it was needed. The one that answered last is asked first; one that does not
- * lead is left for the leader it names, which must show a certificate of the same authority. Used by one thread.
+ * Selects a coordinator and opens channels lazily. Tries the last responding one first and follows leader redirects;
+ * the leader needs a certificate from the same authority. Not thread-safe.
  */
 final class Endpoints implements AutoCloseable {
     private static final Duration CLOSE_LIMIT = Duration.ofSeconds(1);
@@ -77,10 +77,10 @@ final class Endpoints implements AutoCloseable {
             if (round.answer() != null) {
                 return round.answer();
             }
-            boolean waiting = round.failures().stream().anyMatch(Failures::notLeader);
+            boolean waiting = round.failures().stream().anyMatch(CallFailures::notLeader);
             if (!waiting || pacer.uptime().compareTo(end) >= 0 || !paused()) {
                 if (patient) {
-                    throw Failures.unreachable(round.failures(), round.tried(), identity);
+                    throw CallFailures.unreachable(round.failures(), round.tried(), identity);
                 }
                 patient = true;
             }
@@ -101,12 +101,12 @@ final class Endpoints implements AutoCloseable {
             try {
                 return new Round<>(attempt.on(patient ? channel() : connected()), failures, tried);
             } catch (CommandFailure failure) {
-                if (!Failures.elsewhere(failure)) {
+                if (!CallFailures.elsewhere(failure)) {
                     throw failure;
                 }
                 failures.add(failure);
                 tried.add(address);
-                if (!Failures.notLeader(failure)) {
+                if (!CallFailures.notLeader(failure)) {
                     silent.add(address);
                 }
                 if (hops < MAX_HOPS && follow(failure, silent)) {
@@ -131,7 +131,7 @@ final class Endpoints implements AutoCloseable {
 
     /** Makes the leader that a failure names the current one; false when it names none, the same again, or one that is silent. */
     private boolean follow(CommandFailure failure, Set<String> silent) {
-        String leader = Failures.leader(failure).orElse("");
+        String leader = CallFailures.leader(failure).orElse("");
         if (leader.isEmpty() || leader.equals(addresses.get(current)) || silent.contains(leader)) {
             return false;
         }
@@ -194,8 +194,8 @@ final class Endpoints implements AutoCloseable {
 
     /** A stream of the current coordinator has failed: goes to the leader, if it was named, or else to the next one. */
     CommandFailure left(CommandFailure failure) {
-        CommandFailure located = Failures.elsewhere(failure)
-                ? Failures.unreachable(List.of(failure), List.of(addresses.get(current)), identity)
+        CommandFailure located = CallFailures.elsewhere(failure)
+                ? CallFailures.unreachable(List.of(failure), List.of(addresses.get(current)), identity)
                 : failure;
         if (!follow(failure, Set.of())) {
             skip(List.of());

@@ -81,7 +81,7 @@ import java.util.List;
 import java.util.function.BiConsumer;
 import java.util.function.Function;
 
-/** The calls of the contract over gRPC, each with a deadline. */
+/** Implements {@link OperatorClient} over gRPC, with a deadline on each call. */
 final class GrpcOperatorClient implements OperatorClient {
     /** A coordinator that makes a plan waits for agents that do not answer: for what could be loaded or updated, then for what runs. */
     private static final Duration AGENTS_ASKED = Duration.ofSeconds(20);
@@ -341,7 +341,7 @@ final class GrpcOperatorClient implements OperatorClient {
             try {
                 return rpc.apply(OperatorGrpc.newBlockingStub(channel).withDeadlineAfter(within));
             } catch (StatusRuntimeException e) {
-                throw Failures.of(e);
+                throw CallFailures.of(e);
             }
         });
     }

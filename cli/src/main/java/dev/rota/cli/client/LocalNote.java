@@ -4,9 +4,9 @@ import dev.rota.wire.operator.v1.NoteFile;
 import java.nio.file.Path;
 
 /**
- * A file of notes that is to be sent.
+ * A release note file to upload.
  *
- * @param description what the coordinator is told of it
+ * @param description the metadata sent to the coordinator
  * @param file where it is
  */
 public record LocalNote(NoteFile description, Path file) {}

@@ -17,7 +17,7 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 import javax.net.ssl.SSLException;
 
-/** Clients over mutual TLS 1.3. */
+/** Creates clients that use mutual TLS 1.3. */
 public final class NettyClientFactory implements ClientFactory {
     private final Pacer pacer;
 
@@ -36,7 +36,7 @@ public final class NettyClientFactory implements ClientFactory {
     }
 
     @Override
-    public OperatorClient open(Target target) {
+    public OperatorClient open(ConnectionSettings target) {
         SslContext tls = tls(target);
         // A loop of our own, closed before the program ends: a shared one that is still polling holds up the exit by
         // 300 ms.
@@ -63,8 +63,8 @@ public final class NettyClientFactory implements ClientFactory {
                 .build();
     }
 
-    private static SslContext tls(Target target) {
-        Identity identity = Identity.in(target.identity());
+    private static SslContext tls(ConnectionSettings target) {
+        ClientCredentials identity = ClientCredentials.in(target.identity());
         try {
             return GrpcSslContexts.configure(
                             GrpcSslContexts.forClient(), OpenSsl.isAvailable() ? SslProvider.OPENSSL : SslProvider.JDK)
@@ -73,7 +73,7 @@ public final class NettyClientFactory implements ClientFactory {
                     .keyManager(identity.cert().toFile(), identity.key().toFile())
                     .build();
         } catch (SSLException | IllegalArgumentException e) {
-            throw Identity.unusable(target.identity(), String.valueOf(e.getMessage()));
+            throw ClientCredentials.unusable(target.identity(), String.valueOf(e.getMessage()));
         }
     }
 

@@ -69,9 +69,8 @@ import java.nio.file.Path;
 import java.util.List;
 
 /**
- * What the commands ask of the coordinators. A call that finds one coordinator silent goes on to the next; requests that change something
- * carry an id and may therefore reach more than one. Every call ends within a bounded time, and fails with
- * {@link dev.rota.cli.exit.CommandFailure}.
+ * The coordinator API used by commands. Calls fail over to the next coordinator; mutating requests carry an id that
+ * makes this safe. Every call has a time limit and reports errors as {@code CommandFailure}.
  */
 public interface OperatorClient extends AutoCloseable {
     Status status();
@@ -160,7 +159,7 @@ public interface OperatorClient extends AutoCloseable {
     /** Answers when the leader has given up its place; who takes it may not be known yet. */
     CoordinatorList stepDown(StepDownRequest request);
 
-    /** The rollout now and after every change, from one coordinator, until it breaks off. {@link Feed} subscribes again. */
+    /** The rollout now and after every change, from one coordinator, until it breaks off. {@link ReconnectingFeed} subscribes again. */
     Subscription<Rollout> watch(GetRolloutRequest request);
 
     /** Has a script checked, and, unless that is all that was asked for, run. */

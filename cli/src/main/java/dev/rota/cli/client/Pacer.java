@@ -2,7 +2,7 @@ package dev.rota.cli.client;
 
 import java.time.Duration;
 
-/** Time that only goes forward, and waiting; replaced in tests. */
+/** A monotonic clock and sleep function that tests can replace. */
 public interface Pacer {
     /** Time since some fixed moment. */
     Duration uptime();

@@ -10,7 +10,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
-/** A gRPC stream that is read message by message: the next one is asked for when the last one was taken, so that none pile up. */
+/** Reads a gRPC stream with flow control, requesting one message at a time. */
 final class StreamSubscription<Q, T> implements Subscription<T>, ClientResponseObserver<Q, T> {
     private final BlockingQueue<Arrival<T>> arrivals = new LinkedBlockingQueue<>();
     private final UnaryOperator<CommandFailure> onFailure;
@@ -53,7 +53,7 @@ final class StreamSubscription<Q, T> implements Subscription<T>, ClientResponseO
         }
         if (arrival.error() != null) {
             arrivals.add(arrival);
-            throw onFailure.apply(Failures.of(arrival.error()));
+            throw onFailure.apply(CallFailures.of(arrival.error()));
         }
         T message = arrival.message();
         if (message == null) {

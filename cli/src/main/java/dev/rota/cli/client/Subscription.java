@@ -3,7 +3,7 @@ package dev.rota.cli.client;
 import java.time.Duration;
 
 /**
- * Messages that arrive as they happen.
+ * A stream of messages that the caller polls.
  *
  * @param <T> the message
  */

@@ -10,10 +10,7 @@ import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Sends a stream of messages and takes one answer. A message is handed over only when the connection takes more. The sender's thread does
- * the work; gRPC's thread only wakes it.
- */
+/** A client-streaming call with flow control. The caller's thread sends the messages; gRPC's thread only wakes it. */
 final class Transfer<Q, A> implements ClientResponseObserver<Q, A> {
     /** The contract's limit for one piece of a file. */
     static final int PIECE = 262_144;
@@ -80,7 +77,7 @@ final class Transfer<Q, A> implements ClientResponseObserver<Q, A> {
         while (true) {
             Throwable thrown = error;
             if (thrown != null) {
-                throw Failures.of(thrown);
+                throw CallFailures.of(thrown);
             }
             A message = answer;
             if (message != null) {

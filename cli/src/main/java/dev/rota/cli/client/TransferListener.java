@@ -1,6 +1,6 @@
 package dev.rota.cli.client;
 
-/** Is told how far a transfer has come. */
+/** Receives transfer progress. */
 @FunctionalInterface
 public interface TransferListener {
     /** That many bytes of the file have been handed over; starts again from zero with another coordinator. */

@@ -18,7 +18,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.function.Function;
 
-/** Sends files in pieces over a transfer that has been started. */
+/** Sends files in chunks over an open {@link Transfer}. */
 final class Upload {
     private Upload() {}
 

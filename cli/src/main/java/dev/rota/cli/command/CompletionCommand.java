@@ -1,5 +1,6 @@
 package dev.rota.cli.command;
 
+import dev.rota.cli.command.base.CommandContext;
 import dev.rota.cli.exit.ExitCode;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
@@ -9,6 +10,7 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
+/** {@code rota completion}: prints a bash or zsh completion script. */
 @Command(
         name = "completion",
         header = "Prints a completion script for the shell.",
@@ -16,7 +18,7 @@ import picocli.CommandLine.Spec;
         footerHeading = "%nExamples:%n",
         footer = {"  source <(rota completion bash)", "  rota completion zsh > ~/.rota-completion.zsh"})
 final class CompletionCommand implements Callable<Integer> {
-    private final Context context;
+    private final CommandContext context;
 
     @Spec
     @Nullable CommandSpec spec;
@@ -30,7 +32,7 @@ final class CompletionCommand implements Callable<Integer> {
         ZSH
     }
 
-    CompletionCommand(Context context) {
+    CompletionCommand(CommandContext context) {
         this.context = context;
     }
 

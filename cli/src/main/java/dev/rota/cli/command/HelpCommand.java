@@ -1,5 +1,6 @@
 package dev.rota.cli.command;
 
+import dev.rota.cli.command.base.CommandContext;
 import dev.rota.cli.exit.ExitCode;
 import java.util.ArrayList;
 import java.util.List;
@@ -12,6 +13,7 @@ import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 import picocli.CommandLine.UnmatchedArgumentException;
 
+/** {@code rota help}: shows the usage of a command. */
 @Command(
         name = "help",
         header = "Shows the help of a command.",
@@ -19,7 +21,7 @@ import picocli.CommandLine.UnmatchedArgumentException;
         footerHeading = "%nExamples:%n",
         footer = {"  rota help plan", "  rota help releases add"})
 final class HelpCommand implements Callable<Integer> {
-    private final Context context;
+    private final CommandContext context;
 
     @Spec
     @Nullable CommandSpec spec;
@@ -27,7 +29,7 @@ final class HelpCommand implements Callable<Integer> {
     @Parameters(arity = "0..*", paramLabel = "COMMAND", description = "The command, with its subcommand if it has any.")
     List<String> path = new ArrayList<>();
 
-    HelpCommand(Context context) {
+    HelpCommand(CommandContext context) {
         this.context = context;
     }
 

@@ -1,12 +1,47 @@
 package dev.rota.cli.command;
 
+import dev.rota.cli.command.admin.AcceptCommand;
+import dev.rota.cli.command.admin.BackupsCommand;
+import dev.rota.cli.command.admin.CoordinatorsCommand;
+import dev.rota.cli.command.admin.DoctorCommand;
+import dev.rota.cli.command.admin.ModulesCommand;
+import dev.rota.cli.command.admin.NodesCommand;
+import dev.rota.cli.command.admin.NotificationsCommand;
+import dev.rota.cli.command.admin.StatusCommand;
+import dev.rota.cli.command.base.CommandContext;
+import dev.rota.cli.command.base.GlobalOptions;
+import dev.rota.cli.command.base.Session;
+import dev.rota.cli.command.calendar.AddFreezeCommand;
+import dev.rota.cli.command.calendar.AddWindowCommand;
+import dev.rota.cli.command.calendar.FreezesCommand;
+import dev.rota.cli.command.calendar.HoldCommand;
+import dev.rota.cli.command.calendar.ImportCalendarCommand;
+import dev.rota.cli.command.calendar.WindowsCommand;
+import dev.rota.cli.command.catalogue.AddReleaseCommand;
+import dev.rota.cli.command.catalogue.ImportNotesCommand;
+import dev.rota.cli.command.catalogue.RecipesCommand;
+import dev.rota.cli.command.catalogue.ReleasesCommand;
+import dev.rota.cli.command.catalogue.WithdrawCommands;
+import dev.rota.cli.command.option.Choices;
+import dev.rota.cli.command.option.Converters;
+import dev.rota.cli.command.plan.ApplyCommand;
+import dev.rota.cli.command.plan.PatchCommand;
+import dev.rota.cli.command.plan.PlanCommand;
+import dev.rota.cli.command.plan.ReloadCommand;
+import dev.rota.cli.command.plan.RestartCommand;
+import dev.rota.cli.command.plan.RestoreCommand;
+import dev.rota.cli.command.rollout.ControlCommands;
+import dev.rota.cli.command.rollout.LogsCommand;
+import dev.rota.cli.command.rollout.RolloutsCommand;
+import dev.rota.cli.command.rollout.WhyCommand;
+import dev.rota.cli.command.script.RunCommand;
 import dev.rota.cli.exit.ExitCode;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import picocli.CommandLine;
 import picocli.CommandLine.Help.Ansi;
 
-/** The whole program: every command, wired to a session. */
+/** Builds the command tree for a session and executes a command line. */
 public final class Rota {
     private Rota() {}
 
@@ -18,7 +53,7 @@ public final class Rota {
     /** The tree of commands. */
     static CommandLine commandLine(Session session, String version) {
         GlobalOptions options = new GlobalOptions();
-        Context context = new Context(session, options);
+        CommandContext context = new CommandContext(session, options);
         CommandLine rota = new CommandLine(new RotaCommand(options));
         rota.addSubcommand(new StatusCommand(context))
                 .addSubcommand(new CommandLine(new NodesCommand(context))
@@ -87,8 +122,9 @@ public final class Rota {
                         .addSubcommand(new CoordinatorsCommand.StepDown(context)))
                 .addSubcommand(new CompletionCommand(context))
                 .addSubcommand(new HelpCommand(context));
-        FailureReport report = new FailureReport(context);
-        Converters.register(rota).registerConverter(CompletionCommand.Shell.class, Choices.converter(CompletionCommand.Shell.values()))
+        FailureReporter report = new FailureReporter(context);
+        Converters.register(rota)
+                .registerConverter(CompletionCommand.Shell.class, Choices.converter(CompletionCommand.Shell.values()))
                 .setOut(session.out())
                 .setErr(session.err())
                 .setColorScheme(CommandLine.Help.defaultColorScheme(Ansi.OFF))

@@ -1,10 +1,13 @@
 package dev.rota.cli.command;
 
+import dev.rota.cli.command.base.CommandGroup;
+import dev.rota.cli.command.base.GlobalOptions;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ScopeType;
 
+/** The top-level {@code rota} command and its help text. */
 @Command(
         name = "rota",
         description = {
@@ -19,7 +22,7 @@ import picocli.CommandLine.ScopeType;
             "  rota apply 3f9a2c41d07e --wait",
             "  rota why chat"
         })
-final class RotaCommand extends Group {
+final class RotaCommand extends CommandGroup {
     @Mixin
     final GlobalOptions options;
 

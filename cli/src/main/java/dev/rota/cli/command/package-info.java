@@ -1,4 +1,4 @@
-/** The commands of the program: what they take, what they ask for, which view shows the answer. */
+/** The root of the command tree, with help, completion and error reporting. */
 @NullMarked
 package dev.rota.cli.command;
 

@@ -2,7 +2,7 @@ package dev.rota.cli.exit;
 
 import java.util.Optional;
 
-/** What the exit code of {@code rota} tells a script. The numbers are a contract; {@code deploy/doc/cli.md} repeats this table. */
+/** The exit codes of {@code rota}. The numbers are a public contract, also listed in {@code deploy/doc/cli.md}. */
 public enum ExitCode {
     DONE(0, "done"),
     INTERNAL(1, "internal error"),

@@ -4,7 +4,7 @@ import com.google.protobuf.InvalidProtocolBufferException;
 import com.google.protobuf.MessageOrBuilder;
 import com.google.protobuf.util.JsonFormat;
 
-/** Messages of the contract in the canonical JSON form of Protocol Buffers; fields with their default value are always there. */
+/** Renders wire messages as canonical protobuf JSON, including fields with default values. */
 public final class Json {
     private static final JsonFormat.Printer DOCUMENT = JsonFormat.printer().alwaysPrintFieldsWithNoPresence();
     private static final JsonFormat.Printer LINE = DOCUMENT.omittingInsignificantWhitespace();

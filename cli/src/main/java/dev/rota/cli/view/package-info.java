@@ -1,4 +1,4 @@
-/** What is shown: pure functions from the coordinator's answers to text or JSON. */
+/** Formatting that all views share. Views are pure functions from responses to text or JSON. */
 @NullMarked
 package dev.rota.cli.view;
 

@@ -36,7 +36,7 @@ public final class InProcess implements ClientFactory, AutoCloseable {
     }
 
     @Override
-    public OperatorClient open(Target target) {
+    public OperatorClient open(ConnectionSettings target) {
         List<String> addresses =
                 target.coordinators().stream().map(Address::toString).toList();
         Endpoints endpoints = new Endpoints(

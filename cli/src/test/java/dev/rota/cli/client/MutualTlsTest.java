@@ -226,7 +226,8 @@ class MutualTlsTest {
     }
 
     private OperatorClient open(Duration timeout, Address... coordinators) {
-        return new NettyClientFactory(new ManualPacer()).open(new Target(List.of(coordinators), identity, timeout));
+        return new NettyClientFactory(new ManualPacer())
+                .open(new ConnectionSettings(List.of(coordinators), identity, timeout));
     }
 
     private static int closedPort() throws IOException {

@@ -131,7 +131,7 @@ class RedirectTest {
     }
 
     private OperatorClient open(String... addresses) {
-        return coordinators.open(new Target(
+        return coordinators.open(new ConnectionSettings(
                 Arrays.stream(addresses).map(Address::parse).toList(), Path.of("id"), Duration.ofSeconds(30)));
     }
 }

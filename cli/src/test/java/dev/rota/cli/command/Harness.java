@@ -4,6 +4,7 @@ import dev.rota.cli.FakeOperator;
 import dev.rota.cli.ManualPacer;
 import dev.rota.cli.Samples;
 import dev.rota.cli.client.InProcess;
+import dev.rota.cli.command.base.Session;
 import dev.rota.cli.command.console.Interrupts;
 import dev.rota.cli.command.console.Terminal;
 import java.io.PrintWriter;
@@ -19,26 +20,26 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /** Runs command lines against a coordinator inside the test. */
-final class Harness implements AutoCloseable {
+public final class Harness implements AutoCloseable {
     static final String ADDRESS = "c1:7000";
 
-    final FakeOperator operator = new FakeOperator();
+    public final FakeOperator operator = new FakeOperator();
     final ManualPacer pacer = new ManualPacer();
-    final Map<String, String> environment = new HashMap<>(Map.of("ROTA_COORDINATOR", ADDRESS));
-    Terminal terminal = Terminal.NONE;
+    public final Map<String, String> environment = new HashMap<>(Map.of("ROTA_COORDINATOR", ADDRESS));
+    public Terminal terminal = Terminal.NONE;
     Interrupts interrupts = Supplier::get;
 
     private final InProcess coordinators = new InProcess().serve(ADDRESS, operator);
     private final AtomicInteger ids = new AtomicInteger();
 
     /** What came of a command line. */
-    record Result(int exitCode, String out, String err) {
-        List<String> lines() {
+    public record Result(int exitCode, String out, String err) {
+        public List<String> lines() {
             return out.lines().toList();
         }
     }
 
-    Result run(String... arguments) {
+    public Result run(String... arguments) {
         StringWriter out = new StringWriter();
         StringWriter err = new StringWriter();
         int exitCode = Rota.run(session(out, err), "1.2.3", arguments);
@@ -46,11 +47,11 @@ final class Harness implements AutoCloseable {
     }
 
     /** Runs a line of words. */
-    Result line(String line, String... more) {
+    public Result line(String line, String... more) {
         return run(Stream.concat(Stream.of(line.split(" ")), Stream.of(more)).toArray(String[]::new));
     }
 
-    Session session(StringWriter out, StringWriter err) {
+    public Session session(StringWriter out, StringWriter err) {
         return new Session(
                 new PrintWriter(out),
                 new PrintWriter(err),

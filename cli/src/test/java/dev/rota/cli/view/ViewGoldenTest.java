@@ -15,7 +15,28 @@ import dev.rota.cli.RecipeSamples;
 import dev.rota.cli.Samples;
 import dev.rota.cli.StallSamples;
 import dev.rota.cli.TurnSamples;
+import dev.rota.cli.view.admin.BackupsView;
+import dev.rota.cli.view.admin.CoordinatorsView;
+import dev.rota.cli.view.admin.DoctorView;
+import dev.rota.cli.view.admin.NodesView;
+import dev.rota.cli.view.admin.NotificationsView;
+import dev.rota.cli.view.admin.StatusView;
+import dev.rota.cli.view.calendar.FreezesView;
+import dev.rota.cli.view.calendar.GlobalPauseView;
+import dev.rota.cli.view.calendar.PreviewView;
+import dev.rota.cli.view.calendar.WindowsView;
+import dev.rota.cli.view.catalogue.NotesView;
+import dev.rota.cli.view.catalogue.RecipesView;
+import dev.rota.cli.view.catalogue.ReleasesView;
 import dev.rota.cli.view.layout.Page;
+import dev.rota.cli.view.plan.ModulesView;
+import dev.rota.cli.view.plan.PlanView;
+import dev.rota.cli.view.rollout.ExplanationView;
+import dev.rota.cli.view.rollout.HoldView;
+import dev.rota.cli.view.rollout.LiveView;
+import dev.rota.cli.view.rollout.LogView;
+import dev.rota.cli.view.rollout.RolloutView;
+import dev.rota.cli.view.rollout.RolloutsView;
 import dev.rota.wire.operator.v1.BackupList;
 import dev.rota.wire.operator.v1.Calendar;
 import dev.rota.wire.operator.v1.CoordinatorList;
@@ -219,11 +240,11 @@ class ViewGoldenTest {
                 new View<>(
                         "standstill",
                         CalendarSamples.held(),
-                        (c, page) -> StandstillView.text(c, CalendarSamples.rollouts(), page)),
+                        (c, page) -> GlobalPauseView.text(c, CalendarSamples.rollouts(), page)),
                 new View<>(
                         "standstill-none",
                         CalendarSamples.calendar(),
-                        (c, page) -> StandstillView.text(c, CalendarSamples.rollouts(), page)),
+                        (c, page) -> GlobalPauseView.text(c, CalendarSamples.rollouts(), page)),
                 new View<>("status-calendar", CalendarSamples.status(), inBerlin(StatusView::text)),
                 new View<>("plan-in-window", CalendarSamples.plan(), inBerlin(ViewGoldenTest::plan)),
                 new View<>("plan-in-window-brief", CalendarSamples.plan(), inBerlin(PlanView::brief)),

@@ -1,7 +1,8 @@
 package dev.rota.coordinator.app;
 
+import dev.rota.coordinator.app.common.ExitCode;
 import dev.rota.coordinator.config.CoordinatorConfig;
-import dev.rota.coordinator.grpc.GrpcServer;
+import dev.rota.coordinator.grpc.transport.GrpcServer;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.util.concurrent.Callable;
@@ -12,7 +13,7 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
 
-/** {@code rota-coordinator check}: says whether the coordinator could serve with a configuration, without starting it. */
+/** {@code rota-coordinator check}: validates the configuration without starting the coordinator. */
 @Command(
         name = "check",
         mixinStandardHelpOptions = true,
@@ -47,7 +48,7 @@ final class CheckCommand implements Callable<Integer> {
                 + ", clusters: " + config.inventory().clusters().size() + ", nodes: " + nodes + ", "
                 + PeerSettings.summary(config));
         PeerSettings.warnings(config).forEach(warning -> out.println("warning: " + warning));
-        config.notifications().forEach(t -> out.println(TestNotice.summary(t)));
-        return (notify == null ? ExitCode.OK : TestNotice.send(config, notify, out)).code();
+        config.notifications().forEach(t -> out.println(NotificationTester.summary(t)));
+        return (notify == null ? ExitCode.OK : NotificationTester.send(config, notify, out)).code();
     }
 }

@@ -1,7 +1,7 @@
 package dev.rota.coordinator.app;
 
 import dev.rota.coordinator.config.CoordinatorConfig;
-import dev.rota.coordinator.grpc.TlsFiles;
+import dev.rota.coordinator.grpc.transport.TlsFiles;
 import java.nio.file.Path;
 import picocli.CommandLine.Option;
 

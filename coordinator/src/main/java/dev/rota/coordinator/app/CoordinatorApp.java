@@ -1,27 +1,28 @@
 package dev.rota.coordinator.app;
 
+import dev.rota.coordinator.app.common.ProgramVersion;
 import dev.rota.coordinator.artifact.DirectoryArtifactStore;
-import dev.rota.coordinator.check.OutsideMessenger;
-import dev.rota.coordinator.check.OutsideWorld;
+import dev.rota.coordinator.check.ExternalCheckRunner;
+import dev.rota.coordinator.check.ExternalNotificationTransport;
 import dev.rota.coordinator.config.CoordinatorConfig;
-import dev.rota.coordinator.grpc.AgentConnections;
-import dev.rota.coordinator.grpc.AgentLinkService;
-import dev.rota.coordinator.grpc.AgentLinkSettings;
-import dev.rota.coordinator.grpc.GrpcServer;
-import dev.rota.coordinator.grpc.OperatorService;
-import dev.rota.coordinator.grpc.OperatorWiring;
-import dev.rota.coordinator.grpc.TlsFiles;
+import dev.rota.coordinator.grpc.agent.AgentConnections;
+import dev.rota.coordinator.grpc.agent.AgentLinkService;
+import dev.rota.coordinator.grpc.agent.AgentLinkSettings;
+import dev.rota.coordinator.grpc.operator.OperatorEndpoint;
+import dev.rota.coordinator.grpc.transport.GrpcServer;
+import dev.rota.coordinator.grpc.transport.TlsFiles;
 import dev.rota.coordinator.journal.RaftJournal;
-import dev.rota.coordinator.logs.DirectoryNotices;
+import dev.rota.coordinator.logs.DirectoryNotificationStore;
 import dev.rota.coordinator.logs.DirectoryStepLogs;
 import dev.rota.coordinator.port.Clock;
 import dev.rota.coordinator.port.JournalException;
-import dev.rota.coordinator.port.OutsideWatch;
-import dev.rota.coordinator.runtime.Addresses;
-import dev.rota.coordinator.runtime.Catalogue;
+import dev.rota.coordinator.port.check.ExternalMonitoring;
 import dev.rota.coordinator.runtime.Coordinator;
-import dev.rota.coordinator.runtime.Operations;
-import dev.rota.coordinator.security.KnownCertificates;
+import dev.rota.coordinator.runtime.catalogue.Catalogue;
+import dev.rota.coordinator.runtime.loop.CoordinatorAddresses;
+import dev.rota.coordinator.runtime.planning.PlanCreation;
+import dev.rota.coordinator.security.VerifiedCertificateCache;
+import dev.rota.coordinator.service.OperatorWiring;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -33,16 +34,16 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * A running coordinator. Nobody is served before the journal is replayed; on the way down the doors close first and the journal
- * last.
+ * Starts and stops a coordinator. Serves requests only after journal replay; on shutdown, closes the server first and
+ * the journal last.
  */
 public final class CoordinatorApp implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(CoordinatorApp.class);
 
-    private final Resources resources;
+    private final ResourceStack resources;
     private final GrpcServer server;
 
-    private CoordinatorApp(Resources resources, GrpcServer server) {
+    private CoordinatorApp(ResourceStack resources, GrpcServer server) {
         this.resources = resources;
         this.server = server;
     }
@@ -54,7 +55,7 @@ public final class CoordinatorApp implements AutoCloseable {
      */
     public static CoordinatorApp start(CoordinatorConfig config, Consumer<Throwable> fatal)
             throws IOException, JournalException {
-        Resources resources = new Resources();
+        ResourceStack resources = new ResourceStack();
         try {
             GrpcServer server = start(config, fatal, resources);
             LOG.info(
@@ -69,30 +70,31 @@ public final class CoordinatorApp implements AutoCloseable {
         }
     }
 
-    private static GrpcServer start(CoordinatorConfig config, Consumer<Throwable> fatal, Resources resources)
+    private static GrpcServer start(CoordinatorConfig config, Consumer<Throwable> fatal, ResourceStack resources)
             throws IOException, JournalException {
         GrpcServer.check(ConfigOption.tls(config));
         Clock clock = new HostClock();
-        DirectoryArtifactStore artifacts = DirectoryArtifactStore.open(Layout.artifacts(config.data()));
-        DirectoryStepLogs logs = resources.add(new DirectoryStepLogs(Layout.logs(config.data())));
+        DirectoryArtifactStore artifacts = DirectoryArtifactStore.open(DataLayout.artifacts(config.data()));
+        DirectoryStepLogs logs = resources.add(new DirectoryStepLogs(DataLayout.logs(config.data())));
         AgentConnections agents = new AgentConnections();
         RaftJournal journal = resources.add(
-                new RaftJournal(Layout.journal(config.data()), config.name(), PeerSettings.peers(config)));
-        OutsideWorld outside = resources.add(new OutsideWorld());
-        OutsideMessenger messenger = resources.add(new OutsideMessenger());
+                new RaftJournal(DataLayout.journal(config.data()), config.name(), PeerSettings.peers(config)));
+        ExternalCheckRunner outside = resources.add(new ExternalCheckRunner());
+        ExternalNotificationTransport messenger = resources.add(new ExternalNotificationTransport());
         Coordinator coordinator = resources.add(new Coordinator(
                 journal,
                 agents,
                 config.inventory(),
-                new Addresses(config.name(), PeerSettings.addresses(config)),
+                new CoordinatorAddresses(config.name(), PeerSettings.addresses(config)),
                 config.recipes(),
                 logs,
                 clock,
                 fatal,
-                new OutsideWatch(outside, config.checks(), config.commands())));
+                new ExternalMonitoring(outside, config.checks(), config.commands())));
         coordinator.clocks().limit(config.clockSkew());
         if (!config.notifications().isEmpty()) {
-            DirectoryNotices notices = new DirectoryNotices(Layout.notifications(config.data()));
+            DirectoryNotificationStore notices =
+                    new DirectoryNotificationStore(DataLayout.notifications(config.data()));
             coordinator.notifications().deliver(config.notifications(), messenger, notices);
         }
         coordinator.start();
@@ -102,19 +104,19 @@ public final class CoordinatorApp implements AutoCloseable {
         PeerWiring peers = PeerWiring.start(config, coordinator, artifacts, watchers, clock, resources);
         Catalogue catalogue = peers.catalogue();
         AgentLinkSettings settings = AgentLinkSettings.of(
-                config.heartbeat(), config.observe(), config.inventory().nodeCount(), Version.text());
+                config.heartbeat(), config.observe(), config.inventory().nodeCount(), ProgramVersion.text());
         AgentLinkService agentLink = new AgentLinkService(
                 agents, coordinator.agentEvents(), coordinator.members(), artifacts, peers.care()::wanted, settings);
         resources.add(coordinator.handover().onLoss(agentLink::leadershipLost));
-        Operations operations = coordinator.newOperations(artifacts, peers::notes, watchers);
+        PlanCreation operations = coordinator.newOperations(artifacts, peers::notes, watchers);
         coordinator.startScripts(operations);
-        OperatorService operators = new OperatorService(OperatorWiring.create(
-                coordinator, operations, catalogue, artifacts, watchers, config.heartbeat(), Version.text()));
+        OperatorEndpoint operators = new OperatorEndpoint(OperatorWiring.create(
+                coordinator, operations, catalogue, artifacts, watchers, config.heartbeat(), ProgramVersion.text()));
         TlsFiles tls = ConfigOption.tls(config);
         GrpcServer server = resources.add(GrpcServer.start(
                 address(config.listen()),
                 tls,
-                KnownCertificates.in(Layout.knownCertificates(config.data()), tls.ca()),
+                VerifiedCertificateCache.in(DataLayout.knownCertificates(config.data()), tls.ca()),
                 List.of(agentLink, operators, peers.service())));
         // Closed before the server: it ends the streams the server would wait for.
         resources.add(agentLink);

@@ -5,7 +5,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 
-/** The clock of this host, which may be set while the coordinator runs. */
+/** The system clock, which may be adjusted while the coordinator runs. */
 final class HostClock implements Clock {
     @Override
     public Instant now() {

@@ -1,5 +1,6 @@
 package dev.rota.coordinator.app;
 
+import dev.rota.coordinator.app.common.ExitCode;
 import dev.rota.coordinator.security.Authority;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -12,7 +13,7 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
 
-/** {@code rota-coordinator init}: makes the certificate authority and the coordinator's own certificate. */
+/** {@code rota-coordinator init}: creates the certificate authority and the coordinator's certificate. */
 @Command(
         name = "init",
         mixinStandardHelpOptions = true,
@@ -42,8 +43,8 @@ final class InitCommand implements Callable<Integer> {
     @Override
     public Integer call() throws IOException {
         Path directory = data.toAbsolutePath().normalize();
-        Authority authority = Authority.init(Layout.authority(directory), name, Instant::now);
-        authority.issueCoordinator(name, addresses).writeTo(Layout.tls(directory));
+        Authority authority = Authority.init(DataLayout.authority(directory), name, Instant::now);
+        authority.issueCoordinator(name, addresses).writeTo(DataLayout.tls(directory));
         PrintWriter out = spec.commandLine().getOut();
         out.printf("""
                 Coordinator %1$s has its certificate in %3$s,
@@ -70,7 +71,7 @@ final class InitCommand implements Callable<Integer> {
                          - {name: %1$s, address: HOST:7443, peer: HOST:7444}
                          - {name: NAME, address: HOST:7443, peer: HOST:7444}
                          - {name: NAME, address: HOST:7443, peer: HOST:7444}
-                """, name, Layout.authority(directory), Layout.tls(directory), directory);
+                """, name, DataLayout.authority(directory), DataLayout.tls(directory), directory);
         out.flush();
         return ExitCode.OK.code();
     }

@@ -1,5 +1,6 @@
 package dev.rota.coordinator.app;
 
+import dev.rota.coordinator.app.common.ExitCode;
 import dev.rota.coordinator.security.Authority;
 import dev.rota.coordinator.security.Credentials;
 import dev.rota.coordinator.security.Role;
@@ -19,8 +20,8 @@ import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
 /**
- * {@code rota-coordinator issue}: makes certificates; those of agents and operators are valid for one year, those of coordinators as
- * long as the authority's own.
+ * {@code rota-coordinator issue}: issues certificates. Agent and operator certificates last one year; coordinator
+ * certificates last as long as the authority's.
  */
 @Command(
         name = "issue",
@@ -59,7 +60,7 @@ final class IssueCommand implements Runnable {
         Places() {}
 
         Authority authority() throws IOException {
-            return Authority.open(Layout.authority(data.toAbsolutePath().normalize()), Instant::now);
+            return Authority.open(DataLayout.authority(data.toAbsolutePath().normalize()), Instant::now);
         }
 
         int write(Credentials credentials, String subject, CommandSpec spec) throws IOException {

@@ -1,6 +1,9 @@
 package dev.rota.coordinator.app;
 
 import dev.rota.contract.yaml.ConfigException;
+import dev.rota.coordinator.app.common.ExitCode;
+import dev.rota.coordinator.app.common.ProgramVersion;
+import dev.rota.coordinator.app.notes.NotesCommand;
 import java.io.PrintWriter;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.AccessDeniedException;
@@ -17,14 +20,22 @@ import picocli.CommandLine.ParseResult;
 import picocli.CommandLine.ScopeType;
 import picocli.CommandLine.Spec;
 
-/** The command line of the coordinator. Exit codes: 0 as asked, 1 a fault of the coordinator or its host, 2 usage or configuration. */
+/**
+ * The coordinator's entry point. Exit codes: 0 success, 1 coordinator or host failure, 2 usage or configuration error.
+ */
 @Command(
         name = "rota-coordinator",
         description = "Lets the nodes of a cluster take turns at being upgraded.",
-        subcommands = {InitCommand.class, IssueCommand.class, CheckCommand.class, ServeCommand.class, RaiseTermCommand.class, NotesCommand.class
+        subcommands = {
+            InitCommand.class,
+            IssueCommand.class,
+            CheckCommand.class,
+            ServeCommand.class,
+            RaiseTermCommand.class,
+            NotesCommand.class
         },
         mixinStandardHelpOptions = true,
-        versionProvider = Version.class)
+        versionProvider = ProgramVersion.class)
 public final class Main implements Runnable {
     @Spec
     private CommandSpec spec;
@@ -61,7 +72,8 @@ public final class Main implements Runnable {
 
     @Override
     public void run() {
-        throw new ParameterException(spec.commandLine(), "say what to do: init, issue, check, serve, raise-term or notes");
+        throw new ParameterException(
+                spec.commandLine(), "say what to do: init, issue, check, serve, raise-term or notes");
     }
 
     /** Tells users what is wrong; only {@code --verbose} shows where it comes from. */

@@ -3,7 +3,7 @@ package dev.rota.coordinator.app;
 import dev.rota.coordinator.config.CoordinatorConfig;
 import dev.rota.coordinator.config.CoordinatorConfig.Listen;
 import dev.rota.coordinator.config.CoordinatorConfig.Member;
-import dev.rota.coordinator.journal.Peers;
+import dev.rota.coordinator.journal.JournalPeers;
 import dev.rota.coordinator.security.Credentials;
 import dev.rota.coordinator.security.Identity;
 import dev.rota.coordinator.security.PeerTls;
@@ -16,7 +16,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 
-/** What the configuration says about the other coordinators. */
+/** Derives peer addresses and journal settings from the configuration. */
 final class PeerSettings {
     private PeerSettings() {}
 
@@ -25,7 +25,7 @@ final class PeerSettings {
      *
      * @throws IOException when the certificate's files cannot be used, or it is not this coordinator's
      */
-    static Optional<Peers> peers(CoordinatorConfig config) throws IOException {
+    static Optional<JournalPeers> peers(CoordinatorConfig config) throws IOException {
         if (config.coordinators().isEmpty()) {
             return Optional.empty();
         }
@@ -40,12 +40,12 @@ final class PeerSettings {
                     + "; the others know each other by it: correct 'name', or make one with rota-coordinator issue"
                     + " coordinator " + config.name());
         }
-        return Optional.of(new Peers(
+        return Optional.of(new JournalPeers(
                 addresses,
                 PeerTls.context(tls.ca(), tls.certificate(), tls.key()),
                 switch (config.failureDetection()) {
-                    case NORMAL -> Peers.Detection.NORMAL;
-                    case FAST -> Peers.Detection.FAST;
+                    case NORMAL -> JournalPeers.Detection.NORMAL;
+                    case FAST -> JournalPeers.Detection.FAST;
                 }));
     }
 

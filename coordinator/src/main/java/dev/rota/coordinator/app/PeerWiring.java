@@ -1,20 +1,21 @@
 package dev.rota.coordinator.app;
 
+import dev.rota.coordinator.app.common.ProgramVersion;
 import dev.rota.coordinator.config.CoordinatorConfig;
-import dev.rota.coordinator.grpc.PeerChannels;
-import dev.rota.coordinator.grpc.PeerClients;
-import dev.rota.coordinator.grpc.PeerService;
+import dev.rota.coordinator.grpc.peer.PeerChannels;
+import dev.rota.coordinator.grpc.peer.PeerClients;
+import dev.rota.coordinator.grpc.peer.PeerService;
 import dev.rota.coordinator.notes.text.Note;
 import dev.rota.coordinator.port.ArtifactStore;
 import dev.rota.coordinator.port.ArtifactStore.StoredArtifact;
 import dev.rota.coordinator.port.Clock;
-import dev.rota.coordinator.runtime.ArtifactCare;
-import dev.rota.coordinator.runtime.Catalogue;
-import dev.rota.coordinator.runtime.Configurations;
 import dev.rota.coordinator.runtime.Coordinator;
-import dev.rota.coordinator.runtime.InventoryDigest;
-import dev.rota.coordinator.runtime.MajorityCopies;
-import dev.rota.coordinator.runtime.NoticeSharing;
+import dev.rota.coordinator.runtime.catalogue.ArtifactReconciler;
+import dev.rota.coordinator.runtime.catalogue.Catalogue;
+import dev.rota.coordinator.runtime.catalogue.MajorityReplication;
+import dev.rota.coordinator.runtime.loop.InventoryDigest;
+import dev.rota.coordinator.runtime.notification.BacklogReplicator;
+import dev.rota.coordinator.runtime.quorum.PeerMonitor;
 import java.io.IOException;
 import java.util.List;
 import java.util.concurrent.Executor;
@@ -24,8 +25,8 @@ import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** What coordinators do for each other beside the journal. For one that is alone it comes to nothing. */
-record PeerWiring(Catalogue catalogue, ArtifactCare care, PeerService service) {
+/** Wires the communication between coordinators outside the journal. Inactive for a single coordinator. */
+record PeerWiring(Catalogue catalogue, ArtifactReconciler care, PeerService service) {
     private static final long LOOK_SECONDS = 1;
     private static final long COMPARE_SECONDS = 30;
     private static final Logger LOG = LoggerFactory.getLogger(PeerWiring.class);
@@ -36,27 +37,28 @@ record PeerWiring(Catalogue catalogue, ArtifactCare care, PeerService service) {
             ArtifactStore artifacts,
             Executor transfers,
             Clock clock,
-            Resources resources)
+            ResourceStack resources)
             throws IOException {
         PeerChannels channels = new PeerChannels(ConfigOption.tls(config));
         PeerClients clients = resources.add(new PeerClients(coordinator.members()::address, channels, artifacts));
-        Catalogue catalogue = coordinator.newCatalogue(artifacts, new MajorityCopies(coordinator.members(), clients));
-        ArtifactCare care = coordinator.newArtifactCare(artifacts, clients, catalogue::forget);
-        Configurations configurations = new Configurations(coordinator.members(), clients, coordinator.clocks());
+        Catalogue catalogue =
+                coordinator.newCatalogue(artifacts, new MajorityReplication(coordinator.members(), clients));
+        ArtifactReconciler care = coordinator.newArtifactCare(artifacts, clients, catalogue::forget);
+        PeerMonitor configurations = new PeerMonitor(coordinator.members(), clients, coordinator.clocks());
         ScheduledExecutorService thread = Executors.newSingleThreadScheduledExecutor(PeerWiring::daemon);
         resources.add(thread::shutdownNow);
-        repeat(thread, care::look, LOOK_SECONDS);
-        repeat(thread, configurations::look, COMPARE_SECONDS);
+        repeat(thread, care::reconcile, LOOK_SECONDS);
+        repeat(thread, configurations::poll, COMPARE_SECONDS);
         repeat(thread, configurations::pollFeatureLevels, LOOK_SECONDS);
         repeat(
                 thread,
-                new NoticeSharing(coordinator.notifications(), coordinator.members(), coordinator.clock(), clients)
-                        ::look,
+                new BacklogReplicator(coordinator.notifications(), coordinator.members(), coordinator.clock(), clients)
+                        ::replicate,
                 LOOK_SECONDS);
         PeerService service = new PeerService(
                 (from, wanted) -> hold(care, clients, artifacts, from, wanted),
                 transfers,
-                Version.text(),
+                ProgramVersion.text(),
                 InventoryDigest.of(config.inventory()),
                 clock,
                 coordinator.notifications()::shared);
@@ -64,7 +66,11 @@ record PeerWiring(Catalogue catalogue, ArtifactCare care, PeerService service) {
     }
 
     private static void hold(
-            ArtifactCare care, PeerClients clients, ArtifactStore artifacts, String from, List<StoredArtifact> wanted)
+            ArtifactReconciler care,
+            PeerClients clients,
+            ArtifactStore artifacts,
+            String from,
+            List<StoredArtifact> wanted)
             throws IOException {
         care.held(wanted);
         for (StoredArtifact artifact : wanted) {

@@ -1,6 +1,7 @@
 package dev.rota.coordinator.app;
 
-import dev.rota.coordinator.journal.JournalTerm;
+import dev.rota.coordinator.app.common.ExitCode;
+import dev.rota.coordinator.journal.storage.JournalTerm;
 import dev.rota.coordinator.port.JournalException;
 import java.io.IOException;
 import java.util.concurrent.Callable;
@@ -14,12 +15,15 @@ import picocli.CommandLine.Spec;
 @Command(
         name = "raise-term",
         mixinStandardHelpOptions = true,
-        description = "Raise the term of a stopped coordinator that was restored from a backup, so that its agents accept it.")
+        description =
+                "Raise the term of a stopped coordinator that was restored from a backup, so that its agents accept it.")
 final class RaiseTermCommand implements Callable<Integer> {
     @Mixin
     private ConfigOption option;
 
-    @Parameters(paramLabel = "TERM", description = "The highest term an agent has seen; the coordinator's log names it.")
+    @Parameters(
+            paramLabel = "TERM",
+            description = "The highest term an agent has seen; the coordinator's log names it.")
     private long term;
 
     @Spec
@@ -30,10 +34,13 @@ final class RaiseTermCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws IOException, JournalException {
-        long before = JournalTerm.raise(Layout.journal(option.load().data()), term);
-        spec.commandLine().getOut().println(before < term
-                ? "raised the term from " + before + " to " + term + "; start the coordinator"
-                : "the term is already " + before + "; nothing was changed");
+        long before = JournalTerm.raise(DataLayout.journal(option.load().data()), term);
+        spec.commandLine()
+                .getOut()
+                .println(
+                        before < term
+                                ? "raised the term from " + before + " to " + term + "; start the coordinator"
+                                : "the term is already " + before + "; nothing was changed");
         return ExitCode.OK.code();
     }
 }

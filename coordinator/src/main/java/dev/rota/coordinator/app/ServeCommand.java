@@ -1,5 +1,6 @@
 package dev.rota.coordinator.app;
 
+import dev.rota.coordinator.app.common.ExitCode;
 import dev.rota.coordinator.config.CoordinatorConfig;
 import dev.rota.coordinator.port.JournalException;
 import java.io.IOException;
@@ -10,7 +11,7 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Spec;
 
-/** {@code rota-coordinator serve}: serves until it is told to stop (TERM, INT) or its journal fails. */
+/** {@code rota-coordinator serve}: serves until SIGTERM, SIGINT or a journal failure. */
 @Command(name = "serve", mixinStandardHelpOptions = true, description = "Serve agents and operators until stopped.")
 final class ServeCommand implements Callable<Integer> {
     @Mixin
@@ -26,7 +27,7 @@ final class ServeCommand implements Callable<Integer> {
     public Integer call() throws IOException, JournalException {
         CoordinatorConfig config = option.load();
         Main root = spec.root().commandLine().getCommand();
-        Logs.toStandardError(root.verbose());
+        Logging.toStandardError(root.verbose());
         CompletableFuture<Throwable> fatal = new CompletableFuture<>();
         try (CoordinatorApp app = CoordinatorApp.start(config, fatal::complete)) {
             Runtime.getRuntime().addShutdownHook(new Thread(app::close, "rota-stop"));

@@ -1,4 +1,4 @@
-/** The program rota-coordinator: its commands, and what is started and stopped in which order. */
+/** The rota-coordinator program: commands, wiring, startup and shutdown. */
 @NullMarked
 package dev.rota.coordinator.app;
 

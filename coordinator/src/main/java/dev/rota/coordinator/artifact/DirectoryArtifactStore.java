@@ -11,10 +11,8 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * Artifacts as files {@code sha256/ab/abcd...} under one directory.
- *
- * <p>An artifact gets its name only when all its bytes are durable and have the right digest; what carries a digest's name is
- * complete. One process at a time may use a directory.
+ * Stores artifacts as files named {@code sha256/ab/abcd...}. A file gets its final name only when it is durable and its
+ * digest is verified. Only one process may use a directory.
  */
 public final class DirectoryArtifactStore implements ArtifactStore {
     /** Biggest artifact that is accepted. */

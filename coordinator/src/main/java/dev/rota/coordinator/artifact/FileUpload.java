@@ -16,7 +16,7 @@ import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.util.HexFormat;
 
-/** Bytes on their way into a temporary file, hashed as they come. */
+/** Writes an upload to a temporary file while hashing it. */
 final class FileUpload implements Upload {
     private final Path temporary;
     private final Path shelf;

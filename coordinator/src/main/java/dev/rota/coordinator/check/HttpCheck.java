@@ -1,7 +1,7 @@
 package dev.rota.coordinator.check;
 
-import dev.rota.coordinator.port.Check;
-import dev.rota.coordinator.port.CheckAnswer;
+import dev.rota.coordinator.port.check.Check;
+import dev.rota.coordinator.port.check.CheckResult;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.time.Duration;
@@ -10,41 +10,41 @@ import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 import java.util.regex.Pattern;
 
-/** Fetches HTTP addresses and looks at what they answer. */
+/** Requests a URL and checks the response. */
 final class HttpCheck {
-    private final Web web;
+    private final WebClient web;
 
     HttpCheck(Executor threads) {
-        this.web = new Web(threads);
+        this.web = new WebClient(threads);
     }
 
-    void ask(Check.Http check, Duration timeout, Consumer<CheckAnswer> answer) {
+    void ask(Check.Http check, Duration timeout, Consumer<CheckResult> answer) {
         web.ask(
                 HttpRequest.newBuilder(check.url()).GET(),
                 timeout,
                 response -> answer.accept(judge(check, response)),
-                why -> answer.accept(new CheckAnswer(false, why)));
+                why -> answer.accept(new CheckResult(false, why)));
     }
 
-    private static CheckAnswer judge(Check.Http check, HttpResponse<String> response) {
+    private static CheckResult judge(Check.Http check, HttpResponse<String> response) {
         String body = response.body();
         if (!check.accepts(response.statusCode())) {
-            return new CheckAnswer(false, "answered with status " + response.statusCode() + after(body));
+            return new CheckResult(false, "answered with status " + response.statusCode() + after(body));
         }
         if (check.expect().filter(p -> !p.matcher(body).find()).isPresent()) {
-            return new CheckAnswer(false, "the answer lacks '" + check.expect().get() + "'" + after(body));
+            return new CheckResult(false, "the answer lacks '" + check.expect().get() + "'" + after(body));
         }
         return check.reject()
                 .flatMap(p -> found(p, body))
-                .map(line -> new CheckAnswer(false, line))
-                .orElseGet(() -> new CheckAnswer(true, ""));
+                .map(line -> new CheckResult(false, line))
+                .orElseGet(() -> new CheckResult(true, ""));
     }
 
     private static Optional<String> found(Pattern reject, String body) {
         var m = reject.matcher(body);
         return m.find()
                 ? Optional.of("the answer has '" + reject + "': "
-                        + body.substring(m.start(), Math.min(body.length(), m.start() + CheckAnswer.MAX_SAID)))
+                        + body.substring(m.start(), Math.min(body.length(), m.start() + CheckResult.MAX_SAID)))
                 : Optional.empty();
     }
 

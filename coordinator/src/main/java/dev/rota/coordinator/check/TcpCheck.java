@@ -1,29 +1,29 @@
 package dev.rota.coordinator.check;
 
-import dev.rota.coordinator.port.Check;
-import dev.rota.coordinator.port.CheckAnswer;
+import dev.rota.coordinator.port.check.Check;
+import dev.rota.coordinator.port.check.CheckResult;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.net.SocketTimeoutException;
 import java.time.Duration;
 
-/** Connects to a port and hangs up. */
+/** Checks that a TCP port accepts connections. */
 final class TcpCheck {
     private TcpCheck() {}
 
-    static CheckAnswer ask(Check.Tcp check, Duration timeout) {
+    static CheckResult ask(Check.Tcp check, Duration timeout) {
         InetSocketAddress address = new InetSocketAddress(check.host(), check.port());
         if (address.isUnresolved()) {
-            return new CheckAnswer(false, "host '" + check.host() + "' is not known");
+            return new CheckResult(false, "host '" + check.host() + "' is not known");
         }
         try (Socket socket = new Socket()) {
             socket.connect(address, (int) Math.max(1, timeout.toMillis()));
-            return new CheckAnswer(true, "");
+            return new CheckResult(true, "");
         } catch (SocketTimeoutException e) {
-            return new CheckAnswer(false, "no connection within " + timeout.toMillis() + " ms");
+            return new CheckResult(false, "no connection within " + timeout.toMillis() + " ms");
         } catch (IOException e) {
-            return new CheckAnswer(false, "no connection: " + e.getMessage());
+            return new CheckResult(false, "no connection: " + e.getMessage());
         }
     }
 }

@@ -1,4 +1,4 @@
-/** Asks things outside the nodes, and tells: HTTP addresses, ports, and commands of the coordinator's own configuration. */
+/** Outbound HTTP, TCP and local commands, for external checks and notifications. */
 @NullMarked
 package dev.rota.coordinator.check;
 

@@ -4,7 +4,7 @@ import java.io.FilterInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 
-/** Refuses to give more bytes than were announced. */
+/** An input stream that refuses to read beyond a declared length. */
 final class BoundedInput extends FilterInputStream {
     private final long announced;
     private long left;

@@ -4,7 +4,7 @@ import java.io.FilterOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
 
-/** Counts what is written and refuses more than the bound. */
+/** An output stream that counts bytes and enforces a size limit. */
 final class BoundedOutput extends FilterOutputStream {
     private final long bound;
     private long written;

@@ -1,6 +1,6 @@
 package dev.rota.coordinator.codec;
 
-import dev.rota.coordinator.rollout.Frozen;
+import dev.rota.coordinator.rollout.state.ImmutableSorted;
 import dev.rota.wire.journal.v1.SpliceRecord;
 import java.util.ArrayList;
 import java.util.List;
@@ -52,7 +52,7 @@ final class Deltas {
         if (!removed.stream().allMatch(before::containsKey)) {
             throw new IllegalArgumentException("it removes " + removed + ", which the state does not have");
         }
-        return Frozen.copyOf(before).minusAll(removed).plusAll(put);
+        return ImmutableSorted.copyOf(before).minusAll(removed).plusAll(put);
     }
 
     /** The order of keys after a change: new ones come last. */

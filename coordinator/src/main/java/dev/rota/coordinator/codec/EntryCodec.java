@@ -2,13 +2,25 @@ package dev.rota.coordinator.codec;
 
 import com.google.protobuf.InvalidProtocolBufferException;
 import com.google.protobuf.UnknownFieldSet;
-import dev.rota.coordinator.domain.Inventory;
-import dev.rota.coordinator.domain.NodeObservation;
+import dev.rota.coordinator.codec.domain.CalendarCodec;
+import dev.rota.coordinator.codec.domain.CatalogueCodec;
+import dev.rota.coordinator.codec.domain.InventoryCodec;
+import dev.rota.coordinator.codec.domain.MonitoringPolicyCodec;
+import dev.rota.coordinator.codec.domain.ObservationCodec;
+import dev.rota.coordinator.codec.domain.PlanCodec;
+import dev.rota.coordinator.codec.domain.RecordedNodeCodec;
+import dev.rota.coordinator.codec.domain.StepCodec;
+import dev.rota.coordinator.codec.domain.TimeCodec;
+import dev.rota.coordinator.codec.rollout.MonitoringStateCodec;
+import dev.rota.coordinator.codec.rollout.NodeStateCodec;
+import dev.rota.coordinator.codec.rollout.RunCodec;
 import dev.rota.coordinator.domain.StepKey;
+import dev.rota.coordinator.domain.inventory.Inventory;
+import dev.rota.coordinator.domain.inventory.NodeObservation;
+import dev.rota.coordinator.ledger.Entry;
 import dev.rota.coordinator.legacy.LegacyState;
-import dev.rota.coordinator.rollout.Entry;
-import dev.rota.coordinator.rollout.Event;
-import dev.rota.coordinator.rollout.GatePurpose;
+import dev.rota.coordinator.rollout.state.Event;
+import dev.rota.coordinator.rollout.state.GatePurpose;
 import dev.rota.wire.journal.v1.ConfirmedRecord;
 import dev.rota.wire.journal.v1.ControlledRecord;
 import dev.rota.wire.journal.v1.EntryRecord;
@@ -22,7 +34,7 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/** Journal entries to and from bytes. */
+/** Encodes and decodes journal entries. */
 public final class EntryCodec {
     private EntryCodec() {}
 
@@ -58,12 +70,12 @@ public final class EntryCodec {
             case INVENTORY_DECLARED -> {
                 Inventory inventory = InventoryCodec.decode(r.getInventoryDeclared());
                 yield r.hasNodesRecorded()
-                        ? new Entry.NodesRecorded(inventory, RecordedCodec.decode(r.getNodesRecorded()))
+                        ? new Entry.NodesRecorded(inventory, RecordedNodeCodec.decode(r.getNodesRecorded()))
                         : new Entry.InventoryDeclared(inventory);
             }
             case UNDONE_BY_HAND -> {
                 UndoneByHandRecord u = r.getUndoneByHand();
-                yield new Entry.UndoneByHand(request, u.getCluster(), u.getIdsList(), u.getBy(), u.getReason());
+                yield new Entry.ManuallyUndone(request, u.getCluster(), u.getIdsList(), u.getBy(), u.getReason());
             }
             case COORDINATOR_DECLARED ->
                 new Entry.CoordinatorDeclared(
@@ -79,8 +91,8 @@ public final class EntryCodec {
                         s.getRolloutId(),
                         s.getPlanId(),
                         s.getBy(),
-                        Times.instant(s.getAtUs()),
-                        OversightCodec.decodeKnown(s.getKnownList()),
+                        TimeCodec.instant(s.getAtUs()),
+                        MonitoringPolicyCodec.decodeKnown(s.getKnownList()),
                         CalendarCodec.decode(s.getAdmission()));
             }
             case ROLLOUT_CHANGED -> decode(request, r.getRolloutChanged());
@@ -100,7 +112,7 @@ public final class EntryCodec {
                         request,
                         r.getAnnounced().getCluster(),
                         r.getAnnounced().getText(),
-                        Times.instant(r.getAnnounced().getAtUs()),
+                        TimeCodec.instant(r.getAnnounced().getAtUs()),
                         r.getAnnounced().getSilentInRollout().isEmpty()
                                 ? Optional.empty()
                                 : Optional.of(new Entry.SilentAgent(
@@ -115,22 +127,22 @@ public final class EntryCodec {
         RolloutChangedRecord.Builder b = RolloutChangedRecord.newBuilder()
                 .setRolloutId(e.rolloutId())
                 .setExpectedRevision(e.expectedRevision())
-                .setAtUs(Times.micros(event.at()));
+                .setAtUs(TimeCodec.micros(event.at()));
         return event.accept(new EventWriter(b)).build();
     }
 
     /** What was seen as it is on the wire: its fields are the record's last, so they come where they would have come anyway. */
-    private static UnknownFieldSet seen(Event.Looked l) {
+    private static UnknownFieldSet seen(Event.GateObserved l) {
         UnknownFieldSet.Field.Builder records = UnknownFieldSet.Field.newBuilder();
         ObservationCodec.encode(l.view().values()).forEach(records::addLengthDelimited);
         UnknownFieldSet.Builder all =
                 UnknownFieldSet.newBuilder().addField(LookedRecord.VIEW_FIELD_NUMBER, records.build());
-        OverseenCodec.encode(l.sight(), all);
+        MonitoringStateCodec.encode(l.checkResults(), all);
         return all.build();
     }
 
     private static Entry decode(String request, RolloutChangedRecord r) {
-        Instant at = Times.instant(r.getAtUs());
+        Instant at = TimeCodec.instant(r.getAtUs());
         Event event = switch (r.getEventCase()) {
             case STEP_REPORTED -> {
                 var s = r.getStepReported();
@@ -147,7 +159,7 @@ public final class EntryCodec {
             case CONFIRMED ->
                 new Event.Confirmed(
                         r.getConfirmed().getStepsList(), r.getConfirmed().getBy(), at);
-            case PROBED -> new Event.Probed(OverseenCodec.decode(r.getProbed()), at);
+            case PROBED -> new Event.Probed(MonitoringStateCodec.decode(r.getProbed()), at);
             case ADMITTED -> new Event.Admitted(CalendarCodec.decode(r.getAdmitted()), at);
             case EVENT_NOT_SET -> throw new IllegalArgumentException("rollout event of an unknown kind");
         };
@@ -158,7 +170,8 @@ public final class EntryCodec {
         SortedMap<String, NodeObservation> view = new TreeMap<>();
         l.getViewList().forEach(o -> view.put(o.getNode(), ObservationCodec.decode(o)));
         GatePurpose purpose = NodeStateCodec.purpose(l.getPurpose());
-        return new Event.Looked(l.getNode(), purpose, l.getAttempt(), view, OverseenCodec.sight(l), at);
+        return new Event.GateObserved(
+                l.getNode(), purpose, l.getAttempt(), view, MonitoringStateCodec.checkResults(l), at);
     }
 
     private record EventWriter(RolloutChangedRecord.Builder to) implements Event.Visitor<RolloutChangedRecord.Builder> {
@@ -173,13 +186,17 @@ public final class EntryCodec {
         }
 
         @Override
-        public RolloutChangedRecord.Builder looked(Event.Looked e) {
-            return to.setLooked(LookedRecord.newBuilder().setNode(e.node()).setPurpose(e.purpose().label()).setAttempt(e.attempt()).setUnknownFields(seen(e)));
+        public RolloutChangedRecord.Builder looked(Event.GateObserved e) {
+            return to.setLooked(LookedRecord.newBuilder()
+                    .setNode(e.node())
+                    .setPurpose(e.purpose().label())
+                    .setAttempt(e.attempt())
+                    .setUnknownFields(seen(e)));
         }
 
         @Override
         public RolloutChangedRecord.Builder probed(Event.Probed e) {
-            return to.setProbed(OverseenCodec.encode(e.spans()));
+            return to.setProbed(MonitoringStateCodec.encode(e.spans()));
         }
 
         @Override
@@ -194,12 +211,14 @@ public final class EntryCodec {
 
         @Override
         public RolloutChangedRecord.Builder controlled(Event.Controlled e) {
-            return to.setControlled(ControlledRecord.newBuilder().setControl(e.control().name()).setBy(e.by()));
+            return to.setControlled(
+                    ControlledRecord.newBuilder().setControl(e.control().name()).setBy(e.by()));
         }
 
         @Override
         public RolloutChangedRecord.Builder confirmed(Event.Confirmed e) {
-            return to.setConfirmed(ConfirmedRecord.newBuilder().addAllSteps(e.steps()).setBy(e.by()));
+            return to.setConfirmed(
+                    ConfirmedRecord.newBuilder().addAllSteps(e.steps()).setBy(e.by()));
         }
     }
 }

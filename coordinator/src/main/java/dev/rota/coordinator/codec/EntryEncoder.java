@@ -1,6 +1,15 @@
 package dev.rota.coordinator.codec;
 
-import dev.rota.coordinator.rollout.Entry;
+import dev.rota.coordinator.codec.domain.CalendarCodec;
+import dev.rota.coordinator.codec.domain.CatalogueCodec;
+import dev.rota.coordinator.codec.domain.InventoryCodec;
+import dev.rota.coordinator.codec.domain.MonitoringPolicyCodec;
+import dev.rota.coordinator.codec.domain.PlanCodec;
+import dev.rota.coordinator.codec.domain.RecordedNodeCodec;
+import dev.rota.coordinator.codec.domain.ScriptCodec;
+import dev.rota.coordinator.codec.domain.TimeCodec;
+import dev.rota.coordinator.codec.rollout.RunCodec;
+import dev.rota.coordinator.ledger.Entry;
 import dev.rota.wire.journal.v1.AllReleasedRecord;
 import dev.rota.wire.journal.v1.AnnouncedRecord;
 import dev.rota.wire.journal.v1.CalendarChangedRecord;
@@ -26,11 +35,11 @@ final class EntryEncoder implements Entry.Visitor<EntryRecord.Builder> {
     public EntryRecord.Builder visit(Entry.NodesRecorded e) {
         return EntryRecord.newBuilder()
                 .setInventoryDeclared(InventoryCodec.encode(e.inventory()))
-                .setNodesRecorded(RecordedCodec.encode(e.nodes()));
+                .setNodesRecorded(RecordedNodeCodec.encode(e.nodes()));
     }
 
     @Override
-    public EntryRecord.Builder visit(Entry.UndoneByHand e) {
+    public EntryRecord.Builder visit(Entry.ManuallyUndone e) {
         return EntryRecord.newBuilder()
                 .setUndoneByHand(UndoneByHandRecord.newBuilder()
                         .setCluster(e.cluster())
@@ -59,7 +68,7 @@ final class EntryEncoder implements Entry.Visitor<EntryRecord.Builder> {
                         .setVersion(e.version().text())
                         .setReason(e.reason())
                         .setBy(e.by())
-                        .setAtUs(Times.micros(e.at())));
+                        .setAtUs(TimeCodec.micros(e.at())));
     }
 
     @Override
@@ -69,7 +78,7 @@ final class EntryEncoder implements Entry.Visitor<EntryRecord.Builder> {
                         .setProduct(e.product())
                         .setVersion(e.version().text())
                         .setBy(e.by())
-                        .setAtUs(Times.micros(e.at())));
+                        .setAtUs(TimeCodec.micros(e.at())));
     }
 
     @Override
@@ -98,8 +107,8 @@ final class EntryEncoder implements Entry.Visitor<EntryRecord.Builder> {
                         .setRolloutId(e.rolloutId())
                         .setPlanId(e.planId())
                         .setBy(e.by())
-                        .setAtUs(Times.micros(e.at()))
-                        .addAllKnown(OversightCodec.encodeKnown(e.known()))
+                        .setAtUs(TimeCodec.micros(e.at()))
+                        .addAllKnown(MonitoringPolicyCodec.encodeKnown(e.known()))
                         .mergeFrom(CalendarCodec.started(e.admission())));
     }
 
@@ -114,7 +123,7 @@ final class EntryEncoder implements Entry.Visitor<EntryRecord.Builder> {
                 .setWindowRemoved(RemovedRecord.newBuilder()
                         .setName(e.name())
                         .setBy(e.by())
-                        .setAtUs(Times.micros(e.at())));
+                        .setAtUs(TimeCodec.micros(e.at())));
     }
 
     @Override
@@ -128,7 +137,7 @@ final class EntryEncoder implements Entry.Visitor<EntryRecord.Builder> {
                 .setFreezeRemoved(RemovedRecord.newBuilder()
                         .setName(e.name())
                         .setBy(e.by())
-                        .setAtUs(Times.micros(e.at())));
+                        .setAtUs(TimeCodec.micros(e.at())));
     }
 
     @Override
@@ -148,7 +157,7 @@ final class EntryEncoder implements Entry.Visitor<EntryRecord.Builder> {
     @Override
     public EntryRecord.Builder visit(Entry.AllReleased e) {
         return EntryRecord.newBuilder()
-                .setAllReleased(AllReleasedRecord.newBuilder().setBy(e.by()).setAtUs(Times.micros(e.at())));
+                .setAllReleased(AllReleasedRecord.newBuilder().setBy(e.by()).setAtUs(TimeCodec.micros(e.at())));
     }
 
     @Override
@@ -157,7 +166,7 @@ final class EntryEncoder implements Entry.Visitor<EntryRecord.Builder> {
                 .setRunStarted(RunStartedRecord.newBuilder()
                         .setScript(ScriptCodec.encode(e.script()))
                         .setBy(e.by())
-                        .setAtUs(Times.micros(e.at())));
+                        .setAtUs(TimeCodec.micros(e.at())));
     }
 
     @Override
@@ -171,7 +180,7 @@ final class EntryEncoder implements Entry.Visitor<EntryRecord.Builder> {
                 .setAnnounced(AnnouncedRecord.newBuilder()
                         .setCluster(e.cluster())
                         .setText(e.text())
-                        .setAtUs(Times.micros(e.at()))
+                        .setAtUs(TimeCodec.micros(e.at()))
                         .setSilentInRollout(
                                 e.silent().map(Entry.SilentAgent::rolloutId).orElse(""))
                         .setSilentNode(e.silent().map(Entry.SilentAgent::node).orElse("")));

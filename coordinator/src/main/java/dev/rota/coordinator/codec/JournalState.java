@@ -4,10 +4,10 @@ import com.google.protobuf.ByteString;
 import com.google.protobuf.InvalidProtocolBufferException;
 import dev.rota.contract.Digest;
 import dev.rota.contract.RefusalCode;
+import dev.rota.coordinator.ledger.CoordinatorState;
+import dev.rota.coordinator.ledger.CoordinatorStateMachine.Outcome;
+import dev.rota.coordinator.ledger.Entry;
 import dev.rota.coordinator.legacy.LegacyState;
-import dev.rota.coordinator.rollout.CoordinatorState;
-import dev.rota.coordinator.rollout.Entry;
-import dev.rota.coordinator.rollout.Ledger.Outcome;
 import dev.rota.wire.journal.v1.EntryRecord;
 import dev.rota.wire.journal.v1.OutcomeRecord;
 import dev.rota.wire.journal.v1.SnapshotRecord;
@@ -155,7 +155,11 @@ public final class JournalState {
     /** An entry without the options that were only input to the planner: the older formats may drop those. */
     private static EntryRecord effective(Entry entry) {
         EntryRecord record = EntryCodec.record(entry);
-        return record.hasPlanMade() ? record.toBuilder().setPlanMade(record.getPlanMade().toBuilder().clearRequested()).build() : record;
+        return record.hasPlanMade()
+                ? record.toBuilder()
+                        .setPlanMade(record.getPlanMade().toBuilder().clearRequested())
+                        .build()
+                : record;
     }
 
     private Decision translate(byte[] entry) {

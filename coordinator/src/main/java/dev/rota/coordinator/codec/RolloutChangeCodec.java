@@ -1,17 +1,18 @@
 package dev.rota.coordinator.codec;
 
+import dev.rota.coordinator.codec.rollout.RolloutCodec;
 import dev.rota.coordinator.domain.Compensation;
-import dev.rota.coordinator.domain.Plan;
-import dev.rota.coordinator.rollout.Availability;
-import dev.rota.coordinator.rollout.CoordinatorState;
-import dev.rota.coordinator.rollout.Facts;
-import dev.rota.coordinator.rollout.Frozen;
-import dev.rota.coordinator.rollout.NodeState;
-import dev.rota.coordinator.rollout.Overseen;
-import dev.rota.coordinator.rollout.ProbeLog;
-import dev.rota.coordinator.rollout.RolloutState;
-import dev.rota.coordinator.rollout.StepRecord;
-import dev.rota.coordinator.rollout.Turnback;
+import dev.rota.coordinator.domain.plan.Plan;
+import dev.rota.coordinator.ledger.CoordinatorState;
+import dev.rota.coordinator.rollout.state.Availability;
+import dev.rota.coordinator.rollout.state.ImmutableSorted;
+import dev.rota.coordinator.rollout.state.MonitoringState;
+import dev.rota.coordinator.rollout.state.NodeFacts;
+import dev.rota.coordinator.rollout.state.NodeRollback;
+import dev.rota.coordinator.rollout.state.NodeState;
+import dev.rota.coordinator.rollout.state.ProbeLog;
+import dev.rota.coordinator.rollout.state.RolloutState;
+import dev.rota.coordinator.rollout.state.StepRecord;
 import dev.rota.wire.journal.v1.RolloutChangeRecord;
 import java.util.List;
 import java.util.SortedMap;
@@ -37,7 +38,7 @@ final class RolloutChangeCodec {
                 combine(after.facts(), before.facts(), Deltas::onlyIn),
                 Deltas.diff(before.attempts(), after.attempts(), b::addRemovedAttempts),
                 Deltas.inserted(before.history(), after.history(), b.getHistoryBuilder()),
-                Deltas.diff(before.back(), after.back(), b::addRemovedBack),
+                Deltas.diff(before.rollbacks(), after.rollbacks(), b::addRemovedBack),
                 Deltas.inserted(before.compensations(), after.compensations(), b.getCompensationsBuilder()),
                 Deltas.diff(batches(before), batches(after), b::addRemovedProbeBatches));
         return b.setPut(RolloutCodec.encode(put, 0))
@@ -58,27 +59,27 @@ final class RolloutChangeCodec {
         RolloutState before = state.rollout(id)
                 .orElseThrow(() -> new IllegalArgumentException("it changes the unknown rollout " + id));
         RolloutState put = RolloutCodec.decode(change.getPut(), List.of(before.plan()));
-        Facts kept = combine(
+        NodeFacts kept = combine(
                 before.facts(),
                 RolloutCodec.decode(change.getRemovedFacts()),
-                (a, b) -> Frozen.copyOf(a).minusAll(b));
+                (a, b) -> ImmutableSorted.copyOf(a).minusAll(b));
         return with(
                 put,
                 Deltas.apply(before.nodes(), put.nodes(), change.getRemovedNodesList()),
-                combine(kept, put.facts(), (a, b) -> Frozen.copyOf(a).plusAll(b)),
+                combine(kept, put.facts(), (a, b) -> ImmutableSorted.copyOf(a).plusAll(b)),
                 Deltas.apply(before.attempts(), put.attempts(), change.getRemovedAttemptsList()),
                 Deltas.spliced(before.history(), put.history(), change.getHistory()),
-                Deltas.apply(before.back(), put.back(), change.getRemovedBackList()),
+                Deltas.apply(before.rollbacks(), put.rollbacks(), change.getRemovedBackList()),
                 Deltas.spliced(before.compensations(), put.compensations(), change.getCompensations()),
                 Deltas.apply(batches(before), batches(put), change.getRemovedProbeBatchesList()));
     }
 
     private static SortedMap<Integer, Availability> batches(RolloutState s) {
-        return s.overseen().probe().batches();
+        return s.monitoring().probe().batches();
     }
 
-    private static Facts combine(Facts a, Facts b, BinaryOperator<SortedSet<String>> op) {
-        return new Facts(
+    private static NodeFacts combine(NodeFacts a, NodeFacts b, BinaryOperator<SortedSet<String>> op) {
+        return new NodeFacts(
                 op.apply(a.outOfService(), b.outOfService()),
                 op.apply(a.left(), b.left()),
                 op.apply(a.down(), b.down()),
@@ -91,13 +92,13 @@ final class RolloutChangeCodec {
     private static RolloutState with(
             RolloutState s,
             SortedMap<String, NodeState> nodes,
-            Facts facts,
+            NodeFacts facts,
             SortedMap<String, Integer> attempts,
             List<StepRecord> history,
-            SortedMap<String, Turnback> back,
+            SortedMap<String, NodeRollback> back,
             List<Compensation> compensations,
             SortedMap<Integer, Availability> batches) {
-        ProbeLog p = s.overseen().probe();
+        ProbeLog p = s.monitoring().probe();
         ProbeLog probe = new ProbeLog(p.watchedUntil(), p.down(), p.said(), p.excused(), p.total(), batches, p.spent());
         return new RolloutState(
                 s.id(),
@@ -117,7 +118,7 @@ final class RolloutChangeCodec {
                 back,
                 s.skipped(),
                 compensations,
-                new Overseen(probe, s.overseen().known()),
+                new MonitoringState(probe, s.monitoring().known()),
                 s.admission(),
                 s.closing());
     }

@@ -3,7 +3,7 @@ package dev.rota.coordinator.codec;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.InvalidProtocolBufferException;
 import com.google.protobuf.UnsafeByteOperations;
-import dev.rota.coordinator.rollout.CoordinatorState;
+import dev.rota.coordinator.ledger.CoordinatorState;
 import dev.rota.wire.journal.v1.SnapshotRecord;
 import dev.rota.wire.journal.v1.StateRecord;
 import java.io.IOException;
@@ -14,7 +14,7 @@ import java.util.zip.Deflater;
 import java.util.zip.DeflaterOutputStream;
 import java.util.zip.InflaterInputStream;
 
-/** Everything that is committed, to and from the bytes of a snapshot. */
+/** Converts the committed state to and from snapshot bytes. */
 public final class SnapshotCodec {
     /** Biggest content before compression: some fifty times what a busy installation has, and less than the heap it is read into. */
     public static final int MAX_CONTENT_BYTES = 256 << 20;

@@ -1,10 +1,17 @@
 package dev.rota.coordinator.codec;
 
+import dev.rota.coordinator.codec.domain.CalendarCodec;
+import dev.rota.coordinator.codec.domain.CatalogueCodec;
+import dev.rota.coordinator.codec.domain.InventoryCodec;
+import dev.rota.coordinator.codec.domain.PlanCodec;
+import dev.rota.coordinator.codec.domain.RecordedNodeCodec;
+import dev.rota.coordinator.codec.rollout.CompensationCodec;
+import dev.rota.coordinator.codec.rollout.RunCodec;
 import dev.rota.coordinator.domain.Compensation;
-import dev.rota.coordinator.domain.RecordedNode;
-import dev.rota.coordinator.rollout.ClusterFacts;
-import dev.rota.coordinator.rollout.CoordinatorState;
-import dev.rota.coordinator.rollout.RolloutState;
+import dev.rota.coordinator.domain.inventory.RecordedNode;
+import dev.rota.coordinator.ledger.ClusterFacts;
+import dev.rota.coordinator.ledger.CoordinatorState;
+import dev.rota.coordinator.rollout.state.RolloutState;
 import dev.rota.coordinator.script.Run;
 import dev.rota.coordinator.script.Runs;
 import dev.rota.wire.journal.v1.RecordedGroupRecord;
@@ -85,7 +92,7 @@ public final class StateChangeCodec {
                 .forEach((name, node) -> groups.computeIfAbsent(node.members(), m -> new TreeMap<>())
                         .put(name, node.withMembers(List.of())));
         groups.forEach((members, nodes) ->
-                b.addRecordedBuilder().addAllMembers(members).addAllNodes(RecordedCodec.records(nodes)));
+                b.addRecordedBuilder().addAllMembers(members).addAllNodes(RecordedNodeCodec.records(nodes)));
     }
 
     /**
@@ -117,7 +124,7 @@ public final class StateChangeCodec {
         Map<String, RecordedNode> nodes = new TreeMap<>();
         for (RecordedGroupRecord group : change.getRecordedList()) {
             List<String> members = List.copyOf(group.getMembersList());
-            RecordedCodec.decode(group.getNodesList())
+            RecordedNodeCodec.decode(group.getNodesList())
                     .forEach((name, node) -> nodes.put(name, node.withMembers(members)));
         }
         SortedMap<String, List<Compensation>> leftOver =

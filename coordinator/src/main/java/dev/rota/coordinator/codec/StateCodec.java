@@ -1,13 +1,22 @@
 package dev.rota.coordinator.codec;
 
 import com.google.protobuf.CodedOutputStream;
-import dev.rota.coordinator.domain.Calendar;
-import dev.rota.coordinator.domain.NoteRef;
-import dev.rota.coordinator.domain.Plan;
-import dev.rota.coordinator.domain.Release;
-import dev.rota.coordinator.rollout.ClusterFacts;
-import dev.rota.coordinator.rollout.CoordinatorState;
-import dev.rota.coordinator.rollout.RolloutState;
+import dev.rota.coordinator.codec.domain.CalendarCodec;
+import dev.rota.coordinator.codec.domain.CatalogueCodec;
+import dev.rota.coordinator.codec.domain.InventoryCodec;
+import dev.rota.coordinator.codec.domain.PlanCodec;
+import dev.rota.coordinator.codec.domain.RecordedNodeCodec;
+import dev.rota.coordinator.codec.domain.TimeCodec;
+import dev.rota.coordinator.codec.rollout.CompensationCodec;
+import dev.rota.coordinator.codec.rollout.RolloutCodec;
+import dev.rota.coordinator.codec.rollout.RunCodec;
+import dev.rota.coordinator.domain.calendar.Calendar;
+import dev.rota.coordinator.domain.catalogue.NoteRef;
+import dev.rota.coordinator.domain.catalogue.Release;
+import dev.rota.coordinator.domain.plan.Plan;
+import dev.rota.coordinator.ledger.ClusterFacts;
+import dev.rota.coordinator.ledger.CoordinatorState;
+import dev.rota.coordinator.rollout.state.RolloutState;
 import dev.rota.coordinator.script.Run;
 import dev.rota.coordinator.script.Runs;
 import dev.rota.wire.journal.v1.AnsweredRequestRecord;
@@ -28,7 +37,7 @@ import java.util.Objects;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/** Everything that is committed, to and from what a snapshot holds. */
+/** Converts the committed state to and from snapshot records. */
 final class StateCodec {
     private StateCodec() {}
 
@@ -68,7 +77,8 @@ final class StateCodec {
         for (LeftOverRecord left : CompensationCodec.encode(s.clusterFacts())) {
             part().addLeftOver(left).build().writeTo(out);
         }
-        for (RecordedNodeRecord node : RecordedCodec.records(s.clusterFacts().recorded())) {
+        for (RecordedNodeRecord node :
+                RecordedNodeCodec.records(s.clusterFacts().recorded())) {
             part().addRecorded(node).build().writeTo(out);
         }
         if (!s.calendar().equals(Calendar.empty())) {
@@ -143,7 +153,7 @@ final class StateCodec {
                 notes,
                 coordinators,
                 new ClusterFacts(
-                        CompensationCodec.decode(r.getLeftOverList()), RecordedCodec.decode(r.getRecordedList())),
+                        CompensationCodec.decode(r.getLeftOverList()), RecordedNodeCodec.decode(r.getRecordedList())),
                 CalendarCodec.decode(r.getCalendar()),
                 new Runs(r.getRunsList().stream().map(RunCodec::decode).toList(), r.getRunsBegun()));
     }
@@ -154,7 +164,7 @@ final class StateCodec {
                 .ifPresent(w -> b.setWithdrawn(WithdrawalRecord.newBuilder()
                         .setReason(w.reason())
                         .setBy(w.by())
-                        .setAtUs(Times.micros(w.at()))));
+                        .setAtUs(TimeCodec.micros(w.at()))));
         return b.build();
     }
 
@@ -162,7 +172,7 @@ final class StateCodec {
         Release release = CatalogueCodec.decode(r.getRelease());
         WithdrawalRecord w = r.getWithdrawn();
         return r.hasWithdrawn()
-                ? release.withdrawn(new Release.Withdrawal(w.getReason(), w.getBy(), Times.instant(w.getAtUs())))
+                ? release.withdrawn(new Release.Withdrawal(w.getReason(), w.getBy(), TimeCodec.instant(w.getAtUs())))
                 : release;
     }
 }

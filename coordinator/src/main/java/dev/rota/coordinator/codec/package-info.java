@@ -1,4 +1,4 @@
-/** Domain values to and from the journal's bytes and the wire's messages. */
+/** Encodes journal records and snapshots, and applies recorded state changes. */
 @NullMarked
 package dev.rota.coordinator.codec;
 

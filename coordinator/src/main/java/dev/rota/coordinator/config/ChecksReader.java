@@ -2,10 +2,10 @@ package dev.rota.coordinator.config;
 
 import dev.rota.contract.yaml.YamlMap;
 import dev.rota.contract.yaml.YamlNode;
-import dev.rota.coordinator.port.Check;
-import dev.rota.coordinator.port.ClusterChecks;
-import dev.rota.coordinator.port.ClusterChecks.Blocker;
-import dev.rota.coordinator.port.ClusterChecks.Probe;
+import dev.rota.coordinator.port.check.Check;
+import dev.rota.coordinator.port.check.ClusterChecks;
+import dev.rota.coordinator.port.check.ClusterChecks.Blocker;
+import dev.rota.coordinator.port.check.ClusterChecks.Probe;
 import dev.rota.coordinator.security.Names;
 import java.net.URI;
 import java.time.Duration;
@@ -17,7 +17,7 @@ import java.util.TreeSet;
 import java.util.regex.Pattern;
 import java.util.regex.PatternSyntaxException;
 
-/** Reads how a cluster is watched from outside: its keys {@code probe} and {@code blockers}. */
+/** Reads a cluster's {@code probe} and {@code blockers} settings. */
 final class ChecksReader {
     private static final int MAX_BLOCKERS = 20;
     private static final int MAX_WORDS = 100;
@@ -110,7 +110,7 @@ final class ChecksReader {
     }
 
     private static Optional<URI> url(YamlNode node) {
-        Optional<URI> url = WebAddress.read(node, node.word());
+        Optional<URI> url = UrlReader.read(node, node.word());
         if (url.filter(u -> u.getUserInfo() != null).isPresent()) {
             node.problem("an address has no user and password: it is shown in plans and reports");
             return Optional.empty();

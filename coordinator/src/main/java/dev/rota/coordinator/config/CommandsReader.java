@@ -2,13 +2,13 @@ package dev.rota.coordinator.config;
 
 import dev.rota.contract.yaml.YamlMap;
 import dev.rota.contract.yaml.YamlNode;
-import dev.rota.coordinator.port.NamedCommand;
+import dev.rota.coordinator.port.check.NamedCommand;
 import dev.rota.coordinator.security.Names;
 import java.time.Duration;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** Reads the commands that scripts may have run: the key {@code commands}. */
+/** Reads {@code commands}, the named commands available to scripts. */
 final class CommandsReader {
     private static final int MAX_COMMANDS = 100;
     private static final Duration DEFAULT_TIMEOUT = Duration.ofMinutes(1);

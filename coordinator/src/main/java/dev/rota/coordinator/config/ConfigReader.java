@@ -9,9 +9,9 @@ import dev.rota.coordinator.config.CoordinatorConfig.FailureDetection;
 import dev.rota.coordinator.config.CoordinatorConfig.Listen;
 import dev.rota.coordinator.config.CoordinatorConfig.Member;
 import dev.rota.coordinator.config.CoordinatorConfig.Tls;
-import dev.rota.coordinator.domain.Inventory;
-import dev.rota.coordinator.port.NamedCommand;
-import dev.rota.coordinator.port.NoticeTarget;
+import dev.rota.coordinator.domain.inventory.Inventory;
+import dev.rota.coordinator.port.check.NamedCommand;
+import dev.rota.coordinator.port.notification.NotificationTarget;
 import dev.rota.coordinator.security.Names;
 import java.io.IOException;
 import java.nio.charset.CharacterCodingException;
@@ -76,7 +76,7 @@ final class ConfigReader {
                 map.get("failure_detection").map(ConfigReader::detection).orElse(FailureDetection.NORMAL);
         Map<String, NamedCommand> commands =
                 map.get("commands").map(CommandsReader::read).orElse(Map.of());
-        List<NoticeTarget> notifications = map.get("notifications")
+        List<NotificationTarget> notifications = map.get("notifications")
                 .map(list -> new NotificationsReader(this::path, inventory).read(list))
                 .orElse(List.of());
         root.problems().throwIfAny();

@@ -2,17 +2,17 @@ package dev.rota.coordinator.config;
 
 import dev.rota.contract.Recipes;
 import dev.rota.contract.yaml.ConfigException;
-import dev.rota.coordinator.domain.Inventory;
-import dev.rota.coordinator.port.ClusterChecks;
-import dev.rota.coordinator.port.NamedCommand;
-import dev.rota.coordinator.port.NoticeTarget;
+import dev.rota.coordinator.domain.inventory.Inventory;
+import dev.rota.coordinator.port.check.ClusterChecks;
+import dev.rota.coordinator.port.check.NamedCommand;
+import dev.rota.coordinator.port.notification.NotificationTarget;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 
 /**
- * The coordinator's configuration. Paths in the file are relative to its directory; here they are complete.
+ * The coordinator's configuration, with paths resolved against the file's directory.
  *
  * @param name this coordinator's name
  * @param data directory of journal, artifacts and keys
@@ -20,14 +20,14 @@ import java.util.Map;
  * @param tls its certificate, key and authority; in {@code data/tls} unless the file says otherwise
  * @param recipes the built-in ones and those of the recipes directory
  * @param heartbeat how often an agent shows that it is there
- * @param observe how often an agent looks at its node by itself
+ * @param observe the interval of periodic agent observations
  * @param inventory the clusters and their nodes
  * @param coordinators all members of the journal, this one included; empty when this coordinator is alone
  * @param failureDetection how soon another coordinator that does not answer counts as gone
  * @param clockSkew how far this host's clock and the others may be apart
- * @param checks how the clusters are watched from outside, by name
+ * @param checks external checks by cluster name
  * @param commands what scripts may have run, by name
- * @param notifications who is told what happens
+ * @param notifications the notification targets
  */
 public record CoordinatorConfig(
         String name,
@@ -43,7 +43,7 @@ public record CoordinatorConfig(
         Duration clockSkew,
         Map<String, ClusterChecks> checks,
         Map<String, NamedCommand> commands,
-        List<NoticeTarget> notifications) {
+        List<NotificationTarget> notifications) {
     /** Copies the collections. */
     public CoordinatorConfig {
         coordinators = List.copyOf(coordinators);

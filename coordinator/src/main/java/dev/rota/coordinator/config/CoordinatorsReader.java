@@ -8,7 +8,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/** Reads the list of coordinators. A name and an address stand for one of them each. */
+/** Reads the list of coordinators. Names and addresses must be unique. */
 final class CoordinatorsReader {
     /** Of these, two are a reserve for replacing lost ones: every entry waits for a majority. */
     private static final int MAX_MEMBERS = 7;

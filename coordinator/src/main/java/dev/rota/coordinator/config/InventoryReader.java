@@ -5,10 +5,10 @@ import dev.rota.contract.Recipes;
 import dev.rota.contract.yaml.Nearest;
 import dev.rota.contract.yaml.YamlMap;
 import dev.rota.contract.yaml.YamlNode;
-import dev.rota.coordinator.domain.Inventory;
-import dev.rota.coordinator.domain.Inventory.Cluster;
-import dev.rota.coordinator.domain.Inventory.Node;
-import dev.rota.coordinator.port.ClusterChecks;
+import dev.rota.coordinator.domain.inventory.Inventory;
+import dev.rota.coordinator.domain.inventory.Inventory.Cluster;
+import dev.rota.coordinator.domain.inventory.Inventory.Node;
+import dev.rota.coordinator.port.check.ClusterChecks;
 import dev.rota.coordinator.security.Names;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -18,7 +18,7 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/** Reads the clusters and their nodes. A node name stands for one node, whatever its cluster. */
+/** Reads clusters and their nodes. Node names must be unique across clusters. */
 final class InventoryReader {
     private static final int MAX_ZONE = 63;
 

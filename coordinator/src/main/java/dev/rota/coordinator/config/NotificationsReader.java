@@ -4,14 +4,14 @@ import dev.rota.contract.Template;
 import dev.rota.contract.yaml.Nearest;
 import dev.rota.contract.yaml.YamlMap;
 import dev.rota.contract.yaml.YamlNode;
-import dev.rota.coordinator.codec.KnownTemplate;
-import dev.rota.coordinator.codec.NoticeParts;
-import dev.rota.coordinator.codec.NoticeTemplate;
-import dev.rota.coordinator.codec.OwnTemplate;
-import dev.rota.coordinator.domain.Inventory;
-import dev.rota.coordinator.domain.Notice;
-import dev.rota.coordinator.domain.NoticeKind;
-import dev.rota.coordinator.port.NoticeTarget;
+import dev.rota.coordinator.codec.notification.BuiltInTemplate;
+import dev.rota.coordinator.codec.notification.CustomTemplate;
+import dev.rota.coordinator.codec.notification.NotificationFields;
+import dev.rota.coordinator.codec.notification.NotificationTemplate;
+import dev.rota.coordinator.domain.inventory.Inventory;
+import dev.rota.coordinator.domain.notification.Notification;
+import dev.rota.coordinator.domain.notification.NotificationKind;
+import dev.rota.coordinator.port.notification.NotificationTarget;
 import dev.rota.coordinator.security.Names;
 import java.net.URI;
 import java.nio.file.Path;
@@ -29,7 +29,7 @@ import java.util.TreeSet;
 import java.util.function.Function;
 import java.util.regex.Pattern;
 
-/** Reads who is told what happens: the key {@code notifications}. */
+/** Reads the notification targets under {@code notifications}. */
 final class NotificationsReader {
     private static final int MAX_TARGETS = 20;
     private static final int MAX_HEADERS = 20;
@@ -61,13 +61,13 @@ final class NotificationsReader {
         this.inventory = inventory;
     }
 
-    List<NoticeTarget> read(YamlNode node) {
+    List<NotificationTarget> read(YamlNode node) {
         YamlMap byName = node.map();
         if (byName.keys().size() > MAX_TARGETS) {
             node.problem("at most " + MAX_TARGETS + " can be told, here are "
                     + byName.keys().size());
         }
-        List<NoticeTarget> all = new ArrayList<>();
+        List<NotificationTarget> all = new ArrayList<>();
         for (String name : byName.keys()) {
             if (!Names.valid(name)) {
                 byName.problems().add(byName.at(name), "'" + name + "' is no name: " + Names.RULE);
@@ -77,7 +77,7 @@ final class NotificationsReader {
         return all;
     }
 
-    private NoticeTarget target(String name, YamlNode node) {
+    private NotificationTarget target(String name, YamlNode node) {
         YamlMap map = node.map();
         boolean runs = map.has("run");
         if (node.isMap() && runs == map.has("url")) {
@@ -87,38 +87,39 @@ final class NotificationsReader {
         } else {
             map.allowOnly("url", "headers", "template", "body", "events", "clusters", "timeout");
         }
-        return new NoticeTarget(
+        return new NotificationTarget(
                 name,
-                runs ? new NoticeTarget.Run(ChecksReader.command(map.require("run"))) : web(map),
-                map.get("events").map(NotificationsReader::events).orElseGet(NoticeTarget::everything),
+                runs ? new NotificationTarget.Run(ChecksReader.command(map.require("run"))) : web(map),
+                map.get("events").map(NotificationsReader::events).orElseGet(NotificationTarget::everything),
                 map.get("clusters").map(this::clusters).orElseGet(TreeSet::new),
                 map.get("timeout")
                         .map(n -> n.duration(MIN_TIMEOUT, MAX_TIMEOUT))
                         .orElse(DEFAULT_TIMEOUT));
     }
 
-    private NoticeTarget.Way web(YamlMap map) {
+    private NotificationTarget.Way web(YamlMap map) {
         Optional<URI> url = map.get("url").flatMap(this::url);
         if (map.has("template") && map.has("body")) {
             map.require("body").problem("there is a template already: give one of template, body");
         }
-        NoticeTemplate template = map.get("body")
-                .<NoticeTemplate>map(this::own)
+        NotificationTemplate template = map.get("body")
+                .<NotificationTemplate>map(this::own)
                 .or(() -> map.get("template")
-                        .map(n -> n.oneOf(KnownTemplate.labels()))
-                        .flatMap(KnownTemplate::of))
-                .orElse(KnownTemplate.JSON);
+                        .map(n -> n.oneOf(BuiltInTemplate.labels()))
+                        .flatMap(BuiltInTemplate::of))
+                .orElse(BuiltInTemplate.JSON);
         SortedMap<String, String> headers =
                 map.get("headers").map(this::headers).orElseGet(TreeMap::new);
         // In the place of one that has a problem: the configuration is not used.
-        return url.<NoticeTarget.Way>map(u -> new NoticeTarget.Web(u, headers, template))
-                .orElseGet(() -> new NoticeTarget.Run(List.of()));
+        return url.<NotificationTarget.Way>map(u -> new NotificationTarget.Web(u, headers, template))
+                .orElseGet(() -> new NotificationTarget.Run(List.of()));
     }
 
-    private OwnTemplate own(YamlNode node) {
+    private CustomTemplate own(YamlNode node) {
         String text = secrets.text(node);
         try {
-            Set<String> parts = NoticeParts.of(Notice.test("", Instant.EPOCH)).keySet();
+            Set<String> parts =
+                    NotificationFields.of(Notification.test("", Instant.EPOCH)).keySet();
             Template.names(text).stream()
                     .filter(name -> !parts.contains(name))
                     .forEach(name -> node.problem("unknown value '${" + name + "}'" + Nearest.hint(name, parts)
@@ -126,11 +127,11 @@ final class NotificationsReader {
         } catch (IllegalArgumentException e) {
             node.problem(String.valueOf(e.getMessage()));
         }
-        return new OwnTemplate(text);
+        return new CustomTemplate(text);
     }
 
     private Optional<URI> url(YamlNode node) {
-        Optional<URI> url = WebAddress.secret(node, secrets.line(node));
+        Optional<URI> url = UrlReader.secret(node, secrets.line(node));
         if (url.filter(u -> u.getUserInfo() != null).isPresent()) {
             node.problem("an address has no user and password: give them in headers, as Authorization");
             return Optional.empty();
@@ -160,11 +161,11 @@ final class NotificationsReader {
         return all;
     }
 
-    private static SortedSet<NoticeKind> events(YamlNode node) {
-        SortedSet<NoticeKind> all = new TreeSet<>();
-        List<String> choice = NoticeKind.choice();
+    private static SortedSet<NotificationKind> events(YamlNode node) {
+        SortedSet<NotificationKind> all = new TreeSet<>();
+        List<String> choice = NotificationKind.choice();
         for (YamlNode each : node.list()) {
-            NoticeKind.of(each.oneOf(choice.toArray(String[]::new))).ifPresent(all::add);
+            NotificationKind.of(each.oneOf(choice.toArray(String[]::new))).ifPresent(all::add);
         }
         if (node.isList() && node.list().isEmpty()) {
             node.problem("nothing would be told; expected some of " + String.join(", ", choice));

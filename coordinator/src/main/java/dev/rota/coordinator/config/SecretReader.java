@@ -8,7 +8,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.function.Function;
 
-/** Reads values that may be secret: from the configuration itself, or with {@code {file: PATH}} from one that only its owner may read. */
+/** Reads a secret given inline or as {@code {file: PATH}}. The file must be readable only by its owner. */
 final class SecretReader {
     private static final int MAX_BYTES = 8 << 10;
 

@@ -1,4 +1,4 @@
-/** Reads the coordinator's configuration file; every mistake is named with its place. */
+/** Reads the configuration file and reports each error with its position. */
 @NullMarked
 package dev.rota.coordinator.config;
 

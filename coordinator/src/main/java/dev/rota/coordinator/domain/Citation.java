@@ -1,7 +1,7 @@
 package dev.rota.coordinator.domain;
 
 /**
- * Lines of a note.
+ * A quoted range of lines in a release note.
  *
  * @param kind what they are, such as {@code ban} or {@code database-change}
  * @param file the note's path in the catalogue

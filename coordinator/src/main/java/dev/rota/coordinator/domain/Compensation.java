@@ -7,8 +7,8 @@ import java.util.EnumSet;
 import java.util.Set;
 
 /**
- * A side effect that must be undone. It is recorded before the step that causes it is dispatched, and stays on record until the step that
- * undoes it is done, or the health gate has proven that it is undone.
+ * A side effect that must be undone. Recorded before the causing step is dispatched, and cleared when the undo step
+ * succeeds or the health gate verifies that it is undone.
  *
  * @param rollout the rollout that caused it
  * @param phase the phase that caused it

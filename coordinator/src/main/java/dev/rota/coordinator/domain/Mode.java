@@ -3,7 +3,7 @@ package dev.rota.coordinator.domain;
 import java.util.Arrays;
 import java.util.Optional;
 
-/** How a cluster is upgraded. */
+/** The rollout mode: soft (node by node) or full stop. */
 public enum Mode {
     /** Node by node; the service stays up. */
     SOFT("soft"),

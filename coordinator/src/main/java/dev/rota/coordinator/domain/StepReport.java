@@ -8,7 +8,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * An agent's answer to a step.
+ * The result of a step, as reported by its agent.
  *
  * @param code the name of a {@link StepCode} when not done; text, so that the code of a newer agent is kept
  * @param message one sentence for an operator

@@ -1,4 +1,4 @@
-/** The words of the coordinator as immutable values: inventory, releases, observations, plans. Pure. */
+/** Basic immutable values that the other domain packages share. */
 @NullMarked
 package dev.rota.coordinator.domain;
 

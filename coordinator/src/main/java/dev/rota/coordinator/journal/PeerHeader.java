@@ -5,7 +5,7 @@ import java.io.DataOutput;
 import java.util.function.Supplier;
 import org.jgroups.Header;
 
-/** Marks a message as one of {@link SafeRaft}'s; all the rest stands in the message. */
+/** Marks a JGroups message as belonging to {@link SafeRaft}. Carries no data. */
 public final class PeerHeader extends Header {
     static final short MAGIC = 4100;
 

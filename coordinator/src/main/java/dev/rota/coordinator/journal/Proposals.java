@@ -5,7 +5,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 
-/** Who waits for which record to be committed. Used with {@link SafeRaft}'s lock held. */
+/** Tracks proposals that are waiting for commit. Requires the {@link SafeRaft} lock. */
 final class Proposals {
     private final SortedMap<Long, CompletableFuture<Long>> waiting = new TreeMap<>();
 

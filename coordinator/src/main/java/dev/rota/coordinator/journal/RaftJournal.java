@@ -1,5 +1,18 @@
 package dev.rota.coordinator.journal;
 
+import dev.rota.coordinator.journal.raft.Membership;
+import dev.rota.coordinator.journal.raft.Rpc;
+import dev.rota.coordinator.journal.storage.DamagedJournalException;
+import dev.rota.coordinator.journal.storage.DiskFiles;
+import dev.rota.coordinator.journal.storage.Frame;
+import dev.rota.coordinator.journal.storage.JournalDirectory;
+import dev.rota.coordinator.journal.storage.JournalFiles;
+import dev.rota.coordinator.journal.storage.JournalLimits;
+import dev.rota.coordinator.journal.storage.LogRecord;
+import dev.rota.coordinator.journal.storage.MemberIdentity;
+import dev.rota.coordinator.journal.storage.RecordLog;
+import dev.rota.coordinator.journal.storage.Roster;
+import dev.rota.coordinator.journal.storage.Snapshot;
 import dev.rota.coordinator.port.Journal;
 import dev.rota.coordinator.port.JournalException;
 import dev.rota.coordinator.port.NotLeaderException;
@@ -24,23 +37,23 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The journal on jgroups-raft.
+ * Implements the journal on jgroups-raft.
  *
- * <p>An entry is durable (fsync) at a majority before it counts as committed. A member that becomes leader first appends a mark of its
- * own, and calls itself leader once that is committed: by then everything older was handed to the listener, and the mark's term is the
- * fencing token.
+ * <p>An entry is committed once a majority has synced it to disk. A new leader appends a marker and reports leadership
+ * only after that commits. By then the listener has received all earlier entries, and the marker's term is the fencing
+ * token.
  *
- * <p>Fail-stop: after a failed write, a damaged record or an exception of the listener nothing more is appended, voted or handed
- * over. Appends are refused while the disk has too little room.
+ * <p>Fail-stop: after a write failure, a corrupt record or a listener exception, the journal stops appending, voting
+ * and delivering. Appends are rejected while disk space is low.
  */
 public final class RaftJournal implements Journal {
     private static final Logger LOG = LoggerFactory.getLogger(RaftJournal.class);
 
     private final Path path;
     private final String name;
-    private final Optional<Peers> peers;
+    private final Optional<JournalPeers> peers;
     private final JournalLimits limits;
-    private final Overdue overdue;
+    private final ResponseTimeouts overdue;
     private final Function<JournalDirectory, JournalFiles> disk;
     private final ExecutorService events;
     private final AtomicReference<@Nullable Throwable> halted = new AtomicReference<>();
@@ -60,14 +73,14 @@ public final class RaftJournal implements Journal {
      * @param name this member's name
      * @param peers all members, this one included; empty: this one is alone
      */
-    public RaftJournal(Path path, String name, Optional<Peers> peers) {
+    public RaftJournal(Path path, String name, Optional<JournalPeers> peers) {
         this(path, name, peers, JournalLimits.DEFAULT, held -> new DiskFiles(held.path()));
     }
 
     RaftJournal(
             Path path,
             String name,
-            Optional<Peers> peers,
+            Optional<JournalPeers> peers,
             JournalLimits limits,
             Function<JournalDirectory, JournalFiles> disk) {
         this.path = path;
@@ -75,7 +88,7 @@ public final class RaftJournal implements Journal {
         this.peers = peers;
         this.limits = limits;
         this.disk = disk;
-        this.overdue = new Overdue(limits.appendTimeout());
+        this.overdue = new ResponseTimeouts(limits.appendTimeout());
         this.events = Executors.newSingleThreadExecutor(task -> {
             Thread thread = new Thread(task, "journal-events");
             thread.setDaemon(true);
@@ -269,8 +282,8 @@ public final class RaftJournal implements Journal {
             throw e;
         } catch (Exception e) {
             close();
-            Throwable cause = Failures.root(e);
-            throw new JournalException("journal " + path + ": cannot start: " + Failures.describe(cause), cause);
+            Throwable cause = FailureText.root(e);
+            throw new JournalException("journal " + path + ": cannot start: " + FailureText.describe(cause), cause);
         }
     }
 
@@ -313,7 +326,7 @@ public final class RaftJournal implements Journal {
         return overdue.bound(open().raft.propose(frame.toBytes()))
                 .handle((index, failure) -> failure == null
                         ? CompletableFuture.completedStage(index)
-                        : CompletableFuture.<Long>failedStage(translate(Failures.root(failure))))
+                        : CompletableFuture.<Long>failedStage(translate(FailureText.root(failure))))
                 .thenCompose(stage -> stage);
     }
 
@@ -324,7 +337,7 @@ public final class RaftJournal implements Journal {
         }
         Throwable cause = halted.get();
         if (cause != null) {
-            throw new JournalException("journal " + path + ": has stopped: " + Failures.describe(cause), cause);
+            throw new JournalException("journal " + path + ": has stopped: " + FailureText.describe(cause), cause);
         }
         if (!leader) {
             throw new NotLeaderException(leaderName());
@@ -342,7 +355,8 @@ public final class RaftJournal implements Journal {
         Throwable stopped = halted.get();
         if (stopped != null || closed) {
             return JournalException.unknownOutcome(
-                    "journal " + path + (stopped == null ? ": closed" : ": has stopped: " + Failures.describe(stopped)),
+                    "journal " + path
+                            + (stopped == null ? ": closed" : ": has stopped: " + FailureText.describe(stopped)),
                     stopped);
         } else if (failure instanceof TimeoutException) {
             return JournalException.unknownOutcome(
@@ -350,11 +364,11 @@ public final class RaftJournal implements Journal {
                     failure);
         } else if (failure instanceof Proposals.Undecided) {
             return JournalException.unknownOutcome(
-                    "journal " + path + ": " + Failures.describe(failure) + "; it may still be", failure);
+                    "journal " + path + ": " + FailureText.describe(failure) + "; it may still be", failure);
         } else if (!leader) {
             return new NotLeaderException(leaderName());
         }
-        return new JournalException("journal " + path + ": not accepted: " + Failures.describe(failure), failure);
+        return new JournalException("journal " + path + ": not accepted: " + FailureText.describe(failure), failure);
     }
 
     @Override
@@ -457,7 +471,7 @@ public final class RaftJournal implements Journal {
             return;
         }
         boolean expected = cause instanceof JournalException || cause instanceof IOException;
-        LOG.error("journal {}: stops: {}", path, Failures.describe(cause), expected ? null : cause);
+        LOG.error("journal {}: stops: {}", path, FailureText.describe(cause), expected ? null : cause);
         leader = false;
         boolean starting = peers.isEmpty() && leads.completeExceptionally(cause);
         if (!starting) {
@@ -495,7 +509,7 @@ public final class RaftJournal implements Journal {
                 r.records.close();
             }
         } catch (IOException e) {
-            LOG.warn("journal {}: not closed cleanly: {}", path, Failures.describe(e));
+            LOG.warn("journal {}: not closed cleanly: {}", path, FailureText.describe(e));
         }
     }
 }

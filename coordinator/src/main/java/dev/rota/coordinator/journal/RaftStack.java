@@ -28,8 +28,8 @@ import org.jgroups.stack.Protocol;
 import org.jgroups.util.DefaultSocketFactory;
 
 /**
- * The protocol stack of one member. Alone, its transport stays inside the process and no port is opened. Otherwise there is one port,
- * with TLS in both directions; connections that break tell of members that were killed, silence of members that hang.
+ * Builds a member's JGroups stack. A single member uses an in-process transport and opens no port; otherwise there is
+ * one mutual TLS port. Broken connections reveal crashed members, and silence reveals hung ones.
  */
 final class RaftStack implements AutoCloseable {
     private static final String CLUSTER = "rota-journal";
@@ -57,9 +57,9 @@ final class RaftStack implements AutoCloseable {
 
     private final JChannel channel;
     private final String cluster;
-    private final Handshakes handshakes = new Handshakes(Duration.ofMillis(CONNECT_MS + HANDSHAKE_MS));
+    private final HandshakeTimeouts handshakes = new HandshakeTimeouts(Duration.ofMillis(CONNECT_MS + HANDSHAKE_MS));
 
-    RaftStack(String name, SafeRaft raft, Optional<Peers> peers) throws Exception {
+    RaftStack(String name, SafeRaft raft, Optional<JournalPeers> peers) throws Exception {
         List<Protocol> protocols = peers.isPresent() ? replicated(name, peers.get(), handshakes) : alone();
         protocols.forEach(p -> {
             if (p instanceof GMS gms) {
@@ -95,7 +95,8 @@ final class RaftStack implements AutoCloseable {
                 new FRAG4());
     }
 
-    private static List<Protocol> replicated(String name, Peers peers, Handshakes handshakes) throws Exception {
+    private static List<Protocol> replicated(String name, JournalPeers peers, HandshakeTimeouts handshakes)
+            throws Exception {
         InetSocketAddress own = peers.addresses().get(name);
         if (own == null || own.getAddress() == null) {
             throw new IOException("the address " + own + " of this coordinator is not known here");
@@ -125,7 +126,7 @@ final class RaftStack implements AutoCloseable {
         TCPPING discovery = new TCPPING();
         discovery.setInitialHosts(peers.addresses().values());
         discovery.setPortRange(0);
-        Peers.Detection d = peers.detection();
+        JournalPeers.Detection d = peers.detection();
         FRAG4 fragments = new FRAG4();
         fragments.setFragSize(FRAGMENT_BYTES);
         return List.of(

@@ -1,5 +1,7 @@
 package dev.rota.coordinator.journal;
 
+import dev.rota.coordinator.journal.raft.Membership;
+import dev.rota.coordinator.journal.storage.Roster;
 import dev.rota.coordinator.port.Journal.Member;
 import dev.rota.coordinator.port.Journal.Role;
 import dev.rota.coordinator.port.JournalException;
@@ -10,7 +12,7 @@ import java.util.OptionalLong;
 import java.util.Set;
 import java.util.TreeSet;
 
-/** Who is a member, and who may become or cease to be one: one change at a time. */
+/** Lists members and validates membership changes, one change at a time. */
 final class RosterChanges {
     private final String name;
     private final SafeRaft raft;

@@ -1,6 +1,8 @@
 package dev.rota.coordinator.journal;
 
-import dev.rota.coordinator.journal.Ballots.Ballot;
+import dev.rota.coordinator.journal.raft.Ballots;
+import dev.rota.coordinator.journal.raft.Ballots.Ballot;
+import dev.rota.coordinator.journal.raft.Rpc;
 import java.io.IOException;
 import java.nio.BufferUnderflowException;
 import java.nio.ByteBuffer;
@@ -26,10 +28,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The library's election, with what it leaves out: a vote and the end of the log it reports are one step, a vote of an earlier round
- * does not count in a later one, and who leads is decided by {@link Ballots} from the voters' own lists of members, not by the list of
- * whoever holds the election. The library holds an election only when the view changes in certain ways; here one is also held when no
- * leader is known for a while, however that came about.
+ * Corrects the jgroups-raft election. Voting and reading the log end are atomic, votes from earlier rounds are ignored,
+ * and {@code Ballots} picks the leader from the voters' own rosters. Also starts an election whenever no leader has
+ * been known for a while; the library does so only on certain view changes.
  */
 final class SafeElection extends ELECTION {
     private static final Logger LOG = LoggerFactory.getLogger(SafeElection.class);

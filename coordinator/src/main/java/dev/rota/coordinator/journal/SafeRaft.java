@@ -1,5 +1,8 @@
 package dev.rota.coordinator.journal;
 
+import dev.rota.coordinator.journal.raft.Replication;
+import dev.rota.coordinator.journal.raft.Rpc;
+import dev.rota.coordinator.journal.storage.RecordLog;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
@@ -30,11 +33,12 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The library's place in its protocol stack, its terms, votes and roles; the logs are made one by {@link Replication} instead of the
- * library, whose way of doing it loses what it has acknowledged.
+ * Keeps the terms, votes and roles of jgroups-raft but replaces its replication, which can lose acknowledged entries,
+ * with {@code Replication}.
  *
- * <p>One lock covers a message from the look at its term to the answer, and a vote from the look at the log to the answer: what is
- * acknowledged in a term was written before this member voted in a later one. One thread handles messages and proposals in order.
+ * <p>One lock covers each message from term check to response and each vote from log check to response. Entries
+ * acknowledged in a term are therefore written before any vote in a later term. One thread handles messages and
+ * proposals in order.
  */
 final class SafeRaft extends RAFT {
     private static final Logger LOG = LoggerFactory.getLogger(SafeRaft.class);
@@ -93,9 +97,12 @@ final class SafeRaft extends RAFT {
         this.owner = owner;
         this.records = records;
         this.replication =
-                new Replication(name, records, new AnsweringMember(owner, proposals, this::send), RESEND_NANOS);
+                new Replication(name, records, new ProposalCompleter(owner, proposals, this::send), RESEND_NANOS);
         this.impl = new Marker(this);
-        raftId(name).log(new LibraryLog(records, this::die)).logUseFsync(true).maxLogCacheSize(0);
+        raftId(name)
+                .log(new RaftLogAdapter(records, this::die))
+                .logUseFsync(true)
+                .maxLogCacheSize(0);
     }
 
     /** The library asks a role for nothing any more but its name. */

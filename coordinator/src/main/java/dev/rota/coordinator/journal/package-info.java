@@ -1,4 +1,4 @@
-/** The journal on jgroups-raft: the only user of org.jgroups, with its own log file, because the one that is shipped loses data. */
+/** The replicated journal: connects the Raft core to JGroups and implements the journal port. */
 @NullMarked
 package dev.rota.coordinator.journal;
 

@@ -1,7 +1,7 @@
 package dev.rota.coordinator.logs;
 
 import dev.rota.contract.Phase;
-import dev.rota.coordinator.codec.Times;
+import dev.rota.coordinator.codec.domain.TimeCodec;
 import dev.rota.coordinator.domain.StepKey;
 import dev.rota.coordinator.port.StepLogs;
 import dev.rota.wire.operator.v1.LogChunk;
@@ -22,7 +22,7 @@ import java.util.Objects;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** One file a rollout: a sequence of length-delimited messages. May be used by any thread. */
+/** Stores step output as length-delimited messages, one file per rollout. Thread-safe. */
 public final class DirectoryStepLogs implements StepLogs, AutoCloseable {
     /** Most characters kept of one step. */
     static final int MAX_STEP_CHARS = 1 << 20;
@@ -133,7 +133,7 @@ public final class DirectoryStepLogs implements StepLogs, AutoCloseable {
                 .setNode(c.key().node())
                 .setPhase(c.key().phase().label())
                 .setAttempt(c.key().attempt())
-                .setAt(Times.timestamp(c.at()))
+                .setAt(TimeCodec.timestamp(c.at()))
                 .setText(c.text())
                 .build();
     }

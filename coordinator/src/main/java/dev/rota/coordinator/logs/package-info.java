@@ -1,4 +1,4 @@
-/** Keeps on disk what steps print, and what those outside were told, for people to read; no decision depends on it. */
+/** Stores step output and notification deliveries on disk. No rollout decision depends on them. */
 @NullMarked
 package dev.rota.coordinator.logs;
 

@@ -3,27 +3,32 @@ package dev.rota.coordinator.notes;
 import dev.rota.coordinator.notes.Finding.Kind;
 import dev.rota.coordinator.notes.Sections.Relation;
 import dev.rota.coordinator.notes.language.Condition;
-import dev.rota.coordinator.notes.language.Hop;
-import dev.rota.coordinator.notes.language.Says;
 import dev.rota.coordinator.notes.language.SentenceReader;
 import dev.rota.coordinator.notes.language.Statement;
+import dev.rota.coordinator.notes.language.VersionHop;
+import dev.rota.coordinator.notes.phrase.StatementKind;
 import dev.rota.coordinator.notes.sql.SqlBlock;
 import dev.rota.coordinator.notes.sql.SqlBlocks;
 import dev.rota.coordinator.notes.text.Block;
+import dev.rota.coordinator.notes.text.BlockKind;
 import dev.rota.coordinator.notes.text.Document;
-import dev.rota.coordinator.notes.text.Folding;
 import dev.rota.coordinator.notes.text.Sentence;
+import dev.rota.coordinator.notes.text.Whitespace;
 import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
-/** Goes through the blocks of one note that are about a hop and collects what they say. */
+/** Collects findings from the blocks of one note that apply to a hop. */
 final class DocumentFindings {
     /** These name other releases, and versions of other software, as a matter of course. */
-    private static final Set<Says> REMARKS =
-            EnumSet.of(Says.MINIMUM_VERSION, Says.STEPPING_STONE, Says.FORBIDS_PATH, Says.ONE_WAY, Says.CONFIGURATION);
+    private static final Set<StatementKind> REMARKS = EnumSet.of(
+            StatementKind.MINIMUM_VERSION,
+            StatementKind.STEPPING_STONE,
+            StatementKind.FORBIDS_PATH,
+            StatementKind.ONE_WAY,
+            StatementKind.CONFIGURATION);
 
     /** The languages of code blocks that may hold prose. */
     private static final Set<String> TEXT = Set.of("", "text", "txt", "plain", "plaintext", "none");
@@ -34,9 +39,9 @@ final class DocumentFindings {
     private static final int SAME_SENTENCE = 8;
 
     private final Document document;
-    private final Hop hop;
+    private final VersionHop hop;
     private final SentenceReader reader;
-    private final Verdicts verdicts;
+    private final VerdictBuilder verdicts;
     private final Sections sections;
     private final Timings timings = new Timings();
     private final List<Finding> findings = new ArrayList<>();
@@ -44,7 +49,7 @@ final class DocumentFindings {
     private Optional<Sentence> introSentence = Optional.empty();
     private int introUnit = -1;
 
-    DocumentFindings(Document document, Hop hop, SentenceReader reader, Verdicts verdicts) {
+    DocumentFindings(Document document, VersionHop hop, SentenceReader reader, VerdictBuilder verdicts) {
         this.document = document;
         this.hop = hop;
         this.reader = reader;
@@ -58,7 +63,7 @@ final class DocumentFindings {
             Block block = blocks.get(i);
             Relation relation = sections.of(block);
             if (relation != Relation.OTHER) {
-                if (block.kind() == dev.rota.coordinator.notes.text.Kind.CODE) {
+                if (block.kind() == BlockKind.CODE) {
                     code(blocks, i, relation);
                 } else {
                     prose(block, relation);
@@ -105,7 +110,7 @@ final class DocumentFindings {
     /** Prose that was indented by mistake, or sample output that warns: a ban in it is a question. */
     private void text(Block code, Relation relation) {
         Block prose = Block.of(
-                dev.rota.coordinator.notes.text.Kind.PARAGRAPH,
+                BlockKind.PARAGRAPH,
                 code.headings(),
                 "",
                 code.unit(),
@@ -113,7 +118,8 @@ final class DocumentFindings {
                 document.source().text());
         for (Sentence sentence : Sentence.of(prose)) {
             for (Statement statement : reader.read(sentence)) {
-                boolean ban = statement.says() == Says.FORBIDS || statement.says() == Says.DEMANDS_STOP;
+                boolean ban =
+                        statement.says() == StatementKind.FORBIDS || statement.says() == StatementKind.DEMANDS_STOP;
                 if (ban && isAbout(statement, relation)) {
                     take(statement.inDoubt(), relation, List.of());
                 }
@@ -123,7 +129,7 @@ final class DocumentFindings {
 
     private static String firstLine(SqlBlock sql) {
         String line = sql.statements().get(0).text().lines().findFirst().orElse("");
-        String folded = Folding.fold(line);
+        String folded = Whitespace.fold(line);
         return folded.length() > Quotes.MAX_LENGTH
                 ? folded.substring(0, Quotes.MAX_LENGTH).strip()
                 : folded;
@@ -131,7 +137,7 @@ final class DocumentFindings {
 
     private void prose(Block block, Relation relation) {
         List<Condition> inherited = intro(block);
-        boolean item = block.kind() == dev.rota.coordinator.notes.text.Kind.LIST_ITEM;
+        boolean item = block.kind() == BlockKind.LIST_ITEM;
         boolean leads = !item && (block.text().endsWith(":") || block.text().endsWith(":**"));
         List<Condition> own = new ArrayList<>();
         Optional<Sentence> before = item && block.unit() == introUnit ? introSentence : Optional.empty();
@@ -230,7 +236,7 @@ final class DocumentFindings {
 
     /** "See", "read", "check" with a link: a person must. */
     private void link(Sentence sentence) {
-        Optional<int[]> place = Links.mustRead(sentence);
+        Optional<int[]> place = RequiredLinks.mustRead(sentence);
         place.ifPresent(at -> findings.add(at(
                 Kind.LINK,
                 sentence,

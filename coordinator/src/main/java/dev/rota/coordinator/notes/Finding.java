@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * One thing read in a note.
+ * A statement relevant to an upgrade, with its location in a release note.
  *
  * @param file the note
  * @param firstLine first line it was read from, counted from 1

@@ -3,12 +3,12 @@ package dev.rota.coordinator.notes;
 import dev.rota.coordinator.domain.Mode;
 import dev.rota.coordinator.notes.Finding.Kind;
 import dev.rota.coordinator.notes.language.Assumptions;
-import dev.rota.coordinator.notes.language.Hop;
+import dev.rota.coordinator.notes.language.VersionHop;
 import java.util.Optional;
 import java.util.Set;
 
 /**
- * Soft or full stop for a hop, from its notes and the rules of its product, without looking at a cluster.
+ * The mode for a hop according to its notes and product rules, independent of any cluster.
  *
  * @param code the rule that decided, as in the decision table
  * @param sentence why, for an operator
@@ -19,7 +19,7 @@ public record HopDecision(Mode mode, String code, String sentence, Optional<Find
     private static final Set<Kind> STOPS = Set.of(Kind.BAN, Kind.STOP_STEP, Kind.CONDITIONAL_BAN);
 
     /** Decides. */
-    public static HopDecision of(ProductRules rules, Hop hop, ParsedNotes notes, Assumptions assumptions) {
+    public static HopDecision of(ProductRules rules, VersionHop hop, ParsedNotes notes, Assumptions assumptions) {
         NotesReading reading = new NotesReader(rules.phrases()).read(notes, hop, assumptions);
         if (hop.to().compareTo(hop.from()) < 0) {
             return fullStop(
@@ -39,7 +39,7 @@ public record HopDecision(Mode mode, String code, String sentence, Optional<Find
         return fromNotes(rules, hop, reading);
     }
 
-    private static HopDecision fromNotes(ProductRules rules, Hop hop, NotesReading reading) {
+    private static HopDecision fromNotes(ProductRules rules, VersionHop hop, NotesReading reading) {
         NotesVerdict verdict = reading.verdict();
         Optional<String> code = verdict.code();
         if (code.isPresent()) {

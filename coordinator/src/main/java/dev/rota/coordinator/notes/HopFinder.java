@@ -2,12 +2,12 @@ package dev.rota.coordinator.notes;
 
 import dev.rota.contract.Version;
 import dev.rota.coordinator.notes.language.Heading;
-import dev.rota.coordinator.notes.language.Hop;
-import dev.rota.coordinator.notes.language.VersionRange;
+import dev.rota.coordinator.notes.language.ReleaseRange;
+import dev.rota.coordinator.notes.language.VersionHop;
 import dev.rota.coordinator.notes.text.Block;
+import dev.rota.coordinator.notes.text.BlockKind;
 import dev.rota.coordinator.notes.text.Document;
-import dev.rota.coordinator.notes.text.Folding;
-import dev.rota.coordinator.notes.text.Kind;
+import dev.rota.coordinator.notes.text.Whitespace;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -17,8 +17,8 @@ import java.util.SortedSet;
 import java.util.TreeSet;
 
 /**
- * Finds the hops that the notes in a folder are about: from the names of the files, their headings, the labels of table rows, and
- * lists of links such as "Upgrading from 17.09 to 17.11". Where no note says which release a hop starts from, it is the one before.
+ * Finds the hops that notes cover from file names, headings, table row labels and link lists. A hop without a stated
+ * source starts at the previous release.
  */
 public final class HopFinder {
     private static final int MAX_LIST_ITEM = 300;
@@ -49,14 +49,14 @@ public final class HopFinder {
      * Whether a note of a collection is about a hop: a heading of it names the hop, or the name of its file does, or neither names any.
      * A note that was picked out for a hop is about it whatever its headings say.
      */
-    public static boolean concerns(Document document, Hop hop) {
-        Optional<Heading> name = FileNames.read(document.source().path());
+    public static boolean concerns(Document document, VersionHop hop) {
+        Optional<Heading> name = FileNameVersions.read(document.source().path());
         List<FoundHop> found = of(document);
         return name.map(n -> concerns(n, hop)).orElse(found.isEmpty())
                 || found.stream().anyMatch(h -> concerns(new Heading(h.from(), h.to()), hop));
     }
 
-    private static boolean concerns(Heading heading, Hop hop) {
+    private static boolean concerns(Heading heading, VersionHop hop) {
         return heading.isFor(hop) || heading.isPartlyFor(hop);
     }
 
@@ -80,19 +80,19 @@ public final class HopFinder {
         return releases;
     }
 
-    private static void add(SortedSet<Version> releases, VersionRange range) {
+    private static void add(SortedSet<Version> releases, ReleaseRange range) {
         Version.tryParse(range.low().text()).ifPresent(releases::add);
         Version.tryParse(range.high().text()).ifPresent(releases::add);
     }
 
-    private static Optional<VersionRange> before(NavigableSet<Version> reached, VersionRange to) {
-        return Optional.ofNullable(reached.lower(to.low())).map(VersionRange::of);
+    private static Optional<ReleaseRange> before(NavigableSet<Version> reached, ReleaseRange to) {
+        return Optional.ofNullable(reached.lower(to.low())).map(ReleaseRange::of);
     }
 
     private static List<FoundHop> of(Document document) {
         List<FoundHop> sections = sections(document);
         List<FoundHop> listed = listed(document);
-        Optional<Heading> name = FileNames.read(document.source().path());
+        Optional<Heading> name = FileNameVersions.read(document.source().path());
         if (isList(listed, sections)) {
             return listed;
         }
@@ -103,7 +103,7 @@ public final class HopFinder {
         if (only.isEmpty()) {
             return sections;
         }
-        VersionRange from = only.get()
+        ReleaseRange from = only.get()
                 .from()
                 .map(f -> fromText(document, f))
                 .orElse(only.get().to());
@@ -147,8 +147,8 @@ public final class HopFinder {
 
     /** The innermost heading over a block, itself included, that names a release. */
     private static String title(Block block) {
-        if (block.kind() == Kind.HEADING) {
-            String own = Folding.fold(block.text());
+        if (block.kind() == BlockKind.HEADING) {
+            String own = Whitespace.fold(block.text());
             if (Heading.of(own).isPresent()) {
                 return own;
             }
@@ -165,7 +165,7 @@ public final class HopFinder {
     private static List<FoundHop> listed(Document document) {
         List<FoundHop> found = new ArrayList<>();
         for (Block block : document.blocks()) {
-            if (block.kind() == Kind.LIST_ITEM && block.text().length() <= MAX_LIST_ITEM) {
+            if (block.kind() == BlockKind.LIST_ITEM && block.text().length() <= MAX_LIST_ITEM) {
                 Heading.of(block.text())
                         .filter(h -> h.from().isPresent())
                         .ifPresent(h -> found.add(hop(document, h, block.firstLine(), block.lastLine())));
@@ -175,11 +175,11 @@ public final class HopFinder {
     }
 
     /** "If you are upgrading from 17.03 or 17.04" widens what the name of the file says. */
-    private static VersionRange fromText(Document document, VersionRange from) {
+    private static ReleaseRange fromText(Document document, ReleaseRange from) {
         int seen = 0;
         for (Block block : document.blocks()) {
-            if (block.kind() == Kind.PARAGRAPH && seen++ < 2) {
-                Optional<VersionRange> range = FromText.read(block.text());
+            if (block.kind() == BlockKind.PARAGRAPH && seen++ < 2) {
+                Optional<ReleaseRange> range = SourceVersionParser.read(block.text());
                 if (range.isPresent() && range.get().contains(from.low())) {
                     return range.get();
                 }

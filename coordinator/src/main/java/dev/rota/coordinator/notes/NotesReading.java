@@ -3,7 +3,7 @@ package dev.rota.coordinator.notes;
 import java.util.List;
 
 /**
- * Notes read for one hop.
+ * The verdict, findings and problems from analysing notes for one hop.
  *
  * @param findings in the order of the notes and their lines
  * @param problems why parts of the notes may be missing, for an operator

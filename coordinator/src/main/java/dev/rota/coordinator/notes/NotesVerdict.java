@@ -4,9 +4,9 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * What the notes say about a hop.
+ * The conclusion of the release notes on whether a hop may be soft, with reasons.
  *
- * @param reasons all that was looked at, the decisive one first
+ * @param reasons all evaluated reasons, the decisive one first
  */
 public record NotesVerdict(Outcome outcome, List<Reason> reasons) {
     /** Copies the reasons. */

@@ -3,12 +3,12 @@ package dev.rota.coordinator.notes;
 import dev.rota.coordinator.notes.text.Document;
 import dev.rota.coordinator.notes.text.DocumentReader;
 import dev.rota.coordinator.notes.text.Note;
-import dev.rota.coordinator.notes.text.Source;
+import dev.rota.coordinator.notes.text.SourceText;
 import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Notes that have been taken apart.
+ * Parsed release notes, and the files that could not be read.
  *
  * @param unreadable those that cannot be
  */
@@ -24,7 +24,7 @@ public record ParsedNotes(List<Document> documents, List<Note.Unreadable> unread
         List<Document> documents = new ArrayList<>();
         List<Note.Unreadable> unreadable = new ArrayList<>();
         for (Note note : notes) {
-            if (note instanceof Source source) {
+            if (note instanceof SourceText source) {
                 documents.add(DocumentReader.read(source));
             } else if (note instanceof Note.Unreadable bad) {
                 unreadable.add(bad);

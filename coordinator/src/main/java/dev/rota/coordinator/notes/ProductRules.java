@@ -5,10 +5,10 @@ import dev.rota.coordinator.domain.Mode;
 import java.util.Optional;
 import java.util.SortedSet;
 
-/** What the decision has to know about a product besides its notes. */
+/** The product properties that the mode decision needs besides its notes. */
 public interface ProductRules {
     /** What the recipe adds to the rules of reading. */
-    Phrases phrases();
+    RecipePhrases phrases();
 
     /** Whether the product runs as a cluster at all. */
     boolean clustered();

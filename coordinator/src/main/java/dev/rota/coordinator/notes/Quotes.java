@@ -1,13 +1,13 @@
 package dev.rota.coordinator.notes;
 
 import dev.rota.coordinator.notes.text.Block;
-import dev.rota.coordinator.notes.text.Folding;
-import dev.rota.coordinator.notes.text.Piece;
+import dev.rota.coordinator.notes.text.LineSpan;
 import dev.rota.coordinator.notes.text.Sentence;
+import dev.rota.coordinator.notes.text.Whitespace;
 
 /**
- * Words of a note as a person finds them there. A sentence that runs over several lines is quoted as a whole when only white space
- * is between them; where the borders of a table or other marks are, the line with the decisive words is.
+ * Extracts verbatim quotes. A multi-line sentence is quoted whole unless table borders or other markup interrupt it, in
+ * which case only the decisive line is quoted.
  */
 final class Quotes {
     static final int MAX_LENGTH = 160;
@@ -16,13 +16,13 @@ final class Quotes {
 
     static String of(String source, Sentence sentence, int start, int end) {
         Block block = sentence.block();
-        String whole = Folding.fold(sentence.text());
-        String raw = Folding.fold(
+        String whole = Whitespace.fold(sentence.text());
+        String raw = Whitespace.fold(
                 source.substring(block.sourceOffset(sentence.start()), block.sourceOffset(sentence.end() - 1) + 1));
         return raw.equals(whole)
                 ? cut(
                         whole,
-                        Folding.fold(block.text().substring(sentence.start(), start))
+                        Whitespace.fold(block.text().substring(sentence.start(), start))
                                 .length())
                 : line(source, sentence, start, end);
     }
@@ -40,14 +40,14 @@ final class Quotes {
                 best = i;
             }
         }
-        Piece piece = block.pieces().get(best);
+        LineSpan piece = block.pieces().get(best);
         int from = Math.max(sentence.start(), block.textStart(best)) - block.textStart(best);
         int to = Math.min(sentence.end() - block.textStart(best), piece.length());
         String part = source.substring(piece.start() + from, piece.start() + to);
         int decisive = Math.max(0, start - block.textStart(best) - from);
         return cut(
-                Folding.fold(part),
-                Folding.fold(part.substring(0, Math.min(decisive, part.length())))
+                Whitespace.fold(part),
+                Whitespace.fold(part.substring(0, Math.min(decisive, part.length())))
                         .length());
     }
 

@@ -1,18 +1,21 @@
 package dev.rota.coordinator.notes;
 
 import dev.rota.coordinator.notes.language.Heading;
-import dev.rota.coordinator.notes.language.Hop;
+import dev.rota.coordinator.notes.language.VersionHop;
 import dev.rota.coordinator.notes.text.Block;
+import dev.rota.coordinator.notes.text.BlockKind;
 import dev.rota.coordinator.notes.text.Document;
-import dev.rota.coordinator.notes.text.Kind;
+import dev.rota.coordinator.notes.text.Whitespace;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 
-/** Which parts of a note are about a hop: those under a heading that names it, and those under none that names a release. */
+/**
+ * Selects the parts of a note that apply to a hop: those under a heading that names it, or under no release heading.
+ */
 final class Sections {
-    private final Hop hop;
+    private final VersionHop hop;
     private final Map<String, Optional<Heading>> headings = new TreeMap<>();
     private final boolean whole;
     /** The name of the file names the hop. */
@@ -31,7 +34,7 @@ final class Sections {
     }
 
     /** Looks through the headings. A note with one release in its headings, and a wrong one, is about the hop all the same. */
-    Sections(Document document, Hop hop) {
+    Sections(Document document, VersionHop hop) {
         this.hop = hop;
         int releases = 0;
         boolean matches = false;
@@ -46,15 +49,13 @@ final class Sections {
             }
         }
         this.whole = releases <= 1 && !matches;
-        this.named = FileNames.read(document.source().path())
+        this.named = FileNameVersions.read(document.source().path())
                 .map(name -> name.isFor(hop))
                 .orElse(false);
     }
 
     private static List<String> titles(Block block) {
-        return block.kind() == Kind.HEADING
-                ? List.of(dev.rota.coordinator.notes.text.Folding.fold(block.text()))
-                : block.headings();
+        return block.kind() == BlockKind.HEADING ? List.of(Whitespace.fold(block.text())) : block.headings();
     }
 
     Relation of(Block block) {
@@ -68,7 +69,7 @@ final class Sections {
             }
             relation = of(title, relation);
         }
-        return block.kind() == Kind.HEADING ? of(titles(block).get(0), relation) : relation;
+        return block.kind() == BlockKind.HEADING ? of(titles(block).get(0), relation) : relation;
     }
 
     /** A heading with just the release the hop leads to: numbers in headings below it are of chapters, protocols, or where one comes from. */

@@ -8,7 +8,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 
-/** When the steps of a section are to be done: what its own sentences say, otherwise what the note said before. */
+/** Determines when a section's steps are due, from its own sentences or else from earlier text. */
 final class Timings {
     private static final List<String> RUNNING = List.of(
             "while a previous",

@@ -1,4 +1,4 @@
-/** What release notes say: findings with the lines they came from, the hops of a folder, the verdict for a hop. Pure. */
+/** Analyses release notes without I/O: findings with their source lines, hops, and the verdict for a hop. */
 @NullMarked
 package dev.rota.coordinator.notes;
 

@@ -1,11 +1,11 @@
 package dev.rota.coordinator.plan;
 
 import dev.rota.contract.Version;
-import dev.rota.coordinator.domain.Inventory;
-import dev.rota.coordinator.domain.NodeObservation;
-import dev.rota.coordinator.domain.Operation;
-import dev.rota.coordinator.domain.Plan;
-import dev.rota.coordinator.domain.Survey;
+import dev.rota.coordinator.domain.inventory.Inventory;
+import dev.rota.coordinator.domain.inventory.NodeObservation;
+import dev.rota.coordinator.domain.inventory.Survey;
+import dev.rota.coordinator.domain.plan.Operation;
+import dev.rota.coordinator.domain.plan.Plan;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
@@ -31,7 +31,7 @@ public final class ClusterSurvey {
                 .ifPresent(s -> surveys.put(n, s)));
     }
 
-    SortedMap<String, String> detected() {
+    public SortedMap<String, String> detected() {
         SortedMap<String, String> detected = new TreeMap<>();
         for (String key : keys()) {
             Collection<String> values = reported(key).values();
@@ -43,7 +43,7 @@ public final class ClusterSurvey {
     }
 
     /** What a plan may rely on: the detected facts, and the assumptions that no node contradicts. */
-    SortedMap<String, String> facts(Map<String, String> assumed) {
+    public SortedMap<String, String> facts(Map<String, String> assumed) {
         SortedMap<String, String> facts = new TreeMap<>(assumed);
         facts.entrySet().removeIf(this::contradicted);
         facts.putAll(detected());
@@ -54,7 +54,7 @@ public final class ClusterSurvey {
     }
 
     /** Warnings about facts on which the nodes disagree, with each other or with an assumption. */
-    List<String> conflicts(Map<String, String> assumed) {
+    public List<String> conflicts(Map<String, String> assumed) {
         long answered =
                 surveys.values().stream().filter(s -> s.error().isEmpty()).count();
         Stream<String> disputed = keys().stream()
@@ -67,7 +67,7 @@ public final class ClusterSurvey {
     }
 
     /** Failed surveys, and the warnings of the nodes that a plan stops. */
-    List<String> warnings(List<Inventory.Node> stopped) {
+    public List<String> warnings(List<Inventory.Node> stopped) {
         List<String> all = new ArrayList<>();
         surveys.forEach((node, survey) -> {
             if (!survey.error().isEmpty()) {
@@ -86,7 +86,7 @@ public final class ClusterSurvey {
     }
 
     /** Why the first of these nodes that has an obstacle could not install its release again; empty when none has. */
-    String rollbackObstacle(Collection<String> nodes) {
+    public String rollbackObstacle(Collection<String> nodes) {
         return surveys.entrySet().stream()
                 .filter(e -> nodes.contains(e.getKey())
                         && !e.getValue().rollbackObstacle().isEmpty())
@@ -96,7 +96,7 @@ public final class ClusterSurvey {
     }
 
     /** Whether a node can install a release from its own disk. */
-    boolean keeps(String node, Version version) {
+    public boolean keeps(String node, Version version) {
         Survey survey = surveys.get(node);
         return survey != null && survey.rollbackVersions().contains(version);
     }

@@ -10,27 +10,27 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Compares values of facts about a cluster, whether detected, assumed, or named in a recipe's conditions. */
-final class FactValues {
+public final class FactValues {
     /** Storage backends, separated by commas. */
-    static final String STORAGE = "storage";
+    public static final String STORAGE = "storage";
     /** The SQL schema: {@code new}, or {@code default}, which notes also call {@code old}. */
-    static final String SCHEMA = "schema";
+    public static final String SCHEMA = "schema";
     /** Whether the agent's configuration lets Rota run SQL. */
-    static final String APPLY_SQL = "apply_sql";
+    public static final String APPLY_SQL = "apply_sql";
 
     private static final String ANY_SQL = "sql";
 
     private FactValues() {}
 
     /** The distinct meanings in a value: synonyms are merged, and a list of backends is split. */
-    static Set<String> of(String key, String value) {
+    public static Set<String> of(String key, String value) {
         return (key.equals(STORAGE) ? Arrays.stream(value.split(",", -1)) : Stream.of(value))
                 .map(v -> canonical(key, v.strip().toLowerCase(Locale.ROOT)))
                 .collect(Collectors.toCollection(TreeSet::new));
     }
 
     /** Whether a condition on a fact may hold for this value. */
-    static boolean matches(String key, String condition, String value) {
+    public static boolean matches(String key, String condition, String value) {
         return of(key, value).stream().anyMatch(v -> of(key, condition).stream().anyMatch(c -> same(key, c, v)));
     }
 

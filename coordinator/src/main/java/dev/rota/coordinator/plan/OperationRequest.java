@@ -2,7 +2,7 @@ package dev.rota.coordinator.plan;
 
 import dev.rota.contract.OperationKind;
 import dev.rota.contract.Version;
-import dev.rota.coordinator.domain.Patch.Reboot;
+import dev.rota.coordinator.domain.plan.Patch.Reboot;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
@@ -44,7 +44,9 @@ public sealed interface OperationRequest {
      * @param overrideNotes why unclear notes do not count as a ban; empty if they do
      * @param again why a version that was rolled back may be tried again; empty if it may not
      */
-    record Upgrade(Version to, boolean allowDowngrade, SortedMap<String, String> assume, String overrideNotes, String again) implements OperationRequest {
+    record Upgrade(
+            Version to, boolean allowDowngrade, SortedMap<String, String> assume, String overrideNotes, String again)
+            implements OperationRequest {
         /** Copies the assumptions. */
         public Upgrade {
             assume = Collections.unmodifiableSortedMap(new TreeMap<>(assume));
@@ -67,7 +69,7 @@ public sealed interface OperationRequest {
     }
 
     /** Roll back an ended rollout, given by id, id prefix or cluster. */
-    record Rollback(String rollout, Loss loss) implements OperationRequest {
+    record Rollback(String rollout, DataLossPolicy loss) implements OperationRequest {
         @Override
         public OperationKind kind() {
             return OperationKind.ROLLBACK;
@@ -80,7 +82,7 @@ public sealed interface OperationRequest {
     }
 
     /** Restore a node's backup; an empty {@code backup} means the newest of the installed release. */
-    record Restore(String node, String backup, Loss loss) implements OperationRequest {
+    record Restore(String node, String backup, DataLossPolicy loss) implements OperationRequest {
         @Override
         public OperationKind kind() {
             return OperationKind.RESTORE;
@@ -112,7 +114,8 @@ public sealed interface OperationRequest {
      * @param archive digest of an uploaded archive, or empty
      * @param rollout an earlier reload whose modules and files are reused, or empty
      */
-    record Reload(List<String> names, String archive, Optional<Version> release, String rollout) implements OperationRequest {
+    record Reload(List<String> names, String archive, Optional<Version> release, String rollout)
+            implements OperationRequest {
         /** Copies the names. */
         public Reload {
             names = List.copyOf(names);

@@ -2,13 +2,13 @@ package dev.rota.coordinator.plan;
 
 import dev.rota.contract.Recipe;
 import dev.rota.contract.Recipe.GateSettings;
-import dev.rota.coordinator.domain.Evidence;
-import dev.rota.coordinator.domain.Inventory;
-import dev.rota.coordinator.domain.Operation;
-import dev.rota.coordinator.domain.Plan;
-import dev.rota.coordinator.domain.PlannedHop;
-import dev.rota.coordinator.domain.RolloutOptions;
-import dev.rota.coordinator.domain.Turns;
+import dev.rota.coordinator.domain.inventory.Inventory;
+import dev.rota.coordinator.domain.plan.Evidence;
+import dev.rota.coordinator.domain.plan.Operation;
+import dev.rota.coordinator.domain.plan.Plan;
+import dev.rota.coordinator.domain.plan.PlannedHop;
+import dev.rota.coordinator.domain.plan.RolloutOptions;
+import dev.rota.coordinator.domain.plan.Turns;
 import java.time.Instant;
 import java.util.List;
 import java.util.SortedMap;
@@ -16,7 +16,7 @@ import java.util.TreeMap;
 import java.util.function.Function;
 
 /** Assembles every new plan. A part that a planner does not set comes from the recipe and the options, or is empty. */
-final class PlanBuilder {
+public final class PlanBuilder {
     private final String cluster;
     private final Recipe recipe;
     private final List<Plan.Member> members;
@@ -29,7 +29,13 @@ final class PlanBuilder {
     private Evidence evidence = Evidence.none();
     private SortedMap<String, String> basis = new TreeMap<>();
 
-    PlanBuilder(Inventory.Cluster cluster, Recipe recipe, Function<Inventory.Node, Plan.Member> member, RolloutOptions options, Instant now, String by) {
+    public PlanBuilder(
+            Inventory.Cluster cluster,
+            Recipe recipe,
+            Function<Inventory.Node, Plan.Member> member,
+            RolloutOptions options,
+            Instant now,
+            String by) {
         this.cluster = cluster.name();
         this.recipe = recipe;
         this.members = cluster.nodes().stream().map(member).toList();
@@ -41,43 +47,60 @@ final class PlanBuilder {
     }
 
     /** For a request, with the cluster's monitoring added to its options. */
-    static PlanBuilder of(PlanInputs in, PlanRequest request, Function<Inventory.Node, Plan.Member> member) {
-        RolloutOptions options = request.options().with(Overseeing.of(in, request));
+    public static PlanBuilder of(PlanInputs in, PlanRequest request, Function<Inventory.Node, Plan.Member> member) {
+        RolloutOptions options = request.options().with(MonitoringPlanner.of(in, request));
         return new PlanBuilder(in.cluster(), in.recipe(), member, options, in.now(), in.by());
     }
 
-    PlanBuilder options(RolloutOptions value) {
+    public PlanBuilder options(RolloutOptions value) {
         options = value;
         return this;
     }
 
-    PlanBuilder gate(GateSettings value) {
+    public PlanBuilder gate(GateSettings value) {
         gate = value;
         return this;
     }
 
-    PlanBuilder turns(Turns value) {
+    public PlanBuilder turns(Turns value) {
         turns = value;
         return this;
     }
 
-    PlanBuilder replicasCompared(boolean value) {
+    public PlanBuilder replicasCompared(boolean value) {
         replicasCompared = value;
         return this;
     }
 
-    PlanBuilder evidence(Evidence value) {
+    public PlanBuilder evidence(Evidence value) {
         evidence = value;
         return this;
     }
 
-    PlanBuilder basis(SortedMap<String, String> value) {
+    public PlanBuilder basis(SortedMap<String, String> value) {
         basis = value;
         return this;
     }
 
     /** The plan, not yet under its content address. */
-    Plan build(Operation operation, List<PlannedHop> hops, List<Plan.Batch> batches) {
-        return new Plan("", operation, cluster, recipe.name(), recipe.digest(), hops, members, batches, gate, turns, recipe.members().isPresent(), replicasCompared, evidence, options, basis, now, by);
+    public Plan build(Operation operation, List<PlannedHop> hops, List<Plan.Batch> batches) {
+        return new Plan(
+                "",
+                operation,
+                cluster,
+                recipe.name(),
+                recipe.digest(),
+                hops,
+                members,
+                batches,
+                gate,
+                turns,
+                recipe.members().isPresent(),
+                replicasCompared,
+                evidence,
+                options,
+                basis,
+                now,
+                by);
     }
 }

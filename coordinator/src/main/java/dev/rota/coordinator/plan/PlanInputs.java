@@ -4,14 +4,15 @@ import dev.rota.contract.Phase;
 import dev.rota.contract.Recipe;
 import dev.rota.contract.RefusalCode;
 import dev.rota.contract.Version;
-import dev.rota.coordinator.domain.FailedVersion;
-import dev.rota.coordinator.domain.Inventory;
-import dev.rota.coordinator.domain.Membership;
-import dev.rota.coordinator.domain.NodeObservation;
-import dev.rota.coordinator.domain.Plan;
-import dev.rota.coordinator.domain.Release;
+import dev.rota.coordinator.domain.catalogue.FailedVersion;
+import dev.rota.coordinator.domain.catalogue.Release;
+import dev.rota.coordinator.domain.inventory.Inventory;
+import dev.rota.coordinator.domain.inventory.MembershipCheck;
+import dev.rota.coordinator.domain.inventory.NodeObservation;
+import dev.rota.coordinator.domain.plan.Plan;
 import dev.rota.coordinator.notes.text.Note;
 import dev.rota.coordinator.plan.PlanResult.Refused;
+import dev.rota.coordinator.plan.path.KnownReleases;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Collection;
@@ -23,15 +24,15 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * What a plan is made from.
+ * The cluster, recipe, releases, notes and observations that planners work from.
  *
  * @param releases the product's catalogue
  * @param notes the product's release notes
- * @param notesDigest names these notes, see {@link Basis#notes}
+ * @param notesDigest names these notes, see {@link PlanBasis#notes}
  * @param observations fresh ones by node; a node without one is not connected
  * @param measured how long phases took before, for this cluster or at least this product
  * @param failed versions the cluster was rolled back from
- * @param outlook what watches the cluster from outside, and what it says now
+ * @param monitoring the cluster's external checks and current probe result
  */
 public record PlanInputs(
         Inventory.Cluster cluster,
@@ -44,31 +45,31 @@ public record PlanInputs(
         List<FailedVersion> failed,
         Instant now,
         String by,
-        Outlook outlook) {
+        MonitoringInputs monitoring) {
     /** The release of that version in the catalogue. */
-    Optional<Release> release(Version version) {
+    public Optional<Release> release(Version version) {
         return releases.stream().filter(r -> r.version().equals(version)).findFirst();
     }
 
     /** What the nodes report about their installations. */
-    ClusterSurvey survey() {
+    public ClusterSurvey survey() {
         return new ClusterSurvey(cluster.nodeNames(), observations);
     }
 
     /** The assumptions of the cluster's configuration, overridden by those of the request. */
-    SortedMap<String, String> assumptions(OperationRequest.Upgrade request) {
+    public SortedMap<String, String> assumptions(OperationRequest.Upgrade request) {
         SortedMap<String, String> all = new TreeMap<>(cluster.assume());
         all.putAll(request.assume());
         return all;
     }
 
     /** See {@link KnownReleases#spelling}. */
-    Version spelling(Version version) {
+    public Version spelling(Version version) {
         return KnownReleases.spelling(version, releases, recipe);
     }
 
     /** What keeps a cluster from being planned for. */
-    Optional<Refused> notReady() {
+    public Optional<Refused> notReady() {
         for (Inventory.Node n : cluster.nodes()) {
             NodeObservation o = observations.get(n.name());
             if (o == null) {
@@ -85,7 +86,7 @@ public record PlanInputs(
                                 + cluster.name() + "' shows what an earlier rollout has stopped"));
             }
         }
-        List<String> apart = Membership.disagreements(cluster, observations);
+        List<String> apart = MembershipCheck.disagreements(cluster, observations);
         return apart.isEmpty()
                 ? Optional.empty()
                 : Optional.of(new Refused(
@@ -95,14 +96,13 @@ public record PlanInputs(
     }
 
     /** The version that a node of a ready cluster runs. */
-    Version version(Inventory.Node n) {
-        return spelling(Objects.requireNonNull(observations.get(n.name()))
-                .version()
-                .orElseThrow());
+    public Version version(Inventory.Node n) {
+        return spelling(
+                Objects.requireNonNull(observations.get(n.name())).version().orElseThrow());
     }
 
     /** A node of a ready cluster, as a plan records it. */
-    Plan.Member member(Inventory.Node n) {
+    public Plan.Member member(Inventory.Node n) {
         NodeObservation seen = Objects.requireNonNull(observations.get(n.name()));
         return new Plan.Member(n.name(), seen.member(), n.zone(), version(n), seen.artifactSha256());
     }

@@ -1,11 +1,11 @@
 package dev.rota.coordinator.plan;
 
-import dev.rota.coordinator.domain.RolloutOptions;
+import dev.rota.coordinator.domain.plan.RolloutOptions;
 
 /**
  * An operator's request for a plan.
  *
- * @param dryRun the plan is shown but not stored
+ * @param dryRun preview without saving the plan
  */
 public record PlanRequest(String cluster, OperationRequest operation, RolloutOptions options, boolean dryRun) {
     /** The same request as a dry run. */

@@ -1,9 +1,9 @@
 package dev.rota.coordinator.plan;
 
 import dev.rota.contract.RefusalCode;
-import dev.rota.coordinator.domain.Plan;
+import dev.rota.coordinator.domain.plan.Plan;
 
-/** A plan, or why there is none. */
+/** A plan or a refusal. */
 public sealed interface PlanResult {
     /** The plan, not yet under its content address. */
     record Planned(Plan plan) implements PlanResult {}

@@ -1,4 +1,4 @@
-/** From what is known to a plan or a refusal: mode, reasons, order, steps. Pure. */
+/** The planner interface, with the inputs and results that all planners share. */
 @NullMarked
 package dev.rota.coordinator.plan;
 

@@ -10,12 +10,12 @@ import dev.rota.wire.agent.v1.StepResult;
 import java.util.Optional;
 
 /**
- * What the agents have to tell. Every message was checked against the bounds of the wire contract, and {@code node} is what the
- * agent's certificate says.
+ * Receives agent messages. Messages are already validated against the wire limits, and {@code node} comes from the
+ * agent's certificate.
  *
- * <p>Calls for one node come one at a time, in order: {@code admit}, {@code connected}, the messages, {@code disconnected}. When
- * a second connection of the node takes over, {@code disconnected} of the first comes before {@code connected} of the second.
- * Calls for different nodes may come at the same time. None may block.
+ * <p>Calls for one node are sequential: {@code admit}, {@code connected}, messages, {@code disconnected}. A replaced
+ * connection is disconnected before its successor connects. Calls for different nodes may be concurrent.
+ * Implementations must not block.
  */
 public interface AgentEvents {
     /** The reason to refuse the agent, in one sentence, or empty to accept it. */

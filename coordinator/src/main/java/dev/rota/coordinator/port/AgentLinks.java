@@ -2,7 +2,7 @@ package dev.rota.coordinator.port;
 
 import dev.rota.wire.agent.v1.CoordinatorMessage;
 
-/** The connected agents. May be used by any thread. */
+/** Sends messages to connected agents. Thread-safe. */
 public interface AgentLinks {
     /** Whether the node's agent is connected and admitted. */
     boolean connected(String node);

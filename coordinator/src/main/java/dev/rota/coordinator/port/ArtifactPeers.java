@@ -7,7 +7,7 @@ import java.util.Collection;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
-/** What coordinators ask of each other beside the journal. May be used by any thread. */
+/** Exchanges artifacts and status with other coordinators, outside the journal. Thread-safe. */
 public interface ArtifactPeers {
     /**
      * Asks a coordinator to have these bytes; what it misses it fetches from this one.

@@ -2,7 +2,7 @@ package dev.rota.coordinator.port;
 
 import java.io.IOException;
 
-/** Bytes were received whose SHA-256 is not the announced one. */
+/** Thrown when received bytes do not have the declared SHA-256. */
 public final class DigestMismatchException extends IOException {
     private static final long serialVersionUID = 1L;
 

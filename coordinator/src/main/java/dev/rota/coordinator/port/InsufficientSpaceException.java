@@ -2,7 +2,7 @@ package dev.rota.coordinator.port;
 
 import java.io.IOException;
 
-/** The disk has not enough room; the message says how much is free, how much is needed, and where. */
+/** Thrown when disk space is insufficient. The message gives the location and the free and required space. */
 public final class InsufficientSpaceException extends IOException {
     private static final long serialVersionUID = 1L;
 

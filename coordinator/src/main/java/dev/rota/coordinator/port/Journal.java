@@ -22,7 +22,7 @@ public interface Journal extends AutoCloseable {
     void start(Listener listener) throws JournalException;
 
     /**
-     * Appends an entry. Several may be under way; they are committed in the order of the calls.
+     * Appends an entry. Several may be in progress; they are committed in the order of the calls.
      *
      * @param entry kept by the journal; the caller must not change it any more
      * @return completes with the entry's index once the entry is durable, committed and handed to the listener. Fails with

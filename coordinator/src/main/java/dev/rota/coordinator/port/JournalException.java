@@ -2,7 +2,7 @@ package dev.rota.coordinator.port;
 
 import org.jspecify.annotations.Nullable;
 
-/** The journal cannot do what was asked; the message names the journal, the cause and what to do. */
+/** A failed journal operation. The message names the journal, the cause and the remedy. */
 public class JournalException extends Exception {
     private static final long serialVersionUID = 1L;
 

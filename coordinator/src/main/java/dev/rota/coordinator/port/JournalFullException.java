@@ -1,6 +1,8 @@
 package dev.rota.coordinator.port;
 
-/** There is no room for another entry; nothing was appended, and asking another member does not help while this one leads. */
+/**
+ * Thrown when the leader has no space for an entry. Nothing was appended, and retrying on another member does not help.
+ */
 public final class JournalFullException extends JournalException {
     private static final long serialVersionUID = 1L;
 

@@ -1,6 +1,6 @@
 package dev.rota.coordinator.port;
 
-/** Who leads, as this coordinator knows it. May be asked by any thread; the answer may be old when it arrives. */
+/** This coordinator's possibly stale view of the current leader. Thread-safe. */
 public interface Leadership {
     /** Whether this coordinator leads: only then it serves agents and changes anything. */
     boolean leads();

@@ -1,6 +1,6 @@
 package dev.rota.coordinator.port;
 
-/** Only the leader may append; nothing was appended. */
+/** Thrown when a member other than the leader tries to append. Nothing was appended. */
 public final class NotLeaderException extends JournalException {
     private static final long serialVersionUID = 1L;
 

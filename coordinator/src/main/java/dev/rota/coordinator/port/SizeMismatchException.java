@@ -2,7 +2,7 @@ package dev.rota.coordinator.port;
 
 import java.io.IOException;
 
-/** More or fewer bytes were received than announced. */
+/** Thrown when the number of received bytes differs from the declared size. */
 public final class SizeMismatchException extends IOException {
     private static final long serialVersionUID = 1L;
 

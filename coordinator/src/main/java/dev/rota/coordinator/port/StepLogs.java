@@ -4,7 +4,7 @@ import dev.rota.coordinator.domain.StepKey;
 import java.time.Instant;
 import java.util.List;
 
-/** Keeps what steps print, for `rota logs`. Losing some of it loses no state. */
+/** Stores step output for {@code rota logs}. Losing output does not affect the state. */
 public interface StepLogs {
     /** Adds text to a step's log; beyond its bound the log says that there was more. Never fails. */
     void append(StepKey key, Instant at, String text);

@@ -1,4 +1,4 @@
-/** What the runtime needs from the outside world, as interfaces: the journal, the artifacts, the agents, time and chance. */
+/** Interfaces from the runtime to the journal, agents, artifact storage and clock. */
 @NullMarked
 package dev.rota.coordinator.port;
 

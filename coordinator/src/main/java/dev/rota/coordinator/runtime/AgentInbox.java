@@ -1,7 +1,13 @@
 package dev.rota.coordinator.runtime;
 
-import dev.rota.coordinator.domain.NodeObservation;
+import dev.rota.coordinator.domain.inventory.NodeObservation;
 import dev.rota.coordinator.port.AgentEvents;
+import dev.rota.coordinator.runtime.agents.AgentQueries;
+import dev.rota.coordinator.runtime.agents.LiveNodes;
+import dev.rota.coordinator.runtime.agents.ObservationRounds;
+import dev.rota.coordinator.runtime.dispatch.Dispatcher;
+import dev.rota.coordinator.runtime.dispatch.StepResultReceiver;
+import dev.rota.coordinator.runtime.loop.Replica;
 import dev.rota.wire.agent.v1.BackupList;
 import dev.rota.wire.agent.v1.Heartbeat;
 import dev.rota.wire.agent.v1.Hello;
@@ -20,9 +26,9 @@ final class AgentInbox implements AgentEvents {
 
     private final Replica replica;
     private final LiveNodes nodes;
-    private final Looks looks;
-    private final Inquiries inquiries;
-    private final Results results;
+    private final ObservationRounds looks;
+    private final AgentQueries inquiries;
+    private final StepResultReceiver results;
     private final Dispatcher dispatcher;
     private final Runnable reconcile;
     private final Executor loop;
@@ -30,9 +36,9 @@ final class AgentInbox implements AgentEvents {
     AgentInbox(
             Replica replica,
             LiveNodes nodes,
-            Looks looks,
-            Inquiries inquiries,
-            Results results,
+            ObservationRounds looks,
+            AgentQueries inquiries,
+            StepResultReceiver results,
             Dispatcher dispatcher,
             Runnable reconcile,
             Executor loop) {

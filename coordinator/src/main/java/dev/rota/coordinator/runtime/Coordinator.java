@@ -1,23 +1,75 @@
 package dev.rota.coordinator.runtime;
 
 import dev.rota.contract.Recipes;
-import dev.rota.coordinator.domain.Inventory;
+import dev.rota.coordinator.domain.inventory.Inventory;
+import dev.rota.coordinator.ledger.CoordinatorState;
+import dev.rota.coordinator.ledger.CoordinatorStateMachine;
+import dev.rota.coordinator.ledger.CoordinatorStateMachine.Outcome;
+import dev.rota.coordinator.ledger.Entry;
 import dev.rota.coordinator.notes.text.Note;
 import dev.rota.coordinator.port.AgentEvents;
 import dev.rota.coordinator.port.AgentLinks;
 import dev.rota.coordinator.port.ArtifactPeers;
-import dev.rota.coordinator.port.ArtifactSpread;
+import dev.rota.coordinator.port.ArtifactReplication;
 import dev.rota.coordinator.port.ArtifactStore;
 import dev.rota.coordinator.port.Clock;
 import dev.rota.coordinator.port.Journal;
 import dev.rota.coordinator.port.JournalException;
-import dev.rota.coordinator.port.OutsideWatch;
 import dev.rota.coordinator.port.StepLogs;
-import dev.rota.coordinator.rollout.CoordinatorState;
-import dev.rota.coordinator.rollout.Entry;
-import dev.rota.coordinator.rollout.Ledger;
-import dev.rota.coordinator.rollout.Ledger.Outcome;
-import dev.rota.coordinator.rollout.RolloutState;
+import dev.rota.coordinator.port.check.ExternalMonitoring;
+import dev.rota.coordinator.rollout.state.RolloutState;
+import dev.rota.coordinator.runtime.agents.AgentQueries;
+import dev.rota.coordinator.runtime.agents.AgentRegistry;
+import dev.rota.coordinator.runtime.agents.ClockSkewMonitor;
+import dev.rota.coordinator.runtime.agents.ClusterObserver;
+import dev.rota.coordinator.runtime.agents.ClusterRecipes;
+import dev.rota.coordinator.runtime.agents.LiveNodes;
+import dev.rota.coordinator.runtime.agents.ObservationRounds;
+import dev.rota.coordinator.runtime.calendar.AdmissionScheduler;
+import dev.rota.coordinator.runtime.calendar.CalendarChanges;
+import dev.rota.coordinator.runtime.calendar.CalendarImports;
+import dev.rota.coordinator.runtime.calendar.Forecasts;
+import dev.rota.coordinator.runtime.calendar.WindowBindings;
+import dev.rota.coordinator.runtime.catalogue.ArtifactReconciler;
+import dev.rota.coordinator.runtime.catalogue.Catalogue;
+import dev.rota.coordinator.runtime.dispatch.Dispatcher;
+import dev.rota.coordinator.runtime.dispatch.LeadershipBarrier;
+import dev.rota.coordinator.runtime.dispatch.SilentAgentMonitor;
+import dev.rota.coordinator.runtime.dispatch.StepResultReceiver;
+import dev.rota.coordinator.runtime.doctor.CalendarDoctor;
+import dev.rota.coordinator.runtime.doctor.Doctor;
+import dev.rota.coordinator.runtime.doctor.DriftAcceptance;
+import dev.rota.coordinator.runtime.doctor.ManualRepairs;
+import dev.rota.coordinator.runtime.doctor.Repairs;
+import dev.rota.coordinator.runtime.drift.DriftMonitor;
+import dev.rota.coordinator.runtime.drift.ModuleMonitor;
+import dev.rota.coordinator.runtime.loop.ClusterConfig;
+import dev.rota.coordinator.runtime.loop.CoordinatorAddresses;
+import dev.rota.coordinator.runtime.loop.CoordinatorMembers;
+import dev.rota.coordinator.runtime.loop.EventLoops;
+import dev.rota.coordinator.runtime.loop.InventoryDigest;
+import dev.rota.coordinator.runtime.loop.LeadershipListeners;
+import dev.rota.coordinator.runtime.loop.Proposer;
+import dev.rota.coordinator.runtime.loop.Replica;
+import dev.rota.coordinator.runtime.loop.RolloutProposer;
+import dev.rota.coordinator.runtime.loop.StateReader;
+import dev.rota.coordinator.runtime.loop.Watchers;
+import dev.rota.coordinator.runtime.monitoring.BlockerPoller;
+import dev.rota.coordinator.runtime.monitoring.LoopChecks;
+import dev.rota.coordinator.runtime.monitoring.Prober;
+import dev.rota.coordinator.runtime.notification.Announcements;
+import dev.rota.coordinator.runtime.notification.Notifier;
+import dev.rota.coordinator.runtime.planning.PlanCreation;
+import dev.rota.coordinator.runtime.planning.PlanPreconditions;
+import dev.rota.coordinator.runtime.planning.PlanStaleness;
+import dev.rota.coordinator.runtime.planning.PlannerFactory;
+import dev.rota.coordinator.runtime.planning.RolloutCommands;
+import dev.rota.coordinator.runtime.planning.WaitingPlans;
+import dev.rota.coordinator.runtime.quorum.MemberChanges;
+import dev.rota.coordinator.runtime.quorum.ReadBarrier;
+import dev.rota.coordinator.runtime.script.ScriptChecks;
+import dev.rota.coordinator.runtime.script.ScriptControl;
+import dev.rota.coordinator.runtime.script.ScriptRunner;
 import java.util.List;
 import java.util.concurrent.Executor;
 import java.util.concurrent.ScheduledExecutorService;
@@ -38,21 +90,21 @@ public final class Coordinator implements AutoCloseable {
     private final AgentRegistry agents;
     private final AgentEvents agentEvents;
     private final Journal journal;
-    private final Members members;
+    private final CoordinatorMembers members;
     private final MemberChanges memberChanges;
-    private final Reads reads;
-    private final Handover handover;
+    private final ReadBarrier reads;
+    private final LeadershipListeners handover;
     private final Watchers watchers;
-    private final Notifications notifications;
+    private final Notifier notifications;
     private final Announcements announcements;
     private final Clock clock;
-    private final ClockWatch clocks;
+    private final ClockSkewMonitor clocks;
     private final StepLogs logs;
-    private final Inquiries inquiries;
-    private final ModuleWatch moduleWatch;
-    private final SilentAgents silentAgents;
+    private final AgentQueries inquiries;
+    private final ModuleMonitor moduleWatch;
+    private final SilentAgentMonitor silentAgents;
     private final Forecasts forecasts;
-    private final Hindrances hindrances;
+    private final PlanPreconditions hindrances;
     private final RolloutCommands rollouts;
     private final CalendarChanges calendar;
     private final Repairs repairs;
@@ -62,8 +114,8 @@ public final class Coordinator implements AutoCloseable {
     private final Proposer proposer;
     private final ClusterObserver observer;
     private final Dispatcher dispatcher;
-    private final Admissions admissions;
-    private final Questions questions;
+    private final AdmissionScheduler admissions;
+    private final ScriptChecks questions;
     private final LeaderDuties duties;
     private final Trigger ticks = new Trigger();
 
@@ -72,13 +124,24 @@ public final class Coordinator implements AutoCloseable {
             Journal journal,
             AgentLinks links,
             Inventory inventory,
-            Addresses addresses,
+            CoordinatorAddresses addresses,
             Recipes recipes,
             StepLogs logs,
             Clock clock,
             Consumer<Throwable> fatal,
-            OutsideWatch outside) {
-        this(journal, links, inventory, addresses, recipes, logs, clock, fatal, outside, Loops.engine(), Ledger::apply);
+            ExternalMonitoring outside) {
+        this(
+                journal,
+                links,
+                inventory,
+                addresses,
+                recipes,
+                logs,
+                clock,
+                fatal,
+                outside,
+                EventLoops.engine(),
+                CoordinatorStateMachine::apply);
     }
 
     /**
@@ -89,23 +152,23 @@ public final class Coordinator implements AutoCloseable {
             Journal journal,
             AgentLinks links,
             Inventory inventory,
-            Addresses addresses,
+            CoordinatorAddresses addresses,
             Recipes recipes,
             StepLogs logs,
             Clock clock,
             Consumer<Throwable> fatal,
-            OutsideWatch outside,
+            ExternalMonitoring outside,
             ScheduledExecutorService loop,
             BiFunction<CoordinatorState, Entry, Outcome> ledger) {
         this.loop = loop;
-        this.post = task -> Loops.execute(loop, task);
+        this.post = task -> EventLoops.execute(loop, task);
         this.journal = journal;
         this.logs = logs;
         this.clock = clock;
         this.config = new ClusterConfig(inventory, recipes, outside);
         this.watchers = new Watchers();
-        this.handover = new Handover();
-        this.notifications = new Notifications(clock);
+        this.handover = new LeadershipListeners();
+        this.notifications = new Notifier(clock);
 
         Trigger elected = new Trigger();
         Consumer<Boolean> leadership = handover::changed;
@@ -115,29 +178,29 @@ public final class Coordinator implements AutoCloseable {
                 fatal,
                 ledger,
                 notifications::applied);
-        this.members = new Members(journal, replica::state, replica::featureLevel, addresses);
+        this.members = new CoordinatorMembers(journal, replica::state, replica::featureLevel, addresses);
         members.inventory(addresses.own(), InventoryDigest.of(inventory));
-        this.reads = new Reads(journal, members);
+        this.reads = new ReadBarrier(journal, members);
         this.proposer = new Proposer(replica, journal::barrier, loop, members::notLeader);
         this.state = new StateReader(proposer::visibleState);
         this.memberChanges = new MemberChanges(state, proposer, members, journal);
         this.announcements = new Announcements(proposer, clock);
 
-        Checks checks = new Checks(outside.checks(), loop);
-        RolloutChanges probeResults = new RolloutChanges(replica, proposer, id -> false);
+        LoopChecks checks = new LoopChecks(outside.checks(), loop);
+        RolloutProposer probeResults = new RolloutProposer(replica, proposer, id -> false);
         Prober prober = new Prober(checks, outside::of, loop, clock, probeResults::propose, probeResults::holds);
-        Blockers blockers = new Blockers(checks, outside::of, clock);
-        RolloutChanges changes = new RolloutChanges(replica, proposer, prober::flush);
-        this.questions = new Questions(config, checks);
+        BlockerPoller blockers = new BlockerPoller(checks, outside::of, clock);
+        RolloutProposer changes = new RolloutProposer(replica, proposer, prober::flush);
+        this.questions = new ScriptChecks(config, checks);
 
-        this.clocks = new ClockWatch(addresses.own(), clock);
+        this.clocks = new ClockSkewMonitor(addresses.own(), clock);
         LiveNodes nodes = new LiveNodes(inventory, clock, clocks);
         this.agents = nodes::of;
         ClusterRecipes revisions = new ClusterRecipes(recipes, agents::node);
         this.revisions = revisions;
-        this.inquiries = new Inquiries(links, loop, replica::term);
+        this.inquiries = new AgentQueries(links, loop, replica::term);
         Supplier<CoordinatorState> committed = replica::state;
-        Looks looks = new Looks(
+        ObservationRounds looks = new ObservationRounds(
                 links,
                 loop,
                 post,
@@ -151,7 +214,7 @@ public final class Coordinator implements AutoCloseable {
         this.dispatcher = new Dispatcher(
                 nodes,
                 links,
-                new Assurance(journal::barrier, post::execute),
+                new LeadershipBarrier(journal::barrier, post::execute),
                 looks,
                 prober,
                 blockers,
@@ -160,15 +223,17 @@ public final class Coordinator implements AutoCloseable {
                 changes::propose,
                 reconcile,
                 node -> revisions.system(List.of(node)).digest());
-        Results results = new Results(nodes, replica, links, logs, watchers, clock, changes::propose, post::execute);
+        StepResultReceiver results =
+                new StepResultReceiver(nodes, replica, links, logs, watchers, clock, changes::propose, post::execute);
         this.agentEvents = new AgentInbox(replica, nodes, looks, inquiries, results, dispatcher, reconcile, post);
-        this.silentAgents = new SilentAgents(state, agents, proposer, clock);
-        this.moduleWatch = new ModuleWatch(inventory, replica::state, agents::node, inquiries, clock);
+        this.silentAgents = new SilentAgentMonitor(state, agents, proposer, clock);
+        this.moduleWatch = new ModuleMonitor(inventory, replica::state, agents::node, inquiries, clock);
 
         this.calendar = new CalendarChanges(state, proposer, clock);
         this.forecasts = new Forecasts(state, clock);
-        this.hindrances = new Hindrances(state, config, revisions, agents, new Staleness(state, config), forecasts);
-        this.admissions = new Admissions(
+        this.hindrances =
+                new PlanPreconditions(state, config, revisions, agents, new PlanStaleness(state, config), forecasts);
+        this.admissions = new AdmissionScheduler(
                 state,
                 proposer,
                 clock,
@@ -180,7 +245,7 @@ public final class Coordinator implements AutoCloseable {
                 state, config, agents, proposer, observer, inquiries, prober, hindrances, admissions, clock);
         this.repairs = new Repairs(state, config, revisions, proposer, observer, hindrances, rollouts, clock);
 
-        DriftWatch drift = new DriftWatch(inventory, agents::node, recipes);
+        DriftMonitor drift = new DriftMonitor(inventory, agents::node, recipes);
         LeaderDuties duties = new LeaderDuties(
                 replica,
                 proposer,
@@ -197,8 +262,8 @@ public final class Coordinator implements AutoCloseable {
         this.duties = duties;
         proposer.subscribe(duties);
         reconcile.subscribe(duties::reconcileAll);
-        elected.subscribe(() -> Loops.execute(loop, duties::leadershipChanged));
-        ticks.subscribe(moduleWatch::look);
+        elected.subscribe(() -> EventLoops.execute(loop, duties::leadershipChanged));
+        ticks.subscribe(moduleWatch::poll);
     }
 
     /** Replays the journal and starts the timers. */
@@ -211,28 +276,30 @@ public final class Coordinator implements AutoCloseable {
             duties.tick();
         };
         var unused = loop.scheduleWithFixedDelay(
-                Loops.guarded(loop, tick), Loops.TICK_MS, Loops.TICK_MS, TimeUnit.MILLISECONDS);
+                EventLoops.guarded(loop, tick), EventLoops.TICK_MS, EventLoops.TICK_MS, TimeUnit.MILLISECONDS);
     }
 
     /** Builds the catalogue; {@code spread} copies bytes to a majority before they are recorded. */
-    public Catalogue newCatalogue(ArtifactStore store, ArtifactSpread spread) {
+    public Catalogue newCatalogue(ArtifactStore store, ArtifactReplication spread) {
         return new Catalogue(state, proposer, post, clock, store, spread);
     }
 
     /** Builds the reconciler of the artifact store; {@code forget} removes unreferenced bytes. */
-    public ArtifactCare newArtifactCare(ArtifactStore store, ArtifactPeers peers, Consumer<String> forget) {
-        return new ArtifactCare(state, members, clock, store, peers, forget);
+    public ArtifactReconciler newArtifactCare(ArtifactStore store, ArtifactPeers peers, Consumer<String> forget) {
+        return new ArtifactReconciler(state, members, clock, store, peers, forget);
     }
 
     /** Builds plan creation; a product's {@code notes} are read on {@code planning}. */
-    public Operations newOperations(ArtifactStore store, Function<String, List<Note>> notes, Executor planning) {
-        return new Operations(
+    public PlanCreation newOperations(ArtifactStore store, Function<String, List<Note>> notes, Executor planning) {
+        return new PlanCreation(
                 state,
                 config,
                 revisions,
                 proposer,
                 observer,
-                system -> new Planning(inquiries, system, store::find), hindrances, new Bindings(state, revisions),
+                system -> new PlannerFactory(inquiries, system, store::find),
+                hindrances,
+                new WindowBindings(state, revisions),
                 forecasts,
                 dispatcher::announce,
                 clock,
@@ -240,20 +307,10 @@ public final class Coordinator implements AutoCloseable {
                 planning);
     }
 
-    
-
     /** Builds the commands for scripts. */
-    public Scripts newScripts(Operations operations) {
-        return new Scripts(
-                state,
-                config,
-                revisions,
-                proposer,
-                operations,
-                questions,
-                hindrances,
-                admissions,
-                clock);
+    public ScriptControl newScripts(PlanCreation operations) {
+        return new ScriptControl(
+                state, config, revisions, proposer, operations, questions, hindrances, admissions, clock);
     }
 
     /** Builds the import of calendar files, which are compared on {@code executor}. */
@@ -272,27 +329,19 @@ public final class Coordinator implements AutoCloseable {
     }
 
     /** Builds the command that accepts drift. */
-    public Acceptance newAcceptance() {
-        return new Acceptance(state, config, agents, proposer, observer, hindrances, clock);
+    public DriftAcceptance newAcceptance() {
+        return new DriftAcceptance(state, config, agents, proposer, observer, hindrances, clock);
     }
 
     /** Builds the command that records manual repairs. */
-    public ByHand newByHand() {
-        return new ByHand(state, proposer);
+    public ManualRepairs newByHand() {
+        return new ManualRepairs(state, proposer);
     }
 
     /** Runs scripts whenever this member leads, until it is closed. Call once. */
-    public void startScripts(Operations operations) {
-        ScriptRunner runner = new ScriptRunner(
-                state,
-                proposer,
-                post,
-                rollouts,
-                operations,
-                questions,
-                announcements,
-                clock,
-                clocks);
+    public void startScripts(PlanCreation operations) {
+        ScriptRunner runner =
+                new ScriptRunner(state, proposer, post, rollouts, operations, questions, announcements, clock, clocks);
         ticks.subscribe(runner::look);
         var unused = watchers.watch(id -> runner.changed());
     }
@@ -333,7 +382,7 @@ public final class Coordinator implements AutoCloseable {
     }
 
     /** The coordinators. */
-    public Members members() {
+    public CoordinatorMembers members() {
         return members;
     }
 
@@ -343,12 +392,12 @@ public final class Coordinator implements AutoCloseable {
     }
 
     /** The barrier for linearizable reads. */
-    public Reads reads() {
+    public ReadBarrier reads() {
         return reads;
     }
 
     /** Reports the loss of leadership. */
-    public Handover handover() {
+    public LeadershipListeners handover() {
         return handover;
     }
 
@@ -358,7 +407,7 @@ public final class Coordinator implements AutoCloseable {
     }
 
     /** Delivers notifications. */
-    public Notifications notifications() {
+    public Notifier notifications() {
         return notifications;
     }
 
@@ -373,7 +422,7 @@ public final class Coordinator implements AutoCloseable {
     }
 
     /** Detects clock skew. */
-    public ClockWatch clocks() {
+    public ClockSkewMonitor clocks() {
         return clocks;
     }
 
@@ -383,17 +432,17 @@ public final class Coordinator implements AutoCloseable {
     }
 
     /** Queries agents for backups and modules. */
-    public Inquiries inquiries() {
+    public AgentQueries inquiries() {
         return inquiries;
     }
 
     /** Detects module drift. */
-    public ModuleWatch moduleWatch() {
+    public ModuleMonitor moduleWatch() {
         return moduleWatch;
     }
 
     /** Detects agents that vanish during a step. */
-    public SilentAgents silentAgents() {
+    public SilentAgentMonitor silentAgents() {
         return silentAgents;
     }
 
@@ -403,7 +452,7 @@ public final class Coordinator implements AutoCloseable {
     }
 
     /** The preconditions of plans. */
-    public Hindrances hindrances() {
+    public PlanPreconditions hindrances() {
         return hindrances;
     }
 

@@ -1,29 +1,40 @@
 package dev.rota.coordinator.runtime;
 
-import dev.rota.coordinator.domain.Inventory;
+import dev.rota.coordinator.domain.inventory.Inventory;
+import dev.rota.coordinator.ledger.CoordinatorState;
+import dev.rota.coordinator.ledger.Entry;
 import dev.rota.coordinator.port.Clock;
-import dev.rota.coordinator.rollout.CoordinatorState;
-import dev.rota.coordinator.rollout.Entry;
-import dev.rota.coordinator.rollout.Event;
-import dev.rota.coordinator.rollout.RolloutState;
+import dev.rota.coordinator.rollout.state.Event;
+import dev.rota.coordinator.rollout.state.RolloutState;
+import dev.rota.coordinator.runtime.calendar.AdmissionScheduler;
+import dev.rota.coordinator.runtime.dispatch.Dispatcher;
+import dev.rota.coordinator.runtime.dispatch.SilentAgentMonitor;
+import dev.rota.coordinator.runtime.drift.DriftMonitor;
+import dev.rota.coordinator.runtime.loop.CoordinatorMembers;
+import dev.rota.coordinator.runtime.loop.Futures;
+import dev.rota.coordinator.runtime.loop.Proposer;
+import dev.rota.coordinator.runtime.loop.Refusal;
+import dev.rota.coordinator.runtime.loop.Replica;
+import dev.rota.coordinator.runtime.loop.RolloutProposer;
+import dev.rota.coordinator.runtime.loop.Watchers;
 import java.time.Instant;
 import java.util.Optional;
 import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Drives the leader: takes over after an election, checks deadlines on each tick, and dispatches what commits call for. Loop only. */
+/** Drives the leader: takes over after an election, checks deadlines on each tick, and dispatches what commits call for. Confined to the event loop. */
 final class LeaderDuties implements Proposer.Listener {
     private static final Logger LOG = LoggerFactory.getLogger(LeaderDuties.class);
 
     private final Replica replica;
     private final Proposer proposer;
-    private final RolloutChanges changes;
+    private final RolloutProposer changes;
     private final Dispatcher dispatcher;
-    private final Admissions admissions;
-    private final SilentAgents silentAgents;
-    private final DriftWatch drift;
-    private final Members members;
+    private final AdmissionScheduler admissions;
+    private final SilentAgentMonitor silentAgents;
+    private final DriftMonitor drift;
+    private final CoordinatorMembers members;
     private final Watchers watchers;
     private final Inventory inventory;
     private final Clock clock;
@@ -32,12 +43,12 @@ final class LeaderDuties implements Proposer.Listener {
     LeaderDuties(
             Replica replica,
             Proposer proposer,
-            RolloutChanges changes,
+            RolloutProposer changes,
             Dispatcher dispatcher,
-            Admissions admissions,
-            SilentAgents silentAgents,
-            DriftWatch drift,
-            Members members,
+            AdmissionScheduler admissions,
+            SilentAgentMonitor silentAgents,
+            DriftMonitor drift,
+            CoordinatorMembers members,
             Watchers watchers,
             Inventory inventory,
             Clock clock,
@@ -96,8 +107,8 @@ final class LeaderDuties implements Proposer.Listener {
         admissions.read();
         active(s -> changes.propose(s.id(), new Event.TimePassed(now)));
         reconcileAll();
-        proposer.tip().flatMap(tip -> drift.look(tip, now)).ifPresent(this::recordDrift);
-        silentAgents.look();
+        proposer.tip().flatMap(tip -> drift.detect(tip, now)).ifPresent(this::recordDrift);
+        silentAgents.check();
         periodicWork.run();
         replica.raiseFeatureLevel(members);
     }
@@ -113,7 +124,7 @@ final class LeaderDuties implements Proposer.Listener {
     public void rolloutProposed(String id) {
         // If the start of a rollout failed to commit, nothing would cancel its gates.
         if (replica.state().rollout(id).isPresent()) {
-            changes.foreseen(id).ifPresent(dispatcher::watch);
+            changes.speculativeState(id).ifPresent(dispatcher::watch);
         }
     }
 
@@ -152,7 +163,7 @@ final class LeaderDuties implements Proposer.Listener {
     }
 
     private void reconcile(RolloutState committed) {
-        dispatcher.reconcile(committed, changes.foreseen(committed.id()).orElse(committed));
+        dispatcher.reconcile(committed, changes.speculativeState(committed.id()).orElse(committed));
     }
 
     private void active(Consumer<RolloutState> action) {

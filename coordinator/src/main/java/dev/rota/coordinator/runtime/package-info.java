@@ -1,4 +1,4 @@
-/** The leader's single-threaded loop: events in, entries committed, effects out. */
+/** Wires the runtime components around the leader's event loop. */
 @NullMarked
 package dev.rota.coordinator.runtime;
 

@@ -11,12 +11,18 @@ import java.util.Optional;
 /**
  * One execution of a script.
  *
- * @param by who began it, or has let it go on last
+ * @param by the operator who started or last resumed it
  * @param revision counts its changes
  * @param ends of the steps that are over, in order
  */
 public record Run(
-        String id, Script script, String by, Instant startedAt, long revision, List<StepEnd> ends, RunStatus status) {
+        String id,
+        Script script,
+        String by,
+        Instant startedAt,
+        long revision,
+        List<ScriptStepResult> ends,
+        RunStatus status) {
     /** Copies the list. */
     public Run {
         ends = List.copyOf(ends);
@@ -73,7 +79,7 @@ public record Run(
     }
 
     /** What a person must do now; empty: nothing. */
-    public Optional<Task.Manual> byHand() {
+    public Optional<Task.Manual> manualTask() {
         return status instanceof Working w
                         && !w.asking()
                         && step().map(Script.Step::task).orElse(null) instanceof Task.Manual m
@@ -97,18 +103,18 @@ public record Run(
     }
 
     /** The step is over, and the next one begins. */
-    Run after(StepEnd end) {
-        List<StepEnd> all = with(end);
+    Run after(ScriptStepResult end) {
+        List<ScriptStepResult> all = with(end);
         return new Run(id, script, by, startedAt, revision + 1, all, begin(script, all.size(), 1, end.to()));
     }
 
     /** The step is over, and no other begins. */
-    Run last(StepEnd end, RunStatus.Aborted aborted) {
+    Run last(ScriptStepResult end, RunStatus.Aborted aborted) {
         return new Run(id, script, by, startedAt, revision + 1, with(end), aborted);
     }
 
-    private List<StepEnd> with(StepEnd end) {
-        List<StepEnd> all = new ArrayList<>(ends);
+    private List<ScriptStepResult> with(ScriptStepResult end) {
+        List<ScriptStepResult> all = new ArrayList<>(ends);
         all.add(end);
         return all;
     }

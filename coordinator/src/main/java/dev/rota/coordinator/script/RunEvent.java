@@ -2,7 +2,7 @@ package dev.rota.coordinator.script;
 
 import java.time.Instant;
 
-/** Something that happened to a run. Times come from the leader's clock. */
+/** An input to the script run state machine, timestamped by the leader. */
 public sealed interface RunEvent {
     /** When, by the leader's clock. */
     Instant at();
@@ -21,7 +21,7 @@ public sealed interface RunEvent {
      *
      * @param code stable word for why it is not done
      */
-    record TaskEnded(StepEnd.Outcome outcome, String code, String said, Instant at) implements RunEvent {}
+    record TaskEnded(ScriptStepResult.Outcome outcome, String code, String said, Instant at) implements RunEvent {}
 
     /** An operator runs the script again, which may have been changed from the step on that has failed. */
     record Resumed(Script script, String by, Instant at) implements RunEvent {}

@@ -7,11 +7,11 @@ import dev.rota.coordinator.script.RunStatus.Aborting;
 import dev.rota.coordinator.script.RunStatus.Stopped;
 import dev.rota.coordinator.script.RunStatus.Waiting;
 import dev.rota.coordinator.script.RunStatus.Working;
-import dev.rota.coordinator.script.StepEnd.Outcome;
+import dev.rota.coordinator.script.ScriptStepResult.Outcome;
 import java.time.Instant;
 import java.util.Optional;
 
-/** The one way runs change. Total: an event that does not fit is rejected, and nothing changes. */
+/** The pure state machine of a script run. An invalid event is rejected and changes nothing. */
 public final class RunMachine {
 
     private RunMachine() {}
@@ -40,7 +40,8 @@ public final class RunMachine {
         } else if (run.status() instanceof Aborting a) {
             return aborting(run, a, event);
         }
-        return new Move.Rejected(RefusalCode.ENDED, "run " + run.id() + " has ended; run the script again for another one");
+        return new Move.Rejected(
+                RefusalCode.ENDED, "run " + run.id() + " has ended; run the script again for another one");
     }
 
     private static Move waiting(Run run, Waiting w, RunEvent event) {
@@ -60,13 +61,13 @@ public final class RunMachine {
         } else if (event instanceof RunEvent.ConditionHeld e && w.asking()) {
             return new Move.To(run.with(new Working(w.attempt(), false, "", e.at())));
         } else if (event instanceof RunEvent.TaskEnded e && w.asking() == (e.outcome() == Outcome.SKIPPED)) {
-            StepEnd end = end(w, e);
+            ScriptStepResult end = end(w, e);
             boolean stops = e.outcome() == Outcome.FAILED
                     && run.step().filter(Script.Step::goesOn).isEmpty();
             return new Move.To(stops ? run.with(new Stopped(end)) : run.after(end));
         } else if (event instanceof RunEvent.RolloutBegun e && begins(run, w)) {
             return new Move.To(run.with(begun(w, e)));
-        } else if (event instanceof RunEvent.Confirmed e && run.byHand().isPresent()) {
+        } else if (event instanceof RunEvent.Confirmed e && run.manualTask().isPresent()) {
             return new Move.To(
                     run.after(end(w, new RunEvent.TaskEnded(Outcome.DONE, "", "confirmed by " + e.by(), e.at()))));
         }
@@ -102,7 +103,14 @@ public final class RunMachine {
     }
 
     private static Run aborted(Run run, Working w, String by, Instant at) {
-        StepEnd end = new StepEnd(w.attempt(), Outcome.FAILED, DiagnosticCode.ABORTED.name(), "ended by " + by, w.rollout(), w.since(), at);
+        ScriptStepResult end = new ScriptStepResult(
+                w.attempt(),
+                Outcome.FAILED,
+                DiagnosticCode.ABORTED.name(),
+                "ended by " + by,
+                w.rollout(),
+                w.since(),
+                at);
         return run.last(end, new Aborted(by, at));
     }
 
@@ -116,8 +124,8 @@ public final class RunMachine {
         return new Working(w.attempt(), false, e.rollout(), w.since());
     }
 
-    private static StepEnd end(Working w, RunEvent.TaskEnded e) {
-        return new StepEnd(w.attempt(), e.outcome(), e.code(), e.said(), w.rollout(), w.since(), e.at());
+    private static ScriptStepResult end(Working w, RunEvent.TaskEnded e) {
+        return new ScriptStepResult(w.attempt(), e.outcome(), e.code(), e.said(), w.rollout(), w.since(), e.at());
     }
 
     private static Move rejected(Run run, RunEvent event) {

@@ -3,7 +3,7 @@ package dev.rota.coordinator.script;
 import java.time.Instant;
 import java.util.Optional;
 
-/** Where a run stands. Whether the rollout of its step is held is that rollout's state, and nowhere else. */
+/** The status of a script run. Holds are recorded only in the state of its rollout. */
 public sealed interface RunStatus {
     /** When it ended; empty while it has not. */
     default Optional<Instant> endedAt() {
@@ -28,7 +28,7 @@ public sealed interface RunStatus {
     record Working(int attempt, boolean asking, String rollout, Instant since) implements RunStatus {}
 
     /** A step has failed; it is tried again when the same script is run again. */
-    record Stopped(StepEnd end) implements RunStatus {}
+    record Stopped(ScriptStepResult end) implements RunStatus {}
 
     /** An operator has ended it; the rollout of its step has not ended yet, or may still begin. */
     record Aborting(Working work, String by, Instant at) implements RunStatus {}

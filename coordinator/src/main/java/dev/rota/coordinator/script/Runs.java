@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The runs that are known.
+ * The retained script runs and the counter for their ids.
  *
  * @param all oldest first
  * @param begun how many there have ever been: no id is used twice, since requests are remembered by it
@@ -14,7 +14,7 @@ import java.util.Optional;
 public record Runs(List<Run> all, long begun) {
     /** Runs kept; older ended ones are forgotten. */
     public static final int MAX = 100;
-    /** Runs that may be under way, or have stopped, at one time. */
+    /** Runs that may be in progress, or have stopped, at one time. */
     public static final int MAX_UNFINISHED = 20;
 
     /** Copies the list. */

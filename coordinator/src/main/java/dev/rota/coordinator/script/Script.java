@@ -7,11 +7,11 @@ import java.util.SortedSet;
 import java.util.TreeSet;
 
 /**
- * What is to be done to clusters, one step after the other.
+ * A named sequence of maintenance steps.
  *
- * @param digest tells it from others of its name; empty until it has one
- * @param once what it is run for, such as a date: it is done once for that; empty: nothing in particular. Its digest does not tell
- * @param window the one it is carried out in, or {@value #ANY_WINDOW}; empty: it begins at once
+ * @param digest distinguishes scripts of the same name; empty until computed
+ * @param once an optional key, such as a date, for which the script runs once; not part of the digest
+ * @param window the window name or {@value #ANY_WINDOW}; empty to start immediately
  */
 public record Script(String name, String digest, String once, String window, List<Step> steps) {
     /** Steps a script may have. */
@@ -32,7 +32,7 @@ public record Script(String name, String digest, String once, String window, Lis
      * @param goesOn the run goes on when this has failed
      * @param onlyIf it is left out when this does not hold
      */
-    public record Step(String title, Task task, boolean goesOn, Optional<Question> onlyIf) {
+    public record Step(String title, Task task, boolean goesOn, Optional<CheckTarget> onlyIf) {
         /** What it is called: its title, or else what it does. */
         public String name() {
             return title.isEmpty() ? task.name() : title;

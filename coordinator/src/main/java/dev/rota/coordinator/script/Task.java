@@ -7,7 +7,7 @@ import dev.rota.coordinator.plan.PlanRequest;
 import java.time.Duration;
 import java.util.Optional;
 
-/** What a step of a script does. */
+/** The work of a script step: an operation, manual task, check, announcement or pause. */
 public sealed interface Task {
     /** Longest part of a text that names a step, in characters. */
     int MAX_NAME = 60;
@@ -23,7 +23,8 @@ public sealed interface Task {
         /** Rejects operations that scripts cannot run. */
         public Operation {
             if (!request.operation().kind().scriptable()) {
-                throw new IllegalArgumentException("a script cannot run a " + request.operation().kind().label());
+                throw new IllegalArgumentException(
+                        "a script cannot run a " + request.operation().kind().label());
             }
         }
 
@@ -54,37 +55,40 @@ public sealed interface Task {
 
         @Override
         public String name() {
-            return label() + " " + request.operation().accept(new OperationRequest.Visitor<String, RuntimeException>() {
-                @Override
-                public String upgrade(OperationRequest.Upgrade r) {
-                    return cluster() + " to " + r.to();
-                }
+            return label() + " "
+                    + request.operation().accept(new OperationRequest.Visitor<String, RuntimeException>() {
+                        @Override
+                        public String upgrade(OperationRequest.Upgrade r) {
+                            return cluster() + " to " + r.to();
+                        }
 
-                @Override
-                public String rollback(OperationRequest.Rollback r) {
-                    return r.rollout();
-                }
+                        @Override
+                        public String rollback(OperationRequest.Rollback r) {
+                            return r.rollout();
+                        }
 
-                @Override
-                public String restore(OperationRequest.Restore r) {
-                    return r.node();
-                }
+                        @Override
+                        public String restore(OperationRequest.Restore r) {
+                            return r.node();
+                        }
 
-                @Override
-                public String restart(OperationRequest.Restart r) {
-                    return cluster();
-                }
+                        @Override
+                        public String restart(OperationRequest.Restart r) {
+                            return cluster();
+                        }
 
-                @Override
-                public String reload(OperationRequest.Reload r) {
-                    return (r.names().isEmpty() ? "" : begin(String.join(", ", r.names())) + " on ") + cluster() + r.release().map(v -> " from " + v).orElse("");
-                }
+                        @Override
+                        public String reload(OperationRequest.Reload r) {
+                            return (r.names().isEmpty() ? "" : begin(String.join(", ", r.names())) + " on ")
+                                    + cluster()
+                                    + r.release().map(v -> " from " + v).orElse("");
+                        }
 
-                @Override
-                public String patch(OperationRequest.Patch r) {
-                    return cluster() + (r.securityOnly() ? ", security updates only" : "");
-                }
-            });
+                        @Override
+                        public String patch(OperationRequest.Patch r) {
+                            return cluster() + (r.securityOnly() ? ", security updates only" : "");
+                        }
+                    });
         }
     }
 
@@ -102,7 +106,7 @@ public sealed interface Task {
     }
 
     /** Fails unless the answer is good. */
-    record Check(Question question) implements Task {
+    record Check(CheckTarget question) implements Task {
         @Override
         public String label() {
             return "check";

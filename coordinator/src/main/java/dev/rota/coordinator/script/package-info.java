@@ -1,4 +1,4 @@
-/** Scripts: what is to be done to clusters one step after the other, and how far a run of one is. */
+/** Scripts and the pure state machine of their runs. */
 @NullMarked
 package dev.rota.coordinator.script;
 

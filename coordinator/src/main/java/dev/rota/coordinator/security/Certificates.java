@@ -32,7 +32,7 @@ import org.bouncycastle.cert.jcajce.JcaX509v3CertificateBuilder;
 import org.bouncycastle.operator.OperatorCreationException;
 import org.bouncycastle.operator.jcajce.JcaContentSignerBuilder;
 
-/** Makes keys and certificates. */
+/** Generates keys and certificates. */
 final class Certificates {
     // Clocks of other hosts may be behind.
     private static final Duration BACKDATED = Duration.ofMinutes(5);

@@ -6,7 +6,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
 
-/** What one end of a connection needs, in PEM form: the authority's certificate, its own, and its key. */
+/** The CA certificate, own certificate and private key of a TLS endpoint, in PEM format. */
 public record Credentials(String ca, String certificate, String key) {
     /** File name of the authority's certificate. */
     public static final String CA_FILE = "ca.pem";

@@ -9,8 +9,8 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Who the other end of a connection is, as its certificate says in one URI among its alternative names:
- * {@code rota://agent/NODE}, {@code rota://operator/NAME?role=ROLE} or {@code rota://coordinator/NAME}.
+ * A peer's identity, from a URI among its certificate's alternative names: {@code rota://agent/NODE},
+ * {@code rota://operator/NAME?role=ROLE} or {@code rota://coordinator/NAME}.
  */
 public sealed interface Identity {
     /** The agent of one node; speaks for no other. */

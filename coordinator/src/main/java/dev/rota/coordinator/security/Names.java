@@ -2,7 +2,9 @@ package dev.rota.coordinator.security;
 
 import java.util.regex.Pattern;
 
-/** Names of nodes, operators, coordinators and clusters: they stand in certificates, paths and commands without quoting. */
+/**
+ * Validates node, operator, coordinator and cluster names, which appear unquoted in certificates, paths and commands.
+ */
 public final class Names {
     /** The rule in words. */
     public static final String RULE = "1 to 63 letters, digits, '.', '_' or '-', the first a letter or digit";

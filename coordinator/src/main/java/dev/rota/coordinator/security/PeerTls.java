@@ -22,7 +22,7 @@ import org.bouncycastle.openssl.PEMKeyPair;
 import org.bouncycastle.openssl.PEMParser;
 import org.bouncycastle.openssl.jcajce.JcaPEMKeyConverter;
 
-/** TLS between coordinators: both sides must show a coordinator's certificate of the same authority. */
+/** Configures mutual TLS between coordinators. Both sides need a coordinator certificate from the same authority. */
 public final class PeerTls {
     private PeerTls() {}
 
@@ -80,7 +80,7 @@ public final class PeerTls {
     }
 
     /** The authority's own check, and the certificate is a coordinator's. */
-    private static final class CoordinatorsOnly extends TrustAround {
+    private static final class CoordinatorsOnly extends DelegatingTrustManager {
         CoordinatorsOnly(X509ExtendedTrustManager authority) {
             super(authority);
         }

@@ -12,7 +12,7 @@ import java.security.cert.X509Certificate;
 import java.security.spec.PKCS8EncodedKeySpec;
 import java.util.Base64;
 
-/** The text form of certificates and keys. */
+/** Encodes and decodes certificates and keys as PEM. */
 final class Pem {
     private static final Base64.Encoder BASE_64 = Base64.getMimeEncoder(64, new byte[] {'\n'});
 

@@ -4,7 +4,7 @@ import java.util.Arrays;
 import java.util.Locale;
 import java.util.Optional;
 
-/** What an operator may do; each role may do everything the one before may. */
+/** An operator's permission level. Each role includes the preceding ones. */
 public enum Role {
     /** Look at everything, change nothing. */
     VIEWER,

@@ -1,4 +1,4 @@
-/** Who is who: the certificate authority, the identities its certificates carry, and files that must stay private. */
+/** The certificate authority, identities, TLS trust and private files. */
 @NullMarked
 package dev.rota.coordinator.security;
 

@@ -1,18 +1,18 @@
 package dev.rota.coordinator.codec;
 
 import dev.rota.contract.Phase;
-import dev.rota.coordinator.domain.Admission;
-import dev.rota.coordinator.domain.Binding;
-import dev.rota.coordinator.domain.Binding.AtClose;
-import dev.rota.coordinator.domain.Calendar;
-import dev.rota.coordinator.domain.Freeze;
 import dev.rota.coordinator.domain.Mode;
-import dev.rota.coordinator.domain.Plan;
-import dev.rota.coordinator.domain.Scope;
-import dev.rota.coordinator.domain.Standstill;
-import dev.rota.coordinator.domain.Window;
-import dev.rota.coordinator.rollout.Entry;
-import dev.rota.coordinator.rollout.Event;
+import dev.rota.coordinator.domain.calendar.Calendar;
+import dev.rota.coordinator.domain.calendar.CalendarAdmission;
+import dev.rota.coordinator.domain.calendar.Freeze;
+import dev.rota.coordinator.domain.calendar.GlobalPause;
+import dev.rota.coordinator.domain.calendar.Scope;
+import dev.rota.coordinator.domain.calendar.Window;
+import dev.rota.coordinator.domain.plan.Plan;
+import dev.rota.coordinator.domain.plan.WindowBinding;
+import dev.rota.coordinator.domain.plan.WindowBinding.AtClose;
+import dev.rota.coordinator.ledger.Entry;
+import dev.rota.coordinator.rollout.state.Event;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalDateTime;
@@ -64,24 +64,24 @@ final class CalendarSamples {
         return new Freeze("incident", AT, AT.plus(Duration.ofDays(2)), SOME, "4711", "ann", AT);
     }
 
-    static Admission open() {
-        return Admission.until(AT.plusSeconds(3600), Optional.of(AT.plusSeconds(90_000)));
+    static CalendarAdmission open() {
+        return CalendarAdmission.until(AT.plusSeconds(3600), Optional.of(AT.plusSeconds(90_000)));
     }
 
-    static Admission closed() {
-        return Admission.closed(Admission.OUTSIDE_WINDOW, "window sunday is closed", Optional.empty());
+    static CalendarAdmission closed() {
+        return CalendarAdmission.closed(CalendarAdmission.OUTSIDE_WINDOW, "window sunday is closed", Optional.empty());
     }
 
     static Calendar calendar() {
         return new Calendar(
                 new TreeMap<>(Map.of("once", plain(), "sunday", window())),
                 new TreeMap<>(Map.of("incident", freeze())),
-                Optional.of(new Standstill("fire", "ben", AT)));
+                Optional.of(new GlobalPause("fire", "ben", AT)));
     }
 
     /** The plan, carried out in a window. */
     static Plan bound(Plan p) {
-        Binding binding = new Binding(
+        WindowBinding binding = new WindowBinding(
                 "sunday",
                 AtClose.ROLLBACK,
                 new TreeMap<>(Map.of(Phase.STOP, Duration.ofSeconds(9), Phase.VERIFY, Duration.ofMillis(4500))));
@@ -95,12 +95,14 @@ final class CalendarSamples {
         all.put("window-removed", new Entry.WindowRemoved("q2", "sunday", "ann", AT));
         all.put("freeze-added", new Entry.FreezeAdded("q3", freeze()));
         all.put("freeze-removed", new Entry.FreezeRemoved("q4", "incident", "ann", AT));
-        all.put("all-held", new Entry.AllHeld("q5", new Standstill("fire", "ben", AT)));
+        all.put("all-held", new Entry.AllHeld("q5", new GlobalPause("fire", "ben", AT)));
         all.put("all-released", new Entry.AllReleased("q6", "ben", AT));
         all.put("start-bound", new Entry.RolloutStarted("q7", "r1", "p1", "ann", AT, List.of(), open()));
         all.put("admitted", new Entry.RolloutChanged("", "r1", 17, new Event.Admitted(open(), AT)));
         all.put("admitted-closed", new Entry.RolloutChanged("", "r1", 17, new Event.Admitted(closed(), AT)));
-        all.put("admitted-free", new Entry.RolloutChanged("", "r1", 17, new Event.Admitted(Admission.FREE, AT)));
+        all.put(
+                "admitted-free",
+                new Entry.RolloutChanged("", "r1", 17, new Event.Admitted(CalendarAdmission.FREE, AT)));
         return all;
     }
 }

@@ -5,37 +5,38 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.rota.contract.Phase;
 import dev.rota.contract.Version;
-import dev.rota.coordinator.domain.BlockerAnswer;
-import dev.rota.coordinator.domain.BlockerPlan;
-import dev.rota.coordinator.domain.Budget;
-import dev.rota.coordinator.domain.FailurePolicy;
-import dev.rota.coordinator.domain.Known;
-import dev.rota.coordinator.domain.NodeObservation;
-import dev.rota.coordinator.domain.NoteRef;
-import dev.rota.coordinator.domain.Oversight;
-import dev.rota.coordinator.domain.Patch;
-import dev.rota.coordinator.domain.Plan;
-import dev.rota.coordinator.domain.ProbePlan;
-import dev.rota.coordinator.domain.ProbeSight;
-import dev.rota.coordinator.domain.ProbeSpan;
-import dev.rota.coordinator.domain.Release;
-import dev.rota.coordinator.domain.RolloutOptions;
-import dev.rota.coordinator.domain.Sight;
+import dev.rota.coordinator.codec.domain.CalendarCodecTest;
 import dev.rota.coordinator.domain.StepKey;
 import dev.rota.coordinator.domain.StepReport;
 import dev.rota.coordinator.domain.StepReport.Outcome;
-import dev.rota.coordinator.domain.Survey;
+import dev.rota.coordinator.domain.catalogue.NoteRef;
+import dev.rota.coordinator.domain.catalogue.Release;
+import dev.rota.coordinator.domain.inventory.NodeObservation;
+import dev.rota.coordinator.domain.inventory.Survey;
+import dev.rota.coordinator.domain.monitoring.BaselineProblem;
+import dev.rota.coordinator.domain.monitoring.BlockerPlan;
+import dev.rota.coordinator.domain.monitoring.BlockerResult;
+import dev.rota.coordinator.domain.monitoring.Budget;
+import dev.rota.coordinator.domain.monitoring.ExternalCheckResults;
+import dev.rota.coordinator.domain.monitoring.MonitoringPolicy;
+import dev.rota.coordinator.domain.monitoring.ProbePlan;
+import dev.rota.coordinator.domain.monitoring.ProbeResult;
+import dev.rota.coordinator.domain.monitoring.ProbeSpan;
+import dev.rota.coordinator.domain.plan.FailurePolicy;
+import dev.rota.coordinator.domain.plan.Patch;
+import dev.rota.coordinator.domain.plan.Plan;
+import dev.rota.coordinator.domain.plan.RolloutOptions;
 import dev.rota.coordinator.fixture.Installations;
 import dev.rota.coordinator.fixture.PlanRequests;
 import dev.rota.coordinator.fixture.Plans;
 import dev.rota.coordinator.fixture.Situation;
+import dev.rota.coordinator.ledger.Entry;
 import dev.rota.coordinator.plan.OperationRequest;
 import dev.rota.coordinator.plan.PlanResult;
-import dev.rota.coordinator.plan.RestartPlanner;
-import dev.rota.coordinator.rollout.Entry;
-import dev.rota.coordinator.rollout.Event;
-import dev.rota.coordinator.rollout.Event.Control;
-import dev.rota.coordinator.rollout.GatePurpose;
+import dev.rota.coordinator.plan.maintenance.RestartPlanner;
+import dev.rota.coordinator.rollout.state.Event;
+import dev.rota.coordinator.rollout.state.Event.Control;
+import dev.rota.coordinator.rollout.state.GatePurpose;
 import dev.rota.coordinator.script.RunEvent;
 import dev.rota.coordinator.script.Script;
 import dev.rota.coordinator.script.Task;
@@ -98,7 +99,8 @@ class EntryCodecTest {
                         "p1",
                         "ann",
                         AT,
-                        List.of(new Known("n3", Known.NODE_UNHEALTHY, "n3 does not serve: no answer"))));
+                        List.of(new BaselineProblem(
+                                "n3", BaselineProblem.NODE_UNHEALTHY, "n3 does not serve: no answer"))));
         all.put("look-from-outside", changed(lookedFromOutside()));
         all.put(
                 "probed",
@@ -133,7 +135,9 @@ class EntryCodecTest {
         all.put("coordinator", new Entry.CoordinatorDeclared("", "rota-1", "rota-1.example.org:7443"));
         all.put("calendar-changed", CalendarCodecTest.imported());
         all.put("nodes-recorded", new Entry.NodesRecorded(shop.inventory(), RecordedNodes.samples()));
-        all.put("undone-by-hand", new Entry.UndoneByHand("q11", "chat", List.of("chat-7/n4/stop"), "ann", "scrapped"));
+        all.put(
+                "undone-by-hand",
+                new Entry.ManuallyUndone("q11", "chat", List.of("chat-7/n4/stop"), "ann", "scrapped"));
         all.put("announced", new Entry.Announced("q12", "chat", "back at six", AT));
         all.put(
                 "agent-silent",
@@ -218,29 +222,30 @@ class EntryCodecTest {
     /** With everything that may watch over it. */
     private static Plan watched(Plan p) {
         Plan plan = fixed(p);
-        return plan.with(RolloutOptions.DEFAULT.with(new Oversight(
+        return plan.with(RolloutOptions.DEFAULT.with(new MonitoringPolicy(
                         Optional.of(new ProbePlan(
                                 "GET http://127.0.0.1:8080/", Duration.ofMillis(500), Duration.ofSeconds(2))),
                         new Budget(Optional.of(Duration.ofSeconds(5)), Optional.of(10L)),
                         List.of(new BlockerPlan("alerts", "run may-i chat")),
                         Duration.ofMinutes(20),
                         Optional.of(Duration.ofSeconds(30)),
-                        List.of(new Known("", Known.PROBE_FAILS, "the outside probe fails: no connection")))))
+                        List.of(new BaselineProblem(
+                                "", BaselineProblem.PROBE_FAILS, "the outside probe fails: no connection")))))
                 .withId(plan.id());
     }
 
     private static Event lookedFromOutside() {
-        Sight sight = new Sight(
-                Optional.of(new ProbeSight(AT.minusSeconds(1), true, "", Optional.of(AT.minusSeconds(9)))),
-                List.of(new BlockerAnswer("alerts", true, "2 fire"), new BlockerAnswer("freeze", false, "")));
-        return new Event.Looked("n1", GatePurpose.TAKE_OUT, 3, new TreeMap<>(), sight, AT);
+        ExternalCheckResults sight = new ExternalCheckResults(
+                Optional.of(new ProbeResult(AT.minusSeconds(1), true, "", Optional.of(AT.minusSeconds(9)))),
+                List.of(new BlockerResult("alerts", true, "2 fire"), new BlockerResult("freeze", false, "")));
+        return new Event.GateObserved("n1", GatePurpose.TAKE_OUT, 3, new TreeMap<>(), sight, AT);
     }
 
     private static Event looked(GatePurpose purpose) {
         SortedMap<String, NodeObservation> view = new TreeMap<>();
         view.put("n1", observation("n1", true));
         view.put("n2", observation("n2", false));
-        return new Event.Looked("n1", purpose, 3, view, AT);
+        return new Event.GateObserved("n1", purpose, 3, view, AT);
     }
 
     private static NodeObservation observation(String node, boolean answers) {

@@ -6,9 +6,9 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.rota.coordinator.fixture.Drive;
 import dev.rota.coordinator.fixture.RandomRun;
 import dev.rota.coordinator.fixture.Situation;
-import dev.rota.coordinator.rollout.CoordinatorState;
-import dev.rota.coordinator.rollout.Entry;
-import dev.rota.coordinator.rollout.Ledger;
+import dev.rota.coordinator.ledger.CoordinatorState;
+import dev.rota.coordinator.ledger.CoordinatorStateMachine;
+import dev.rota.coordinator.ledger.Entry;
 import dev.rota.wire.journal.v1.EntryRecord;
 import dev.rota.wire.journal.v1.OutcomeRecord;
 import dev.rota.wire.journal.v1.StateChangeRecord;
@@ -29,7 +29,7 @@ class JournalStateTest {
     private final JournalState raised = initial.apply(JournalState.activation()).next();
 
     private static byte[] record(JournalState state, Entry entry) {
-        return state.decide(entry, Ledger::apply).bytes().toByteArray();
+        return state.decide(entry, CoordinatorStateMachine::apply).bytes().toByteArray();
     }
 
     @Test
@@ -38,7 +38,7 @@ class JournalStateTest {
             JournalState.Decision decision = initial.decide(entry, (s, e) -> {
                 throw new AssertionError("the live engine decides " + name);
             });
-            boolean refusedForLevel = decision.outcome() instanceof Ledger.Outcome.Rejected r
+            boolean refusedForLevel = decision.outcome() instanceof CoordinatorStateMachine.Outcome.Rejected r
                     && r.reason().contains("needs feature level 7");
             int format = JournalState.parse(EntryCodec.encode(entry)).getFormat();
 

@@ -1,8 +1,8 @@
 package dev.rota.coordinator.codec;
 
-import dev.rota.coordinator.rollout.CoordinatorState;
-import dev.rota.coordinator.rollout.Entry;
-import dev.rota.coordinator.rollout.Ledger;
+import dev.rota.coordinator.ledger.CoordinatorState;
+import dev.rota.coordinator.ledger.CoordinatorStateMachine;
+import dev.rota.coordinator.ledger.Entry;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -17,8 +17,8 @@ public final class RecordedHistory {
         List<byte[]> records = new ArrayList<>(List.of(JournalState.activation()));
         JournalState state = replay(records);
         for (Entry entry : entries) {
-            JournalState.Decision decision = state.decide(entry, Ledger::apply);
-            if (decision.outcome() instanceof Ledger.Outcome.Accepted) {
+            JournalState.Decision decision = state.decide(entry, CoordinatorStateMachine::apply);
+            if (decision.outcome() instanceof CoordinatorStateMachine.Outcome.Accepted) {
                 records.add(decision.bytes().toByteArray());
                 state = decision.next();
             }
@@ -28,7 +28,10 @@ public final class RecordedHistory {
 
     /** The record of an entry that follows these. */
     public static byte[] next(List<byte[]> records, Entry entry) {
-        return replay(records).decide(entry, Ledger::apply).bytes().toByteArray();
+        return replay(records)
+                .decide(entry, CoordinatorStateMachine::apply)
+                .bytes()
+                .toByteArray();
     }
 
     /** The state after these records. */
@@ -40,7 +43,7 @@ public final class RecordedHistory {
         return state;
     }
 
-    static byte[] snapshot(CoordinatorState state) {
+    public static byte[] snapshot(CoordinatorState state) {
         return SnapshotCodec.encode(state, FeatureLevel.SUPPORTED, 0);
     }
 

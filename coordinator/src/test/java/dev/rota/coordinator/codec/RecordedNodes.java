@@ -1,7 +1,7 @@
 package dev.rota.coordinator.codec;
 
 import dev.rota.contract.Version;
-import dev.rota.coordinator.domain.RecordedNode;
+import dev.rota.coordinator.domain.inventory.RecordedNode;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;

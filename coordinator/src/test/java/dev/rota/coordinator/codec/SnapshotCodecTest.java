@@ -5,17 +5,18 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.protobuf.ByteString;
 import dev.rota.contract.Phase;
-import dev.rota.coordinator.domain.Canaries;
+import dev.rota.coordinator.codec.domain.InventoryCodec;
 import dev.rota.coordinator.domain.Mode;
-import dev.rota.coordinator.domain.Plan;
+import dev.rota.coordinator.domain.plan.Canaries;
+import dev.rota.coordinator.domain.plan.Plan;
 import dev.rota.coordinator.fixture.Drive;
 import dev.rota.coordinator.fixture.Plans;
 import dev.rota.coordinator.fixture.RandomRun;
 import dev.rota.coordinator.fixture.Situation;
-import dev.rota.coordinator.rollout.CoordinatorState;
-import dev.rota.coordinator.rollout.NodeState;
-import dev.rota.coordinator.rollout.RolloutState;
-import dev.rota.coordinator.rollout.RolloutStatus;
+import dev.rota.coordinator.ledger.CoordinatorState;
+import dev.rota.coordinator.rollout.state.NodeState;
+import dev.rota.coordinator.rollout.state.RolloutState;
+import dev.rota.coordinator.rollout.state.RolloutStatus;
 import dev.rota.wire.journal.v1.SnapshotRecord;
 import dev.rota.wire.journal.v1.StateRecord;
 import java.io.ByteArrayOutputStream;
@@ -175,10 +176,10 @@ class SnapshotCodecTest {
                 r.mixedSince(),
                 r.waited(),
                 r.added(),
-                r.back(),
+                r.rollbacks(),
                 r.skipped(),
                 r.compensations(),
-                r.overseen(),
+                r.monitoring(),
                 r.admission(),
                 r.closing());
     }

@@ -3,7 +3,7 @@ package dev.rota.coordinator.codec;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
-import dev.rota.coordinator.rollout.CoordinatorState;
+import dev.rota.coordinator.ledger.CoordinatorState;
 import dev.rota.wire.journal.v1.SnapshotRecord;
 import dev.rota.wire.journal.v1.StateRecord;
 import java.io.ByteArrayOutputStream;

@@ -3,33 +3,33 @@ package dev.rota.coordinator.codec;
 import dev.rota.contract.Phase;
 import dev.rota.contract.Recipe;
 import dev.rota.contract.Version;
-import dev.rota.coordinator.domain.FailurePolicy;
-import dev.rota.coordinator.domain.Known;
-import dev.rota.coordinator.domain.ManualStep;
-import dev.rota.coordinator.domain.NoteRef;
-import dev.rota.coordinator.domain.Patch;
-import dev.rota.coordinator.domain.Plan;
-import dev.rota.coordinator.domain.Release;
-import dev.rota.coordinator.domain.Reload;
-import dev.rota.coordinator.domain.RolloutOptions;
 import dev.rota.coordinator.domain.StepReport.Outcome;
+import dev.rota.coordinator.domain.catalogue.NoteRef;
+import dev.rota.coordinator.domain.catalogue.Release;
+import dev.rota.coordinator.domain.monitoring.BaselineProblem;
+import dev.rota.coordinator.domain.plan.FailurePolicy;
+import dev.rota.coordinator.domain.plan.ManualStep;
+import dev.rota.coordinator.domain.plan.Patch;
+import dev.rota.coordinator.domain.plan.Plan;
+import dev.rota.coordinator.domain.plan.Reload;
+import dev.rota.coordinator.domain.plan.RolloutOptions;
 import dev.rota.coordinator.fixture.Plans;
 import dev.rota.coordinator.fixture.Reloads;
 import dev.rota.coordinator.fixture.Situation;
-import dev.rota.coordinator.rollout.Availability;
-import dev.rota.coordinator.rollout.ClusterFacts;
-import dev.rota.coordinator.rollout.CoordinatorState;
-import dev.rota.coordinator.rollout.Facts;
-import dev.rota.coordinator.rollout.GatePurpose;
-import dev.rota.coordinator.rollout.GateTrace;
-import dev.rota.coordinator.rollout.NodeState;
-import dev.rota.coordinator.rollout.Overseen;
-import dev.rota.coordinator.rollout.ProbeLog;
-import dev.rota.coordinator.rollout.RolloutState;
-import dev.rota.coordinator.rollout.RolloutStatus;
-import dev.rota.coordinator.rollout.Skip;
-import dev.rota.coordinator.rollout.StepRecord;
-import dev.rota.coordinator.rollout.Turnback;
+import dev.rota.coordinator.ledger.ClusterFacts;
+import dev.rota.coordinator.ledger.CoordinatorState;
+import dev.rota.coordinator.rollout.state.Availability;
+import dev.rota.coordinator.rollout.state.GatePurpose;
+import dev.rota.coordinator.rollout.state.GateTrace;
+import dev.rota.coordinator.rollout.state.MonitoringState;
+import dev.rota.coordinator.rollout.state.NodeFacts;
+import dev.rota.coordinator.rollout.state.NodeRollback;
+import dev.rota.coordinator.rollout.state.NodeState;
+import dev.rota.coordinator.rollout.state.ProbeLog;
+import dev.rota.coordinator.rollout.state.RolloutState;
+import dev.rota.coordinator.rollout.state.RolloutStatus;
+import dev.rota.coordinator.rollout.state.Skip;
+import dev.rota.coordinator.rollout.state.StepRecord;
 import dev.rota.coordinator.script.Runs;
 import java.time.Duration;
 import java.time.Instant;
@@ -54,9 +54,10 @@ final class States {
                 new RolloutStatus.Running(),
                 new RolloutStatus.Stopping(true, "ann", AT),
                 new RolloutStatus.Paused("ann", AT),
-                new RolloutStatus.Held("EXIT", "n1", Phase.STOP, "it ended with 1", List.of("line 1", "line 2"), AT, Optional.empty()),
+                new RolloutStatus.Held(
+                        "EXIT", "n1", Phase.STOP, "it ended with 1", List.of("line 1", "line 2"), AT, Optional.empty()),
                 new RolloutStatus.Unconfirmed(List.of("m1", "m2"), AT),
-                new RolloutStatus.Barred("OUTSIDE_WINDOW", "window sunday is closed", Optional.of(AT), AT),
+                new RolloutStatus.WaitingForCalendar("OUTSIDE_WINDOW", "window sunday is closed", Optional.of(AT), AT),
                 new RolloutStatus.Succeeded(AT),
                 new RolloutStatus.Aborted("ann", AT),
                 new RolloutStatus.RolledBack("policy", AT, true));
@@ -91,7 +92,8 @@ final class States {
         Plan plan = Reloads.changed("n1", "n2").plan();
         Reload reload = new Reload(
                 plan.reload().orElseThrow().changes(),
-                Optional.of(new Release.ArtifactRef("c".repeat(64), 99, "modules.tar.gz")), Optional.empty());
+                Optional.of(new Release.ArtifactRef("c".repeat(64), 99, "modules.tar.gz")),
+                Optional.empty());
         return Plans.on(Plans.withOperation(plan, reload), "d".repeat(64), plan.basis())
                 .withId("c".repeat(64));
     }
@@ -108,7 +110,8 @@ final class States {
     static CoordinatorState full() {
         Plan kept = Plans.withOptions(
                         plan(),
-                        RolloutOptions.DEFAULT.with(new FailurePolicy(2, Duration.ofSeconds(7), FailurePolicy.Then.ROLLBACK_ALL)))
+                        RolloutOptions.DEFAULT.with(
+                                new FailurePolicy(2, Duration.ofSeconds(7), FailurePolicy.Then.ROLLBACK_ALL)))
                 .withId("c".repeat(64));
         Plan forgotten = plan().withId("b".repeat(64));
         Plan reload = reloading().withId("e".repeat(64));
@@ -171,8 +174,8 @@ final class States {
         for (NodeState s : nodeStates()) {
             nodes.put("n" + (nodes.size() + 1), s);
         }
-        Facts facts =
-                new Facts(set("n1"), set("n2", "n1"), set("n3"), set("n4"), set("n5"), set("n6"), set("m1", "w2"));
+        NodeFacts facts =
+                new NodeFacts(set("n1"), set("n2", "n1"), set("n3"), set("n4"), set("n5"), set("n6"), set("m1", "w2"));
         boolean mixed = !status.ended();
         return new RolloutState(
                 id,
@@ -191,7 +194,7 @@ final class States {
                 List.of(new ManualStep("w2", 1, "release 24.12 was withdrawn", List.of("a", "b"), Optional.empty())),
                 new TreeMap<>(Map.of(
                         "n1",
-                        new Turnback(
+                        new NodeRollback(
                                 "ben",
                                 AT,
                                 "start of n1 failed",
@@ -206,13 +209,13 @@ final class States {
                 List.of(new Skip("n2", Phase.CHECK, true, "ann", AT), new Skip("n1", Phase.CLEANUP, false, "ben", AT)),
                 List.of(),
                 overseen(status),
-                status instanceof RolloutStatus.Barred ? CalendarSamples.closed() : CalendarSamples.open(),
+                status instanceof RolloutStatus.WaitingForCalendar ? CalendarSamples.closed() : CalendarSamples.open(),
                 mixed ? "" : "the window has closed");
     }
 
-    private static Overseen overseen(RolloutStatus status) {
+    private static MonitoringState overseen(RolloutStatus status) {
         if (status.ended()) {
-            return Overseen.nothing(AT);
+            return MonitoringState.nothing(AT);
         }
         Availability part = new Availability(
                 12,
@@ -223,7 +226,7 @@ final class States {
                 2,
                 Duration.ofSeconds(9),
                 1);
-        return new Overseen(
+        return new MonitoringState(
                 new ProbeLog(
                         AT.plusSeconds(4),
                         true,
@@ -232,7 +235,7 @@ final class States {
                         part,
                         new TreeMap<>(Map.of(0, part, 11, part)),
                         new ProbeLog.Spent(Duration.ofMillis(200), 1)),
-                List.of(new Known("n3", Known.NODE_UNHEALTHY, "n3 does not serve: no answer")));
+                List.of(new BaselineProblem("n3", BaselineProblem.NODE_UNHEALTHY, "n3 does not serve: no answer")));
     }
 
     private static GateTrace trace(Instant later) {

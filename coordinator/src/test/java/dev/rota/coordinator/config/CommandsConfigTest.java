@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.rota.contract.yaml.ConfigException;
-import dev.rota.coordinator.port.NamedCommand;
+import dev.rota.coordinator.port.check.NamedCommand;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

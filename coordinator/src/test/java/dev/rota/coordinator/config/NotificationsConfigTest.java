@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.rota.contract.yaml.ConfigException;
-import dev.rota.coordinator.domain.NoticeKind;
-import dev.rota.coordinator.port.NoticeTarget;
+import dev.rota.coordinator.domain.notification.NotificationKind;
+import dev.rota.coordinator.port.notification.NotificationTarget;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -19,7 +19,7 @@ class NotificationsConfigTest {
     @TempDir
     Path directory;
 
-    private List<NoticeTarget> load(String notifications) throws IOException {
+    private List<NotificationTarget> load(String notifications) throws IOException {
         Path file = directory.resolve("coordinator.yaml");
         Files.writeString(file, """
                 name: c1
@@ -42,7 +42,7 @@ class NotificationsConfigTest {
         file("hook", "https://hooks.example.org/T0/s3cret\n", "rw-------");
         file("pager.json", "{\"key\": \"s3cret\",\n \"summary\": \"${sentence}\"}\n", "rw-------");
 
-        List<NoticeTarget> all = load("""
+        List<NotificationTarget> all = load("""
                 ops: {url: {file: hook}, template: slack, events: [held, missed]}
                 pager:
                   url: "https://events.example.org:8443/v2"
@@ -59,11 +59,12 @@ class NotificationsConfigTest {
                         "ops: POST https://hooks.example.org/..., slack",
                         "pager: POST https://events.example.org:8443/..., own template",
                         "sms: run /usr/local/bin/sms +49");
-        assertThat(all.get(0).kinds()).containsExactly(NoticeKind.HELD, NoticeKind.MISSED);
-        assertThat(all.get(2).kinds()).isEqualTo(NoticeTarget.everything());
+        assertThat(all.get(0).kinds()).containsExactly(NotificationKind.HELD, NotificationKind.MISSED);
+        assertThat(all.get(2).kinds()).isEqualTo(NotificationTarget.everything());
         assertThat(all.get(1).clusters()).containsExactly("chat");
         assertThat(all.get(1).timeout()).isEqualTo(Duration.ofSeconds(5));
-        assertThat(((NoticeTarget.Web) all.get(0).way()).url()).hasToString("https://hooks.example.org/T0/s3cret");
+        assertThat(((NotificationTarget.Web) all.get(0).way()).url())
+                .hasToString("https://hooks.example.org/T0/s3cret");
         assertThat(all.toString()).doesNotContain("s3cret");
     }
 
@@ -76,9 +77,9 @@ class NotificationsConfigTest {
         example = example.substring(0, example.indexOf("```")).replace("/etc/rota/", "");
 
         assertThat(load(example.stripIndent()))
-                .extracting(NoticeTarget::name)
+                .extracting(NotificationTarget::name)
                 .containsExactly("chat", "on-call", "sms");
-        assertThat(NoticeKind.choice())
+        assertThat(NotificationKind.choice())
                 .allSatisfy(event -> assertThat(page).containsPattern("(?m)^\\| (`[a-z-]+`, )*`" + event + "`"));
     }
 

@@ -1,6 +1,17 @@
 package dev.rota.coordinator.journal;
 
-import dev.rota.coordinator.journal.Ballots.Ballot;
+import dev.rota.coordinator.journal.raft.Ballots.Ballot;
+import dev.rota.coordinator.journal.raft.Membership;
+import dev.rota.coordinator.journal.raft.Replication;
+import dev.rota.coordinator.journal.raft.Rpc;
+import dev.rota.coordinator.journal.storage.DamagedJournalException;
+import dev.rota.coordinator.journal.storage.Frame;
+import dev.rota.coordinator.journal.storage.LogRecord;
+import dev.rota.coordinator.journal.storage.MemberIdentity;
+import dev.rota.coordinator.journal.storage.RecordLog;
+import dev.rota.coordinator.journal.storage.Roster;
+import dev.rota.coordinator.journal.storage.SimDisk;
+import dev.rota.coordinator.journal.storage.Snapshot;
 import dev.rota.coordinator.port.JournalException;
 import java.io.IOException;
 import java.nio.ByteBuffer;

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.rota.coordinator.journal.ConsensusWorld.Plant;
+import dev.rota.coordinator.journal.raft.Membership;
 import java.io.IOException;
 import java.util.List;
 import java.util.logging.Level;

@@ -1,6 +1,9 @@
 package dev.rota.coordinator.journal;
 
-import dev.rota.coordinator.journal.Ballots.Ballot;
+import dev.rota.coordinator.journal.raft.Ballots;
+import dev.rota.coordinator.journal.raft.Ballots.Ballot;
+import dev.rota.coordinator.journal.raft.Rpc;
+import dev.rota.coordinator.journal.storage.Roster;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;

@@ -2,6 +2,8 @@ package dev.rota.coordinator.journal;
 
 import static org.awaitility.Awaitility.await;
 
+import dev.rota.coordinator.journal.storage.DiskFiles;
+import dev.rota.coordinator.journal.storage.JournalLimits;
 import dev.rota.coordinator.port.JournalException;
 import dev.rota.coordinator.security.Authority;
 import dev.rota.coordinator.security.PeerTls;
@@ -88,7 +90,7 @@ final class JournalCluster implements AutoCloseable {
         RaftJournal journal = new RaftJournal(
                 journal(name),
                 name,
-                Optional.of(new Peers(configured, context, Peers.Detection.NORMAL)),
+                Optional.of(new JournalPeers(configured, context, JournalPeers.Detection.NORMAL)),
                 limits,
                 held -> new DiskFiles(held.path()));
         RecordingListener listener = new RecordingListener();

@@ -3,6 +3,14 @@ package dev.rota.coordinator.journal;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.rota.coordinator.journal.raft.Replication;
+import dev.rota.coordinator.journal.raft.Rpc;
+import dev.rota.coordinator.journal.storage.DamagedJournalException;
+import dev.rota.coordinator.journal.storage.LogRecord;
+import dev.rota.coordinator.journal.storage.RecordLog;
+import dev.rota.coordinator.journal.storage.Roster;
+import dev.rota.coordinator.journal.storage.SimDisk;
+import dev.rota.coordinator.journal.storage.Snapshot;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;

@@ -4,6 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import dev.rota.coordinator.journal.storage.DiskFiles;
+import dev.rota.coordinator.journal.storage.JournalLimits;
+import dev.rota.coordinator.journal.storage.SimDisk;
 import dev.rota.coordinator.port.JournalException;
 import dev.rota.coordinator.port.NotLeaderException;
 import java.io.IOException;

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import dev.rota.coordinator.journal.storage.JournalLimits;
 import dev.rota.coordinator.port.Journal.Member;
 import dev.rota.coordinator.port.Journal.Role;
 import dev.rota.coordinator.port.JournalException;

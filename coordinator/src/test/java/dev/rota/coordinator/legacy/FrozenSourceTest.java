@@ -21,7 +21,8 @@ class FrozenSourceTest {
     void theSourceIsUnchanged() throws IOException {
         String code = source(FrozenSourceTest::frozen).replaceAll("\\s", "");
 
-        assertThat(Digest.sha256(code.getBytes(StandardCharsets.UTF_8))).isEqualTo("b2ff8084ca0e26f93a09da037d5ee94598dc8abe7259828b349c0c3176455221");
+        assertThat(Digest.sha256(code.getBytes(StandardCharsets.UTF_8)))
+                .isEqualTo("b2ff8084ca0e26f93a09da037d5ee94598dc8abe7259828b349c0c3176455221");
     }
 
     @Test

@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.rota.contract.Version;
 import dev.rota.coordinator.notes.NotesVerdict.Outcome;
 import dev.rota.coordinator.notes.language.Assumptions;
-import dev.rota.coordinator.notes.language.Hop;
-import dev.rota.coordinator.notes.text.Source;
+import dev.rota.coordinator.notes.language.VersionHop;
+import dev.rota.coordinator.notes.text.SourceText;
 import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
@@ -15,8 +15,8 @@ import org.junit.jupiter.api.Test;
 
 /** A ban stays one, or becomes a question, whatever stands around it: no context that says nothing about nodes makes it vanish. */
 class BanContextTest {
-    private static final Hop HOP = new Hop(Version.parse("2.0"), Version.parse("2.1"));
-    private static final NotesReader READER = new NotesReader(Phrases.general("demo"));
+    private static final VersionHop HOP = new VersionHop(Version.parse("2.0"), Version.parse("2.1"));
+    private static final NotesReader READER = new NotesReader(RecipePhrases.general("demo"));
     private static final Set<Outcome> CAREFUL = EnumSet.of(Outcome.FULL_STOP, Outcome.UNCLEAR);
 
     private static final List<String> BANS = List.of(
@@ -188,7 +188,7 @@ class BanContextTest {
 
     private static Outcome read(String sentence) {
         return READER.read(
-                        List.of(Source.of("notes.md", "# Upgrade to 2.1\n\n" + sentence + "\n")),
+                        List.of(SourceText.of("notes.md", "# Upgrade to 2.1\n\n" + sentence + "\n")),
                         HOP,
                         Assumptions.none())
                 .verdict()

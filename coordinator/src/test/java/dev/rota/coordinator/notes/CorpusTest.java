@@ -7,9 +7,9 @@ import dev.rota.coordinator.app.NotesAnswers;
 import dev.rota.coordinator.notes.sql.SqlBlock;
 import dev.rota.coordinator.notes.sql.SqlBlocks;
 import dev.rota.coordinator.notes.text.DocumentReader;
-import dev.rota.coordinator.notes.text.Folding;
 import dev.rota.coordinator.notes.text.NoteBytes;
-import dev.rota.coordinator.notes.text.Source;
+import dev.rota.coordinator.notes.text.SourceText;
+import dev.rota.coordinator.notes.text.Whitespace;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -106,11 +106,11 @@ class CorpusTest {
 
     private static boolean quoted(String[] answer) throws IOException {
         String lines = source(answer[5]).lines(Integer.parseInt(answer[6]), Integer.parseInt(answer[7]));
-        return Folding.fold(lines).contains(answer[8]);
+        return Whitespace.fold(lines).contains(answer[8]);
     }
 
-    private static Source source(String file) throws IOException {
-        return (Source) NoteBytes.decode(file, Files.readAllBytes(ROOT.resolve(file)));
+    private static SourceText source(String file) throws IOException {
+        return (SourceText) NoteBytes.decode(file, Files.readAllBytes(ROOT.resolve(file)));
     }
 
     private static List<String[]> rows(String file) throws IOException {

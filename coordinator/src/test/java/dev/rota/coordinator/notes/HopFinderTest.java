@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.rota.contract.Version;
 import dev.rota.coordinator.notes.text.Document;
 import dev.rota.coordinator.notes.text.DocumentReader;
-import dev.rota.coordinator.notes.text.Source;
+import dev.rota.coordinator.notes.text.SourceText;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -80,7 +80,7 @@ class HopFinderTest {
     }
 
     private static Document note(String path, String text) {
-        return DocumentReader.read(Source.of(path, text));
+        return DocumentReader.read(SourceText.of(path, text));
     }
 
     private static List<String> hops(Document... documents) {

@@ -7,10 +7,10 @@ import com.sun.management.ThreadMXBean;
 import dev.rota.contract.Version;
 import dev.rota.coordinator.notes.NotesVerdict.Outcome;
 import dev.rota.coordinator.notes.language.Assumptions;
-import dev.rota.coordinator.notes.language.Hop;
+import dev.rota.coordinator.notes.language.VersionHop;
 import dev.rota.coordinator.notes.text.Note;
 import dev.rota.coordinator.notes.text.NoteBytes;
-import dev.rota.coordinator.notes.text.Source;
+import dev.rota.coordinator.notes.text.SourceText;
 import java.lang.management.ManagementFactory;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -24,9 +24,9 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Large, damaged and hostile files get an answer, in time proportional to their length. */
 class HostileNotesTest {
-    private static final Hop HOP = new Hop(Version.parse("2.0"), Version.parse("2.1"));
+    private static final VersionHop HOP = new VersionHop(Version.parse("2.0"), Version.parse("2.1"));
     private static final NotesReader READER =
-            new NotesReader(new Phrases(java.util.Set.of("demo"), List.of(), List.of(), true));
+            new NotesReader(new RecipePhrases(java.util.Set.of("demo"), List.of(), List.of(), true));
     private static final Duration ENOUGH = Duration.ofSeconds(60);
     private static final int MEGABYTE = 1 << 20;
     private static final String ROW =
@@ -147,7 +147,9 @@ class HostileNotesTest {
     @Test
     @Tag("soak")
     void aTableOfTenMegabytesIsRead() {
-        assertThat(read("a.rst", ROW.repeat(10 * MEGABYTE / ROW.length())).verdict().forbidsSoft())
+        assertThat(read("a.rst", ROW.repeat(10 * MEGABYTE / ROW.length()))
+                        .verdict()
+                        .forbidsSoft())
                 .isTrue();
     }
 
@@ -172,7 +174,7 @@ class HostileNotesTest {
     void marksOfByteOrderAreUnderstood() {
         for (String text : List.of("\ufeffStop all nodes.", "Stop all nodes.")) {
             assertThat(NoteBytes.decode("a", text.getBytes(StandardCharsets.UTF_8)))
-                    .isInstanceOf(Source.class);
+                    .isInstanceOf(SourceText.class);
         }
         Note wide = NoteBytes.decode("a", "\ufeffStop all nodes.".getBytes(StandardCharsets.UTF_16LE));
         assertThat(READER.read(List.of(wide), HOP, Assumptions.none()).verdict().outcome())
@@ -194,12 +196,12 @@ class HostileNotesTest {
     private static long allocatedBytes(String text) {
         ThreadMXBean threads = ManagementFactory.getPlatformMXBean(ThreadMXBean.class);
         long before = threads.getCurrentThreadAllocatedBytes();
-        READER.read(List.of(Source.of("a.rst", text)), HOP, Assumptions.none());
+        READER.read(List.of(SourceText.of("a.rst", text)), HOP, Assumptions.none());
         return threads.getCurrentThreadAllocatedBytes() - before;
     }
 
     private static NotesReading read(String name, String text) {
         return assertTimeoutPreemptively(
-                ENOUGH, () -> READER.read(List.of(Source.of(name, text)), HOP, Assumptions.none()));
+                ENOUGH, () -> READER.read(List.of(SourceText.of(name, text)), HOP, Assumptions.none()));
     }
 }

@@ -7,8 +7,8 @@ import dev.rota.coordinator.notes.Finding.Kind;
 import dev.rota.coordinator.notes.Finding.Timing;
 import dev.rota.coordinator.notes.NotesVerdict.Outcome;
 import dev.rota.coordinator.notes.language.Assumptions;
-import dev.rota.coordinator.notes.language.Hop;
-import dev.rota.coordinator.notes.text.Source;
+import dev.rota.coordinator.notes.language.VersionHop;
+import dev.rota.coordinator.notes.text.SourceText;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -19,8 +19,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** What single sentences and short notes say. */
 class StatementsTest {
-    private static final Hop HOP = new Hop(Version.parse("2.0"), Version.parse("2.1"));
-    private static final NotesReader READER = new NotesReader(Phrases.general("demo"));
+    private static final VersionHop HOP = new VersionHop(Version.parse("2.0"), Version.parse("2.1"));
+    private static final NotesReader READER = new NotesReader(RecipePhrases.general("demo"));
 
     /** The first column is what a note with just this sentence says about a soft upgrade. */
     @ParameterizedTest
@@ -112,8 +112,8 @@ class StatementsTest {
                 "# Changes\n\n## 2.2\n\nStop all nodes first.\n\n## 2.1\n\nNothing special.\n\n## 2.0\n\nStop all nodes first.\n";
 
         assertThat(read(note, Map.of()).verdict().outcome()).isEqualTo(Outcome.SILENT);
-        Hop both = new Hop(Version.parse("2.0"), Version.parse("2.2"));
-        assertThat(READER.read(List.of(Source.of("n.md", note)), both, Assumptions.none())
+        VersionHop both = new VersionHop(Version.parse("2.0"), Version.parse("2.2"));
+        assertThat(READER.read(List.of(SourceText.of("n.md", note)), both, Assumptions.none())
                         .verdict()
                         .outcome())
                 .isEqualTo(Outcome.FULL_STOP);
@@ -131,9 +131,9 @@ class StatementsTest {
     void whatIsSaidAboutJustThisKindOfStepBeatsWhatIsSaidAboutAll() {
         String note =
                 "# Upgrading\n\nA service interruption is not required for dot releases. Others require a short downtime.\n";
-        Hop dot = new Hop(Version.parse("2.1.1"), Version.parse("2.1.2"));
+        VersionHop dot = new VersionHop(Version.parse("2.1.1"), Version.parse("2.1.2"));
 
-        assertThat(READER.read(List.of(Source.of("n.md", note)), dot, Assumptions.none())
+        assertThat(READER.read(List.of(SourceText.of("n.md", note)), dot, Assumptions.none())
                         .verdict()
                         .outcome())
                 .isEqualTo(Outcome.SOFT);
@@ -151,9 +151,9 @@ class StatementsTest {
             Longer upgrade times are to be expected.                                                 | UNCLEAR
             """)
     void aChangeOfTheSchemaNeedsAPermissionWhereTheProcedureSaysSo(String text, Outcome outcome) {
-        NotesReader strict = new NotesReader(new Phrases(Set.of("demo"), List.of(), List.of(), true));
+        NotesReader strict = new NotesReader(new RecipePhrases(Set.of("demo"), List.of(), List.of(), true));
 
-        assertThat(strict.read(List.of(Source.of("n.md", "# 2.1\n\n" + text + "\n")), HOP, Assumptions.none())
+        assertThat(strict.read(List.of(SourceText.of("n.md", "# 2.1\n\n" + text + "\n")), HOP, Assumptions.none())
                         .verdict()
                         .outcome())
                 .isEqualTo(outcome);
@@ -161,15 +161,15 @@ class StatementsTest {
 
     @Test
     void aRecipeAddsPhrases() {
-        Phrases phrases =
-                new Phrases(Set.of("demo"), List.of("big bang ..3 needed"), List.of("carousel ..2 fine"), false);
+        RecipePhrases phrases =
+                new RecipePhrases(Set.of("demo"), List.of("big bang ..3 needed"), List.of("carousel ..2 fine"), false);
         NotesReader reader = new NotesReader(phrases);
 
-        assertThat(reader.read(List.of(Source.of("n.md", "A big bang is needed.")), HOP, Assumptions.none())
+        assertThat(reader.read(List.of(SourceText.of("n.md", "A big bang is needed.")), HOP, Assumptions.none())
                         .verdict()
                         .outcome())
                 .isEqualTo(Outcome.FULL_STOP);
-        assertThat(reader.read(List.of(Source.of("n.md", "A carousel is fine.")), HOP, Assumptions.none())
+        assertThat(reader.read(List.of(SourceText.of("n.md", "A carousel is fine.")), HOP, Assumptions.none())
                         .verdict()
                         .outcome())
                 .isEqualTo(Outcome.SOFT);
@@ -227,7 +227,7 @@ class StatementsTest {
                 + "\n     - A rolling upgrade\n       is not possible.\n   * - 1.9\n     - Nothing.\n";
 
         for (String table : List.of(simple, list)) {
-            Source note = Source.of("notes.rst", "Notes\n=====\n\n" + table);
+            SourceText note = SourceText.of("notes.rst", "Notes\n=====\n\n" + table);
             assertThat(READER.read(List.of(note), HOP, Assumptions.none())
                             .verdict()
                             .outcome())
@@ -282,6 +282,6 @@ class StatementsTest {
     }
 
     private static NotesReading read(String note, Map<String, String> assumptions) {
-        return READER.read(List.of(Source.of("notes.md", note)), HOP, new Assumptions(assumptions));
+        return READER.read(List.of(SourceText.of("notes.md", note)), HOP, new Assumptions(assumptions));
     }
 }

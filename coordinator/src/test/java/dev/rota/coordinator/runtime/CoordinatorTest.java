@@ -10,24 +10,29 @@ import dev.rota.contract.RecipeLoader;
 import dev.rota.contract.Recipes;
 import dev.rota.contract.Version;
 import dev.rota.coordinator.codec.JournalState;
-import dev.rota.coordinator.codec.StepCodec;
-import dev.rota.coordinator.domain.Inventory;
-import dev.rota.coordinator.domain.NoteRef;
-import dev.rota.coordinator.domain.Plan;
-import dev.rota.coordinator.domain.Release;
+import dev.rota.coordinator.codec.domain.StepCodec;
 import dev.rota.coordinator.domain.StepKey;
+import dev.rota.coordinator.domain.catalogue.NoteRef;
+import dev.rota.coordinator.domain.catalogue.Release;
+import dev.rota.coordinator.domain.inventory.Inventory;
+import dev.rota.coordinator.domain.plan.Plan;
 import dev.rota.coordinator.fixture.PlanRequests;
+import dev.rota.coordinator.ledger.Entry;
 import dev.rota.coordinator.plan.PlanRequest;
 import dev.rota.coordinator.port.AgentLinks;
-import dev.rota.coordinator.port.ArtifactSpread;
+import dev.rota.coordinator.port.ArtifactReplication;
 import dev.rota.coordinator.port.JournalException;
 import dev.rota.coordinator.port.JournalFullException;
-import dev.rota.coordinator.port.OutsideWatch;
 import dev.rota.coordinator.port.StepLogs;
-import dev.rota.coordinator.rollout.Entry;
-import dev.rota.coordinator.rollout.Event;
-import dev.rota.coordinator.rollout.RolloutState;
-import dev.rota.coordinator.rollout.RolloutStatus;
+import dev.rota.coordinator.port.check.ExternalMonitoring;
+import dev.rota.coordinator.rollout.state.Event;
+import dev.rota.coordinator.rollout.state.RolloutState;
+import dev.rota.coordinator.rollout.state.RolloutStatus;
+import dev.rota.coordinator.runtime.catalogue.Catalogue;
+import dev.rota.coordinator.runtime.dispatch.SilentAgentMonitor;
+import dev.rota.coordinator.runtime.loop.CoordinatorAddresses;
+import dev.rota.coordinator.runtime.loop.Refusal;
+import dev.rota.coordinator.runtime.planning.PlanCreation;
 import dev.rota.wire.agent.v1.CoordinatorMessage;
 import dev.rota.wire.agent.v1.Hello;
 import dev.rota.wire.agent.v1.StepOutcome;
@@ -53,7 +58,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The loop with a journal in memory and agents that answer at once. */
-final class CoordinatorTest {
+public final class CoordinatorTest {
     private static final List<String> NODES = List.of("n1", "n2", "n3");
     private static final String ARTIFACT = "a".repeat(64);
     private static final String RECIPE = """
@@ -87,7 +92,7 @@ final class CoordinatorTest {
     private final Relay relay = new Relay();
     private MemoryJournal journal = new MemoryJournal(entries, 0);
     private Coordinator coordinator;
-    private Operations operations;
+    private PlanCreation operations;
     private Catalogue catalogue;
     private final MemoryArtifacts store = new MemoryArtifacts().with(ARTIFACT, new byte[1]);
     private FakeAgents agents;
@@ -95,10 +100,10 @@ final class CoordinatorTest {
     private volatile Duration ahead = Duration.ZERO;
 
     /** Stands for the network: lets the agents be made after the coordinator. */
-    static final class Relay implements AgentLinks {
+    public static final class Relay implements AgentLinks {
         private volatile Optional<AgentLinks> to = Optional.empty();
 
-        void to(AgentLinks links) {
+        public void to(AgentLinks links) {
             to = Optional.of(links);
         }
 
@@ -113,7 +118,7 @@ final class CoordinatorTest {
         }
     }
 
-    static final class NoLogs implements StepLogs {
+    public static final class NoLogs implements StepLogs {
         @Override
         public void append(StepKey key, Instant at, String text) {}
 
@@ -131,7 +136,7 @@ final class CoordinatorTest {
         relay.to(agents);
         operations = coordinator.newOperations(store, product -> List.of(), Runnable::run);
         agents.connectAll(coordinator);
-        catalogue = coordinator.newCatalogue(store, ArtifactSpread.ALONE);
+        catalogue = coordinator.newCatalogue(store, ArtifactReplication.ALONE);
         catalogue.add("add", release("2.0")).join();
     }
 
@@ -155,14 +160,14 @@ final class CoordinatorTest {
                 journal,
                 relay,
                 inventory,
-                Addresses.alone("c1"),
+                CoordinatorAddresses.alone("c1"),
                 recipes(),
                 new NoLogs(),
                 () -> Instant.now().plus(ahead).truncatedTo(ChronoUnit.MICROS),
                 failure -> {
                     throw new AssertionError(failure);
                 },
-                OutsideWatch.none());
+                ExternalMonitoring.none());
         c.start();
         return c;
     }
@@ -494,7 +499,7 @@ final class CoordinatorTest {
         assertThat(coordinator.state().rollout(id)).contains(before);
     }
 
-    /** The agent has refused the order of a former leader; the order of this one is under way. */
+    /** The agent has refused the order of a former leader; the order of this one is in progress. */
     @Test
     void theRefusalOfAFormerLeadersOrderIsNoAnswer() {
         agents.answer(s -> s.getId().getPhase().equals("stop")
@@ -640,8 +645,8 @@ final class CoordinatorTest {
                 .hasMessageContaining(sentence);
     }
 
-    private List<Entry.Announced> announcedAfter(SilentAgents look) {
-        coordinator.post(look::look);
+    private List<Entry.Announced> announcedAfter(SilentAgentMonitor look) {
+        coordinator.post(look::check);
         // What it has to say is committed behind this.
         catalogue.forget(List.of()).join();
         catalogue.forget(List.of()).join();
@@ -673,7 +678,7 @@ final class CoordinatorTest {
     @Test
     void whoDoesNotLeadCallsNobodySilent() throws Exception {
         String id = backingUpSilently();
-        SilentAgents silent = coordinator.silentAgents();
+        SilentAgentMonitor silent = coordinator.silentAgents();
         agents.disconnect(lastAsked());
         announcedAfter(silent);
         ahead = Duration.ofMinutes(6);
@@ -694,7 +699,7 @@ final class CoordinatorTest {
     void peopleAreToldOnceOfAnAgentThatStaysSilentInALongStep() throws Exception {
         String id = backingUpSilently();
         String node = lastAsked();
-        SilentAgents look = coordinator.silentAgents();
+        SilentAgentMonitor look = coordinator.silentAgents();
         ahead = Duration.ofMinutes(6);
         assertThat(announcedAfter(look)).as("it is there").isEmpty();
 

@@ -22,7 +22,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 
 /** Agents of a clustered product that answer at once, on the caller's thread. */
-final class FakeAgents implements AgentLinks {
+public final class FakeAgents implements AgentLinks {
     static final String DIGEST = "d".repeat(64);
 
     private final String artifact;
@@ -44,7 +44,8 @@ final class FakeAgents implements AgentLinks {
     private Observation survey = Observation.getDefaultInstance();
     private volatile Coordinator coordinator;
 
-    FakeAgents(String artifact, String recipeDigest, Coordinator coordinator, String version, List<String> nodes) {
+    public FakeAgents(
+            String artifact, String recipeDigest, Coordinator coordinator, String version, List<String> nodes) {
         this.artifact = artifact;
         this.recipeDigest = recipeDigest;
         this.coordinator = coordinator;
@@ -53,7 +54,7 @@ final class FakeAgents implements AgentLinks {
     }
 
     /** From now on steps end as this says; {@code UNSPECIFIED}: no answer at all. */
-    synchronized void answer(Function<RunStep, StepOutcome> with) {
+    public synchronized void answer(Function<RunStep, StepOutcome> with) {
         outcome = with;
     }
 
@@ -62,7 +63,7 @@ final class FakeAgents implements AgentLinks {
         survey = fields;
     }
 
-    void connectAll(Coordinator to) {
+    public void connectAll(Coordinator to) {
         coordinator = to;
         for (String n : List.copyOf(versions.keySet())) {
             connected.add(n);
@@ -79,16 +80,16 @@ final class FakeAgents implements AgentLinks {
     }
 
     /** Whoever they were connected to is gone. */
-    void hangUp() {
+    public void hangUp() {
         connected.clear();
     }
 
-    void disconnect(String node) {
+    public void disconnect(String node) {
         connected.remove(node);
         coordinator.agentEvents().disconnected(node);
     }
 
-    synchronized List<String> ran() {
+    public synchronized List<String> ran() {
         return List.copyOf(ran);
     }
 
@@ -101,11 +102,11 @@ final class FakeAgents implements AgentLinks {
         return List.copyOf(acknowledged);
     }
 
-    synchronized String version(String node) {
+    public synchronized String version(String node) {
         return versions.getOrDefault(node, "");
     }
 
-    synchronized void version(String node, String v) {
+    public synchronized void version(String node, String v) {
         versions.put(node, v);
     }
 
@@ -142,22 +143,22 @@ final class FakeAgents implements AgentLinks {
     }
 
     /** The node's module has another file now. */
-    synchronized void file(String node, String digest) {
+    public synchronized void file(String node, String digest) {
         files.put(node, digest);
     }
 
     /** A person has the node load its module's file. */
-    synchronized void loadByHand(String node) {
+    public synchronized void loadByHand(String node) {
         loaded.put(node, files.getOrDefault(node, "old"));
     }
 
     /** Files that reloads have replaced are not kept any more. */
-    synchronized void cleanUp() {
+    public synchronized void cleanUp() {
         kept.clear();
     }
 
     /** What the node's module runs as. */
-    synchronized String runs(String node) {
+    public synchronized String runs(String node) {
         return loaded.getOrDefault(node, "old");
     }
 

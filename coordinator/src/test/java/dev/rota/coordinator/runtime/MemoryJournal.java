@@ -1,12 +1,11 @@
 package dev.rota.coordinator.runtime;
 
 import dev.rota.coordinator.codec.RecordedHistory;
+import dev.rota.coordinator.ledger.Entry;
 import dev.rota.coordinator.port.Journal;
 import dev.rota.coordinator.port.Journal.Member;
 import dev.rota.coordinator.port.JournalException;
 import dev.rota.coordinator.port.NotLeaderException;
-import dev.rota.coordinator.rollout.Entry;
-import dev.rota.coordinator.security.Role;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;

@@ -1,23 +1,23 @@
 package dev.rota.coordinator.runtime;
 
-import dev.rota.coordinator.domain.NoticeBacklog;
-import dev.rota.coordinator.port.NoticeStore;
+import dev.rota.coordinator.domain.notification.NotificationBacklog;
+import dev.rota.coordinator.port.notification.NotificationStore;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
 /** Keeps in memory, which outlives a coordinator. */
-final class MemoryNotices implements NoticeStore {
-    private Optional<NoticeBacklog> backlog = Optional.empty();
+public final class MemoryNotices implements NotificationStore {
+    private Optional<NotificationBacklog> backlog = Optional.empty();
     private final List<Delivery> attempts = new ArrayList<>();
 
     @Override
-    public Optional<NoticeBacklog> load() {
+    public Optional<NotificationBacklog> load() {
         return backlog;
     }
 
     @Override
-    public void keep(NoticeBacklog now) {
+    public void keep(NotificationBacklog now) {
         backlog = Optional.of(now);
     }
 
@@ -32,7 +32,7 @@ final class MemoryNotices implements NoticeStore {
     }
 
     /** Every attempt as {@code target id result attempt}. */
-    List<String> log() {
+    public List<String> log() {
         return attempts.stream()
                 .map(d -> d.target() + " " + d.notice().id() + " " + d.result().label() + " " + d.attempt())
                 .toList();

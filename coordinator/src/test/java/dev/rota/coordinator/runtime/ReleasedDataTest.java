@@ -4,9 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rota.coordinator.codec.SnapshotCodec;
 import dev.rota.coordinator.journal.RaftJournal;
+import dev.rota.coordinator.ledger.CoordinatorState;
+import dev.rota.coordinator.ledger.CoordinatorStateMachine;
 import dev.rota.coordinator.port.JournalException;
-import dev.rota.coordinator.rollout.CoordinatorState;
-import dev.rota.coordinator.rollout.Ledger;
+import dev.rota.coordinator.runtime.loop.Replica;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -56,7 +57,11 @@ class ReleasedDataTest {
         List<Throwable> failures = new CopyOnWriteArrayList<>();
         try (RaftJournal journal = new RaftJournal(data.resolve("journal"), "c1", Optional.empty())) {
             Replica replica = new Replica(
-                    journal, leader -> {}, failures::add, Ledger::apply, (index, entry, before, after) -> {});
+                    journal,
+                    leader -> {},
+                    failures::add,
+                    CoordinatorStateMachine::apply,
+                    (index, entry, before, after) -> {});
             journal.start(replica);
             journal.barrier().toCompletableFuture().join();
             assertThat(failures).isEmpty();

@@ -4,13 +4,17 @@ import com.google.protobuf.Timestamp;
 import dev.rota.contract.RecipeLoader;
 import dev.rota.contract.Recipes;
 import dev.rota.contract.Version;
-import dev.rota.coordinator.codec.Times;
-import dev.rota.coordinator.domain.Inventory;
-import dev.rota.coordinator.domain.Release;
+import dev.rota.coordinator.codec.domain.TimeCodec;
+import dev.rota.coordinator.domain.catalogue.Release;
+import dev.rota.coordinator.domain.inventory.Inventory;
 import dev.rota.coordinator.fixture.Reloads;
-import dev.rota.coordinator.port.ArtifactSpread;
-import dev.rota.coordinator.port.OutsideWatch;
-import dev.rota.coordinator.rollout.Ledger;
+import dev.rota.coordinator.ledger.CoordinatorStateMachine;
+import dev.rota.coordinator.port.ArtifactReplication;
+import dev.rota.coordinator.port.check.ExternalMonitoring;
+import dev.rota.coordinator.runtime.catalogue.Catalogue;
+import dev.rota.coordinator.runtime.loop.CoordinatorAddresses;
+import dev.rota.coordinator.runtime.loop.EventLoops;
+import dev.rota.coordinator.runtime.planning.PlanCreation;
 import dev.rota.wire.agent.v1.Heartbeat;
 import dev.rota.wire.agent.v1.StepOutcome;
 import java.nio.file.Files;
@@ -51,14 +55,14 @@ public final class Shop implements AutoCloseable {
     private final MemoryArtifacts store = new MemoryArtifacts().with(ARTIFACT, new byte[1]);
     private final MemoryJournal journal = new MemoryJournal(MemoryJournal.empty(), 1);
     private final Coordinator coordinator;
-    private final Operations operations;
+    private final PlanCreation operations;
     private final Catalogue catalogue;
     private final FakeAgents agents;
     private volatile Instant now = NOON;
 
     /** Its recipe is written into {@code directory}. */
     public Shop(Path directory) throws Exception {
-        this(directory, Loops.engine());
+        this(directory, EventLoops.engine());
     }
 
     Shop(Path directory, ScheduledExecutorService loop) throws Exception {
@@ -72,22 +76,22 @@ public final class Shop implements AutoCloseable {
                         "shop",
                         NODES.stream().map(n -> new Inventory.Node(n, "")).toList(),
                         new TreeMap<>()))),
-                Addresses.alone("c1"),
+                CoordinatorAddresses.alone("c1"),
                 Recipes.load(directory),
                 new CoordinatorTest.NoLogs(),
                 () -> now,
                 failure -> {
                     throw new AssertionError(failure);
                 },
-                OutsideWatch.none(),
+                ExternalMonitoring.none(),
                 loop,
-                Ledger::apply);
+                CoordinatorStateMachine::apply);
         coordinator.start();
         agents = new FakeAgents(ARTIFACT, RecipeLoader.load(RECIPE, "shop").digest(), coordinator, "1.0", NODES);
         relay.to(agents);
         operations = coordinator.newOperations(store, product -> List.of(), Runnable::run);
         agents.connectAll(coordinator);
-        catalogue = coordinator.newCatalogue(store, ArtifactSpread.ALONE);
+        catalogue = coordinator.newCatalogue(store, ArtifactReplication.ALONE);
         catalogue.add("add 1.0", release("1.0")).join();
         catalogue.add("add 2.0", release("2.0")).join();
     }
@@ -110,7 +114,7 @@ public final class Shop implements AutoCloseable {
     }
 
     /** What operators may ask of it. */
-    public Operations operations() {
+    public PlanCreation operations() {
         return operations;
     }
 
@@ -151,7 +155,7 @@ public final class Shop implements AutoCloseable {
 
     /** The agents show that they are there, and by their clocks it is this time. */
     public void agentsAt(Instant time) {
-        Timestamp theirs = Times.timestamp(time);
+        Timestamp theirs = TimeCodec.timestamp(time);
         // The best of their last messages counts.
         for (int i = 0; i < 3; i++) {
             NODES.forEach(n -> coordinator
@@ -182,7 +186,7 @@ public final class Shop implements AutoCloseable {
 
     /** The coordinator looks for agents that do not answer, as it does all the time. */
     public void lookForSilentAgents() {
-        coordinator.post(coordinator.silentAgents()::look);
+        coordinator.post(coordinator.silentAgents()::check);
         settle();
     }
 

@@ -5,19 +5,21 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import dev.rota.contract.Version;
-import dev.rota.coordinator.domain.Admission;
-import dev.rota.coordinator.domain.Binding;
-import dev.rota.coordinator.domain.Freeze;
-import dev.rota.coordinator.domain.Plan;
-import dev.rota.coordinator.domain.Release;
-import dev.rota.coordinator.domain.RolloutOptions;
-import dev.rota.coordinator.domain.Scope;
-import dev.rota.coordinator.domain.Window;
+import dev.rota.coordinator.domain.calendar.CalendarAdmission;
+import dev.rota.coordinator.domain.calendar.Freeze;
+import dev.rota.coordinator.domain.calendar.Scope;
+import dev.rota.coordinator.domain.calendar.Window;
+import dev.rota.coordinator.domain.catalogue.Release;
+import dev.rota.coordinator.domain.plan.Plan;
+import dev.rota.coordinator.domain.plan.RolloutOptions;
+import dev.rota.coordinator.domain.plan.WindowBinding;
 import dev.rota.coordinator.fixture.PlanRequests;
 import dev.rota.coordinator.plan.PlanRequest;
 import dev.rota.coordinator.port.JournalFullException;
 import dev.rota.coordinator.port.NotLeaderException;
-import dev.rota.coordinator.rollout.Event;
+import dev.rota.coordinator.rollout.state.Event;
+import dev.rota.coordinator.runtime.loop.Proposer;
+import dev.rota.coordinator.runtime.loop.Refusal;
 import dev.rota.wire.agent.v1.StepOutcome;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -181,8 +183,8 @@ class StalledCommitTest {
     @Test
     void aWindowThatIsMovedClosesBeforeAnyLaterEvent() {
         coordinator.calendar().add("open", window(11), false).join();
-        String id =
-                runningRollout(UPGRADE.options().with(new Binding("daily", Binding.AtClose.FINISH, new TreeMap<>())));
+        String id = runningRollout(
+                UPGRADE.options().with(new WindowBinding("daily", WindowBinding.AtClose.FINISH, new TreeMap<>())));
         journal.slow();
         var moved = coordinator.calendar().add("move", window(18), true);
         var later = coordinator.rollouts().control("pause", id, Event.Control.PAUSE, "ann");
@@ -191,7 +193,7 @@ class StalledCommitTest {
         commitAll();
 
         assertThat(moved).isCompleted();
-        assertThat(later.join().admission().code()).isEqualTo(Admission.OUTSIDE_WINDOW);
+        assertThat(later.join().admission().code()).isEqualTo(CalendarAdmission.OUTSIDE_WINDOW);
     }
 
     @Test
@@ -206,7 +208,7 @@ class StalledCommitTest {
         commitAll();
 
         assertThat(release).isCompleted();
-        assertThat(coordinator.state().rollout(id).orElseThrow().admission()).isEqualTo(Admission.FREE);
+        assertThat(coordinator.state().rollout(id).orElseThrow().admission()).isEqualTo(CalendarAdmission.FREE);
     }
 
     @Test

@@ -9,17 +9,19 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import dev.rota.contract.Values;
-import dev.rota.coordinator.domain.Plan;
-import dev.rota.coordinator.domain.Release;
+import dev.rota.coordinator.domain.catalogue.Release;
+import dev.rota.coordinator.domain.plan.Plan;
 import dev.rota.coordinator.fixture.Installations;
 import dev.rota.coordinator.fixture.Situation;
-import dev.rota.coordinator.grpc.PlanViews;
-import dev.rota.coordinator.plan.Loss;
+import dev.rota.coordinator.plan.DataLossPolicy;
 import dev.rota.coordinator.plan.OperationRequest;
 import dev.rota.coordinator.plan.PlanRequest;
-import dev.rota.coordinator.port.ArtifactSpread;
-import dev.rota.coordinator.port.OutsideWatch;
-import dev.rota.coordinator.rollout.RolloutStatus;
+import dev.rota.coordinator.port.ArtifactReplication;
+import dev.rota.coordinator.port.check.ExternalMonitoring;
+import dev.rota.coordinator.rollout.state.RolloutStatus;
+import dev.rota.coordinator.runtime.loop.CoordinatorAddresses;
+import dev.rota.coordinator.runtime.planning.PlanCreation;
+import dev.rota.coordinator.service.view.PlanViews;
 import dev.rota.wire.agent.v1.Observation;
 import dev.rota.wire.agent.v1.RunStep;
 import dev.rota.wire.agent.v1.StepOutcome;
@@ -45,7 +47,7 @@ class SurveyedRolloutTest {
             .note("2.0/upgrade.md", section("PostgreSQL", ADD, TIGHTEN));
     private final List<RunStep> sent = new CopyOnWriteArrayList<>();
     private final Coordinator coordinator;
-    private final Operations operations;
+    private final PlanCreation operations;
     private final FakeAgents agents;
 
     SurveyedRolloutTest() throws Exception {
@@ -55,14 +57,14 @@ class SurveyedRolloutTest {
                 new MemoryJournal(MemoryJournal.empty(), 1),
                 relay,
                 shop.inventory(),
-                Addresses.alone("c1"),
+                CoordinatorAddresses.alone("c1"),
                 shop.recipes(),
                 new CoordinatorTest.NoLogs(),
                 () -> Situation.T0,
                 failure -> {
                     throw new AssertionError(failure);
                 },
-                OutsideWatch.none());
+                ExternalMonitoring.none());
         coordinator.start();
         agents = new FakeAgents(
                 release.artifact().sha256(),
@@ -77,10 +79,12 @@ class SurveyedRolloutTest {
         });
         relay.to(agents);
         agents.connectAll(coordinator);
-        operations = coordinator.newOperations(new MemoryArtifacts(), product -> shop.inputs().notes(), Runnable::run);
+        operations = coordinator.newOperations(
+                new MemoryArtifacts(), product -> shop.inputs().notes(), Runnable::run);
         coordinator
                 .newCatalogue(
-                        new MemoryArtifacts().with(release.artifact().sha256(), new byte[1000]), ArtifactSpread.ALONE)
+                        new MemoryArtifacts().with(release.artifact().sha256(), new byte[1000]),
+                        ArtifactReplication.ALONE)
                 .add("", release)
                 .join();
     }
@@ -122,7 +126,14 @@ class SurveyedRolloutTest {
     void theRollbackSendsNoArtifact() {
         run(plan());
         run(operations
-                .plan("", new PlanRequest("chat", new OperationRequest.Rollback("chat", new Loss(true, false)), shop.request().options(), false), "ann")
+                .plan(
+                        "",
+                        new PlanRequest(
+                                "chat",
+                                new OperationRequest.Rollback("chat", new DataLossPolicy(true, false)),
+                                shop.request().options(),
+                                false),
+                        "ann")
                 .join());
         assertThat(sent).isNotEmpty().noneMatch(RunStep::hasArtifact);
         assertThat(agents.version("n2")).isEqualTo("1.0");

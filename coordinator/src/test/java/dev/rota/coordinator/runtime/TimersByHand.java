@@ -10,7 +10,7 @@ import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 
 /** Timers that run when the test says how late it is. */
-final class TimersByHand extends ScheduledThreadPoolExecutor {
+public final class TimersByHand extends ScheduledThreadPoolExecutor {
     private final PriorityQueue<Timer> timers =
             new PriorityQueue<>(Comparator.comparingLong(Timer::at).thenComparingLong(Timer::number));
     private long now;
@@ -18,7 +18,7 @@ final class TimersByHand extends ScheduledThreadPoolExecutor {
 
     private record Timer(long at, long number, Runnable task, ScheduledFuture<?> future) {}
 
-    TimersByHand() {
+    public TimersByHand() {
         super(1);
     }
 
@@ -29,7 +29,7 @@ final class TimersByHand extends ScheduledThreadPoolExecutor {
         return future;
     }
 
-    void pass(Duration time) {
+    public void pass(Duration time) {
         long until = now + time.toMillis();
         while (!timers.isEmpty() && timers.peek().at() <= until) {
             Timer next = timers.remove();
@@ -42,11 +42,11 @@ final class TimersByHand extends ScheduledThreadPoolExecutor {
     }
 
     /** Time goes on and nothing runs, as on a machine that stands still. */
-    void sleep(Duration time) {
+    public void sleep(Duration time) {
         now += time.toMillis();
     }
 
-    Instant time() {
+    public Instant time() {
         return Situation.T0.plusMillis(now);
     }
 }

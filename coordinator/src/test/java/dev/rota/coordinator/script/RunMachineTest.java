@@ -10,7 +10,7 @@ import static dev.rota.coordinator.fixture.Scripts.script;
 import static dev.rota.coordinator.fixture.Scripts.upgrade;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.rota.coordinator.script.StepEnd.Outcome;
+import dev.rota.coordinator.script.ScriptStepResult.Outcome;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -111,7 +111,7 @@ class RunMachineTest {
         assertThat(again.attempt())
                 .isNotEqualTo(after(begin(FOUR), "done", "done").attempt());
         assertThat(after(again, "done", "confirmed").ends())
-                .extracting(StepEnd::attempt)
+                .extracting(ScriptStepResult::attempt)
                 .containsExactly(1, 1, 2, 1);
     }
 
@@ -172,7 +172,7 @@ class RunMachineTest {
         assertThat(RunMachine.next(stopped, new RunEvent.Resumed(without, "bob", AT)))
                 .isInstanceOfSatisfying(
                         RunMachine.Move.To.class,
-                        to -> assertThat(to.run().byHand()).isPresent());
+                        to -> assertThat(to.run().manualTask()).isPresent());
         assertThat(RunMachine.next(stopped, new RunEvent.Resumed(in("night", FOUR), "bob", AT)))
                 .as("in another window")
                 .isInstanceOf(RunMachine.Move.To.class);

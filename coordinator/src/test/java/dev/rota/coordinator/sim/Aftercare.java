@@ -1,8 +1,8 @@
 package dev.rota.coordinator.sim;
 
 import dev.rota.coordinator.domain.Compensation;
-import dev.rota.coordinator.runtime.Refusal;
-import dev.rota.coordinator.runtime.Repairs;
+import dev.rota.coordinator.runtime.doctor.Repairs;
+import dev.rota.coordinator.runtime.loop.Refusal;
 import dev.rota.coordinator.sim.Product.Node;
 import java.util.Comparator;
 import java.util.List;

@@ -3,8 +3,8 @@ package dev.rota.coordinator.sim;
 import com.google.protobuf.Timestamp;
 import dev.rota.contract.RolloutNumbers;
 import dev.rota.contract.Values;
-import dev.rota.coordinator.codec.StepCodec;
-import dev.rota.coordinator.codec.Times;
+import dev.rota.coordinator.codec.domain.StepCodec;
+import dev.rota.coordinator.codec.domain.TimeCodec;
 import dev.rota.coordinator.domain.StepKey;
 import dev.rota.coordinator.fixture.Situation;
 import dev.rota.wire.agent.v1.AcceptedStep;
@@ -123,9 +123,10 @@ final class Agent {
         }
         switch (message.getBodyCase()) {
             case RUN_STEP ->
-                order(world.planted(Plant.AGENTS_WITHOUT_TOKENS)
-                        ? message.getRunStep().toBuilder().clearToken().build()
-                        : message.getRunStep());
+                order(
+                        world.planted(Plant.AGENTS_WITHOUT_TOKENS)
+                                ? message.getRunStep().toBuilder().clearToken().build()
+                                : message.getRunStep());
             case PREFETCH -> {}
             case RESULT_ACK -> acknowledged(message.getResultAck().getId());
             case OBSERVE -> observe(message.getObserve());
@@ -171,7 +172,8 @@ final class Agent {
         Job known = jobs.get(key.toString());
         if (known != null) {
             if (known.order.getToken().equals(order.getToken()) || world.planted(Plant.TOKEN_NOT_COMPARED)) {
-                known.result.ifPresent(r -> tell(known, r.toBuilder().setToken(order.getToken()).build()));
+                known.result.ifPresent(r ->
+                        tell(known, r.toBuilder().setToken(order.getToken()).build()));
             } else {
                 refuse(order, "STEP_CONFLICT");
             }
@@ -254,11 +256,11 @@ final class Agent {
     }
 
     private void finish(Job job, StepResult result) {
-        Timestamp started = Times.timestamp(Situation.T0.plusMillis(job.startedMs));
+        Timestamp started = TimeCodec.timestamp(Situation.T0.plusMillis(job.startedMs));
         job.result = Optional.of(result.toBuilder()
                 .setToken(job.order.getToken())
                 .setStartedAt(started)
-                .setFinishedAt(Times.timestamp(world.schedule().now()))
+                .setFinishedAt(TimeCodec.timestamp(world.schedule().now()))
                 .build());
         send(job);
     }

@@ -2,17 +2,17 @@ package dev.rota.coordinator.sim;
 
 import dev.rota.contract.Phase;
 import dev.rota.contract.Version;
-import dev.rota.coordinator.codec.PlanCodec;
+import dev.rota.coordinator.codec.domain.PlanCodec;
 import dev.rota.coordinator.domain.Mode;
-import dev.rota.coordinator.domain.Plan;
-import dev.rota.coordinator.domain.TakenBack;
+import dev.rota.coordinator.domain.plan.Plan;
+import dev.rota.coordinator.domain.plan.RollbackSource;
 import dev.rota.coordinator.fixture.Situation;
-import dev.rota.coordinator.plan.BackPlanner;
-import dev.rota.coordinator.plan.Loss;
+import dev.rota.coordinator.plan.DataLossPolicy;
 import dev.rota.coordinator.plan.PlanResult;
-import dev.rota.coordinator.plan.RestorePlanner;
-import dev.rota.coordinator.plan.RolledOut;
-import dev.rota.coordinator.plan.Saved;
+import dev.rota.coordinator.plan.rollback.RestorePlanner;
+import dev.rota.coordinator.plan.rollback.RollbackPlanner;
+import dev.rota.coordinator.plan.rollback.RolloutSummary;
+import dev.rota.coordinator.plan.rollback.SavedBackup;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
@@ -51,13 +51,17 @@ final class Backwards {
     /** The release stays, the data of one node's backup is put back. */
     static Scenario restore(String... names) {
         Situation now = Situation.of("shop", "23.04", "23.04", names).recipeText(t -> t + RESTORE);
-        Saved saved = new Saved(
-                "r0", "r0.1", Version.parse("23.04"), new TakenBack.Backup("5".repeat(64), Situation.T0, 100), "n1");
+        SavedBackup saved = new SavedBackup(
+                "r0",
+                "r0.1",
+                Version.parse("23.04"),
+                new RollbackSource.Backup("5".repeat(64), Situation.T0, 100),
+                "n1");
         PlanResult result = RestorePlanner.plan(
                 now.inputs(),
                 now.request(),
                 new RestorePlanner.Restoring(names[0], "", List.of(saved), Map.of()),
-                new Loss(true, false));
+                new DataLossPolicy(true, false));
         if (!(result instanceof PlanResult.Planned planned)) {
             throw new AssertionError("no plan: " + result);
         }
@@ -70,18 +74,18 @@ final class Backwards {
                 .plan();
         Situation now =
                 Situation.of("shop", "23.04", "23.01", names).recipeText(recipe).catalogue("23.04");
-        SortedMap<String, TakenBack.Backup> saved = new TreeMap<>();
-        List.of(names).forEach(n -> saved.put(n, new TakenBack.Backup("5".repeat(64), Situation.T0, 100)));
-        RolledOut past = new RolledOut(
+        SortedMap<String, RollbackSource.Backup> saved = new TreeMap<>();
+        List.of(names).forEach(n -> saved.put(n, new RollbackSource.Backup("5".repeat(64), Situation.T0, 100)));
+        RolloutSummary past = new RolloutSummary(
                 "r0",
                 done,
                 Optional.empty(),
                 Optional.empty(),
-                List.of(new RolledOut.Done(
+                List.of(new RolloutSummary.Done(
                         "r0.1", done.hops().get(0), EnumSet.allOf(Phase.class), List.of(names), saved, List.of())),
                 Map.of(),
                 Optional.empty());
-        PlanResult result = BackPlanner.plan(now.inputs(), now.request(), past, new Loss(true, false));
+        PlanResult result = RollbackPlanner.plan(now.inputs(), now.request(), past, new DataLossPolicy(true, false));
         if (!(result instanceof PlanResult.Planned planned)) {
             throw new AssertionError("no plan: " + result);
         }

@@ -2,7 +2,7 @@ package dev.rota.coordinator.sim;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.rota.coordinator.domain.Binding.AtClose;
+import dev.rota.coordinator.domain.plan.WindowBinding.AtClose;
 import dev.rota.coordinator.fixture.Situation;
 import java.time.Duration;
 import java.time.Instant;

@@ -1,19 +1,19 @@
 package dev.rota.coordinator.sim;
 
 import dev.rota.contract.Phase;
-import dev.rota.coordinator.domain.Admission;
-import dev.rota.coordinator.domain.Binding;
-import dev.rota.coordinator.domain.Calendar;
 import dev.rota.coordinator.domain.Mode;
-import dev.rota.coordinator.domain.Plan;
-import dev.rota.coordinator.domain.Plan.PlannedStep;
 import dev.rota.coordinator.domain.StepKey;
-import dev.rota.coordinator.plan.Stretch;
-import dev.rota.coordinator.rollout.Effect;
-import dev.rota.coordinator.rollout.Event;
-import dev.rota.coordinator.rollout.Outstanding;
-import dev.rota.coordinator.rollout.RolloutState;
-import dev.rota.coordinator.rollout.RolloutStatus;
+import dev.rota.coordinator.domain.calendar.Calendar;
+import dev.rota.coordinator.domain.calendar.CalendarAdmission;
+import dev.rota.coordinator.domain.plan.Plan;
+import dev.rota.coordinator.domain.plan.Plan.PlannedStep;
+import dev.rota.coordinator.domain.plan.WindowBinding;
+import dev.rota.coordinator.plan.layout.PlanSegment;
+import dev.rota.coordinator.rollout.engine.PendingEffects;
+import dev.rota.coordinator.rollout.state.Effect;
+import dev.rota.coordinator.rollout.state.Event;
+import dev.rota.coordinator.rollout.state.RolloutState;
+import dev.rota.coordinator.rollout.state.RolloutStatus;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.EnumSet;
@@ -68,7 +68,7 @@ final class CalendarRules {
                 throw new Breach("a decision is taken at its instant", a.admission() + " at " + a.at());
             }
         }
-        for (Effect e : Outstanding.of(after)) {
+        for (Effect e : PendingEffects.of(after)) {
             if (e instanceof Effect.RunStep r && asked.add(r.key()) && !r.back() && !r.undo()) {
                 begins(before, after, r.key(), event.at());
             }
@@ -79,7 +79,7 @@ final class CalendarRules {
         Plan plan = after.plan();
         boolean takesOut = plan.reload().isPresent() ? key.phase() == Phase.INSTALL : TAKES_OUT.contains(key.phase());
         boolean touches = takesOut || LEADS.contains(key.phase());
-        if (!touches || !after.back().isEmpty() || inItsTurn(before, key.node())) {
+        if (!touches || !after.rollbacks().isEmpty() || inItsTurn(before, key.node())) {
             return;
         }
         if (!night.open(calendar(), plan, at)) {
@@ -113,7 +113,7 @@ final class CalendarRules {
             Duration most = s.plan()
                     .options()
                     .binding()
-                    .map(Binding::atMost)
+                    .map(WindowBinding::atMost)
                     .map(m -> m.get(step.phase()))
                     .orElse(step.within());
             needs = comes ? needs.plus(most) : needs;
@@ -143,14 +143,15 @@ final class CalendarRules {
     /** What can go on has gone on. */
     private void opened(Instant edge) {
         Instant now = world.schedule().now();
-        boolean waits = world.rollout().status() instanceof RolloutStatus.Barred b
-                && !b.code().equals(Admission.ALL_HELD);
+        boolean waits = world.rollout().status() instanceof RolloutStatus.WaitingForCalendar b
+                && !b.code().equals(CalendarAdmission.ALL_HELD);
         if (!waits || !night.open(calendar(), world.plan(), edge) || !night.open(calendar(), world.plan(), now)) {
             return;
         }
         Duration left = night.left(calendar(), world.plan(), edge).minusMillis(calm ? 0 : 2L * TAKEN_OVER_MS);
         RolloutState r = world.rollout();
-        if (r.back().isEmpty() && Stretch.from(r.plan(), r.batch()).room().compareTo(left) <= 0) {
+        if (r.rollbacks().isEmpty()
+                && PlanSegment.from(r.plan(), r.batch()).room().compareTo(left) <= 0) {
             throw new Breach("no window is missed", "at " + now + " it still waits: " + r.status());
         }
     }

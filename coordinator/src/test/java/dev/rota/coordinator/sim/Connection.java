@@ -1,6 +1,6 @@
 package dev.rota.coordinator.sim;
 
-/** A stream between an agent and a coordinator: keeps its order, loses nothing until it breaks, and then all that is under way. */
+/** A stream between an agent and a coordinator: keeps its order, loses nothing until it breaks, and then all that is in progress. */
 final class Connection {
     final Agent agent;
     final Host host;

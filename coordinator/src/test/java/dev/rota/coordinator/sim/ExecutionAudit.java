@@ -2,9 +2,9 @@ package dev.rota.coordinator.sim;
 
 import dev.rota.coordinator.domain.StepKey;
 import dev.rota.coordinator.domain.StepReport;
-import dev.rota.coordinator.rollout.NodeState;
-import dev.rota.coordinator.rollout.RolloutState;
-import dev.rota.coordinator.rollout.StepRecord;
+import dev.rota.coordinator.rollout.state.NodeState;
+import dev.rota.coordinator.rollout.state.RolloutState;
+import dev.rota.coordinator.rollout.state.StepRecord;
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -40,7 +40,8 @@ final class ExecutionAudit {
         }
         after.nodes().forEach((node, state) -> {
             if (state instanceof NodeState.Working w) {
-                decided.putIfAbsent(new StepKey(after.id(), node, w.phase(), w.attempt()), new Decision(w.since(), index));
+                decided.putIfAbsent(
+                        new StepKey(after.id(), node, w.phase(), w.attempt()), new Decision(w.since(), index));
             }
         });
         int known = before.map(r -> r.history().size()).orElse(0);

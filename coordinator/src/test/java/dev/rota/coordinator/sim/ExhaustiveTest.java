@@ -3,8 +3,8 @@ package dev.rota.coordinator.sim;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rota.contract.Phase;
-import dev.rota.coordinator.domain.Plan;
 import dev.rota.coordinator.domain.StepKey;
+import dev.rota.coordinator.domain.plan.Plan;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -55,7 +55,8 @@ class ExhaustiveTest {
     static Stream<Named<List<Case>>> matrices() {
         Stream<Scenario> layouts = "all".equals(System.getProperty("sim.scope"))
                 ? Scenario.all(3).stream()
-                : Stream.concat(Scenario.all(3).stream().limit(BASIC_LAYOUTS), Stream.of(Scenario.beside("n1", "n2", "n3")));
+                : Stream.concat(
+                        Scenario.all(3).stream().limit(BASIC_LAYOUTS), Stream.of(Scenario.beside("n1", "n2", "n3")));
         List<Scenario> backwards = Scenario.backwards();
         List<Scenario> undoing = Scenario.undoing();
         return Stream.of(

@@ -1,10 +1,10 @@
 package dev.rota.coordinator.sim;
 
 import dev.rota.contract.Recipe;
-import dev.rota.coordinator.rollout.GatePurpose;
-import dev.rota.coordinator.rollout.NodeState;
-import dev.rota.coordinator.rollout.NodeState.Gating;
-import dev.rota.coordinator.rollout.RolloutState;
+import dev.rota.coordinator.rollout.state.GatePurpose;
+import dev.rota.coordinator.rollout.state.NodeState;
+import dev.rota.coordinator.rollout.state.NodeState.Gating;
+import dev.rota.coordinator.rollout.state.RolloutState;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Map;
@@ -45,7 +45,8 @@ final class GateClock {
                 clocks.put(node, next(node, known.filter(c -> c.same(g)), g, at));
             } else if (known.isPresent()) {
                 boolean failed = e.getValue() instanceof NodeState.Stuck
-                        || (after.back().containsKey(node) && !before.back().containsKey(node));
+                        || (after.rollbacks().containsKey(node)
+                                && !before.rollbacks().containsKey(node));
                 ended(before, node, known.get(), failed, at);
                 clocks.remove(node);
             }

@@ -1,16 +1,16 @@
 package dev.rota.coordinator.sim;
 
 import dev.rota.contract.Recipes;
-import dev.rota.coordinator.domain.Inventory;
+import dev.rota.coordinator.domain.inventory.Inventory;
+import dev.rota.coordinator.ledger.CoordinatorState;
 import dev.rota.coordinator.plan.PlanRequest;
 import dev.rota.coordinator.port.JournalException;
-import dev.rota.coordinator.rollout.CoordinatorState;
-import dev.rota.coordinator.rollout.RolloutState;
-import dev.rota.coordinator.runtime.Addresses;
+import dev.rota.coordinator.rollout.state.RolloutState;
 import dev.rota.coordinator.runtime.Coordinator;
 import dev.rota.coordinator.runtime.MemoryArtifacts;
-import dev.rota.coordinator.runtime.Repairs;
-import dev.rota.coordinator.runtime.RolloutCommands;
+import dev.rota.coordinator.runtime.doctor.Repairs;
+import dev.rota.coordinator.runtime.loop.CoordinatorAddresses;
+import dev.rota.coordinator.runtime.planning.RolloutCommands;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
@@ -44,7 +44,7 @@ final class Host {
                 new SimJournal(world.cluster(), member, world.schedule(), new Life(mine)),
                 links,
                 inventory,
-                new Addresses(member.name, world.addresses()),
+                new CoordinatorAddresses(member.name, world.addresses()),
                 recipes,
                 new NoLogs(),
                 world.schedule()::now,
@@ -196,7 +196,8 @@ final class Host {
 
     /** Makes a plan and applies it. */
     CompletableFuture<RolloutState> planAndApply(PlanRequest request) {
-        return coordinator.newOperations(new MemoryArtifacts(), product -> List.of(), Runnable::run)
+        return coordinator
+                .newOperations(new MemoryArtifacts(), product -> List.of(), Runnable::run)
                 .plan("", request, "ann")
                 .thenCompose(plan -> operations().apply("", plan.id(), "ann"));
     }

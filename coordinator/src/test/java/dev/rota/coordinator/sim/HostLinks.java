@@ -1,6 +1,6 @@
 package dev.rota.coordinator.sim;
 
-import dev.rota.coordinator.codec.StepCodec;
+import dev.rota.coordinator.codec.domain.StepCodec;
 import dev.rota.coordinator.domain.StepKey;
 import dev.rota.coordinator.port.AgentLinks;
 import dev.rota.wire.agent.v1.CoordinatorMessage;

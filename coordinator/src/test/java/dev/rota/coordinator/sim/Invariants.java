@@ -4,20 +4,20 @@ import dev.rota.contract.Phase;
 import dev.rota.contract.Version;
 import dev.rota.coordinator.domain.Compensation;
 import dev.rota.coordinator.domain.Mode;
-import dev.rota.coordinator.domain.ModuleDigests;
-import dev.rota.coordinator.domain.Plan;
-import dev.rota.coordinator.domain.PlannedHop;
-import dev.rota.coordinator.domain.RecordedNode;
 import dev.rota.coordinator.domain.StepKey;
-import dev.rota.coordinator.rollout.ClusterFacts;
-import dev.rota.coordinator.rollout.CoordinatorState;
-import dev.rota.coordinator.rollout.Effect;
-import dev.rota.coordinator.rollout.Event;
-import dev.rota.coordinator.rollout.ModulesLeft;
-import dev.rota.coordinator.rollout.Outstanding;
-import dev.rota.coordinator.rollout.RolloutState;
-import dev.rota.coordinator.rollout.RolloutStatus;
-import dev.rota.coordinator.rollout.SafetyRules;
+import dev.rota.coordinator.domain.inventory.ModuleDigests;
+import dev.rota.coordinator.domain.inventory.RecordedNode;
+import dev.rota.coordinator.domain.plan.Plan;
+import dev.rota.coordinator.domain.plan.PlannedHop;
+import dev.rota.coordinator.history.ReloadHistory;
+import dev.rota.coordinator.ledger.ClusterFacts;
+import dev.rota.coordinator.ledger.CoordinatorState;
+import dev.rota.coordinator.rollout.engine.PendingEffects;
+import dev.rota.coordinator.rollout.engine.SafetyRules;
+import dev.rota.coordinator.rollout.state.Effect;
+import dev.rota.coordinator.rollout.state.Event;
+import dev.rota.coordinator.rollout.state.RolloutState;
+import dev.rota.coordinator.rollout.state.RolloutStatus;
 import dev.rota.coordinator.sim.Product.Node;
 import java.util.ArrayList;
 import java.util.List;
@@ -108,7 +108,7 @@ final class Invariants {
     void intend(RolloutState state) {
         SortedSet<String> before = wanted;
         wanted = new TreeSet<>();
-        for (Effect e : Outstanding.of(state)) {
+        for (Effect e : PendingEffects.of(state)) {
             if (e instanceof Effect.RunStep r) {
                 wanted.add(r.key().toString());
                 if (r.undo()) {
@@ -204,7 +204,7 @@ final class Invariants {
         if (plan.reload().isEmpty()) {
             return;
         }
-        ModulesLeft left = ModulesLeft.of(committed, plan.cluster());
+        ReloadHistory left = ReloadHistory.of(committed, plan.cluster());
         SortedMap<String, String> runs = new TreeMap<>();
         for (Node n : product.nodes()) {
             if (!left.unproven().containsKey(n.name)) {
@@ -336,8 +336,8 @@ final class Invariants {
             return;
         }
         boolean back = rollout.status() instanceof RolloutStatus.RolledBack;
-        if (back == rollout.back().isEmpty() || !(back || rollout.status() instanceof RolloutStatus.Succeeded)) {
-            throw new Breach("ends well", rollout.status() + " back " + rollout.back());
+        if (back == rollout.rollbacks().isEmpty() || !(back || rollout.status() instanceof RolloutStatus.Succeeded)) {
+            throw new Breach("ends well", rollout.status() + " back " + rollout.rollbacks());
         }
         if (facts.leftOver(plan.cluster()).stream().anyMatch(c -> !givenUp(rollout, c))) {
             throw new Breach("12 nothing is left over of what succeeded", facts.toString());
@@ -369,7 +369,7 @@ final class Invariants {
                         && r.gate().isEmpty()
                         && !r.undo())
                 .count();
-        return skipped || (!rollout.back().isEmpty() && rollout.attempts(c.node(), c.phase()) > done);
+        return skipped || (!rollout.rollbacks().isEmpty() && rollout.attempts(c.node(), c.phase()) > done);
     }
 
     /** When all has been looked after. */

@@ -1,7 +1,7 @@
 package dev.rota.coordinator.sim;
 
 import dev.rota.coordinator.codec.RecordedHistory;
-import dev.rota.coordinator.rollout.Entry;
+import dev.rota.coordinator.ledger.Entry;
 import java.util.List;
 import java.util.stream.Stream;
 

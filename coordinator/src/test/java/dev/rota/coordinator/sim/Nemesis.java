@@ -1,13 +1,13 @@
 package dev.rota.coordinator.sim;
 
 import dev.rota.coordinator.codec.JournalState;
-import dev.rota.coordinator.codec.StepCodec;
+import dev.rota.coordinator.codec.domain.StepCodec;
 import dev.rota.coordinator.domain.StepKey;
+import dev.rota.coordinator.ledger.Entry;
 import dev.rota.coordinator.port.JournalException;
-import dev.rota.coordinator.rollout.Entry;
-import dev.rota.coordinator.rollout.Event;
-import dev.rota.coordinator.rollout.NodeState;
-import dev.rota.coordinator.rollout.RolloutState;
+import dev.rota.coordinator.rollout.state.Event;
+import dev.rota.coordinator.rollout.state.NodeState;
+import dev.rota.coordinator.rollout.state.RolloutState;
 import dev.rota.wire.agent.v1.RunStep;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,10 +1,10 @@
 package dev.rota.coordinator.sim;
 
-import dev.rota.coordinator.domain.Calendar;
-import dev.rota.coordinator.domain.Freeze;
-import dev.rota.coordinator.domain.Plan;
-import dev.rota.coordinator.domain.Scope;
-import dev.rota.coordinator.domain.Window;
+import dev.rota.coordinator.domain.calendar.Calendar;
+import dev.rota.coordinator.domain.calendar.Freeze;
+import dev.rota.coordinator.domain.calendar.Scope;
+import dev.rota.coordinator.domain.calendar.Window;
+import dev.rota.coordinator.domain.plan.Plan;
 import dev.rota.coordinator.fixture.Situation;
 import java.time.Duration;
 import java.time.Instant;
@@ -85,7 +85,7 @@ final class Night {
 
     /** Whether something may begin then. */
     boolean open(Calendar calendar, Plan plan, Instant t) {
-        return calendar.standstill().isEmpty()
+        return calendar.globalPause().isEmpty()
                 && calendar.freezes().values().stream().noneMatch(f -> f.stops(plan) && f.covers(t))
                 && (plan.options().binding().isEmpty() || spans.stream().anyMatch(s -> s.covers(t)));
     }

@@ -1,12 +1,12 @@
 package dev.rota.coordinator.sim;
 
-import dev.rota.coordinator.domain.Calendar;
-import dev.rota.coordinator.domain.Freeze;
-import dev.rota.coordinator.domain.Scope;
-import dev.rota.coordinator.rollout.Event;
-import dev.rota.coordinator.rollout.RolloutState;
-import dev.rota.coordinator.rollout.RolloutStatus;
-import dev.rota.coordinator.runtime.Refusal;
+import dev.rota.coordinator.domain.calendar.Calendar;
+import dev.rota.coordinator.domain.calendar.Freeze;
+import dev.rota.coordinator.domain.calendar.Scope;
+import dev.rota.coordinator.rollout.state.Event;
+import dev.rota.coordinator.rollout.state.RolloutState;
+import dev.rota.coordinator.rollout.state.RolloutStatus;
+import dev.rota.coordinator.runtime.loop.Refusal;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.concurrent.CompletableFuture;
@@ -157,7 +157,7 @@ final class NightShift {
 
     /** Days in which a rollout only waits are left out. */
     void idle() {
-        if (!(world.rollout().status() instanceof RolloutStatus.Barred) || !world.quiet()) {
+        if (!(world.rollout().status() instanceof RolloutStatus.WaitingForCalendar) || !world.quiet()) {
             return;
         }
         Instant now = schedule.now();

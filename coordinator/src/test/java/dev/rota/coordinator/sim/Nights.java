@@ -1,20 +1,20 @@
 package dev.rota.coordinator.sim;
 
 import dev.rota.contract.Phase;
-import dev.rota.coordinator.domain.Binding;
-import dev.rota.coordinator.domain.Binding.AtClose;
-import dev.rota.coordinator.domain.FailurePolicy;
 import dev.rota.coordinator.domain.Mode;
-import dev.rota.coordinator.domain.Plan;
-import dev.rota.coordinator.domain.Release;
-import dev.rota.coordinator.domain.RolloutOptions;
+import dev.rota.coordinator.domain.catalogue.Release;
+import dev.rota.coordinator.domain.plan.FailurePolicy;
+import dev.rota.coordinator.domain.plan.Plan;
+import dev.rota.coordinator.domain.plan.RolloutOptions;
+import dev.rota.coordinator.domain.plan.WindowBinding;
+import dev.rota.coordinator.domain.plan.WindowBinding.AtClose;
 import dev.rota.coordinator.fixture.Plans;
 import dev.rota.coordinator.fixture.Situation;
-import dev.rota.coordinator.plan.Basis;
+import dev.rota.coordinator.ledger.Entry;
+import dev.rota.coordinator.plan.PlanBasis;
 import dev.rota.coordinator.plan.PlanResult;
-import dev.rota.coordinator.plan.RestartPlanner;
-import dev.rota.coordinator.plan.Stretch;
-import dev.rota.coordinator.rollout.Entry;
+import dev.rota.coordinator.plan.layout.PlanSegment;
+import dev.rota.coordinator.plan.maintenance.RestartPlanner;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -69,7 +69,7 @@ final class Nights {
     private static Nights base(String name, Situation s, Plan plan) {
         Collection<Release> releases = s.inputs().releases();
         SortedMap<String, String> basis =
-                Basis.of(s.inputs().cluster(), releases, Basis.notes(List.of()), plan.from(), plan.to());
+                PlanBasis.of(s.inputs().cluster(), releases, PlanBasis.notes(List.of()), plan.from(), plan.to());
         basis.keySet().retainAll(plan.basis().keySet());
         return new Nights(Scenario.of(name, Plans.on(plan, plan.recipeDigest(), basis), s), releases);
     }
@@ -116,7 +116,7 @@ final class Nights {
         for (Phase phase : Phase.values()) {
             atMost.put(phase, phase == Phase.VERIFY ? verify : step);
         }
-        RolloutOptions policy = scenario.plan().options().with(new Binding("", atClose, atMost));
+        RolloutOptions policy = scenario.plan().options().with(new WindowBinding("", atClose, atMost));
         return new Nights(scenario.with(Plans.withOptions(scenario.plan(), policy)), releases);
     }
 
@@ -127,9 +127,9 @@ final class Nights {
 
     /** What the longest of its turns wants an opening to be. */
     Duration least() {
-        return Stretch.of(scenario.plan()).stream()
-                .filter(Stretch::touches)
-                .map(Stretch::room)
+        return PlanSegment.of(scenario.plan()).stream()
+                .filter(PlanSegment::touches)
+                .map(PlanSegment::room)
                 .max(Duration::compareTo)
                 .orElseThrow();
     }

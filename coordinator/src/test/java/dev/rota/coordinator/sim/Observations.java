@@ -1,8 +1,8 @@
 package dev.rota.coordinator.sim;
 
 import dev.rota.contract.Version;
-import dev.rota.coordinator.codec.Times;
-import dev.rota.coordinator.domain.NodeObservation;
+import dev.rota.coordinator.codec.domain.TimeCodec;
+import dev.rota.coordinator.domain.inventory.NodeObservation;
 import dev.rota.wire.agent.v1.Observation;
 import java.util.List;
 import java.util.SortedMap;
@@ -16,7 +16,7 @@ final class Observations {
         SortedMap<String, String> none = new TreeMap<>();
         return Observation.newBuilder()
                 .setRequestId(request)
-                .setAt(Times.timestamp(o.at()))
+                .setAt(TimeCodec.timestamp(o.at()))
                 .setMember(o.member())
                 .setRunningVersion(o.version().map(Version::text).orElse(""))
                 .setArtifactSha256(o.artifactSha256())

@@ -1,17 +1,17 @@
 package dev.rota.coordinator.sim;
 
-import dev.rota.coordinator.domain.BlockerAnswer;
 import dev.rota.coordinator.domain.Mode;
-import dev.rota.coordinator.domain.Oversight;
-import dev.rota.coordinator.domain.ProbePlan;
-import dev.rota.coordinator.port.Check;
-import dev.rota.coordinator.port.CheckAnswer;
-import dev.rota.coordinator.port.ClusterChecks;
-import dev.rota.coordinator.port.OutsideWatch;
-import dev.rota.coordinator.rollout.Availability;
-import dev.rota.coordinator.rollout.Event;
-import dev.rota.coordinator.rollout.RolloutState;
-import dev.rota.coordinator.rollout.RolloutStatus;
+import dev.rota.coordinator.domain.monitoring.BlockerResult;
+import dev.rota.coordinator.domain.monitoring.MonitoringPolicy;
+import dev.rota.coordinator.domain.monitoring.ProbePlan;
+import dev.rota.coordinator.port.check.Check;
+import dev.rota.coordinator.port.check.CheckResult;
+import dev.rota.coordinator.port.check.ClusterChecks;
+import dev.rota.coordinator.port.check.ExternalMonitoring;
+import dev.rota.coordinator.rollout.state.Availability;
+import dev.rota.coordinator.rollout.state.Event;
+import dev.rota.coordinator.rollout.state.RolloutState;
+import dev.rota.coordinator.rollout.state.RolloutStatus;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -77,15 +77,15 @@ final class Onlooker {
     }
 
     /** What a coordinator is configured to ask. */
-    OutsideWatch asked(Host host, int life) {
+    ExternalMonitoring asked(Host host, int life) {
         if (!watched()) {
-            return OutsideWatch.none();
+            return ExternalMonitoring.none();
         }
-        return new OutsideWatch(
+        return new ExternalMonitoring(
                 (check, timeout, answer) -> schedule.in(1 + schedule.random(LATENCY_MS), () -> {
-                    CheckAnswer now = check.equals(SERVICE)
-                            ? new CheckAnswer(reached(), reached() ? "" : "no connection")
-                            : new CheckAnswer(!blocked(), blocked() ? "2 alerts fire" : "");
+                    CheckResult now = check.equals(SERVICE)
+                            ? new CheckResult(reached(), reached() ? "" : "no connection")
+                            : new CheckResult(!blocked(), blocked() ? "2 alerts fire" : "");
                     schedule.in(schedule.random(LATENCY_MS), () -> host.run(life, () -> answer.accept(now)));
                 }),
                 Map.of(world.plan().cluster(), new ClusterChecks(Optional.of(PROBE), List.of(BLOCKER))));
@@ -100,7 +100,7 @@ final class Onlooker {
         return schedule.nowMs() < blockedUntilMs;
     }
 
-    /** After every event, while the rollout is under way. */
+    /** After every event, while the rollout is in progress. */
     void look() {
         if (reached() == down) {
             if (down) {
@@ -128,13 +128,13 @@ final class Onlooker {
                 && h.code().equals("BUDGET_EXCEEDED")) {
             throw new Breach("nothing begins over the budget", after.facts().outOfService() + " out of service");
         }
-        boolean free = event instanceof Event.Looked l
-                && l.sight().blockers().stream()
-                        .map(BlockerAnswer::name)
+        boolean free = event instanceof Event.GateObserved l
+                && l.checkResults().blockers().stream()
+                        .map(BlockerResult::name)
                         .toList()
                         .contains(BLOCKER.name())
-                && l.sight().blockers().stream().noneMatch(BlockerAnswer::blocks);
-        if (takesOut && before.back().isEmpty() && !free) {
+                && l.checkResults().blockers().stream().noneMatch(BlockerResult::blocks);
+        if (takesOut && before.rollbacks().isEmpty() && !free) {
             throw new Breach("a blocker was not asked", after.facts().outOfService() + " out of service");
         }
     }
@@ -146,13 +146,13 @@ final class Onlooker {
 
     /** What was measured is what was so, as exactly as it can be known. */
     void end(RolloutState rollout) {
-        Oversight o = world.plan().oversight();
+        MonitoringPolicy o = world.plan().oversight();
         if (!watched()) {
             return;
         }
         ProbePlan plan = o.probe().orElseThrow();
         Availability a =
-                rollout.overseen().probe().until(rollout.status().endedAt().orElseThrow(), plan);
+                rollout.monitoring().probe().until(rollout.status().endedAt().orElseThrow(), plan);
         long trueMs = downMs + (down ? schedule.nowMs() - sinceMs : 0);
         if (outages == 0 && (a.failed() > 0 || !a.down().isZero())) {
             throw new Breach("no outage is invented", a.toString());

@@ -1,14 +1,14 @@
 package dev.rota.coordinator.sim;
 
 import dev.rota.contract.Phase;
-import dev.rota.coordinator.rollout.Event.Control;
-import dev.rota.coordinator.rollout.NodeState;
-import dev.rota.coordinator.rollout.RolloutState;
-import dev.rota.coordinator.rollout.RolloutStatus;
-import dev.rota.coordinator.rollout.Why;
-import dev.rota.coordinator.runtime.Refusal;
-import dev.rota.coordinator.runtime.RestoreCheck;
-import dev.rota.coordinator.runtime.RolloutCommands;
+import dev.rota.coordinator.explain.WaitExplanation;
+import dev.rota.coordinator.rollout.state.Event.Control;
+import dev.rota.coordinator.rollout.state.NodeState;
+import dev.rota.coordinator.rollout.state.RolloutState;
+import dev.rota.coordinator.rollout.state.RolloutStatus;
+import dev.rota.coordinator.runtime.dispatch.RestoreCheck;
+import dev.rota.coordinator.runtime.loop.Refusal;
+import dev.rota.coordinator.runtime.planning.RolloutCommands;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -79,12 +79,15 @@ final class Operator {
     private boolean conflictShown() {
         return world.hosts().stream()
                 .filter(h -> h.member().leads)
-                .anyMatch(h -> RestoreCheck.conflict(world.rollout(), h.coordinator().agents()::node).isPresent());
+                .anyMatch(h -> RestoreCheck.conflict(
+                                world.rollout(), h.coordinator().agents()::node)
+                        .isPresent());
     }
 
     private Control answer() {
-        List<String> offered =
-                Why.answers(world.rollout()).stream().map(Why.Answer::name).toList();
+        List<String> offered = WaitExplanation.answers(world.rollout()).stream()
+                .map(WaitExplanation.Answer::name)
+                .toList();
         if (schedule.chance(habits.backPercent())) {
             boolean skip = offered.contains("skip") && (!offered.contains("rollback") || schedule.chance(70));
             if (!skip && offered.contains("rollback") && schedule.chance(40)) {
@@ -133,7 +136,8 @@ final class Operator {
         world.rollout().nodes().forEach((name, n) -> {
             if (n instanceof NodeState.Stuck s && (s.phase() == Phase.VERIFY || s.phase() == Phase.JOIN)) {
                 world.trace(() -> "operator repairs " + name);
-                world.product().repair(name, s.phase(), world.rollout().back().containsKey(name));
+                world.product()
+                        .repair(name, s.phase(), world.rollout().rollbacks().containsKey(name));
             }
         });
     }

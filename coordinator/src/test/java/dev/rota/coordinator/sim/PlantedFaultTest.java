@@ -3,9 +3,9 @@ package dev.rota.coordinator.sim;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rota.contract.Phase;
-import dev.rota.coordinator.domain.FailurePolicy;
-import dev.rota.coordinator.domain.Plan;
 import dev.rota.coordinator.domain.StepKey;
+import dev.rota.coordinator.domain.plan.FailurePolicy;
+import dev.rota.coordinator.domain.plan.Plan;
 import dev.rota.coordinator.fixture.Plans;
 import java.util.ArrayList;
 import java.util.List;

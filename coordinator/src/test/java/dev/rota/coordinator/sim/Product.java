@@ -2,10 +2,10 @@ package dev.rota.coordinator.sim;
 
 import dev.rota.contract.Phase;
 import dev.rota.contract.Version;
-import dev.rota.coordinator.domain.NodeObservation;
-import dev.rota.coordinator.domain.Plan;
-import dev.rota.coordinator.domain.PlannedHop;
 import dev.rota.coordinator.domain.StepKey;
+import dev.rota.coordinator.domain.inventory.NodeObservation;
+import dev.rota.coordinator.domain.plan.Plan;
+import dev.rota.coordinator.domain.plan.PlannedHop;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.HexFormat;
@@ -91,7 +91,7 @@ final class Product {
         this.schedule = schedule;
         plan.members().forEach(m -> nodes.put(m.node(), new Node(m.node(), m.member(), m.version())));
         this.all = List.copyOf(nodes.values());
-        if (plan.hops().stream().anyMatch(h -> h.takesBack().isPresent())) {
+        if (plan.hops().stream().anyMatch(h -> h.rollbackOf().isPresent())) {
             saved.set(0, SAVED);
             acknowledged = SAVED + LATER;
             all.forEach(n -> n.data.set(0, acknowledged));
@@ -178,7 +178,7 @@ final class Product {
                 n.installed = target;
             }
             case RESTORE -> {
-                if (hop(key).takesBack()
+                if (hop(key).rollbackOf()
                         .filter(t -> t.restored().containsKey(name))
                         .isPresent()) {
                     restore(n);

@@ -2,10 +2,10 @@ package dev.rota.coordinator.sim;
 
 import dev.rota.coordinator.domain.StepKey;
 import dev.rota.coordinator.domain.StepReport.Outcome;
-import dev.rota.coordinator.rollout.CoordinatorState;
-import dev.rota.coordinator.rollout.NodeState;
-import dev.rota.coordinator.rollout.RolloutState;
-import dev.rota.coordinator.rollout.StepRecord;
+import dev.rota.coordinator.ledger.CoordinatorState;
+import dev.rota.coordinator.rollout.state.NodeState;
+import dev.rota.coordinator.rollout.state.RolloutState;
+import dev.rota.coordinator.rollout.state.StepRecord;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.SortedSet;

@@ -4,13 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.rota.contract.Phase;
-import dev.rota.coordinator.domain.FailurePolicy;
+import dev.rota.coordinator.domain.plan.FailurePolicy;
 import dev.rota.coordinator.fixture.PlanRequests;
+import dev.rota.coordinator.ledger.CoordinatorState;
 import dev.rota.coordinator.plan.OperationRequest;
-import dev.rota.coordinator.rollout.CoordinatorState;
-import dev.rota.coordinator.rollout.NodeState;
-import dev.rota.coordinator.rollout.RolloutState;
-import dev.rota.coordinator.rollout.RolloutStatus;
+import dev.rota.coordinator.rollout.state.NodeState;
+import dev.rota.coordinator.rollout.state.RolloutState;
+import dev.rota.coordinator.rollout.state.RolloutStatus;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -94,7 +94,8 @@ class RestoreSimulationTest {
     @Test
     void aRollbackOnAnOutdatedJournalIsNoticed() {
         World world = calm(SOFT.with(0, FailurePolicy.Then.ROLLBACK_NODE), Plant.HISTORY_NOT_REPORTED);
-        assertThatThrownBy(() -> simulate(world, w -> restoreInMidTurn(w))).hasMessageStartingWith(ExecutionAudit.OUTDATED);
+        assertThatThrownBy(() -> simulate(world, w -> restoreInMidTurn(w)))
+                .hasMessageStartingWith(ExecutionAudit.OUTDATED);
     }
 
     @Test
@@ -109,14 +110,16 @@ class RestoreSimulationTest {
     }
 
     private static void restoreAtRandom(int seeds) {
-        List<String> ends = Runs.inParallel("restores", LongStream.rangeClosed(1, seeds).boxed().toList(), seed -> {
-            Scenario s = SCENARIOS.get((int) (seed % SCENARIOS.size()));
-            Operator.Habits habits = new Operator.Habits(seed % 3 == 0 ? 10 : 0, 0, seed % 5 < 2 ? 70 : 0);
-            World world = new World(s, seed, c -> Chaos.random(s.plan().mode(), c, (int) (seed % 7)), Set.of(), habits);
-            world.trace(() -> "seed " + seed + " of " + s.name());
-            simulate(world, RestoreSimulationTest::restoreAtRandom);
-            return world.audit().outdated(World.ROLLOUT) ? "outdated" : "current";
-        });
+        List<String> ends = Runs.inParallel(
+                "restores", LongStream.rangeClosed(1, seeds).boxed().toList(), seed -> {
+                    Scenario s = SCENARIOS.get((int) (seed % SCENARIOS.size()));
+                    Operator.Habits habits = new Operator.Habits(seed % 3 == 0 ? 10 : 0, 0, seed % 5 < 2 ? 70 : 0);
+                    World world = new World(
+                            s, seed, c -> Chaos.random(s.plan().mode(), c, (int) (seed % 7)), Set.of(), habits);
+                    world.trace(() -> "seed " + seed + " of " + s.name());
+                    simulate(world, RestoreSimulationTest::restoreAtRandom);
+                    return world.audit().outdated(World.ROLLOUT) ? "outdated" : "current";
+                });
         assertThat(ends).contains("outdated", "current");
     }
 
@@ -128,7 +131,9 @@ class RestoreSimulationTest {
         World.Backup backup = world.backup();
         world.chaos().enough();
         pass(world, schedule.random(30_000));
-        if (schedule.chance(50) && finish(world).status() instanceof RolloutStatus.Succeeded && world.rollout().skipped().isEmpty()) {
+        if (schedule.chance(50)
+                && finish(world).status() instanceof RolloutStatus.Succeeded
+                && world.rollout().skipped().isEmpty()) {
             restart(world);
         }
         until(world, world::quiet);
@@ -156,11 +161,18 @@ class RestoreSimulationTest {
 
     /** Plans and applies a restart as an operator does, and waits for its end. */
     private static RolloutState restart(World world) {
-        until(world, () -> leader(world).isPresent() && world.product().nodes().stream()
-                .allMatch(n -> !n.behind && n.unhealthyUntilMs <= world.schedule().nowMs()));
+        until(
+                world,
+                () -> leader(world).isPresent()
+                        && world.product().nodes().stream()
+                                .allMatch(n -> !n.behind
+                                        && n.unhealthyUntilMs
+                                                <= world.schedule().nowMs()));
         Host host = leader(world).orElseThrow();
-        CompletableFuture<RolloutState> started = host.planAndApply(
-                PlanRequests.of(world.plan().cluster(), new OperationRequest.Restart()).gate(Duration.ZERO, Duration.ZERO).request());
+        CompletableFuture<RolloutState> started =
+                host.planAndApply(PlanRequests.of(world.plan().cluster(), new OperationRequest.Restart())
+                        .gate(Duration.ZERO, Duration.ZERO)
+                        .request());
         until(world, started::isDone);
         assertThat(started.join().id()).isEqualTo(world.rolloutId());
         return finish(world);
@@ -170,7 +182,11 @@ class RestoreSimulationTest {
     private static Optional<Host> leader(World world) {
         return world.hosts().stream()
                 .filter(h -> h.member().leads && world.quiet())
-                .filter(h -> world.agents().stream().allMatch(a -> a.link().session().filter(c -> c.host == h && !c.broken()).isPresent()))
+                .filter(h -> world.agents().stream()
+                        .allMatch(a -> a.link()
+                                .session()
+                                .filter(c -> c.host == h && !c.broken())
+                                .isPresent()))
                 .findFirst();
     }
 
@@ -212,7 +228,9 @@ class RestoreSimulationTest {
         } catch (RuntimeException | AssertionError e) {
             List<String> lines = world.lines();
             List<String> last = lines.subList(Math.max(0, lines.size() - LAST_LINES), lines.size());
-            throw new AssertionError(e.getMessage() + "\n" + lines.stream().findFirst().orElse("") + "\n...\n" + String.join("\n", last), e);
+            throw new AssertionError(
+                    e.getMessage() + "\n" + lines.stream().findFirst().orElse("") + "\n...\n" + String.join("\n", last),
+                    e);
         }
     }
 }

@@ -1,7 +1,7 @@
 package dev.rota.coordinator.sim;
 
 import dev.rota.contract.Phase;
-import dev.rota.coordinator.codec.StepCodec;
+import dev.rota.coordinator.codec.domain.StepCodec;
 import dev.rota.coordinator.domain.StepKey;
 import dev.rota.wire.agent.v1.StepOutcome;
 import dev.rota.wire.agent.v1.StepResult;

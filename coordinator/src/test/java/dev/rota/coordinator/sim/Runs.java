@@ -31,7 +31,9 @@ final class Runs {
     }
 
     static <T> List<T> sample(List<T> all, int every) {
-        return IntStream.iterate(0, i -> i < all.size(), i -> i + every).mapToObj(all::get).toList();
+        return IntStream.iterate(0, i -> i < all.size(), i -> i + every)
+                .mapToObj(all::get)
+                .toList();
     }
 
     /** What became of each, in their order; prints how many there were and how quick they were. */

@@ -1,20 +1,20 @@
 package dev.rota.coordinator.sim;
 
 import dev.rota.contract.Recipes;
-import dev.rota.coordinator.codec.PlanCodec;
-import dev.rota.coordinator.domain.Canaries;
-import dev.rota.coordinator.domain.FailurePolicy;
-import dev.rota.coordinator.domain.Inventory;
+import dev.rota.coordinator.codec.domain.PlanCodec;
 import dev.rota.coordinator.domain.Mode;
-import dev.rota.coordinator.domain.Plan;
+import dev.rota.coordinator.domain.inventory.Inventory;
+import dev.rota.coordinator.domain.plan.Canaries;
+import dev.rota.coordinator.domain.plan.FailurePolicy;
+import dev.rota.coordinator.domain.plan.Plan;
 import dev.rota.coordinator.fixture.Patches;
 import dev.rota.coordinator.fixture.Plans;
 import dev.rota.coordinator.fixture.Reloads;
 import dev.rota.coordinator.fixture.Situation;
+import dev.rota.coordinator.ledger.Entry;
 import dev.rota.coordinator.plan.OperationRequest;
 import dev.rota.coordinator.plan.PlanResult;
-import dev.rota.coordinator.plan.RestartPlanner;
-import dev.rota.coordinator.rollout.Entry;
+import dev.rota.coordinator.plan.maintenance.RestartPlanner;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -116,9 +116,7 @@ record Scenario(String name, Plan plan, Inventory inventory, Recipes recipes, Li
         all.add(of("soft-stay-beside", Situation.of("desk", "1.0", "1.1", names).bounds(names.length - 1, 1)));
         all.add(of(
                 "soft-canary",
-                Situation.of("shop", "23.01", "23.04", names)
-                        .bounds(2, 1)
-                        .canaries(new Canaries(1, List.of(), true))));
+                Situation.of("shop", "23.01", "23.04", names).bounds(2, 1).canaries(new Canaries(1, List.of(), true))));
         if (names.length > 3) {
             Situation domains = Situation.of("shop", "23.01", "23.04", names).bounds(3, 1);
             for (String n : names) {
@@ -147,8 +145,7 @@ record Scenario(String name, Plan plan, Inventory inventory, Recipes recipes, Li
     static Scenario of(String name, Plan plan, Situation situation) {
         Inventory inventory = situation.inventory();
         Recipes recipes = RECIPES_BY_DIGEST.computeIfAbsent(plan.recipeDigest(), digest -> situation.recipes());
-        return new Scenario(
-                name + "-" + plan.members().size(), plan, inventory, recipes, history(plan, inventory));
+        return new Scenario(name + "-" + plan.members().size(), plan, inventory, recipes, history(plan, inventory));
     }
 
     private static Scenario of(String name, Situation situation) {

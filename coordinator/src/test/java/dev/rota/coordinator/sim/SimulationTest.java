@@ -3,12 +3,12 @@ package dev.rota.coordinator.sim;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rota.contract.Phase;
-import dev.rota.coordinator.domain.FailurePolicy;
 import dev.rota.coordinator.domain.Mode;
-import dev.rota.coordinator.domain.Plan;
 import dev.rota.coordinator.domain.StepKey;
-import dev.rota.coordinator.rollout.TransitionTable;
-import dev.rota.coordinator.rollout.TransitionTable.Edge;
+import dev.rota.coordinator.domain.plan.FailurePolicy;
+import dev.rota.coordinator.domain.plan.Plan;
+import dev.rota.coordinator.rollout.engine.TransitionTable;
+import dev.rota.coordinator.rollout.engine.TransitionTable.Edge;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
@@ -196,7 +196,7 @@ class SimulationTest {
         taken.addAll(world.taken());
     }
 
-    /** All is left out, or the operator ends it while it waits or while a step is under way. */
+    /** All is left out, or the operator ends it while it waits or while a step is in progress. */
     private void endsEarly(long seed) {
         Scenario canary = Scenario.all(3).stream()
                 .filter(s -> s.name().startsWith("soft-canary"))

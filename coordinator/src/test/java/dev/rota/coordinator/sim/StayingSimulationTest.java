@@ -3,8 +3,8 @@ package dev.rota.coordinator.sim;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rota.contract.Phase;
-import dev.rota.coordinator.domain.FailurePolicy.Then;
 import dev.rota.coordinator.domain.StepKey;
+import dev.rota.coordinator.domain.plan.FailurePolicy.Then;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -77,7 +77,8 @@ class StayingSimulationTest {
     }
 
     private static void checkCases(List<Case> cases) {
-        assertThat(broken(Runs.inParallel("faults of a reload", cases, Case::broken))).isEmpty();
+        assertThat(broken(Runs.inParallel("faults of a reload", cases, Case::broken)))
+                .isEmpty();
     }
 
     private static List<Case> reloadCases() {

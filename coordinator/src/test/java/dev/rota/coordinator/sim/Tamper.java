@@ -1,20 +1,20 @@
 package dev.rota.coordinator.sim;
 
 import dev.rota.contract.Phase;
-import dev.rota.coordinator.domain.NodeObservation;
-import dev.rota.coordinator.domain.Plan;
-import dev.rota.coordinator.domain.PlannedHop;
-import dev.rota.coordinator.rollout.CoordinatorState;
-import dev.rota.coordinator.rollout.Entry;
-import dev.rota.coordinator.rollout.Event;
-import dev.rota.coordinator.rollout.Facts;
-import dev.rota.coordinator.rollout.GatePurpose;
-import dev.rota.coordinator.rollout.Ledger;
-import dev.rota.coordinator.rollout.Ledger.Outcome;
-import dev.rota.coordinator.rollout.NodeState;
-import dev.rota.coordinator.rollout.RolloutState;
-import dev.rota.coordinator.rollout.RolloutStatus;
-import dev.rota.coordinator.rollout.Turnback;
+import dev.rota.coordinator.domain.inventory.NodeObservation;
+import dev.rota.coordinator.domain.plan.Plan;
+import dev.rota.coordinator.domain.plan.PlannedHop;
+import dev.rota.coordinator.ledger.CoordinatorState;
+import dev.rota.coordinator.ledger.CoordinatorStateMachine;
+import dev.rota.coordinator.ledger.CoordinatorStateMachine.Outcome;
+import dev.rota.coordinator.ledger.Entry;
+import dev.rota.coordinator.rollout.state.Event;
+import dev.rota.coordinator.rollout.state.GatePurpose;
+import dev.rota.coordinator.rollout.state.NodeFacts;
+import dev.rota.coordinator.rollout.state.NodeRollback;
+import dev.rota.coordinator.rollout.state.NodeState;
+import dev.rota.coordinator.rollout.state.RolloutState;
+import dev.rota.coordinator.rollout.state.RolloutStatus;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -42,16 +42,16 @@ final class Tamper implements BiFunction<CoordinatorState, Entry, Outcome> {
     public Outcome apply(CoordinatorState s, Entry committed) {
         Entry entry = TamperedCalendar.of(world, s, committed);
         if (!(entry instanceof Entry.RolloutChanged c) || !s.rollouts().containsKey(c.rolloutId())) {
-            return Ledger.apply(s, entry);
+            return CoordinatorStateMachine.apply(s, entry);
         }
         RolloutState r = s.rollouts().get(c.rolloutId());
         CoordinatorState from =
                 world.planted(Plant.GATE_CLOCK_LOST) && world.cluster().firstOfTerm()
                         ? with(s, clocksReset(r, c.event().at()))
                         : s;
-        Event event = c.event() instanceof Event.Looked l ? hoped(r, l) : c.event();
-        Outcome outcome =
-                Ledger.apply(from, new Entry.RolloutChanged(c.requestId(), r.id(), c.expectedRevision(), event));
+        Event event = c.event() instanceof Event.GateObserved l ? hoped(r, l) : c.event();
+        Outcome outcome = CoordinatorStateMachine.apply(
+                from, new Entry.RolloutChanged(c.requestId(), r.id(), c.expectedRevision(), event));
         if (!(outcome instanceof Outcome.Accepted a)) {
             return outcome;
         }
@@ -68,8 +68,8 @@ final class Tamper implements BiFunction<CoordinatorState, Entry, Outcome> {
     private CoordinatorState wayBack(CoordinatorState s, String id) {
         RolloutState r = Objects.requireNonNull(s.rollouts().get(id));
         SortedMap<String, NodeState> nodes = new TreeMap<>(r.nodes());
-        SortedMap<String, Turnback> back = new TreeMap<>(r.back());
-        Facts f = r.facts();
+        SortedMap<String, NodeRollback> back = new TreeMap<>(r.rollbacks());
+        NodeFacts f = r.facts();
         SortedSet<String> verified = new TreeSet<>(f.verified());
         back.replaceAll((node, t) -> {
             List<Plan.PlannedStep> steps = new ArrayList<>(t.steps());
@@ -85,10 +85,10 @@ final class Tamper implements BiFunction<CoordinatorState, Entry, Outcome> {
                             steps.add(Math.max(0, steps.size() - 2), undrain);
                         });
             }
-            return new Turnback(t.by(), t.at(), t.why(), t.all(), steps);
+            return new NodeRollback(t.by(), t.at(), t.why(), t.all(), steps);
         });
-        Facts facts =
-                new Facts(f.outOfService(), f.left(), f.down(), f.backedUp(), verified, f.upgraded(), f.confirmed());
+        NodeFacts facts = new NodeFacts(
+                f.outOfService(), f.left(), f.down(), f.backedUp(), verified, f.upgraded(), f.confirmed());
         return with(s, with(r, nodes, facts, back));
     }
 
@@ -110,7 +110,7 @@ final class Tamper implements BiFunction<CoordinatorState, Entry, Outcome> {
     }
 
     /** What a blind gate sees. */
-    private Event hoped(RolloutState rollout, Event.Looked look) {
+    private Event hoped(RolloutState rollout, Event.GateObserved look) {
         boolean verify = look.purpose() == GatePurpose.VERIFY && world.planted(Plant.BLIND_HEALTH_GATE);
         boolean leave = look.purpose() != GatePurpose.VERIFY && world.planted(Plant.BLIND_TO_REPLICAS);
         if (!verify && !leave) {
@@ -139,7 +139,8 @@ final class Tamper implements BiFunction<CoordinatorState, Entry, Outcome> {
                                 o.problems(),
                                 o.productMs(),
                                 Optional.empty())));
-        return new Event.Looked(look.node(), look.purpose(), look.attempt(), hoped, look.sight(), look.at());
+        return new Event.GateObserved(
+                look.node(), look.purpose(), look.attempt(), hoped, look.checkResults(), look.at());
     }
 
     /** A time-out of a node that is out of service gives its slot back, and its turn is over. */
@@ -153,13 +154,13 @@ final class Tamper implements BiFunction<CoordinatorState, Entry, Outcome> {
         }
         SortedMap<String, NodeState> nodes = new TreeMap<>(r.nodes());
         nodes.put(h.node(), new NodeState.Waiting());
-        Facts f = r.facts();
+        NodeFacts f = r.facts();
         return with(
                 s,
                 with(
                         r,
                         nodes,
-                        new Facts(
+                        new NodeFacts(
                                 new TreeSet<>(),
                                 f.left(),
                                 f.down(),
@@ -169,12 +170,12 @@ final class Tamper implements BiFunction<CoordinatorState, Entry, Outcome> {
                                 f.confirmed())));
     }
 
-    private static RolloutState with(RolloutState r, SortedMap<String, NodeState> nodes, Facts facts) {
-        return with(r, nodes, facts, r.back());
+    private static RolloutState with(RolloutState r, SortedMap<String, NodeState> nodes, NodeFacts facts) {
+        return with(r, nodes, facts, r.rollbacks());
     }
 
     private static RolloutState with(
-            RolloutState r, SortedMap<String, NodeState> nodes, Facts facts, SortedMap<String, Turnback> back) {
+            RolloutState r, SortedMap<String, NodeState> nodes, NodeFacts facts, SortedMap<String, NodeRollback> back) {
         return new RolloutState(
                 r.id(),
                 r.plan(),
@@ -193,7 +194,7 @@ final class Tamper implements BiFunction<CoordinatorState, Entry, Outcome> {
                 back,
                 r.skipped(),
                 r.compensations(),
-                r.overseen(),
+                r.monitoring(),
                 r.admission(),
                 r.closing());
     }

@@ -1,12 +1,12 @@
 package dev.rota.coordinator.sim;
 
-import dev.rota.coordinator.domain.Admission;
-import dev.rota.coordinator.domain.Plan;
-import dev.rota.coordinator.plan.Stretch;
-import dev.rota.coordinator.rollout.CoordinatorState;
-import dev.rota.coordinator.rollout.Entry;
-import dev.rota.coordinator.rollout.Event;
-import dev.rota.coordinator.rollout.RolloutState;
+import dev.rota.coordinator.domain.calendar.CalendarAdmission;
+import dev.rota.coordinator.domain.plan.Plan;
+import dev.rota.coordinator.ledger.CoordinatorState;
+import dev.rota.coordinator.ledger.Entry;
+import dev.rota.coordinator.plan.layout.PlanSegment;
+import dev.rota.coordinator.rollout.state.Event;
+import dev.rota.coordinator.rollout.state.RolloutState;
 import java.time.Duration;
 import java.util.Optional;
 
@@ -19,7 +19,7 @@ final class TamperedCalendar {
     /** The entry as it should have been if the mistake was right. */
     static Entry of(World world, CoordinatorState s, Entry entry) {
         if (entry instanceof Entry.RolloutStarted r) {
-            Admission a = longer(world, r.admission());
+            CalendarAdmission a = longer(world, r.admission());
             return new Entry.RolloutStarted(r.requestId(), r.rolloutId(), r.planId(), r.by(), r.at(), r.known(), a);
         }
         Optional<RolloutState> rollout =
@@ -29,26 +29,28 @@ final class TamperedCalendar {
                 || !(c.event() instanceof Event.Admitted read)) {
             return entry;
         }
-        Admission before = rollout.get().admission();
+        CalendarAdmission before = rollout.get().admission();
         boolean open = before.code().isEmpty();
         boolean deaf = world.planted(Plant.CALENDAR_READ_ONCE) || (world.planted(Plant.CLOSE_IGNORED) && open);
         Event event = new Event.Admitted(deaf ? before : longer(world, read.admission()), read.at());
         return new Entry.RolloutChanged(c.requestId(), c.rolloutId(), c.expectedRevision(), event);
     }
 
-    private static Admission longer(World world, Admission a) {
+    private static CalendarAdmission longer(World world, CalendarAdmission a) {
         if (world.planted(Plant.WINDOW_IGNORED)) {
-            return Admission.FREE;
+            return CalendarAdmission.FREE;
         }
         Duration more = world.planted(Plant.CLOSE_IGNORED)
                 ? FOR_EVER
                 : world.planted(Plant.WAY_BACK_NOT_COUNTED) ? back(world.plan()) : Duration.ZERO;
-        return a.until().map(end -> Admission.until(end.plus(more), a.next())).orElse(a);
+        return a.until()
+                .map(end -> CalendarAdmission.until(end.plus(more), a.next()))
+                .orElse(a);
     }
 
     private static Duration back(Plan plan) {
-        return Stretch.of(plan).stream()
-                .map(Stretch::back)
+        return PlanSegment.of(plan).stream()
+                .map(PlanSegment::back)
                 .max(Duration::compareTo)
                 .orElse(Duration.ZERO);
     }

@@ -1,9 +1,9 @@
 package dev.rota.coordinator.sim;
 
 import dev.rota.coordinator.domain.Compensation;
-import dev.rota.coordinator.rollout.ClusterFacts;
-import dev.rota.coordinator.rollout.CoordinatorState;
-import dev.rota.coordinator.rollout.RolloutState;
+import dev.rota.coordinator.ledger.ClusterFacts;
+import dev.rota.coordinator.ledger.CoordinatorState;
+import dev.rota.coordinator.rollout.state.RolloutState;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -58,10 +58,10 @@ final class TamperedRecord {
                 r.mixedSince(),
                 r.waited(),
                 r.added(),
-                r.back(),
+                r.rollbacks(),
                 r.skipped(),
                 all,
-                r.overseen(),
+                r.monitoring(),
                 r.admission(),
                 r.closing());
     }

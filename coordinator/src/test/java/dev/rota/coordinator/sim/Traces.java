@@ -1,7 +1,7 @@
 package dev.rota.coordinator.sim;
 
-import dev.rota.coordinator.rollout.Event;
-import dev.rota.coordinator.rollout.RolloutState;
+import dev.rota.coordinator.rollout.state.Event;
+import dev.rota.coordinator.rollout.state.RolloutState;
 
 /** One line for what was committed. */
 final class Traces {
@@ -10,7 +10,7 @@ final class Traces {
     static String describe(Event event, RolloutState after) {
         String what = event instanceof Event.StepReported s
                 ? s.key() + " " + s.report().outcome()
-                : event instanceof Event.Looked l
+                : event instanceof Event.GateObserved l
                         ? "look " + l.node() + " " + l.purpose()
                         : event instanceof Event.Controlled c
                                 ? c.control().name()

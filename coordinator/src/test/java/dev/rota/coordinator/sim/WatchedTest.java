@@ -2,11 +2,11 @@ package dev.rota.coordinator.sim;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.rota.coordinator.domain.Budget;
-import dev.rota.coordinator.domain.Oversight;
+import dev.rota.coordinator.domain.monitoring.Budget;
+import dev.rota.coordinator.domain.monitoring.MonitoringPolicy;
 import dev.rota.coordinator.fixture.Watched;
-import dev.rota.coordinator.rollout.TransitionTable;
-import dev.rota.coordinator.rollout.TransitionTable.Edge;
+import dev.rota.coordinator.rollout.engine.TransitionTable;
+import dev.rota.coordinator.rollout.engine.TransitionTable.Edge;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -18,7 +18,7 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** Seeds with an outside probe, a budget and a blocker: what is measured is the truth, whatever happens to the coordinators. */
+/** Seeds with an external probe, a budget and a blocker: what is measured is the truth, whatever happens to the coordinators. */
 class WatchedTest {
     private static final int SEEDS = 400;
     private static final int MOST_FAULTS = 8;
@@ -35,7 +35,7 @@ class WatchedTest {
     private static Scenario watched(Scenario s, Duration downtime) {
         return s.with(Watched.with(
                 s.plan(),
-                new Oversight(
+                new MonitoringPolicy(
                         Optional.of(Onlooker.PROBE.plan()),
                         new Budget(Optional.of(downtime), Optional.empty()),
                         List.of(Onlooker.BLOCKER.plan()),

@@ -1,15 +1,15 @@
 package dev.rota.coordinator.sim;
 
 import dev.rota.coordinator.codec.JournalState;
-import dev.rota.coordinator.domain.Plan;
 import dev.rota.coordinator.domain.StepKey;
-import dev.rota.coordinator.rollout.CoordinatorState;
-import dev.rota.coordinator.rollout.Entry;
-import dev.rota.coordinator.rollout.Event;
-import dev.rota.coordinator.rollout.Ledger;
-import dev.rota.coordinator.rollout.NodeState;
-import dev.rota.coordinator.rollout.RolloutState;
-import dev.rota.coordinator.rollout.TransitionTable;
+import dev.rota.coordinator.domain.plan.Plan;
+import dev.rota.coordinator.ledger.CoordinatorState;
+import dev.rota.coordinator.ledger.CoordinatorStateMachine;
+import dev.rota.coordinator.ledger.Entry;
+import dev.rota.coordinator.rollout.engine.TransitionTable;
+import dev.rota.coordinator.rollout.state.Event;
+import dev.rota.coordinator.rollout.state.NodeState;
+import dev.rota.coordinator.rollout.state.RolloutState;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -53,7 +53,7 @@ final class World {
     private final Cluster cluster;
     private final Nemesis nemesis;
     private final Operator operator;
-    private final BiFunction<CoordinatorState, Entry, Ledger.Outcome> ledger;
+    private final BiFunction<CoordinatorState, Entry, CoordinatorStateMachine.Outcome> ledger;
     private final List<Host> hosts = new ArrayList<>();
     private final SortedMap<String, Agent> agents = new TreeMap<>();
     private final SortedMap<String, Long> cuts = new TreeMap<>();
@@ -77,14 +77,15 @@ final class World {
         this.plants = plants;
         this.product = new Product(plan, schedule);
         this.invariants = new Invariants(plan, product, schedule, !plants.isEmpty());
-        this.audit = new ExecutionAudit(plants.contains(Plant.AGENTS_WITHOUT_TOKENS) || plants.contains(Plant.TOKEN_NOT_COMPARED));
+        this.audit = new ExecutionAudit(
+                plants.contains(Plant.AGENTS_WITHOUT_TOKENS) || plants.contains(Plant.TOKEN_NOT_COMPARED));
         this.onlooker = new Onlooker(this);
         List<Member> members = new ArrayList<>();
         COORDINATORS.forEach(name -> members.add(new Member(name, s.history())));
         this.cluster = new Cluster(schedule, members, this::applied);
         this.nemesis = new Nemesis(this);
         this.operator = new Operator(this, habits);
-        this.ledger = plants.isEmpty() ? Ledger::apply : new Tamper(this);
+        this.ledger = plants.isEmpty() ? CoordinatorStateMachine::apply : new Tamper(this);
         members.forEach(m -> hosts.add(new Host(this, s, m)));
         plan.members().forEach(m -> agents.put(m.node(), new Agent(m.node(), this)));
     }
@@ -200,9 +201,7 @@ final class World {
 
     /** Switches to a rollout that has just started, such as a repair. */
     private void followNextRollout() {
-        Optional<RolloutState> next = committed
-                .active(plan.cluster())
-                .filter(r -> !r.id().equals(rolloutId));
+        Optional<RolloutState> next = committed.active(plan.cluster()).filter(r -> !r.id().equals(rolloutId));
         next.ifPresent(r -> {
             rolloutId = r.id();
             rolloutStartedMs = schedule.nowMs();
@@ -256,7 +255,10 @@ final class World {
     record Backup(List<LogEntry> log, CoordinatorState state, String rolloutId) {}
 
     Backup backup() {
-        Member newest = hosts.stream().map(Host::member).max(Comparator.comparingInt(m -> m.committed)).orElseThrow();
+        Member newest = hosts.stream()
+                .map(Host::member)
+                .max(Comparator.comparingInt(m -> m.committed))
+                .orElseThrow();
         return new Backup(List.copyOf(newest.log.subList(0, committedIndex)), committed, rolloutId);
     }
 
@@ -265,7 +267,8 @@ final class World {
      * describes the product, so from here on the audit and the product's own checks take the place of the invariants.
      */
     void restore(Backup backup, long downMs) {
-        trace(() -> "the journal is restored from entry " + committedIndex + " to " + backup.log().size());
+        trace(() -> "the journal is restored from entry " + committedIndex + " to "
+                + backup.log().size());
         long term = agents.values().stream().mapToLong(Agent::highestTerm).max().orElseThrow();
         for (Host host : hosts) {
             host.crash(downMs);
@@ -360,7 +363,7 @@ final class World {
         return nemesis;
     }
 
-    BiFunction<CoordinatorState, Entry, Ledger.Outcome> ledger() {
+    BiFunction<CoordinatorState, Entry, CoordinatorStateMachine.Outcome> ledger() {
         return ledger;
     }
 
@@ -385,7 +388,7 @@ final class World {
         return committed;
     }
 
-    /** The rollout that is under way, or was last. */
+    /** The rollout that is in progress, or was last. */
     String rolloutId() {
         return rolloutId;
     }

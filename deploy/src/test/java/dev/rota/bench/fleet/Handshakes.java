@@ -1,7 +1,7 @@
 package dev.rota.bench.fleet;
 
+import dev.rota.coordinator.security.AuthorityTrust;
 import dev.rota.coordinator.security.Credentials;
-import dev.rota.coordinator.security.Trust;
 import io.grpc.netty.shaded.io.grpc.netty.GrpcSslContexts;
 import io.grpc.netty.shaded.io.netty.bootstrap.Bootstrap;
 import io.grpc.netty.shaded.io.netty.bootstrap.ServerBootstrap;
@@ -65,7 +65,7 @@ public final class Handshakes {
     private static SslContext context(Credentials own, Path ca) throws IOException {
         SslContextBuilder builder = SslContextBuilder.forServer(
                         Identities.stream(own.certificate()), Identities.stream(own.key()))
-                .trustManager(Trust.in(ca))
+                .trustManager(AuthorityTrust.in(ca))
                 .clientAuth(ClientAuth.REQUIRE);
         return GrpcSslContexts.configure(builder, SslProvider.OPENSSL)
                 .protocols("TLSv1.3")

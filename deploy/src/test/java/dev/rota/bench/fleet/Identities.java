@@ -1,9 +1,9 @@
 package dev.rota.bench.fleet;
 
 import dev.rota.coordinator.security.Authority;
+import dev.rota.coordinator.security.AuthorityTrust;
 import dev.rota.coordinator.security.Credentials;
-import dev.rota.coordinator.security.Trust;
-import dev.rota.coordinator.security.TrustAround;
+import dev.rota.coordinator.security.DelegatingTrustManager;
 import io.grpc.netty.shaded.io.grpc.netty.GrpcSslContexts;
 import io.grpc.netty.shaded.io.netty.handler.ssl.SslContext;
 import io.grpc.netty.shaded.io.netty.handler.ssl.SslContextBuilder;
@@ -28,7 +28,7 @@ public final class Identities {
     record Identity(String node, SslContext context) {}
 
     /** All agents see the same certificate of the same server; here it is looked at once, as if each were on a host of its own. */
-    private static final class OneServer extends TrustAround {
+    private static final class OneServer extends DelegatingTrustManager {
         private final Set<Certificate> seen = ConcurrentHashMap.newKeySet();
 
         OneServer(X509ExtendedTrustManager authority) {
@@ -52,7 +52,7 @@ public final class Identities {
 
     /** Makes them, on all processors. */
     public static Identities issue(Authority authority, Path ca, List<String> nodes) throws IOException {
-        X509ExtendedTrustManager trust = new OneServer(Trust.in(ca));
+        X509ExtendedTrustManager trust = new OneServer(AuthorityTrust.in(ca));
         return new Identities(nodes.parallelStream()
                 .map(node -> new Identity(node, context(authority, node, trust)))
                 .toList());
@@ -72,7 +72,7 @@ public final class Identities {
 
     /** For one who shows these credentials and trusts that authority. */
     public static SslContext context(Credentials own, Path ca) throws IOException {
-        return context(own, Trust.in(ca));
+        return context(own, AuthorityTrust.in(ca));
     }
 
     private static SslContext context(Credentials own, X509ExtendedTrustManager trust) throws IOException {

@@ -2,7 +2,7 @@ package dev.rota.bench.fleet;
 
 import com.google.protobuf.Timestamp;
 import dev.rota.agent.link.Backoff;
-import dev.rota.agent.link.Patience;
+import dev.rota.agent.link.SilenceTimeout;
 import dev.rota.agent.link.TlsChannels;
 import dev.rota.wire.agent.v1.AgentLinkGrpc;
 import dev.rota.wire.agent.v1.AgentMessage;
@@ -51,7 +51,7 @@ final class SimulatedAgent {
     private final ScheduledExecutorService thread;
     private final Executor calls;
     private final Backoff backoff;
-    private final Patience patience = new Patience(System::nanoTime);
+    private final SilenceTimeout patience = new SilenceTimeout(System::nanoTime);
     private final Listener listener;
     private final List<ScheduledFuture<?>> timers = new ArrayList<>();
     private @Nullable Stream current;

@@ -5,7 +5,7 @@ import java.io.PrintWriter;
 import java.time.ZoneId;
 import java.util.function.Supplier;
 
-/** The two streams, what they go to, and the page that views write for. */
+/** Standard output and error, with the terminal and page settings for views. */
 public final class Console {
     private final PrintWriter out;
     private final PrintWriter err;

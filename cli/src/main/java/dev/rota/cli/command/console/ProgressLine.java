@@ -1,9 +1,9 @@
 package dev.rota.cli.command.console;
 
-import dev.rota.cli.view.layout.Words;
+import dev.rota.cli.view.layout.TextWidth;
 import java.io.PrintWriter;
 
-/** One line that is overwritten while something goes on and erased at its end. */
+/** A status line that is overwritten on each update and erased when closed. */
 public final class ProgressLine implements AutoCloseable {
     private static final String ERASE = "\r\u001b[K";
 
@@ -18,7 +18,7 @@ public final class ProgressLine implements AutoCloseable {
 
     public void show(String line) {
         if (terminal.interactive()) {
-            err.print(ERASE + Words.clip(line, terminal.columns() - 1));
+            err.print(ERASE + TextWidth.clip(line, terminal.columns() - 1));
             err.flush();
             shown = true;
         }

@@ -4,9 +4,8 @@ import java.io.PrintWriter;
 import java.util.List;
 
 /**
- * Lines that are redrawn where they stand. Each frame is one write, every line is overwritten before its rest is erased, and the terminal
- * cuts lines instead of folding them (also when it was made narrower meanwhile), so that nothing flickers or drifts. The cursor is hidden
- * until {@link #close}.
+ * Redraws lines in place without flicker. Each frame is one write, lines are overwritten before their remainder is
+ * erased, and wrapping is disabled so that resizing is safe. The cursor is hidden until {@link #close}.
  */
 public final class Screen implements AutoCloseable {
     private static final String ESC = "\u001b[";

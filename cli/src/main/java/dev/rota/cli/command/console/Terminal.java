@@ -1,9 +1,9 @@
 package dev.rota.cli.command.console;
 
 /**
- * What standard output is.
+ * The size of standard output and whether it is interactive.
  *
- * @param interactive whether a person looks at it: a terminal, not a file or a pipe
+ * @param interactive true for a terminal, false for a file or pipe
  * @param columns its width
  * @param rows its height
  */

@@ -6,13 +6,13 @@ import dev.rota.cli.exit.CommandFailure;
 import dev.rota.cli.view.Json;
 import org.jspecify.annotations.Nullable;
 
-/** Every new state as one document on one line. */
+/** Prints each new state as one line of JSON. */
 final class JsonOutput<T extends Message> implements WatchOutput<T> {
     private final Console console;
-    private final Look<T> look;
+    private final WatchRenderer<T> look;
     private @Nullable T last;
 
-    JsonOutput(Console console, Look<T> look) {
+    JsonOutput(Console console, WatchRenderer<T> look) {
         this.console = console;
         this.look = look;
     }

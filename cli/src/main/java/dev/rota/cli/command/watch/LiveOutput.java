@@ -6,15 +6,15 @@ import dev.rota.cli.command.console.Screen;
 import dev.rota.cli.exit.CommandFailure;
 import org.jspecify.annotations.Nullable;
 
-/** A screen that is redrawn with every change and every second. */
+/** Redraws a live screen on every change and once a second. */
 final class LiveOutput<T extends Message> implements WatchOutput<T> {
     private final Console console;
-    private final Look<T> look;
+    private final WatchRenderer<T> look;
     private final Screen screen;
     private @Nullable T now;
     private String notice = "";
 
-    LiveOutput(Console console, Look<T> look) {
+    LiveOutput(Console console, WatchRenderer<T> look) {
         this.console = console;
         this.look = look;
         this.screen = console.screen();

@@ -1,17 +1,17 @@
 package dev.rota.cli.command.watch;
 
 import com.google.protobuf.Message;
-import dev.rota.cli.client.Feed;
+import dev.rota.cli.client.ReconnectingFeed;
 import dev.rota.cli.command.console.Console;
 import dev.rota.cli.exit.CommandFailure;
 import dev.rota.cli.view.layout.Units;
 
-/** One line for each change, for logs and for searching; what concerns the connection goes to standard error. */
+/** Prints one line per change. Connection messages go to standard error. */
 final class PlainOutput<T extends Message> implements WatchOutput<T> {
     private final Console console;
-    private final Look<T> look;
+    private final WatchRenderer<T> look;
 
-    PlainOutput(Console console, Look<T> look) {
+    PlainOutput(Console console, WatchRenderer<T> look) {
         this.console = console;
         this.look = look;
     }
@@ -44,6 +44,6 @@ final class PlainOutput<T extends Message> implements WatchOutput<T> {
 
     static String lostNotice(CommandFailure failure) {
         return "rota: lost the coordinator (" + failure.sentence() + "); trying again for "
-                + Units.setting(Feed.LONGEST_OUTAGE.toMillis());
+                + Units.setting(ReconnectingFeed.LONGEST_OUTAGE.toMillis());
     }
 }

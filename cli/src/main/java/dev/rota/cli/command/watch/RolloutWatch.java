@@ -6,14 +6,14 @@ import dev.rota.cli.client.Subscription;
 import dev.rota.cli.command.console.Console;
 import dev.rota.cli.command.console.Interrupts;
 import dev.rota.cli.exit.ExitCode;
-import dev.rota.cli.view.BindingView;
-import dev.rota.cli.view.Change;
-import dev.rota.cli.view.Changes;
-import dev.rota.cli.view.HoldView;
-import dev.rota.cli.view.Ids;
-import dev.rota.cli.view.LiveView;
-import dev.rota.cli.view.RolloutView;
+import dev.rota.cli.view.IdFormat;
+import dev.rota.cli.view.calendar.ScheduleView;
 import dev.rota.cli.view.layout.Page;
+import dev.rota.cli.view.rollout.HoldView;
+import dev.rota.cli.view.rollout.LiveView;
+import dev.rota.cli.view.rollout.RolloutChange;
+import dev.rota.cli.view.rollout.RolloutChangeTracker;
+import dev.rota.cli.view.rollout.RolloutView;
 import dev.rota.wire.operator.v1.Barred;
 import dev.rota.wire.operator.v1.GetRolloutRequest;
 import dev.rota.wire.operator.v1.Rollout;
@@ -40,27 +40,27 @@ public final class RolloutWatch extends Watch<Rollout> {
     @Override
     Optional<ExitCode> end(Rollout rollout) {
         boolean paused = rollout.getState().equals("paused") && rollout.hasHold();
-        boolean asksForPerson = paused || needsAPerson(rollout.getBarred());
+        boolean asksForPerson = paused || needsOperator(rollout.getBarred());
         return asksForPerson
                 ? Optional.of(ExitCode.HELD)
                 : ExitCode.ofRollout(rollout.getState(), rollout.hasEndedAt());
     }
 
     /** Whether it would wait for the calendar for ever. */
-    static boolean needsAPerson(Barred barred) {
+    static boolean needsOperator(Barred barred) {
         return NEED_A_PERSON.contains(barred.getCode());
     }
 
     @Override
-    String goesOn(Rollout last, Page page) {
-        String state = last.hasBarred() ? BindingView.waits(last.getBarred(), page) + "; look again with" : "goes on";
-        return "the rollout " + state + ": rota rollouts watch " + Ids.shown(last.getId());
+    String detachMessage(Rollout last, Page page) {
+        String state = last.hasBarred() ? ScheduleView.waits(last.getBarred(), page) + "; look again with" : "goes on";
+        return "the rollout " + state + ": rota rollouts watch " + IdFormat.shown(last.getId());
     }
 
     @Override
-    Look<Rollout> look(Page page) {
-        Changes changes = new Changes(page.zone());
-        return new Look<>() {
+    WatchRenderer<Rollout> renderer(Page page) {
+        RolloutChangeTracker changes = new RolloutChangeTracker(page.zone());
+        return new WatchRenderer<>() {
             @Override
             public long revision(Rollout now) {
                 return now.getRevision();
@@ -68,9 +68,9 @@ public final class RolloutWatch extends Watch<Rollout> {
 
             @Override
             public String changes(Rollout now, Page on) {
-                int width = Changes.nodeWidth(now);
+                int width = RolloutChangeTracker.nodeWidth(now);
                 StringBuilder lines = new StringBuilder();
-                for (Change change : changes.take(now)) {
+                for (RolloutChange change : changes.take(now)) {
                     lines.append(change.line(width, on)).append('\n');
                 }
                 return lines.toString();

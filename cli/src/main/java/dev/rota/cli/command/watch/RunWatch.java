@@ -6,9 +6,9 @@ import dev.rota.cli.client.Subscription;
 import dev.rota.cli.command.console.Console;
 import dev.rota.cli.command.console.Interrupts;
 import dev.rota.cli.exit.ExitCode;
-import dev.rota.cli.view.RunChanges;
-import dev.rota.cli.view.RunView;
 import dev.rota.cli.view.layout.Page;
+import dev.rota.cli.view.script.RunChangeTracker;
+import dev.rota.cli.view.script.RunView;
 import dev.rota.wire.operator.v1.GetRunRequest;
 import dev.rota.wire.operator.v1.Run;
 import java.util.List;
@@ -28,20 +28,20 @@ public final class RunWatch extends Watch<Run> {
 
     @Override
     Optional<ExitCode> end(Run run) {
-        boolean asksForPerson = run.hasHold() || RolloutWatch.needsAPerson(run.getBarred());
+        boolean asksForPerson = run.hasHold() || RolloutWatch.needsOperator(run.getBarred());
         return asksForPerson ? Optional.of(ExitCode.HELD) : ExitCode.ofRollout(run.getState(), run.hasEndedAt());
     }
 
     @Override
-    String goesOn(Run last, Page page) {
+    String detachMessage(Run last, Page page) {
         return "the run " + (last.hasBarred() ? RunView.waits(last, page) + "; look again with" : "goes on")
                 + ": rota run watch " + last.getId();
     }
 
     @Override
-    Look<Run> look(Page page) {
-        RunChanges changes = new RunChanges(page.zone());
-        return new Look<>() {
+    WatchRenderer<Run> renderer(Page page) {
+        RunChangeTracker changes = new RunChangeTracker(page.zone());
+        return new WatchRenderer<>() {
             @Override
             public long revision(Run now) {
                 return now.getRevision();

@@ -1,9 +1,9 @@
 package dev.rota.cli.command.watch;
 
 import com.google.protobuf.Message;
-import dev.rota.cli.client.Feed;
 import dev.rota.cli.client.OperatorClient;
 import dev.rota.cli.client.Pacer;
+import dev.rota.cli.client.ReconnectingFeed;
 import dev.rota.cli.client.Subscription;
 import dev.rota.cli.command.console.Console;
 import dev.rota.cli.command.console.Interrupts;
@@ -14,7 +14,7 @@ import java.time.Duration;
 import java.util.Optional;
 
 /**
- * Follows something until it ends, needs a person, or the operator has seen enough.
+ * Follows a rollout or run until it ends, needs an operator, or is interrupted.
  *
  * @param <T> what is followed
  */
@@ -37,13 +37,13 @@ public abstract class Watch<T extends Message> {
 
     abstract Subscription<T> subscribe(OperatorClient client, T start);
 
-    abstract Look<T> look(Page page);
+    abstract WatchRenderer<T> renderer(Page page);
 
     /** What whoever waits is told; empty while there is something to wait for. */
     abstract Optional<ExitCode> end(T now);
 
     /** That nothing was stopped by stopping to look, and how to look again. */
-    abstract String goesOn(T last, Page page);
+    abstract String detachMessage(T last, Page page);
 
     /**
      * Shows it from the state given until its end; the exit code says how that was.
@@ -52,20 +52,20 @@ public abstract class Watch<T extends Message> {
      */
     public final ExitCode follow(OperatorClient client, T start) {
         return interrupts.guard(() -> {
-            try (Feed<T> feed = new Feed<>(() -> subscribe(client, start), pacer);
+            try (ReconnectingFeed<T> feed = new ReconnectingFeed<>(() -> subscribe(client, start), pacer);
                     WatchOutput<T> output = output()) {
                 return follow(feed, output, start);
             }
         });
     }
 
-    private ExitCode follow(Feed<T> feed, WatchOutput<T> output, T start) {
+    private ExitCode follow(ReconnectingFeed<T> feed, WatchOutput<T> output, T start) {
         T last = start;
         try {
             output.seen(last);
             while (end(last).isEmpty()) {
-                Feed.Event<T> event = feed.next(REDRAW);
-                if (event instanceof Feed.Seen<T> seen) {
+                ReconnectingFeed.Event<T> event = feed.next(REDRAW);
+                if (event instanceof ReconnectingFeed.Seen<T> seen) {
                     last = seen.now();
                     output.seen(last);
                 } else {
@@ -78,18 +78,18 @@ public abstract class Watch<T extends Message> {
             output.concluded(last);
             return end(last).orElseThrow();
         } catch (CommandFailure failure) {
-            throw failure.hint(goesOn(last, console.page()));
+            throw failure.hint(detachMessage(last, console.page()));
         } catch (InterruptedException e) {
             output.close();
-            console.note("rota: " + goesOn(last, console.page()));
+            console.note("rota: " + detachMessage(last, console.page()));
             return ExitCode.INTERRUPTED;
         }
     }
 
-    private void told(Feed.Event<T> event, WatchOutput<T> output) {
-        if (event instanceof Feed.Lost<T> lost) {
+    private void told(ReconnectingFeed.Event<T> event, WatchOutput<T> output) {
+        if (event instanceof ReconnectingFeed.Lost<T> lost) {
             output.lost(lost.failure());
-        } else if (event instanceof Feed.Regained<T>) {
+        } else if (event instanceof ReconnectingFeed.Regained<T>) {
             output.regained();
         } else {
             output.quiet();
@@ -97,7 +97,7 @@ public abstract class Watch<T extends Message> {
     }
 
     private WatchOutput<T> output() {
-        Look<T> look = look(console.page());
+        WatchRenderer<T> look = renderer(console.page());
         if (json) {
             return new JsonOutput<>(console, look);
         }

@@ -3,7 +3,7 @@ package dev.rota.cli.command.watch;
 import dev.rota.cli.exit.CommandFailure;
 
 /**
- * One way to show something that goes on.
+ * An output format for a watch.
  *
  * @param <T> what is followed
  */

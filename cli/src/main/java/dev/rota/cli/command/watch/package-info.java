@@ -1,4 +1,4 @@
-/** Following a rollout to its end, as a live view, as plain lines or as JSON. */
+/** Follows a rollout or script run as a live screen, plain lines or JSON. */
 @NullMarked
 package dev.rota.cli.command.watch;
 

@@ -5,12 +5,12 @@ import java.time.ZoneId;
 import java.time.ZoneOffset;
 
 /**
- * What a text is written for.
+ * The width, colour support, current time and time zone used for rendering.
  *
- * @param width columns that fit on a line; {@link #UNLIMITED} when nobody folds the lines
+ * @param width columns per line; {@link #UNLIMITED} disables wrapping
  * @param colours whether the reader understands colour sequences
  * @param now the reader's time, for ages
- * @param zone where the reader is, for times that a person plans by
+ * @param zone the reader's zone, for scheduled times
  */
 public record Page(int width, boolean colours, Instant now, ZoneId zone) {
     /** Width of output that does not go to a terminal: one row stays one line, so that it can be searched. */

@@ -5,9 +5,9 @@ import java.util.Arrays;
 import java.util.List;
 
 /**
- * Aligned columns under a heading, two spaces apart, without trailing spaces. On a page that is too narrow the columns that may become narrower are folded or cut,
- * the widest first; the others are never touched. Wide and combining characters keep the columns straight, which the table classes of
- * picocli and of ascii-table, counting characters, do not manage.
+ * Renders aligned columns two spaces apart, without trailing spaces. On narrow pages, flexible columns are wrapped or
+ * truncated, widest first. Unlike the tables of picocli and ascii-table, it aligns wide and combining characters
+ * correctly.
  */
 public final class Table {
     private static final int GAP = 2;
@@ -56,9 +56,9 @@ public final class Table {
     private int[] widths(int available) {
         int[] widths = new int[columns.size()];
         for (int i = 0; i < widths.length; i++) {
-            widths[i] = Words.width(columns.get(i).heading());
+            widths[i] = TextWidth.width(columns.get(i).heading());
             for (List<Cell> row : rows) {
-                widths[i] = Math.max(widths[i], Words.width(row.get(i).text()));
+                widths[i] = Math.max(widths[i], TextWidth.width(row.get(i).text()));
             }
         }
         int excess = Arrays.stream(widths).sum() + GAP * (widths.length - 1) - available;
@@ -90,7 +90,7 @@ public final class Table {
         for (int i = 0; i < widths.length; i++) {
             String value = row.get(i).text();
             List<String> parts =
-                    columns.get(i).cut() ? List.of(Words.clip(value, widths[i])) : Words.wrap(value, widths[i]);
+                    columns.get(i).cut() ? List.of(TextWidth.clip(value, widths[i])) : TextWidth.wrap(value, widths[i]);
             folded.add(parts);
             height = Math.max(height, parts.size());
         }
@@ -101,7 +101,7 @@ public final class Table {
             for (int i = 0; i < widths.length; i++) {
                 String text = part < folded.get(i).size() ? folded.get(i).get(part) : "";
                 if (!text.isEmpty()) {
-                    int width = Words.width(text);
+                    int width = TextWidth.width(text);
                     int from = columns.get(i).right() ? start + widths[i] - width : start;
                     line.append(" ".repeat(from - written))
                             .append(page.paint(row.get(i).tone(), text));

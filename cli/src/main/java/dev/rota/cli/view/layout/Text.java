@@ -43,8 +43,8 @@ public final class Text {
 
     /** Adds {@code label   value} in a tone; a dash for an empty value. */
     public Text field(String label, String value, Tone tone) {
-        String start = "  " + page.paint(Tone.FAINT, Words.pad(label, LABEL_WIDTH)) + " ";
-        for (String part : folded(LABEL_WIDTH + 3, Words.orDash(value))) {
+        String start = "  " + page.paint(Tone.FAINT, TextWidth.pad(label, LABEL_WIDTH)) + " ";
+        for (String part : folded(LABEL_WIDTH + 3, TextWidth.orDash(value))) {
             lines.add(start + page.paint(tone, part));
             start = " ".repeat(LABEL_WIDTH + 3);
         }
@@ -76,9 +76,9 @@ public final class Text {
     }
 
     private List<String> folded(int columns, String text) {
-        String clean = Words.printable(text);
+        String clean = TextWidth.printable(text);
         return page.width() == Page.UNLIMITED
                 ? List.of(clean.stripTrailing())
-                : Words.wrap(clean, page.width() - columns);
+                : TextWidth.wrap(clean, page.width() - columns);
     }
 }

@@ -1,6 +1,6 @@
 package dev.rota.cli.view.layout;
 
-/** What a piece of text means; the colour follows from it. */
+/** The semantic style of a text, which determines its colour. */
 public enum Tone {
     PLAIN(""),
     STRONG("1"),

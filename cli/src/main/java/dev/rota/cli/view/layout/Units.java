@@ -3,7 +3,7 @@ package dev.rota.cli.view.layout;
 import java.time.Duration;
 import java.util.Locale;
 
-/** Durations and sizes as people read them, the same in every locale. */
+/** Formats durations and sizes independently of the locale. */
 public final class Units {
     private static final String[] BINARY = {"B", "KiB", "MiB", "GiB", "TiB", "PiB", "EiB"};
 

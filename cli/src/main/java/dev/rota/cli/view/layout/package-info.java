@@ -1,4 +1,4 @@
-/** The means of the views: tables, wrapped lines, colours, times and sizes as people read them. */
+/** Terminal layout: tables, wrapping, colours and units. */
 @NullMarked
 package dev.rota.cli.view.layout;
 

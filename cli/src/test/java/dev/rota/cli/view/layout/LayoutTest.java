@@ -16,27 +16,27 @@ class LayoutTest {
     @ParameterizedTest
     @CsvSource({"abc, 3", "Zürich, 6", "Zu\u0308rich, 6", "東京, 4", "한국, 4", "😀, 2", "'', 0"})
     void widthIsCountedInColumnsOfATerminal(String text, int width) {
-        assertThat(Words.width(text)).isEqualTo(width);
+        assertThat(TextWidth.width(text)).isEqualTo(width);
     }
 
     @Test
     void controlCharactersAreShownInsteadOfObeyed() {
-        assertThat(Words.printable("a\u001b[2Jb\tc\u009bd\u0000")).isEqualTo("a\\x1b[2Jb c\\x9bd\\x00");
+        assertThat(TextWidth.printable("a\u001b[2Jb\tc\u009bd\u0000")).isEqualTo("a\\x1b[2Jb c\\x9bd\\x00");
     }
 
     @ParameterizedTest
     @CsvSource({"abcdef, 6, abcdef", "abcdefg, 6, abcde…", "東京都, 5, 東京…", "東京都, 4, 東…"})
     void clippedTextFits(String text, int width, String expected) {
-        assertThat(Words.clip(text, width)).isEqualTo(expected);
-        assertThat(Words.width(Words.clip(text, width))).isLessThanOrEqualTo(width);
+        assertThat(TextWidth.clip(text, width)).isEqualTo(expected);
+        assertThat(TextWidth.width(TextWidth.clip(text, width))).isLessThanOrEqualTo(width);
     }
 
     @Test
     void linesBreakAtSpacesAndInsideWordsOnlyWhereTheyMust() {
-        assertThat(Words.wrap("one two three", 7)).containsExactly("one two", "three");
-        assertThat(Words.wrap("unbreakable", 4)).containsExactly("unbr", "eaka", "ble");
-        assertThat(Words.wrap("", 4)).containsExactly("");
-        assertThat(Words.wrap("a\n\nb", 4)).containsExactly("a", "", "b");
+        assertThat(TextWidth.wrap("one two three", 7)).containsExactly("one two", "three");
+        assertThat(TextWidth.wrap("unbreakable", 4)).containsExactly("unbr", "eaka", "ble");
+        assertThat(TextWidth.wrap("", 4)).containsExactly("");
+        assertThat(TextWidth.wrap("a\n\nb", 4)).containsExactly("a", "", "b");
     }
 
     @ParameterizedTest

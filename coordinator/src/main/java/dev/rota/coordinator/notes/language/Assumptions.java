@@ -8,7 +8,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 
-/** What is known about a cluster, such as {@code storage=sql}: decides whether conditions hold. */
+/** Known facts about a cluster, such as {@code storage=sql}, used to evaluate conditions in notes. */
 public record Assumptions(Map<String, String> values) {
     private static final Set<String> YES = Set.of("yes", "true", "on", "enabled", "1");
     private static final Set<String> NO = Set.of("no", "false", "off", "disabled", "0");

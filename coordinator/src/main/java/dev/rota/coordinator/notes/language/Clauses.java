@@ -1,10 +1,11 @@
 package dev.rota.coordinator.notes.language;
 
+import dev.rota.coordinator.notes.phrase.Token;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 
-/** The parts of a sentence that are conditions, by their first word: if, unless, when, in case, for ... only. */
+/** Finds conditional clauses by their opening words: if, unless, when, in case, for ... only. */
 final class Clauses {
     private static final Set<String> OPENERS =
             Set.of("if", "unless", "when", "whenever", "provided", "providing", "assuming", "until", "whether");

@@ -3,7 +3,7 @@ package dev.rota.coordinator.notes.language;
 import java.util.List;
 
 /**
- * What a statement depends on, such as {@code if you use SQL storage}.
+ * A condition on a statement, such as {@code if you use SQL storage}.
  *
  * @param text as written
  * @param words its words in lower case

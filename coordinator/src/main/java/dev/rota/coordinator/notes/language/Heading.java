@@ -1,17 +1,19 @@
 package dev.rota.coordinator.notes.language;
 
+import dev.rota.coordinator.notes.phrase.Token;
+import dev.rota.coordinator.notes.phrase.Tokenizer;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
 /**
- * A heading that says which releases the text under it is about.
+ * The releases named by a section heading.
  *
  * @param from the releases it starts from, when it names them
  * @param to the release it leads to
  */
-public record Heading(Optional<VersionRange> from, VersionRange to) {
+public record Heading(Optional<ReleaseRange> from, ReleaseRange to) {
     private static final Set<String> WORDS = Set.of(
             "upgrade",
             "upgrading",
@@ -60,8 +62,8 @@ public record Heading(Optional<VersionRange> from, VersionRange to) {
 
     /** Reads a heading or the label of a table row; nothing when it names no release. */
     public static Optional<Heading> of(String heading) {
-        List<Token> tokens = Words.of(heading);
-        List<VersionRange> ranges = new ArrayList<>();
+        List<Token> tokens = Tokenizer.of(heading);
+        List<ReleaseRange> ranges = new ArrayList<>();
         List<Integer> places = new ArrayList<>();
         for (int i = 0; i < Math.min(tokens.size(), 24); i++) {
             String word = tokens.get(i).word();
@@ -69,7 +71,7 @@ public record Heading(Optional<VersionRange> from, VersionRange to) {
             if (other && ranges.isEmpty()) {
                 return Optional.empty();
             }
-            Optional<VersionRange> range = version(word, i, tokens);
+            Optional<ReleaseRange> range = version(word, i, tokens);
             if (range.isPresent()) {
                 ranges.add(range.get());
                 places.add(i);
@@ -81,22 +83,22 @@ public record Heading(Optional<VersionRange> from, VersionRange to) {
     }
 
     /** A number without a dot is a release only after "from" or "to", with at most one word between. */
-    private static Optional<VersionRange> version(String word, int at, List<Token> tokens) {
+    private static Optional<ReleaseRange> version(String word, int at, List<Token> tokens) {
         boolean v = word.length() > 1 && word.charAt(0) == 'v' && Character.isDigit(word.charAt(1));
         boolean dotted = Character.isDigit(word.charAt(0)) && word.indexOf('.') > 0;
         boolean number = word.length() <= 3 && word.chars().allMatch(Character::isDigit);
         boolean led =
                 number && tokens.subList(Math.max(0, at - 2), at).stream().anyMatch(t -> t.is("from") || t.is("to"));
-        return v || dotted || led ? VersionRange.of(word) : Optional.empty();
+        return v || dotted || led ? ReleaseRange.of(word) : Optional.empty();
     }
 
     /** "2025-08-15" and what follows a pair is no release; of several before "to", the first and last are a range. */
-    private static Heading of(List<Token> tokens, List<VersionRange> ranges, List<Integer> places) {
+    private static Heading of(List<Token> tokens, List<ReleaseRange> ranges, List<Integer> places) {
         for (int i = 1; i < ranges.size(); i++) {
             int place = places.get(i);
             boolean to = within(tokens, places.get(i - 1) + 1, place, "to") || place == places.get(i - 1) + 1;
             if (to && !ranges.get(i).equals(ranges.get(0))) {
-                VersionRange from = i == 1 ? ranges.get(0) : ranges.get(0).to(ranges.get(i - 1));
+                ReleaseRange from = i == 1 ? ranges.get(0) : ranges.get(0).to(ranges.get(i - 1));
                 return new Heading(Optional.of(from), ranges.get(i));
             }
         }
@@ -120,7 +122,7 @@ public record Heading(Optional<VersionRange> from, VersionRange to) {
     }
 
     /** Whether the text under it is read for a hop. */
-    public boolean isFor(Hop hop) {
+    public boolean isFor(VersionHop hop) {
         if (open()) {
             return from.filter(hop::leaves).isPresent();
         }
@@ -132,7 +134,7 @@ public record Heading(Optional<VersionRange> from, VersionRange to) {
     }
 
     /** Whether some of it may be: the hop stays inside the release it is about. */
-    public boolean isPartlyFor(Hop hop) {
+    public boolean isPartlyFor(VersionHop hop) {
         return !open() && to.contains(hop.from()) && to.contains(hop.to());
     }
 }

@@ -1,7 +1,12 @@
 package dev.rota.coordinator.notes.language;
 
 import dev.rota.coordinator.notes.language.Clauses.Clause;
-import dev.rota.coordinator.notes.language.PhraseBook.Hit;
+import dev.rota.coordinator.notes.phrase.GeneralPhrases;
+import dev.rota.coordinator.notes.phrase.PhraseBook;
+import dev.rota.coordinator.notes.phrase.PhraseBook.Hit;
+import dev.rota.coordinator.notes.phrase.StatementKind;
+import dev.rota.coordinator.notes.phrase.Token;
+import dev.rota.coordinator.notes.phrase.Tokenizer;
 import dev.rota.coordinator.notes.text.Sentence;
 import java.util.ArrayList;
 import java.util.EnumSet;
@@ -9,7 +14,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
-/** Reads sentences: finds the phrases of a book in them and what negation, conditions and modal words make of them. */
+/** Extracts statements from sentences by matching phrases and applying negation, conditions and modal words. */
 public final class SentenceReader {
     private static final Set<String> NEGATIONS = Set.of(
             "not", "no", "never", "without", "non", "nor", "neither", "nothing", "zero", "avoid", "avoids", "avoiding");
@@ -27,20 +32,22 @@ public final class SentenceReader {
     private static final Set<String> OFFERING =
             Set.of("can", "may", "could", "alternatively", "optionally", "want", "wish", "prefer");
     private static final Set<String> EXCEPTIONS = Set.of("except", "but", "apart", "other", "excluding");
-    private static final Set<Says> FLIPPED = EnumSet.of(Says.DEMANDS_STOP);
-    private static final Set<Says> POSITIVE = EnumSet.of(
-            Says.ALLOWS,
-            Says.COMPATIBLE,
-            Says.ALLOWS_STEP,
-            Says.CHANGES_SCHEMA,
-            Says.LOCKS,
-            Says.TAKES_LONG,
-            Says.STOPS,
-            Says.CONFIGURATION,
-            Says.PROXY,
-            Says.DNS);
-    private static final Set<Says> SCHEMA = EnumSet.of(Says.CHANGES_SCHEMA, Says.LOCKS, Says.TAKES_LONG);
-    private static final Set<Says> WEIGHTY = EnumSet.of(Says.FORBIDS, Says.DEMANDS_STOP, Says.ALLOWS, Says.COMPATIBLE);
+    private static final Set<StatementKind> FLIPPED = EnumSet.of(StatementKind.DEMANDS_STOP);
+    private static final Set<StatementKind> POSITIVE = EnumSet.of(
+            StatementKind.ALLOWS,
+            StatementKind.COMPATIBLE,
+            StatementKind.ALLOWS_STEP,
+            StatementKind.CHANGES_SCHEMA,
+            StatementKind.LOCKS,
+            StatementKind.TAKES_LONG,
+            StatementKind.STOPS,
+            StatementKind.CONFIGURATION,
+            StatementKind.PROXY,
+            StatementKind.DNS);
+    private static final Set<StatementKind> SCHEMA =
+            EnumSet.of(StatementKind.CHANGES_SCHEMA, StatementKind.LOCKS, StatementKind.TAKES_LONG);
+    private static final Set<StatementKind> WEIGHTY = EnumSet.of(
+            StatementKind.FORBIDS, StatementKind.DEMANDS_STOP, StatementKind.ALLOWS, StatementKind.COMPATIBLE);
     private static final Set<String> CLIENTS = Set.of(
             "app",
             "apps",
@@ -67,7 +74,7 @@ public final class SentenceReader {
 
     private final PhraseBook book;
     private final Set<String> names;
-    private final Conditions conditions;
+    private final ConditionParser conditions;
 
     /**
      * A reader.
@@ -77,7 +84,7 @@ public final class SentenceReader {
     public SentenceReader(PhraseBook book, Set<String> names) {
         this.book = book;
         this.names = Set.copyOf(names);
-        this.conditions = new Conditions(this.names);
+        this.conditions = new ConditionParser(this.names);
     }
 
     /** A reader of the general rules. */
@@ -92,11 +99,11 @@ public final class SentenceReader {
 
     /** What a sentence says after another one, which it may refer to. */
     public List<Statement> read(Sentence sentence, Optional<Sentence> before) {
-        List<Token> tokens = Words.of(sentence);
+        List<Token> tokens = Tokenizer.of(sentence);
         if (tokens.isEmpty()) {
             return List.of();
         }
-        Optional<Says> answer = Answers.in(tokens, sentence.text().indexOf('?') >= 0);
+        Optional<StatementKind> answer = FormEntries.in(tokens, sentence.text().indexOf('?') >= 0);
         if (answer.isPresent()) {
             return List.of(whole(answer.get(), "yes-or-no", sentence, tokens, List.of(), List.of()));
         }
@@ -104,18 +111,18 @@ public final class SentenceReader {
             return question(sentence, tokens);
         }
         List<Hit> hits = book.in(tokens);
-        boolean denial = before.isPresent() && Reference.denies(tokens, Words.of(before.get()));
-        if (hits.isEmpty() && !denial && !Suspicion.in(tokens, List.of(), names)) {
+        boolean denial = before.isPresent() && BackReference.denies(tokens, Tokenizer.of(before.get()));
+        if (hits.isEmpty() && !denial && !PossibleBanDetector.in(tokens, List.of(), names)) {
             return List.of();
         }
         List<Clause> clauses = Clauses.of(tokens);
-        List<Statement.NamedRelease> releases = Mentions.in(tokens, names).stream()
+        List<Statement.NamedRelease> releases = VersionMentions.in(tokens, names).stream()
                 .map(m -> new Statement.NamedRelease(m.range(), m.from(), m.to(), m.topic()))
                 .toList();
         List<Statement> found = new ArrayList<>();
-        Set<Says> said = EnumSet.noneOf(Says.class);
+        Set<StatementKind> said = EnumSet.noneOf(StatementKind.class);
         boolean awaited = false;
-        boolean path = hits.stream().anyMatch(h -> h.entry().says() == Says.FORBIDS_PATH);
+        boolean path = hits.stream().anyMatch(h -> h.entry().says() == StatementKind.FORBIDS_PATH);
         for (Hit hit : hits) {
             if (path && SCHEMA.contains(hit.entry().says())) {
                 continue;
@@ -133,7 +140,7 @@ public final class SentenceReader {
                             tentative(tokens, hit),
                             releases)));
         }
-        boolean suspicious = denial || Suspicion.in(tokens, clauses, names);
+        boolean suspicious = denial || PossibleBanDetector.in(tokens, clauses, names);
         if (said.stream().noneMatch(WEIGHTY::contains) && suspicious && !repair(tokens)) {
             found.add(suspicion(sentence, tokens, clauses, releases));
         } else if (said.stream().noneMatch(WEIGHTY::contains) && awaited) {
@@ -144,7 +151,7 @@ public final class SentenceReader {
 
     /** A question says nothing; its answer may stand anywhere. */
     private List<Statement> question(Sentence sentence, List<Token> tokens) {
-        return ASKING.contains(tokens.get(0).word()) && Gradual.isNamed(tokens)
+        return ASKING.contains(tokens.get(0).word()) && RollingUpgradeWording.isNamed(tokens)
                 ? List.of(suspicion(sentence, tokens, List.of(), List.of()))
                 : List.of();
     }
@@ -154,15 +161,15 @@ public final class SentenceReader {
             Sentence sentence, List<Token> tokens, List<Clause> clauses, List<Statement.NamedRelease> releases) {
         List<Condition> conditions = new ArrayList<>();
         for (Clause clause : clauses) {
-            if (!Suspicion.supposed(tokens, clause)) {
+            if (!PossibleBanDetector.supposed(tokens, clause)) {
                 this.conditions.of(sentence, tokens, clause).ifPresent(conditions::add);
             }
         }
-        return whole(Says.FORBIDS, "suspect", sentence, tokens, conditions, releases);
+        return whole(StatementKind.FORBIDS, "suspect", sentence, tokens, conditions, releases);
     }
 
     private static Statement whole(
-            Says says,
+            StatementKind says,
             String rule,
             Sentence sentence,
             List<Token> tokens,
@@ -181,7 +188,7 @@ public final class SentenceReader {
 
     /** The conditions a sentence puts on what follows it. */
     public List<Condition> conditions(Sentence sentence) {
-        List<Token> tokens = Words.of(sentence);
+        List<Token> tokens = Tokenizer.of(sentence);
         List<Condition> found = new ArrayList<>();
         for (Clause clause : Clauses.of(tokens)) {
             this.conditions.of(sentence, tokens, clause).ifPresent(found::add);
@@ -189,21 +196,21 @@ public final class SentenceReader {
         return found;
     }
 
-    private Optional<Says> says(Hit hit, List<Token> tokens, List<Clause> clauses) {
-        Says says = hit.entry().says();
+    private Optional<StatementKind> says(Hit hit, List<Token> tokens, List<Clause> clauses) {
+        StatementKind says = hit.entry().says();
         boolean inside = clauses.stream()
                 .anyMatch(c -> c.holds(hit.from()) && !tokens.get(c.from()).is("either"));
-        if (inside && says != Says.MINIMUM_VERSION) {
+        if (inside && says != StatementKind.MINIMUM_VERSION) {
             return Optional.empty();
         }
         if (WEIGHTY.contains(says)
                 && (repair(tokens)
                         || past(tokens, hit)
                         || ofClients(tokens, hit)
-                        || Mentions.ofOthers(tokens, hit, names))) {
+                        || VersionMentions.ofOthers(tokens, hit, names))) {
             return Optional.empty();
         }
-        if (hit.entry().rule().equals("rolling-possible") && Gradual.isTroubled(tokens)) {
+        if (hit.entry().rule().equals("rolling-possible") && RollingUpgradeWording.isTroubled(tokens)) {
             return Optional.empty();
         }
         boolean negated = negated(tokens, hit);
@@ -214,7 +221,7 @@ public final class SentenceReader {
         if (FLIPPED.contains(says)) {
             return demand(tokens, hit, negated);
         }
-        boolean takenBack = says == Says.ALLOWS
+        boolean takenBack = says == StatementKind.ALLOWS
                 && !hit.entry().phrase().negated()
                 && within(tokens, hit.to(), hit.to() + BEFORE, Set.of("not", "impossible", "unsupported"));
         boolean notInside = takenBack
@@ -224,11 +231,11 @@ public final class SentenceReader {
         if (POSITIVE.contains(says) && (notInside || (negated && !startsNegated(tokens, hit)))) {
             return Optional.empty();
         }
-        if (says == Says.CHANGES_SCHEMA
+        if (says == StatementKind.CHANGES_SCHEMA
                 && within(tokens, hit.to(), hit.to() + BEFORE, Set.of("not", "no", "optional"))) {
             return Optional.empty();
         }
-        return says == Says.FORBIDS && denied(tokens, hit) ? Optional.empty() : Optional.of(says);
+        return says == StatementKind.FORBIDS && denied(tokens, hit) ? Optional.empty() : Optional.of(says);
     }
 
     /** "Fixed a bug where ...": it is told what was wrong. */
@@ -270,17 +277,17 @@ public final class SentenceReader {
         return NEGATIONS.contains(tokens.get(hit.from()).word());
     }
 
-    private static Optional<Says> demand(List<Token> tokens, Hit hit, boolean negated) {
+    private static Optional<StatementKind> demand(List<Token> tokens, Hit hit, boolean negated) {
         if (negated && insisted(tokens, hit)) {
-            return Optional.of(Says.DEMANDS_STOP);
+            return Optional.of(StatementKind.DEMANDS_STOP);
         }
         boolean denied = within(tokens, hit.to(), hit.to() + 2, Set.of("not", "never"))
                 && within(tokens, hit.to(), hit.to() + 5, Set.of("required", "needed", "necessary", "need"));
         if (negated || denied || within(tokens, hit.from(), hit.to(), Set.of("not", "no", "never", "without"))) {
-            return Optional.of(Says.ALLOWS);
+            return Optional.of(StatementKind.ALLOWS);
         }
         if (bothWays(tokens, hit)) {
-            return Optional.of(Says.ALLOWS);
+            return Optional.of(StatementKind.ALLOWS);
         }
         boolean excepted = within(tokens, hit.to(), hit.to() + BEFORE, EXCEPTIONS)
                 || within(tokens, hit.from(), hit.to(), EXCEPTIONS);
@@ -288,7 +295,7 @@ public final class SentenceReader {
                 || OFFERING.contains(tokens.get(0).word());
         boolean feature = NEWS.contains(tokens.get(0).word()) && within(tokens, 1, 6, FEATURES);
         boolean brief = within(tokens, hit.from() - 3, hit.from(), Set.of("milliseconds", "microseconds", "second"));
-        return excepted || offered || brief || feature ? Optional.empty() : Optional.of(Says.DEMANDS_STOP);
+        return excepted || offered || brief || feature ? Optional.empty() : Optional.of(StatementKind.DEMANDS_STOP);
     }
 
     /** "Not before all nodes are stopped", "do not forget to stop them": what is denied is to do without. */

@@ -1,10 +1,11 @@
 package dev.rota.coordinator.notes.language;
 
+import dev.rota.coordinator.notes.phrase.StatementKind;
 import dev.rota.coordinator.notes.text.Sentence;
 import java.util.List;
 
 /**
- * What one sentence says.
+ * A classified statement in a sentence, with its conditions and versions.
  *
  * @param rule the name of the rule that found it
  * @param start where the words that say it start in the text of the block
@@ -14,7 +15,7 @@ import java.util.List;
  * @param releases the releases of the product the sentence names
  */
 public record Statement(
-        Says says,
+        StatementKind says,
         String rule,
         Sentence sentence,
         int start,
@@ -35,10 +36,10 @@ public record Statement(
      * @param to after the word "to"
      * @param topic the sentence starts with it, as in "In 5.17, ..."
      */
-    public record NamedRelease(VersionRange range, boolean from, boolean to, boolean topic) {}
+    public record NamedRelease(ReleaseRange range, boolean from, boolean to, boolean topic) {}
 
     /** Whether the sentence is about a hop, by the releases it names; one that names none is. */
-    public boolean isAbout(Hop hop) {
+    public boolean isAbout(VersionHop hop) {
         if (releases.isEmpty()) {
             return true;
         }
@@ -56,7 +57,7 @@ public record Statement(
     }
 
     /** Whether all releases it names are single ones behind the hop, and only by the way: it neither starts with one nor leads from one. */
-    public boolean looksBack(Hop hop) {
+    public boolean looksBack(VersionHop hop) {
         return releases.stream()
                 .noneMatch(r -> r.topic()
                         || r.from()
@@ -69,12 +70,12 @@ public record Statement(
         return new Statement(says, rule, sentence, start, end, conditions, true, releases);
     }
 
-    private static boolean names(Hop hop, NamedRelease release) {
-        VersionRange range = release.range();
+    private static boolean names(VersionHop hop, NamedRelease release) {
+        ReleaseRange range = release.range();
         return hop.reaches(range) || hop.leaves(range) || range.contains(hop.to());
     }
 
-    private static boolean between(Hop hop, VersionRange from, VersionRange to) {
+    private static boolean between(VersionHop hop, ReleaseRange from, ReleaseRange to) {
         boolean open = from.contains(hop.from()) && (to.contains(hop.to()) || to.contains(hop.end()));
         boolean crosses = hop.from().compareTo(from.high()) <= 0
                 && hop.from().compareTo(to.low()) < 0

@@ -1,4 +1,4 @@
-/** What sentences of a note say: statements, conditions, versions, timing. */
+/** Extracts statements, conditions and versions from sentences. */
 @NullMarked
 package dev.rota.coordinator.notes.language;
 

@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Set;
 
-/** The databases notes speak of. */
+/** The database systems recognized in notes. */
 public enum Database {
     MYSQL("mysql", "mysql", "mariadb"),
     POSTGRESQL("postgresql", "postgresql", "postgres", "pgsql", "psql", "pg", "postgre"),

@@ -3,7 +3,7 @@ package dev.rota.coordinator.notes.sql;
 import java.util.Locale;
 import java.util.Optional;
 
-/** Which of a product's two table layouts statements are for. */
+/** The product table layout that SQL statements apply to. */
 public enum Schema {
     OLD("old"),
     NEW("new"),

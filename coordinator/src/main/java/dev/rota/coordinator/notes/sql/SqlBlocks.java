@@ -1,8 +1,8 @@
 package dev.rota.coordinator.notes.sql;
 
 import dev.rota.coordinator.notes.text.Block;
+import dev.rota.coordinator.notes.text.BlockKind;
 import dev.rota.coordinator.notes.text.Document;
-import dev.rota.coordinator.notes.text.Kind;
 import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
@@ -10,7 +10,7 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
 
-/** Finds the code blocks of a note that hold SQL, whatever language they claim to be in, and what they are for. */
+/** Finds SQL code blocks regardless of their declared language, and determines their database and schema. */
 public final class SqlBlocks {
     private static final int LOOK_BACK = 12;
     private static final int MAX_LABEL = 90;
@@ -44,7 +44,7 @@ public final class SqlBlocks {
         List<SqlBlock> found = new ArrayList<>();
         List<Block> blocks = document.blocks();
         for (int i = 0; i < blocks.size(); i++) {
-            if (blocks.get(i).kind() == Kind.CODE) {
+            if (blocks.get(i).kind() == BlockKind.CODE) {
                 found.addAll(of(blocks, i));
             }
         }
@@ -58,7 +58,7 @@ public final class SqlBlocks {
         if (OTHER_LANGUAGES.contains(language)) {
             return List.of();
         }
-        Shell shell = Shell.of(code.text());
+        ShellWrapper shell = ShellWrapper.of(code.text());
         boolean declared = language.contains("sql");
         if (!declared && !shell.client() && !SqlChecks.isSurelySql(firstStatement(shell.sql()))) {
             return List.of();
@@ -98,11 +98,11 @@ public final class SqlBlocks {
         return statements;
     }
 
-    private static Set<Database> databases(List<Block> blocks, int at, Shell shell) {
+    private static Set<Database> databases(List<Block> blocks, int at, ShellWrapper shell) {
         Block code = blocks.get(at);
         for (int i = at - 1; i >= Math.max(0, at - LOOK_BACK) && blocks.get(i).unit() == code.unit(); i--) {
             Block before = blocks.get(i);
-            if (before.kind() == Kind.CODE || before.kind() == Kind.HEADING) {
+            if (before.kind() == BlockKind.CODE || before.kind() == BlockKind.HEADING) {
                 continue;
             }
             Set<Database> named = Database.named(before.text());
@@ -146,7 +146,7 @@ public final class SqlBlocks {
         Block code = blocks.get(at);
         for (int i = at - 1; i >= Math.max(0, at - LOOK_BACK) && blocks.get(i).unit() == code.unit(); i--) {
             Block before = blocks.get(i);
-            if (before.kind() == Kind.CODE || before.kind() == Kind.HEADING) {
+            if (before.kind() == BlockKind.CODE || before.kind() == BlockKind.HEADING) {
                 break;
             }
             Optional<Schema> named = Schema.named(before.text());

@@ -7,7 +7,7 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
 
-/** What a statement does, and why it cannot run as it is written. Looks at words, not at a grammar. */
+/** Classifies a statement's effect and detects why it cannot run as written. Uses keywords rather than a grammar. */
 final class SqlChecks {
     private static final Set<String> VERBS = Set.of(
             "alter",

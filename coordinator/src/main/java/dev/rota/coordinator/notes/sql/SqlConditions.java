@@ -1,8 +1,8 @@
 package dev.rota.coordinator.notes.sql;
 
 import dev.rota.coordinator.notes.text.Block;
+import dev.rota.coordinator.notes.text.BlockKind;
 import dev.rota.coordinator.notes.text.Document;
-import dev.rota.coordinator.notes.text.Kind;
 import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
@@ -52,7 +52,7 @@ public final class SqlConditions {
                 .toList();
         int section = above.get(above.size() - 1).unit();
         Stream<String> prose = above.stream()
-                .filter(b -> b.unit() == section && b.kind() != Kind.CODE)
+                .filter(b -> b.unit() == section && b.kind() != BlockKind.CODE)
                 .map(Block::text);
         return Stream.concat(sql.headings().stream(), prose)
                 .flatMap(text -> split(text.toLowerCase(Locale.ROOT), ",:;"))

@@ -5,8 +5,8 @@ import java.util.List;
 import java.util.Locale;
 
 /**
- * Cuts SQL into statements in one pass: quotes, comments, dollar quotes, {@code DELIMITER} and {@code GO} are known. What is cut
- * is what is written; nothing is changed.
+ * Splits SQL into verbatim statements in one pass. Handles quotes, comments, dollar quoting, {@code DELIMITER} and
+ * {@code GO}.
  */
 final class SqlSplitter {
     private static final List<String> STARTS = List.of(

@@ -1,4 +1,4 @@
-/** SQL in notes: blocks, statements, and whether they could run. */
+/** Finds SQL in release notes and checks whether it can run. */
 @NullMarked
 package dev.rota.coordinator.notes.sql;
 

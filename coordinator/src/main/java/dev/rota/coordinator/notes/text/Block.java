@@ -6,15 +6,15 @@ import java.util.List;
 
 /** A paragraph, list item, table cell, code block or heading of a note. Its text is its pieces, joined by one character. */
 public final class Block {
-    private final Kind kind;
+    private final BlockKind kind;
     private final List<String> headings;
     private final String info;
     private final int unit;
-    private final List<Piece> pieces;
+    private final List<LineSpan> pieces;
     private final int[] offsets;
     private final String text;
 
-    private Block(Kind kind, List<String> headings, String info, int unit, List<Piece> pieces, String source) {
+    private Block(BlockKind kind, List<String> headings, String info, int unit, List<LineSpan> pieces, String source) {
         this.kind = kind;
         this.headings = List.copyOf(headings);
         this.info = info;
@@ -24,7 +24,7 @@ public final class Block {
         StringBuilder joined = new StringBuilder();
         for (int i = 0; i < pieces.size(); i++) {
             if (i > 0) {
-                joined.append(kind == Kind.CODE ? '\n' : ' ');
+                joined.append(kind == BlockKind.CODE ? '\n' : ' ');
             }
             offsets[i] = joined.length();
             joined.append(source, pieces.get(i).start(), pieces.get(i).end());
@@ -40,11 +40,12 @@ public final class Block {
      * @param unit blocks with the same number belong together: a section, or one cell of a table
      * @param pieces in the order of the text, at least one; prose is stripped of white space at both ends of each piece
      */
-    public static Block of(Kind kind, List<String> headings, String info, int unit, List<Piece> pieces, String source) {
-        List<Piece> kept = new ArrayList<>();
-        for (Piece piece : pieces) {
-            Piece stripped = kind == Kind.CODE ? piece.stripEnd(source) : piece.strip(source);
-            if (kind == Kind.CODE || stripped.length() > 0) {
+    public static Block of(
+            BlockKind kind, List<String> headings, String info, int unit, List<LineSpan> pieces, String source) {
+        List<LineSpan> kept = new ArrayList<>();
+        for (LineSpan piece : pieces) {
+            LineSpan stripped = kind == BlockKind.CODE ? piece.stripEnd(source) : piece.strip(source);
+            if (kind == BlockKind.CODE || stripped.length() > 0) {
                 kept.add(stripped);
             }
         }
@@ -52,7 +53,7 @@ public final class Block {
     }
 
     /** What it is. */
-    public Kind kind() {
+    public BlockKind kind() {
         return kind;
     }
 
@@ -72,7 +73,7 @@ public final class Block {
     }
 
     /** Its parts, line by line. */
-    public List<Piece> pieces() {
+    public List<LineSpan> pieces() {
         return pieces;
     }
 
@@ -105,7 +106,7 @@ public final class Block {
     /** Where a position of its text is in the source; a position between two pieces is the end of the first. */
     public int sourceOffset(int index) {
         int piece = pieceAt(index);
-        Piece at = pieces.get(piece);
+        LineSpan at = pieces.get(piece);
         return Math.min(at.end(), at.start() + index - offsets[piece]);
     }
 

@@ -4,12 +4,12 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * A note taken apart.
+ * A note parsed into blocks.
  *
  * @param blocks in the order of the text
  * @param damage why parts of the note may be missing, such as a code block that never ends
  */
-public record Document(Source source, Format format, List<Block> blocks, Optional<String> damage) {
+public record Document(SourceText source, Format format, List<Block> blocks, Optional<String> damage) {
     /** Copies the blocks. */
     public Document {
         blocks = List.copyOf(blocks);

@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 
-/** Takes a note apart, in time proportional to its length. */
+/** Parses a note in linear time. */
 public final class DocumentReader {
     private static final int SNIFFED_LINES = 400;
     private static final int MAX_FRONT_MATTER = 200;
@@ -14,19 +14,19 @@ public final class DocumentReader {
     private DocumentReader() {}
 
     /** Reads a note in the format its name says, or that its first lines look like. */
-    public static Document read(Source source) {
+    public static Document read(SourceText source) {
         Format format = format(source);
         Outline out = new Outline(source.text());
         int first = frontMatter(source) + 1;
         Optional<String> damage = Optional.empty();
-        if (format == Format.MARKDOWN && !Monolith.in(source, first)) {
+        if (format == Format.MARKDOWN && !OversizedParagraphs.in(source, first)) {
             if (first <= source.lines()) {
                 damage = MarkdownReader.read(out, source, first);
             }
         } else {
-            List<Piece> lines = new ArrayList<>(source.lines());
+            List<LineSpan> lines = new ArrayList<>(source.lines());
             for (int line = first; line <= source.lines(); line++) {
-                lines.add(new Piece(line, source.start(line), source.end(line)));
+                lines.add(new LineSpan(line, source.start(line), source.end(line)));
             }
             LineReader.read(out, lines);
         }
@@ -34,7 +34,7 @@ public final class DocumentReader {
     }
 
     /** How many lines at the start are metadata between lines of three dashes. */
-    private static int frontMatter(Source source) {
+    private static int frontMatter(SourceText source) {
         if (!source.line(1).stripTrailing().equals("---")) {
             return 0;
         }
@@ -46,7 +46,7 @@ public final class DocumentReader {
         return 0;
     }
 
-    private static Format format(Source source) {
+    private static Format format(SourceText source) {
         String name = source.path().toLowerCase(Locale.ROOT);
         if (name.endsWith(".md") || name.endsWith(".mdx") || name.endsWith(".markdown")) {
             return Format.MARKDOWN;
@@ -57,7 +57,7 @@ public final class DocumentReader {
         return sniff(source);
     }
 
-    private static Format sniff(Source source) {
+    private static Format sniff(SourceText source) {
         for (int line = 1; line <= Math.min(source.lines(), SNIFFED_LINES); line++) {
             String text = source.line(line);
             if (text.startsWith("```") || text.startsWith("## ") || text.startsWith("# ")) {

@@ -14,7 +14,7 @@ final class GridTable {
     private final Outline out;
     private final String source;
     private final int depth;
-    private final List<List<Piece>> cells = new ArrayList<>();
+    private final List<List<LineSpan>> cells = new ArrayList<>();
     private List<Integer> bars = List.of();
     private boolean opened;
 
@@ -24,9 +24,9 @@ final class GridTable {
         this.depth = depth;
     }
 
-    void read(List<Piece> lines) {
-        for (Piece raw : lines) {
-            Piece line = raw.strip(source);
+    void read(List<LineSpan> lines) {
+        for (LineSpan raw : lines) {
+            LineSpan line = raw.strip(source);
             if (source.charAt(line.start()) == '+') {
                 endRow();
                 bars = bars(line);
@@ -37,7 +37,7 @@ final class GridTable {
         endRow();
     }
 
-    private List<Integer> bars(Piece separator) {
+    private List<Integer> bars(LineSpan separator) {
         List<Integer> found = new ArrayList<>();
         for (int i = separator.start() + 1; i < separator.end() - 1; i++) {
             if (source.charAt(i) == '+') {
@@ -47,7 +47,7 @@ final class GridTable {
         return found;
     }
 
-    private void content(Piece line) {
+    private void content(LineSpan line) {
         int from = line.start() + 1;
         int column = 0;
         for (int bar : bars) {
@@ -56,7 +56,7 @@ final class GridTable {
                 continue;
             }
             boolean separates = source.charAt(cut) == '+';
-            cell(column++).add(new Piece(line.line(), Math.min(from, cut), cut));
+            cell(column++).add(new LineSpan(line.line(), Math.min(from, cut), cut));
             from = cut + 1;
             if (separates) {
                 endCells();
@@ -67,11 +67,11 @@ final class GridTable {
         if (end > from && source.charAt(end - 1) == '|') {
             end--;
         }
-        cell(column).add(new Piece(line.line(), Math.min(from, end), end));
+        cell(column).add(new LineSpan(line.line(), Math.min(from, end), end));
     }
 
     /** The bar at a column, or the nearest one to it that is a bar or the start of an inner separator. */
-    private int bar(Piece line, int expected) {
+    private int bar(LineSpan line, int expected) {
         for (int slip = 0; slip <= SLIP; slip++) {
             for (int at : new int[] {expected + slip, expected - slip}) {
                 if (at > line.start() && at < line.end() - 1 && isBar(at, slip == 0)) {
@@ -87,10 +87,10 @@ final class GridTable {
         if (c == '+') {
             return source.startsWith("+--", at);
         }
-        return c == '|' && (exact || Folding.isSpace(source.charAt(at + 1)));
+        return c == '|' && (exact || Whitespace.isSpace(source.charAt(at + 1)));
     }
 
-    private List<Piece> cell(int column) {
+    private List<LineSpan> cell(int column) {
         while (cells.size() <= column) {
             cells.add(new ArrayList<>());
         }
@@ -102,7 +102,7 @@ final class GridTable {
         open();
         for (int i = 1; i < cells.size(); i++) {
             if (!cells.get(i).isEmpty()) {
-                LineReader.readInside(out, List.copyOf(cells.get(i)), Kind.TABLE_ROW, depth);
+                LineReader.readInside(out, List.copyOf(cells.get(i)), BlockKind.TABLE_ROW, depth);
                 cells.get(i).clear();
                 out.nextUnit();
             }
@@ -118,13 +118,13 @@ final class GridTable {
 
     private String label() {
         StringBuilder label = new StringBuilder();
-        for (Piece piece : cells.get(0)) {
+        for (LineSpan piece : cells.get(0)) {
             label.append(piece.in(source)).append(' ');
             if (label.length() > MAX_LABEL * 4) {
                 break;
             }
         }
-        String folded = Folding.fold(label);
+        String folded = Whitespace.fold(label);
         return folded.length() > MAX_LABEL ? folded.substring(0, MAX_LABEL) : folded;
     }
 
@@ -133,7 +133,7 @@ final class GridTable {
             return;
         }
         endCells();
-        LineReader.readInside(out, List.copyOf(cells.get(0)), Kind.TABLE_ROW, depth);
+        LineReader.readInside(out, List.copyOf(cells.get(0)), BlockKind.TABLE_ROW, depth);
         out.close();
         opened = false;
         cells.clear();

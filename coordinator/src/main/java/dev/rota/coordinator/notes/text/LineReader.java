@@ -6,8 +6,8 @@ import java.util.Locale;
 import java.util.Set;
 
 /**
- * Reads reStructuredText and plain text line by line. It knows headings, lists, grid tables, simple tables, directives, literal
- * blocks and fences; what it does not know is a paragraph. Every line is looked at a bounded number of times.
+ * Parses reStructuredText and plain text in linear time. Recognizes headings, lists, grid and simple tables,
+ * directives, literal blocks and fences; anything else is a paragraph.
  */
 final class LineReader {
     private static final Set<String> CODE = Set.of("code-block", "code", "sourcecode", "parsed-literal", "highlight");
@@ -29,16 +29,16 @@ final class LineReader {
 
     private final Outline out;
     private final String source;
-    private final List<Piece> lines;
-    private final Kind prose;
+    private final List<LineSpan> lines;
+    private final BlockKind prose;
     private final int depth;
     private final Levels levels;
-    private final List<Piece> paragraph = new ArrayList<>();
-    private Kind paragraphKind;
+    private final List<LineSpan> paragraph = new ArrayList<>();
+    private BlockKind paragraphKind;
     private int paragraphIndent;
     private int at;
 
-    private LineReader(Outline out, List<Piece> lines, Kind prose, int depth, Levels levels) {
+    private LineReader(Outline out, List<LineSpan> lines, BlockKind prose, int depth, Levels levels) {
         this.out = out;
         this.source = out.source();
         this.lines = lines;
@@ -49,18 +49,18 @@ final class LineReader {
     }
 
     /** Reads a whole text. */
-    static void read(Outline out, List<Piece> lines) {
-        new LineReader(out, lines, Kind.PARAGRAPH, 0, new Levels()).run();
+    static void read(Outline out, List<LineSpan> lines) {
+        new LineReader(out, lines, BlockKind.PARAGRAPH, 0, new Levels()).run();
     }
 
     /** Reads the inside of something: a table cell, an admonition. Headings in it are paragraphs. */
-    static void readInside(Outline out, List<Piece> lines, Kind prose, int depth) {
+    static void readInside(Outline out, List<LineSpan> lines, BlockKind prose, int depth) {
         new LineReader(out, lines, prose, depth + 1, new Levels()).run();
     }
 
     private void run() {
         while (at < lines.size()) {
-            Piece line = lines.get(at);
+            LineSpan line = lines.get(at);
             if (line.blank(source)) {
                 flush();
                 at++;
@@ -77,16 +77,16 @@ final class LineReader {
         paragraphKind = prose;
     }
 
-    private void prose(Piece line) {
+    private void prose(LineSpan line) {
         int indent = line.indent(source);
-        int marker = Marks.item(source, line);
+        int marker = LineMarkers.item(source, line);
         if (marker > 0) {
             flush();
-            paragraphKind = Kind.LIST_ITEM;
+            paragraphKind = BlockKind.LIST_ITEM;
             paragraphIndent = indent;
             paragraph.add(line.strip(source).from(marker));
         } else {
-            if (paragraphKind == Kind.LIST_ITEM && indent <= paragraphIndent && !paragraph.isEmpty()) {
+            if (paragraphKind == BlockKind.LIST_ITEM && indent <= paragraphIndent && !paragraph.isEmpty()) {
                 flush();
             }
             paragraph.add(line);
@@ -98,8 +98,8 @@ final class LineReader {
         }
     }
 
-    private boolean endsWith(Piece line, String end) {
-        Piece stripped = line.strip(source);
+    private boolean endsWith(LineSpan line, String end) {
+        LineSpan stripped = line.strip(source);
         return source.startsWith(end, Math.max(stripped.start(), stripped.end() - end.length()));
     }
 
@@ -108,19 +108,19 @@ final class LineReader {
         if (depth > 0 || !paragraph.isEmpty()) {
             return false;
         }
-        Piece line = lines.get(at);
-        char over = Marks.rule(source, line);
+        LineSpan line = lines.get(at);
+        char over = LineMarkers.rule(source, line);
         if (over != 0
                 && at + 2 < lines.size()
-                && Marks.rule(source, lines.get(at + 2)) == over
+                && LineMarkers.rule(source, lines.get(at + 2)) == over
                 && !lines.get(at + 1).blank(source)) {
             return heading(levels.of(over, true), at + 1, 3);
         }
-        char under = at + 1 < lines.size() ? Marks.rule(source, lines.get(at + 1)) : 0;
-        if (over == 0 && under != 0 && line.indent(source) == 0 && Marks.item(source, line) == 0) {
+        char under = at + 1 < lines.size() ? LineMarkers.rule(source, lines.get(at + 1)) : 0;
+        if (over == 0 && under != 0 && line.indent(source) == 0 && LineMarkers.item(source, line) == 0) {
             return heading(levels.of(under, false), at, 2);
         }
-        int signs = Marks.numberSigns(source, line);
+        int signs = LineMarkers.numberSigns(source, line);
         if (signs > 0) {
             out.heading(
                     signs,
@@ -133,28 +133,29 @@ final class LineReader {
     }
 
     private boolean heading(int level, int title, int taken) {
-        Piece line = lines.get(title).strip(source);
+        LineSpan line = lines.get(title).strip(source);
         out.heading(level, List.of(line), line.in(source));
         at += taken;
         return true;
     }
 
     private boolean table() {
-        Piece line = lines.get(at).strip(source);
-        boolean grid = Marks.gridSeparator(source, line);
-        if (!grid && !Marks.simpleTable(source, line)) {
+        LineSpan line = lines.get(at).strip(source);
+        boolean grid = LineMarkers.gridSeparator(source, line);
+        if (!grid && !LineMarkers.simpleTable(source, line)) {
             return false;
         }
         flush();
         int first = at;
         if (grid) {
-            while (at < lines.size() && Marks.gridLine(source, lines.get(at).strip(source))) {
+            while (at < lines.size()
+                    && LineMarkers.gridLine(source, lines.get(at).strip(source))) {
                 at++;
             }
             if (depth < MAX_DEPTH) {
                 new GridTable(out, depth).read(lines.subList(first, at));
             } else {
-                out.add(Kind.TABLE_ROW, "", lines.subList(first, at));
+                out.add(BlockKind.TABLE_ROW, "", lines.subList(first, at));
             }
         } else {
             simpleRows();
@@ -163,12 +164,12 @@ final class LineReader {
     }
 
     /** A row of a Markdown table. */
-    private boolean pipes(Piece line) {
-        Piece row = line.strip(source);
+    private boolean pipes(LineSpan line) {
+        LineSpan row = line.strip(source);
         boolean bars = row.length() > 1 && source.charAt(row.start()) == '|' && source.charAt(row.end() - 1) == '|';
         if (bars) {
             flush();
-            out.add(Kind.TABLE_ROW, "", List.of(row));
+            out.add(BlockKind.TABLE_ROW, "", List.of(row));
             at++;
         }
         return bars;
@@ -178,7 +179,7 @@ final class LineReader {
         SimpleTable rows = new SimpleTable(out, lines.get(at));
         at++;
         while (at < lines.size() && !lines.get(at).blank(source)) {
-            if (Marks.simpleTable(source, lines.get(at).strip(source))) {
+            if (LineMarkers.simpleTable(source, lines.get(at).strip(source))) {
                 rows.end();
             } else {
                 rows.line(lines.get(at));
@@ -189,8 +190,8 @@ final class LineReader {
     }
 
     /** Three backticks, as in Markdown; a fence that never ends takes the rest. */
-    private boolean fence(Piece line) {
-        Piece stripped = line.strip(source);
+    private boolean fence(LineSpan line) {
+        LineSpan stripped = line.strip(source);
         if (!source.startsWith("```", stripped.start()) || stripped.length() < 3) {
             return false;
         }
@@ -204,14 +205,14 @@ final class LineReader {
                 && !source.startsWith("```", lines.get(at).strip(source).start())) {
             at++;
         }
-        out.add(Kind.CODE, info, lines.subList(first, at));
+        out.add(BlockKind.CODE, info, lines.subList(first, at));
         at++;
         return true;
     }
 
     /** {@code .. name:: argument} with what is indented under it; comments and labels are left out. */
-    private boolean directive(Piece line) {
-        Piece stripped = line.strip(source);
+    private boolean directive(LineSpan line) {
+        LineSpan stripped = line.strip(source);
         if (!source.startsWith("..", stripped.start())
                 || (stripped.length() > 2 && source.charAt(stripped.start() + 2) != ' ')) {
             return false;
@@ -239,27 +240,27 @@ final class LineReader {
     }
 
     private void skipOptions() {
-        while (at < lines.size() && Marks.option(source, lines.get(at).strip(source))) {
+        while (at < lines.size() && LineMarkers.option(source, lines.get(at).strip(source))) {
             at++;
         }
     }
 
-    private void admonition(Piece line, String argument, int indent) {
-        List<Piece> inside = new ArrayList<>();
+    private void admonition(LineSpan line, String argument, int indent) {
+        List<LineSpan> inside = new ArrayList<>();
         if (!argument.isEmpty()) {
-            Piece stripped = line.strip(source);
-            inside.add(new Piece(line.line(), stripped.end() - argument.length(), stripped.end()));
+            LineSpan stripped = line.strip(source);
+            inside.add(new LineSpan(line.line(), stripped.end() - argument.length(), stripped.end()));
         }
         inside.addAll(indented(indent));
         if (depth < MAX_DEPTH) {
-            readInside(out, inside, prose == Kind.TABLE_ROW ? prose : Kind.ADMONITION, depth);
+            readInside(out, inside, prose == BlockKind.TABLE_ROW ? prose : BlockKind.ADMONITION, depth);
         } else {
-            out.add(Kind.ADMONITION, "", inside);
+            out.add(BlockKind.ADMONITION, "", inside);
         }
     }
 
     private void literal(int indent, String info) {
-        List<Piece> code = indented(indent);
+        List<LineSpan> code = indented(indent);
         int first = 0;
         int last = code.size();
         while (first < last && code.get(first).blank(source)) {
@@ -268,7 +269,7 @@ final class LineReader {
         while (last > first && code.get(last - 1).blank(source)) {
             last--;
         }
-        out.add(Kind.CODE, info, code.subList(first, last));
+        out.add(BlockKind.CODE, info, code.subList(first, last));
     }
 
     private void skipIndented(int indent) {
@@ -276,7 +277,7 @@ final class LineReader {
     }
 
     /** The lines from here on that are blank or indented deeper. */
-    private List<Piece> indented(int indent) {
+    private List<LineSpan> indented(int indent) {
         int first = at;
         while (at < lines.size()
                 && (lines.get(at).blank(source) || lines.get(at).indent(source) > indent)) {

@@ -10,7 +10,7 @@ final class ListTable {
     private final Outline out;
     private final String source;
     private final int depth;
-    private final List<List<Piece>> cells = new ArrayList<>();
+    private final List<List<LineSpan>> cells = new ArrayList<>();
 
     ListTable(Outline out, int depth) {
         this.out = out;
@@ -18,15 +18,15 @@ final class ListTable {
         this.depth = depth;
     }
 
-    void read(List<Piece> lines) {
+    void read(List<LineSpan> lines) {
         int cellIndent = -1;
-        for (Piece line : lines) {
-            Piece text = line.strip(source);
+        for (LineSpan line : lines) {
+            LineSpan text = line.strip(source);
             boolean row = source.startsWith("* -", text.start()) && text.length() > 2;
             boolean cell = source.startsWith("-", text.start())
                     && text.length() > 0
                     && line.indent(source) == cellIndent
-                    && (text.length() == 1 || Folding.isSpace(source.charAt(text.start() + 1)));
+                    && (text.length() == 1 || Whitespace.isSpace(source.charAt(text.start() + 1)));
             if (row) {
                 endRow();
                 cellIndent = line.indent(source) + 2;
@@ -45,10 +45,10 @@ final class ListTable {
         if (cells.isEmpty()) {
             return;
         }
-        String label = Folding.fold(cells.get(0).get(0).in(source));
+        String label = Whitespace.fold(cells.get(0).get(0).in(source));
         out.open(label.length() > MAX_LABEL ? label.substring(0, MAX_LABEL) : label);
-        for (List<Piece> cell : cells) {
-            LineReader.readInside(out, List.copyOf(cell), Kind.TABLE_ROW, depth);
+        for (List<LineSpan> cell : cells) {
+            LineReader.readInside(out, List.copyOf(cell), BlockKind.TABLE_ROW, depth);
             out.nextUnit();
         }
         out.close();

@@ -19,7 +19,7 @@ import org.commonmark.node.Text;
 import org.commonmark.parser.IncludeSourceSpans;
 import org.commonmark.parser.Parser;
 
-/** Reads Markdown. Only its blocks are parsed; what is inside a line stays as it is written, so that quotes are exact. */
+/** Parses Markdown blocks. Inline text stays unchanged so that quotes are exact. */
 final class MarkdownReader {
     private static final int MAX_NESTING = 60;
     private static final int MAX_LABEL = 60;
@@ -27,11 +27,11 @@ final class MarkdownReader {
     private final Outline out;
     private final String source;
     private final int firstLine;
-    private final Source lines;
+    private final SourceText lines;
     private Optional<String> damage = Optional.empty();
     private boolean tabbed;
 
-    private MarkdownReader(Outline out, Source lines, int firstLine) {
+    private MarkdownReader(Outline out, SourceText lines, int firstLine) {
         this.out = out;
         this.source = lines.text();
         this.lines = lines;
@@ -39,7 +39,7 @@ final class MarkdownReader {
     }
 
     /** Reads a text from some line on; returns what is wrong with it. */
-    static Optional<String> read(Outline out, Source lines, int firstLine) {
+    static Optional<String> read(Outline out, SourceText lines, int firstLine) {
         MarkdownReader reader = new MarkdownReader(out, lines, firstLine);
         Parser parser = Parser.builder()
                 .extensions(List.of(TablesExtension.create()))
@@ -69,7 +69,7 @@ final class MarkdownReader {
 
     /** Takes a block with text of its own; containers are walked into. */
     private boolean leaf(Node node) {
-        List<Piece> pieces = pieces(node);
+        List<LineSpan> pieces = pieces(node);
         if (pieces.isEmpty()) {
             return node instanceof Text;
         }
@@ -91,20 +91,20 @@ final class MarkdownReader {
         return true;
     }
 
-    private List<Piece> pieces(Node node) {
-        List<Piece> pieces = new ArrayList<>();
+    private List<LineSpan> pieces(Node node) {
+        List<LineSpan> pieces = new ArrayList<>();
         for (SourceSpan span : node.getSourceSpans()) {
             int line = span.getLineIndex() + firstLine;
             int start = lines.start(line) + span.getColumnIndex();
-            pieces.add(new Piece(line, start, Math.min(lines.end(line), start + span.getLength())));
+            pieces.add(new LineSpan(line, start, Math.min(lines.end(line), start + span.getLength())));
         }
         return pieces;
     }
 
-    private void heading(Heading heading, List<Piece> pieces) {
-        Piece title = pieces.get(0).strip(source);
-        int signs = Marks.numberSigns(source, title);
-        Piece text = title.from(signs).strip(source);
+    private void heading(Heading heading, List<LineSpan> pieces) {
+        LineSpan title = pieces.get(0).strip(source);
+        int signs = LineMarkers.numberSigns(source, title);
+        LineSpan text = title.from(signs).strip(source);
         String words = text.in(source);
         int end = words.length();
         while (signs > 0 && end > 0 && words.charAt(end - 1) == '#') {
@@ -114,9 +114,9 @@ final class MarkdownReader {
         tabbed = false;
     }
 
-    private void paragraph(Node node, List<Piece> pieces) {
-        List<Piece> kept = new ArrayList<>();
-        for (Piece piece : pieces) {
+    private void paragraph(Node node, List<LineSpan> pieces) {
+        List<LineSpan> kept = new ArrayList<>();
+        for (LineSpan piece : pieces) {
             if (source.startsWith(":::", piece.start()) || source.startsWith("=== \"", piece.start())) {
                 tabbed |= source.charAt(piece.start()) == '=';
             } else {
@@ -128,21 +128,21 @@ final class MarkdownReader {
         out.add(kind(node), "", kept);
     }
 
-    private static Kind kind(Node node) {
+    private static BlockKind kind(Node node) {
         int steps = 0;
         for (Node up = node.getParent(); up != null && steps < MAX_NESTING * 2; up = up.getParent()) {
             steps++;
             if (up instanceof ListItem) {
-                return Kind.LIST_ITEM;
+                return BlockKind.LIST_ITEM;
             }
             if (up instanceof BlockQuote) {
-                return Kind.ADMONITION;
+                return BlockKind.ADMONITION;
             }
         }
-        return Kind.PARAGRAPH;
+        return BlockKind.PARAGRAPH;
     }
 
-    private void fenced(FencedCodeBlock code, List<Piece> pieces) {
+    private void fenced(FencedCodeBlock code, List<LineSpan> pieces) {
         boolean closed = code.getClosingFenceLength() != null;
         if (!closed && pieces.get(pieces.size() - 1).line() >= lines.lines() - 1) {
             damage = Optional.of("the code block that starts at line "
@@ -150,37 +150,37 @@ final class MarkdownReader {
         }
         int last = closed ? pieces.size() - 1 : pieces.size();
         String info = code.getInfo() == null ? "" : code.getInfo();
-        out.add(Kind.CODE, info, last > 1 ? pieces.subList(1, last) : List.of());
+        out.add(BlockKind.CODE, info, last > 1 ? pieces.subList(1, last) : List.of());
     }
 
     /** After a tab or admonition marker of MkDocs, indented text is its content. */
-    private void indented(List<Piece> pieces) {
+    private void indented(List<LineSpan> pieces) {
         if (tabbed) {
-            LineReader.readInside(out, pieces, Kind.ADMONITION, 0);
+            LineReader.readInside(out, pieces, BlockKind.ADMONITION, 0);
         } else {
-            out.add(Kind.CODE, "", pieces);
+            out.add(BlockKind.CODE, "", pieces);
         }
     }
 
-    private void html(List<Piece> pieces) {
+    private void html(List<LineSpan> pieces) {
         if (!source.startsWith("<!--", pieces.get(0).strip(source).start())) {
-            out.add(Kind.PARAGRAPH, "", pieces);
+            out.add(BlockKind.PARAGRAPH, "", pieces);
         }
     }
 
     /** The text of the first cell is the label of a row. */
-    private void row(List<Piece> pieces) {
+    private void row(List<LineSpan> pieces) {
         String text = pieces.get(0).strip(source).in(source);
         int start = text.startsWith("|") ? 1 : 0;
         int end = text.indexOf('|', start);
-        String label = end < 0 ? "" : Folding.fold(text.substring(start, end));
+        String label = end < 0 ? "" : Whitespace.fold(text.substring(start, end));
         boolean labelled = !label.isEmpty() && label.length() <= MAX_LABEL;
         if (labelled) {
             out.open(label);
         } else {
             out.nextUnit();
         }
-        out.add(Kind.TABLE_ROW, "", pieces);
+        out.add(BlockKind.TABLE_ROW, "", pieces);
         if (labelled) {
             out.close();
         }

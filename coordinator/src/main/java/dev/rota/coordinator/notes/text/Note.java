@@ -1,7 +1,7 @@
 package dev.rota.coordinator.notes.text;
 
-/** One file of release notes: readable text, or the reason why it is none. */
-public sealed interface Note permits Source, Note.Unreadable {
+/** A release note file: its text, or the reason it is unreadable. */
+public sealed interface Note permits SourceText, Note.Unreadable {
     /** The name of the file, as it was given. */
     String path();
 

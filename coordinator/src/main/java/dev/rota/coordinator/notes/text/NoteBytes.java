@@ -6,7 +6,7 @@ import java.nio.charset.Charset;
 import java.nio.charset.CodingErrorAction;
 import java.nio.charset.StandardCharsets;
 
-/** The bytes of a file as a note: UTF-8, or UTF-16 with a byte order mark. Nothing is replaced or guessed. */
+/** Strictly decodes a note as UTF-8, or as UTF-16 with a byte order mark. */
 public final class NoteBytes {
     /** Larger files are no notes; the largest real one is under one megabyte. */
     public static final int MAX_BYTES = 32 << 20;
@@ -53,7 +53,7 @@ public final class NoteBytes {
         if (control >= 0) {
             return new Note.Unreadable(path, "is not a text file (a zero byte at character " + control + ")");
         }
-        return Source.of(path, text);
+        return SourceText.of(path, text);
     }
 
     private static boolean startsWith(byte[] bytes, int... mark) {

@@ -16,15 +16,15 @@ final class Outline {
     }
 
     /** A heading closes those of its own and deeper levels and starts a unit. */
-    void heading(int level, List<Piece> pieces, String title) {
+    void heading(int level, List<LineSpan> pieces, String title) {
         while (!levels.isEmpty() && levels.get(levels.size() - 1) >= level) {
             levels.remove(levels.size() - 1);
             open.remove(open.size() - 1);
         }
         unit++;
-        blocks.add(Block.of(Kind.HEADING, open, "", unit, pieces, source));
+        blocks.add(Block.of(BlockKind.HEADING, open, "", unit, pieces, source));
         levels.add(level);
-        open.add(Folding.fold(title));
+        open.add(Whitespace.fold(title));
     }
 
     /** A table row opens its label like a heading; {@link #close} ends it. */
@@ -44,7 +44,7 @@ final class Outline {
         unit++;
     }
 
-    void add(Kind kind, String info, List<Piece> pieces) {
+    void add(BlockKind kind, String info, List<LineSpan> pieces) {
         if (!pieces.isEmpty()) {
             blocks.add(Block.of(kind, open, info, unit, pieces, source));
         }

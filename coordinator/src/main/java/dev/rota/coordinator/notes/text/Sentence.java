@@ -29,14 +29,14 @@ public record Sentence(Block block, int start, int end) {
     /** The sentences of a block; code has none. */
     public static List<Sentence> of(Block block) {
         List<Sentence> found = new ArrayList<>();
-        if (block.kind() == Kind.CODE) {
+        if (block.kind() == BlockKind.CODE) {
             return found;
         }
         String text = block.text();
         int start = 0;
         for (int i = 0; i < text.length(); i++) {
             int length = i - start;
-            boolean cut = (length >= MAX_LENGTH && Folding.isSpace(text.charAt(i))) || length >= 2 * MAX_LENGTH;
+            boolean cut = (length >= MAX_LENGTH && Whitespace.isSpace(text.charAt(i))) || length >= 2 * MAX_LENGTH;
             int end = cut ? i + 1 : end(text, i);
             if (end > 0) {
                 add(found, block, start, end);
@@ -50,11 +50,11 @@ public record Sentence(Block block, int start, int end) {
 
     private static void add(List<Sentence> found, Block block, int from, int to) {
         int start = from;
-        while (start < to && Folding.isSpace(block.text().charAt(start))) {
+        while (start < to && Whitespace.isSpace(block.text().charAt(start))) {
             start++;
         }
         int end = to;
-        while (end > start && Folding.isSpace(block.text().charAt(end - 1))) {
+        while (end > start && Whitespace.isSpace(block.text().charAt(end - 1))) {
             end--;
         }
         if (end > start) {
@@ -73,7 +73,7 @@ public record Sentence(Block block, int start, int end) {
             close++;
         }
         int after = close;
-        while (after < text.length() && Folding.isSpace(text.charAt(after))) {
+        while (after < text.length() && Whitespace.isSpace(text.charAt(after))) {
             after++;
         }
         int next = after;

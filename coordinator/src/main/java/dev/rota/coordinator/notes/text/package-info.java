@@ -1,4 +1,4 @@
-/** A note as blocks and sentences that know their lines. */
+/** Parses a note into blocks and sentences with source positions. */
 @NullMarked
 package dev.rota.coordinator.notes.text;
 

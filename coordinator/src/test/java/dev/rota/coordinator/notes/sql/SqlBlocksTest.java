@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rota.coordinator.notes.sql.SqlStatement.Effect;
 import dev.rota.coordinator.notes.text.DocumentReader;
-import dev.rota.coordinator.notes.text.Source;
+import dev.rota.coordinator.notes.text.SourceText;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -154,6 +154,6 @@ class SqlBlocksTest {
     }
 
     private static List<SqlBlock> read(String note) {
-        return SqlBlocks.of(DocumentReader.read(Source.of("notes.md", note)));
+        return SqlBlocks.of(DocumentReader.read(SourceText.of("notes.md", note)));
     }
 }

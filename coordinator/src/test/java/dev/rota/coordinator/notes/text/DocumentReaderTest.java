@@ -161,7 +161,7 @@ class DocumentReaderTest {
     }
 
     private static Document read(String name, String text) {
-        return DocumentReader.read(Source.of(name, text));
+        return DocumentReader.read(SourceText.of(name, text));
     }
 
     private static List<String> shown(Document document) {

@@ -48,16 +48,16 @@ class PositionsTest {
     @ValueSource(strings = {"a.md", "a.rst", "a.txt"})
     void blocksAndSentencesAreWhatTheLinesSay(String name) {
         for (int seed = 0; seed < 400; seed++) {
-            Source source = Source.of(name, text(new Random(seed)));
+            SourceText source = SourceText.of(name, text(new Random(seed)));
             for (Block block : DocumentReader.read(source).blocks()) {
                 check(source, block, seed);
             }
         }
     }
 
-    private static void check(Source source, Block block, int seed) {
+    private static void check(SourceText source, Block block, int seed) {
         int last = 0;
-        for (Piece piece : block.pieces()) {
+        for (LineSpan piece : block.pieces()) {
             assertThat(piece.line()).as("seed %d", seed).isGreaterThanOrEqualTo(last);
             assertThat(piece.start()).isBetween(source.start(piece.line()), source.end(piece.line()));
             assertThat(piece.end()).isBetween(piece.start(), source.end(piece.line()));
@@ -86,9 +86,9 @@ class PositionsTest {
         Random random = new Random(seed);
         for (int i = 0; i < 200; i++) {
             String text = text(random);
-            String folded = Folding.fold(text);
+            String folded = Whitespace.fold(text);
 
-            assertThat(Folding.fold(folded)).isEqualTo(folded);
+            assertThat(Whitespace.fold(folded)).isEqualTo(folded);
             assertThat(folded)
                     .doesNotContain("  ")
                     .doesNotContain("\n")

@@ -1,0 +1,25 @@
+package dev.rota.agent.action;
+
+import dev.rota.agent.action.api.ActionResult;
+import java.util.Map;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/** Parses {@code fact: NAME=VALUE} lines from command output and HTTP responses. */
+public final class FactParser {
+    private static final Pattern LINE = Pattern.compile("^fact: ([^=\\s]{1,200})=(.*)$", Pattern.MULTILINE);
+
+    private FactParser() {}
+
+    /** What the agent has found itself, and what the answer has on record; the last one of a name counts. */
+    public static Map<String, String> of(ActionResult done) {
+        SortedMap<String, String> facts = new TreeMap<>(done.facts());
+        Matcher line = LINE.matcher(done.output());
+        while (line.find()) {
+            facts.put(line.group(1), line.group(2).strip());
+        }
+        return facts;
+    }
+}

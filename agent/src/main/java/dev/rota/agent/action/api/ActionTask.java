@@ -1,0 +1,12 @@
+package dev.rota.agent.action.api;
+
+import java.nio.file.Path;
+import java.util.function.Consumer;
+
+/**
+ * The context, directory, deadline and output sink for one execution of an action.
+ *
+ * @param directory the action's own directory inside the job directory; may not exist yet
+ * @param output receives progress output while the action runs
+ */
+public record ActionTask(StepContext context, Path directory, Deadline deadline, Consumer<String> output) {}

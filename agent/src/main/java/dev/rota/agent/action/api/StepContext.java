@@ -1,0 +1,58 @@
+package dev.rota.agent.action.api;
+
+import dev.rota.agent.exec.CommandLine;
+import dev.rota.agent.exec.RunAs;
+import dev.rota.agent.file.DiskSpace;
+import dev.rota.contract.Recipe;
+import dev.rota.contract.Values;
+import dev.rota.contract.Work;
+import java.nio.file.Path;
+import java.time.Clock;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+
+/**
+ * The recipe, values and resources shared by all actions and queries of one step or observation.
+ *
+ * @param values what the recipe's templates stand for
+ * @param user who commands run as
+ * @param artifact the release's artifact, if the step has one
+ * @param keepBytes how much of a command's output to keep from the start, and again from the end
+ * @param diskFloorBytes what must stay free
+ */
+public record StepContext(
+        Recipe recipe,
+        TemplateExpander values,
+        RunAs user,
+        DataLayout places,
+        Optional<ArtifactRef> artifact,
+        ArtifactSource source,
+        long keepBytes,
+        long diskFloorBytes,
+        Clock clock) {
+
+    /** The command line of an expanded run action: the recipe's environment, then the action's own. */
+    public CommandLine commandLine(Work.Run run) {
+        Map<String, String> environment = environment();
+        environment.putAll(run.environment());
+        return new CommandLine(run.command(), environment, run.directory(), run.stdin(), user);
+    }
+
+    /** The recipe's environment with its values. */
+    public Map<String, String> environment() {
+        Map<String, String> environment = new TreeMap<>();
+        recipe.environment().forEach((name, value) -> environment.put(name, values.text(value)));
+        return environment;
+    }
+
+    /** Whether the files are on the node already, as for some reloads and rollbacks: {@code artifact.file} is known then, and empty. */
+    public boolean offersNothing() {
+        return artifact.isEmpty() && values.isEmpty(Values.ARTIFACT_FILE);
+    }
+
+    /** Guards what is written below a path. */
+    public DiskSpace space(Path path) {
+        return new DiskSpace(path, diskFloorBytes);
+    }
+}

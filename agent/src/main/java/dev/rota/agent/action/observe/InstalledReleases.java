@@ -1,0 +1,171 @@
+package dev.rota.agent.action.observe;
+
+import dev.rota.agent.action.api.ActionFailure;
+import dev.rota.agent.action.api.Deadline;
+import dev.rota.agent.action.api.StepContext;
+import dev.rota.agent.action.packages.PackageAction;
+import dev.rota.agent.action.packages.PackageManager;
+import dev.rota.agent.action.packages.PackageSet;
+import dev.rota.agent.action.packages.PackageStore;
+import dev.rota.agent.action.packages.RollbackPackages;
+import dev.rota.agent.action.release.ReleaseDirectories;
+import dev.rota.agent.action.release.UnpackAction;
+import dev.rota.agent.file.DiskFullException;
+import dev.rota.contract.Template;
+import dev.rota.contract.Values;
+import dev.rota.contract.Version;
+import dev.rota.contract.Work;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Reports which artifact is installed on this node, and which releases the node can roll back to. */
+public final class InstalledReleases {
+    private static final Duration LIMIT = Duration.ofSeconds(7);
+    private static final String ANY_VERSION = "<version>";
+
+    private final StepContext context;
+
+    /** Inspects the node with the values of an observation. */
+    public InstalledReleases(StepContext context) {
+        this.context = context;
+    }
+
+    /** The digest of the installed artifact; empty if Rota did not install it, or the package database no longer matches it. */
+    public String artifact() throws IOException, InterruptedException {
+        Optional<String> name = packageName();
+        if (name.isEmpty()) {
+            return UnpackAction.marker(
+                            Path.of(context.values().text(context.recipe().installed())))
+                    .orElse("");
+        }
+        try {
+            List<PackageSet> sets = new PackageStore(context, name.get()).sets();
+            if (sets.isEmpty()) {
+                return "";
+            }
+            Map<String, PackageManager.Installed> installed = PackageManager.owning(
+                            name.get(), Deadline.in(LIMIT, context.clock()))
+                    .installed(sets.stream()
+                            .flatMap(set -> set.names().stream())
+                            .distinct()
+                            .toList());
+            return sets.stream()
+                    .filter(set -> set.isInstalled(installed))
+                    .map(PackageSet::artifact)
+                    .findFirst()
+                    .orElse("");
+        } catch (ActionFailure e) {
+            throw new IOException(e.message(), e);
+        }
+    }
+
+    /**
+     * Why the installed package cannot be secured for a rollback; empty if it can, or if no package action applies. The answer is
+     * recorded: {@code stage} continues without the old packages only after an obstacle has been reported.
+     */
+    public String rollbackObstacle() throws IOException, InterruptedException {
+        Optional<String> name = packageName();
+        if (name.isEmpty()) {
+            return "";
+        }
+        try {
+            PackageAction.requireRoot();
+            PackageStore store = new PackageStore(context, name.get());
+            String obstacle = obstacle(name.get(), store);
+            store.recordObstacle(obstacle);
+            return obstacle;
+        } catch (ActionFailure e) {
+            return e.message();
+        }
+    }
+
+    private String obstacle(String name, PackageStore store) throws IOException, InterruptedException {
+        Deadline deadline = Deadline.in(LIMIT, context.clock());
+        try {
+            PackageManager manager = PackageManager.owning(name, deadline);
+            new RollbackPackages(name, manager, store, context).requireSecurable();
+            String installed = manager.installed(name).version();
+            Optional<Version> running = running(deadline);
+            return running.isPresent()
+                            && !running.equals(PackageManager.release(installed))
+                            && store.set(running.get()).isEmpty()
+                    ? running.get() + " is running, but package " + name + " has already been replaced by " + installed
+                    : "";
+        } catch (ActionFailure | DiskFullException e) {
+            return String.valueOf(e.getMessage());
+        }
+    }
+
+    private Optional<Version> running(Deadline deadline) throws InterruptedException {
+        try {
+            return Version.tryParse(new ProductQueries(context).version(deadline));
+        } catch (ActionFailure stopped) {
+            return Optional.empty();
+        }
+    }
+
+    /** The releases that can be installed without an artifact, lowest first: intact package sets, or directories to link to. */
+    public List<String> rollbackVersions() throws IOException {
+        Optional<String> name = packageName();
+        return (name.isPresent() ? packageSets(name.get()) : linkTargets())
+                .stream().sorted().map(Version::text).toList();
+    }
+
+    private Set<Version> packageSets(String name) throws IOException {
+        try {
+            PackageStore store = new PackageStore(context, name);
+            Set<Version> releases = new TreeSet<>();
+            for (PackageSet set : store.sets()) {
+                if (store.damaged(set).isEmpty()) {
+                    releases.add(set.release());
+                }
+            }
+            return releases;
+        } catch (ActionFailure e) {
+            throw new IOException(e.message(), e);
+        }
+    }
+
+    /** The versions for which every link to a release has its target. */
+    private Set<Version> linkTargets() throws IOException {
+        Map<String, String> values = new TreeMap<>(context.values().asMap());
+        values.put(Values.RELEASE_VERSION, ANY_VERSION);
+        List<Set<Version>> perLink = new ArrayList<>();
+        for (Work.Link link : applicable(Work.Link.class).toList()) {
+            if (Template.names(link.target()).contains(Values.RELEASE_VERSION)
+                    && values.keySet().containsAll(Template.names(link.link() + link.target()))) {
+                Path target = Path.of(Template.expand(link.link(), values))
+                        .resolveSibling(Template.expand(link.target(), values));
+                perLink.add(ReleaseDirectories.find(target, ANY_VERSION).keySet());
+            }
+        }
+        return perLink.stream()
+                .flatMap(Set::stream)
+                .filter(version -> perLink.stream().allMatch(found -> found.contains(version)))
+                .collect(Collectors.toSet());
+    }
+
+    private Optional<String> packageName() {
+        return applicable(Work.Packages.class)
+                .map(work -> context.values().text(work.name()))
+                .findFirst();
+    }
+
+    private <W extends Work> Stream<W> applicable(Class<W> kind) {
+        return context.recipe().phases().values().stream()
+                .flatMap(phase -> phase.actions().stream())
+                .filter(action -> kind.isInstance(action.work())
+                        && action.appliesTo(context.values().asMap()))
+                .map(action -> kind.cast(action.work()));
+    }
+}

@@ -1,0 +1,69 @@
+package dev.rota.agent.action.observe;
+
+import dev.rota.agent.action.api.ActionFailure;
+import dev.rota.agent.action.api.Deadline;
+import dev.rota.agent.action.api.StepContext;
+import dev.rota.contract.Recipe;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/** Lists the product's modules using the recipe's query. */
+public final class ModuleQuery {
+    /** Comparing all modules of two releases takes longer than a look at the product may. */
+    public static final Duration LIMIT = Duration.ofMinutes(1);
+
+    private static final List<String> GROUPS =
+            List.of("name", "loaded", "installed", "offered", "change", "detail", "listed", "owner");
+    private static final Pattern PROBLEM = Pattern.compile("^problem: (.+)$", Pattern.MULTILINE);
+
+    private ModuleQuery() {}
+
+    /**
+     * What the product answered.
+     *
+     * @param modules for each module the groups of the recipe's pattern that were found; {@code name} is always there
+     * @param problems what could not be found out, one sentence each
+     */
+    public record Answer(List<Map<String, String>> modules, List<String> problems) {}
+
+    /** Asks now. Fails when the product does not answer. */
+    public static Answer ask(StepContext context, Recipe.Query list, Deadline deadline)
+            throws ActionFailure, InterruptedException {
+        String text = new ProductQueries(context).answer(list, deadline, LIMIT, "the modules");
+        Pattern pattern = Pattern.compile(context.values().pattern(list.pattern()), Pattern.MULTILINE);
+        List<Map<String, String>> modules = new ArrayList<>();
+        Matcher found = pattern.matcher(text);
+        while (found.find()) {
+            modules.add(groups(found));
+        }
+        List<String> problems = new ArrayList<>();
+        Matcher problem = PROBLEM.matcher(text);
+        while (problem.find()) {
+            problems.add(problem.group(1).strip());
+        }
+        return new Answer(modules, problems);
+    }
+
+    private static Map<String, String> groups(Matcher found) {
+        Map<String, String> groups = new TreeMap<>();
+        for (String name : GROUPS) {
+            group(found, name).ifPresent(text -> groups.put(name, text.strip()));
+        }
+        return groups;
+    }
+
+    /** Java 17 cannot list the groups of a pattern. */
+    private static Optional<String> group(Matcher found, String name) {
+        try {
+            return Optional.ofNullable(found.group(name));
+        } catch (IllegalArgumentException e) {
+            return Optional.empty();
+        }
+    }
+}

@@ -1,0 +1,175 @@
+package dev.rota.agent.action.observe;
+
+import dev.rota.agent.action.api.ActionFailure;
+import dev.rota.agent.action.api.Deadline;
+import dev.rota.agent.action.api.DurationText;
+import dev.rota.agent.action.api.HttpClient;
+import dev.rota.agent.action.api.OutputExpectations;
+import dev.rota.agent.action.api.StepContext;
+import dev.rota.agent.exec.CommandRunner;
+import dev.rota.contract.Recipe;
+import dev.rota.contract.StepCode;
+import dev.rota.contract.Work;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.SortedSet;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/** Runs the recipe's queries against the local product, with limits on time and response size. */
+public final class ProductQueries {
+    /** No single question may take longer, however long the caller could wait. */
+    static final Duration COMMAND_LIMIT = Duration.ofSeconds(10);
+
+    static final Duration HTTP_LIMIT = Duration.ofSeconds(5);
+    private static final int MAX_MEMBERS = 256;
+    private static final int MAX_PAIRS = 1_000;
+
+    private final StepContext context;
+
+    /** Asks with the values and as the user of a context. */
+    public ProductQueries(StepContext context) {
+        this.context = context;
+    }
+
+    /** The running version. Fails when the product does not run or does not say. */
+    public String version(Deadline deadline) throws ActionFailure, InterruptedException {
+        Matcher found = ask(context.recipe().detect(), deadline, "the version");
+        if (!found.find()) {
+            throw none("the version", found);
+        }
+        return group(found, "version");
+    }
+
+    /** The members as this node's product reports them. */
+    public SortedSet<String> members(Deadline deadline) throws ActionFailure, InterruptedException {
+        Recipe.Query query = context.recipe().members().orElseThrow(() -> noQuery("members"));
+        Matcher found = ask(query, deadline, "the members");
+        SortedSet<String> members = new TreeSet<>();
+        while (found.find() && members.size() < MAX_MEMBERS) {
+            members.add(group(found, "member"));
+        }
+        if (members.isEmpty()) {
+            throw none("the members", found);
+        }
+        return members;
+    }
+
+    /** What the replica query answers: name to value. */
+    public SortedMap<String, String> replicas(Deadline deadline) throws ActionFailure, InterruptedException {
+        Recipe.Query query = context.recipe().replicas().orElseThrow(() -> noQuery("replicas"));
+        SortedMap<String, String> replicas = new TreeMap<>();
+        pairs(query, deadline, "the replicas").forEach(pair -> replicas.put(pair.getKey(), pair.getValue()));
+        return replicas;
+    }
+
+    /**
+     * The groups {@code name} and {@code value} of each match, in order; at most 1,000.
+     *
+     * @param what the subject of the query, for messages
+     */
+    public List<Map.Entry<String, String>> pairs(Recipe.Query query, Deadline deadline, String what)
+            throws ActionFailure, InterruptedException {
+        Matcher found = ask(query, deadline, what);
+        List<Map.Entry<String, String>> pairs = new ArrayList<>();
+        while (found.find() && pairs.size() < MAX_PAIRS) {
+            pairs.add(Map.entry(group(found, "name"), group(found, "value")));
+        }
+        return pairs;
+    }
+
+    /** The member that leads the others, as this node's product reports it. */
+    public String master(Deadline deadline) throws ActionFailure, InterruptedException {
+        Recipe.Query query = context.recipe().master().orElseThrow(() -> noQuery("master"));
+        Matcher found = ask(query, deadline, "the master");
+        if (!found.find()) {
+            throw none("the master", found);
+        }
+        return group(found, "member");
+    }
+
+    private static String group(Matcher found, String name) {
+        return Optional.ofNullable(found.group(name)).orElse("");
+    }
+
+    private static ActionFailure noQuery(String name) {
+        return new ActionFailure(StepCode.BAD_REQUEST, "the recipe has no query '" + name + "'");
+    }
+
+    private static ActionFailure none(String what, Matcher in) {
+        String answer = in.replaceAll("$0");
+        return new ActionFailure(
+                StepCode.UNEXPECTED_OUTPUT,
+                "found nothing about " + what + " in: " + OutputExpectations.excerpt(answer),
+                answer);
+    }
+
+    private Matcher ask(Recipe.Query query, Deadline deadline, String what) throws ActionFailure, InterruptedException {
+        Pattern pattern = Pattern.compile(context.values().pattern(query.pattern()), Pattern.MULTILINE);
+        Duration limit = query.source() instanceof Work.Http ? HTTP_LIMIT : COMMAND_LIMIT;
+        return pattern.matcher(answer(query, deadline, limit, what));
+    }
+
+    /** What the source of a query answers; fails when it does not, or not well. */
+    String answer(Recipe.Query query, Deadline deadline, Duration limit, String what)
+            throws ActionFailure, InterruptedException {
+        Work source = context.values().source(query);
+        Duration time = deadline.remaining(limit);
+        QueryResult asked = source instanceof Work.Run run ? command(run, time) : http((Work.Http) source, time);
+        if (asked.refusal().isPresent()) {
+            throw new ActionFailure(
+                    StepCode.NOT_PROVEN,
+                    "cannot ask for " + what + ": " + asked.refusal().get(),
+                    asked.answer());
+        }
+        return asked.answer();
+    }
+
+    /** An answer, and why it does not count if it does not. */
+    record QueryResult(String answer, Optional<String> refusal) {}
+
+    /** Runs an expanded command and judges its end. */
+    QueryResult command(Work.Run run, Deadline deadline) throws InterruptedException {
+        return command(run, deadline.remaining(COMMAND_LIMIT));
+    }
+
+    private QueryResult command(Work.Run run, Duration limit) throws InterruptedException {
+        String name = "'" + context.commandLine(run).text() + "' ";
+        try {
+            CommandRunner.Result result = CommandRunner.run(context.commandLine(run), limit);
+            if (result.timedOut()) {
+                return new QueryResult(
+                        result.output(), Optional.of(name + "did not end within " + DurationText.of(limit)));
+            }
+            return new QueryResult(
+                    result.output(),
+                    OutputExpectations.mismatch(run, result.exit(), result.output())
+                            .map(r -> name + r.text()));
+        } catch (IOException e) {
+            return new QueryResult("", Optional.of(name + "cannot be started: " + e.getMessage()));
+        }
+    }
+
+    /** Sends an expanded request and judges the answer. */
+    QueryResult http(Work.Http request, Deadline deadline) {
+        return http(request, deadline.remaining(HTTP_LIMIT));
+    }
+
+    private QueryResult http(Work.Http request, Duration limit) {
+        String name = request.method() + " " + request.url() + " ";
+        try {
+            HttpClient.Answer answer = HttpClient.send(request, limit);
+            return new QueryResult(
+                    answer.body(), HttpClient.refusal(request, answer).map(text -> name + text));
+        } catch (IOException e) {
+            return new QueryResult("", Optional.of(name + "was not answered: " + e.getMessage()));
+        }
+    }
+}

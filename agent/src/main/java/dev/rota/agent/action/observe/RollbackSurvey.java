@@ -1,0 +1,31 @@
+package dev.rota.agent.action.observe;
+
+import dev.rota.agent.action.api.StepContext;
+import java.io.IOException;
+import java.util.List;
+
+/**
+ * This node's rollback options, reported for planning within the limits of {@code agent.proto}.
+ *
+ * @param obstacle why the running release could not be installed again; empty if it could
+ * @param versions the releases on the node's own disk
+ */
+public record RollbackSurvey(String obstacle, List<String> versions) {
+    private static final int MAX_OBSTACLE = 500;
+    private static final int MAX_VERSIONS = 64;
+
+    /** Checks the node now. A check that fails is an obstacle. */
+    public static RollbackSurvey of(StepContext context) throws InterruptedException {
+        InstalledReleases releases = new InstalledReleases(context);
+        try {
+            List<String> versions = releases.rollbackVersions();
+            return new RollbackSurvey(
+                    ProductObserver.cut(releases.rollbackObstacle(), MAX_OBSTACLE),
+                    versions.subList(Math.max(0, versions.size() - MAX_VERSIONS), versions.size()));
+        } catch (IOException | IllegalArgumentException e) {
+            return new RollbackSurvey(
+                    ProductObserver.cut("cannot check the releases on this node: " + e.getMessage(), MAX_OBSTACLE),
+                    List.of());
+        }
+    }
+}

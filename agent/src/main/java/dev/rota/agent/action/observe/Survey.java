@@ -1,0 +1,57 @@
+package dev.rota.agent.action.observe;
+
+import dev.rota.agent.action.api.ActionFailure;
+import dev.rota.agent.action.api.Deadline;
+import dev.rota.agent.action.api.StepContext;
+import dev.rota.contract.Recipe;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+
+/**
+ * Facts about this node's installation, reported for planning within the limits of {@code agent.proto}.
+ *
+ * @param error why the recipe's query failed; empty when it succeeded
+ */
+public record Survey(SortedMap<String, String> facts, List<String> warnings, String error) {
+    private static final Duration LIMIT = Duration.ofSeconds(9);
+    private static final String WARNING = "warning";
+    private static final int MAX_FACTS = 64;
+    private static final int MAX_FACT = 255;
+    private static final int MAX_WARNINGS = 20;
+    private static final int MAX_TEXT = 500;
+
+    /** Surveys the node now. */
+    public static Survey of(StepContext context) throws InterruptedException {
+        SortedMap<String, String> facts = new TreeMap<>();
+        List<String> warnings = new ArrayList<>();
+        String error = "";
+        try {
+            for (Map.Entry<String, String> pair : query(context)) {
+                if (!pair.getKey().equals(WARNING) && facts.size() < MAX_FACTS) {
+                    facts.put(
+                            ProductObserver.cut(pair.getKey(), MAX_FACT),
+                            ProductObserver.cut(pair.getValue(), MAX_FACT));
+                } else if (pair.getKey().equals(WARNING) && warnings.size() < MAX_WARNINGS) {
+                    warnings.add(ProductObserver.cut(pair.getValue(), MAX_TEXT));
+                }
+            }
+        } catch (ActionFailure e) {
+            error = ProductObserver.cut(e.message(), MAX_TEXT);
+        }
+        return new Survey(facts, warnings, error);
+    }
+
+    private static List<Map.Entry<String, String>> query(StepContext context)
+            throws ActionFailure, InterruptedException {
+        Optional<Recipe.Query> query = context.recipe().installation().survey();
+        return query.isEmpty()
+                ? List.of()
+                : new ProductQueries(context)
+                        .pairs(query.get(), Deadline.in(LIMIT, context.clock()), "the installation");
+    }
+}

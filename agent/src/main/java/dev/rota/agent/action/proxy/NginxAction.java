@@ -1,0 +1,185 @@
+package dev.rota.agent.action.proxy;
+
+import dev.rota.agent.action.api.Action;
+import dev.rota.agent.action.api.ActionFailure;
+import dev.rota.agent.action.api.ActionResult;
+import dev.rota.agent.action.api.ActionTask;
+import dev.rota.agent.action.api.Deadline;
+import dev.rota.agent.action.api.OutputExpectations;
+import dev.rota.agent.action.api.PreviewText;
+import dev.rota.agent.exec.CommandLine;
+import dev.rota.agent.exec.CommandRunner;
+import dev.rota.agent.exec.ProcessTable;
+import dev.rota.agent.exec.RunAs;
+import dev.rota.agent.file.DurableFiles;
+import dev.rota.agent.file.FileTrees;
+import dev.rota.contract.ProxyState;
+import dev.rota.contract.StepCode;
+import dev.rota.contract.Work;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermission;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/**
+ * Edits a file that nginx includes, tests the configuration and reloads it. If the test fails, restores the file
+ * without reloading. Completes when the old workers have finished their requests and exited.
+ */
+public final class NginxAction implements Action<Work.Nginx> {
+    private static final Duration COMMAND_LIMIT = Duration.ofSeconds(30);
+    private static final Duration LOOK_EVERY = Duration.ofMillis(20);
+    private static final Set<PosixFilePermission> MODE = PosixFilePermissions.fromString("rw-r--r--");
+    private static final String WORKER = "nginx: worker process";
+    private static final String LEAVING = WORKER + " is shutting down";
+
+    @Override
+    public ActionResult perform(Work.Nginx work, ActionTask task)
+            throws ActionFailure, IOException, InterruptedException {
+        Instant begun = task.context().clock().instant();
+        Path file = Path.of(work.file());
+        Path before = file.resolveSibling("." + file.getFileName() + ".previous");
+        String now = DurableFiles.readText(file).orElse("");
+        String wanted = work.page().isPresent()
+                ? page(work.page().get(), work.state())
+                : servers(now, work.server().orElse(""), work);
+        FileTrees.sweep(file);
+        if (!now.equals(wanted)) {
+            replace(before, now);
+            replace(file, wanted);
+        }
+        CommandRunner.Result test = nginx(work, task, "-t");
+        if (test.exit() != 0 || test.timedOut()) {
+            // an earlier try may have been killed between the change and the test, so the file's own text is not what
+            // to go back to
+            replace(file, DurableFiles.readText(before).orElse(now));
+            throw new ActionFailure(
+                    StepCode.EXIT_STATUS,
+                    "nginx refuses its configuration, and " + file + " is as it was: "
+                            + OutputExpectations.excerpt(test.output()),
+                    test.output());
+        }
+        List<Worker> old = workers();
+        CommandRunner.Result reload = nginx(work, task, "-s", "reload");
+        if (reload.exit() != 0 || reload.timedOut()) {
+            throw new ActionFailure(
+                    StepCode.EXIT_STATUS,
+                    "nginx was not reloaded: " + OutputExpectations.excerpt(reload.output()),
+                    reload.output());
+        }
+        awaitEnd(old, task.deadline());
+        Instant end = task.context().clock().instant();
+        return new ActionResult(end, Duration.between(begun, end).toMillis(), Map.of(), "");
+    }
+
+    @Override
+    public List<String> preview(Work.Nginx work) {
+        return List.of(
+                work.describe(),
+                "by " + work.file() + ", then " + PreviewText.command(work.program()) + " -t and -s reload");
+    }
+
+    private static void replace(Path file, String text) throws IOException {
+        Path fresh = FileTrees.beside(file);
+        DurableFiles.write(fresh, text);
+        Files.setPosixFilePermissions(fresh, Files.exists(file) ? Files.getPosixFilePermissions(file) : MODE);
+        DurableFiles.move(fresh, file);
+    }
+
+    /**
+     * For a {@code server} block: everything is answered with the page, and with 503, so that nobody takes it for the service. A location
+     * with a name would refuse what is posted.
+     */
+    private static String page(String page, ProxyState state) {
+        return state == ProxyState.READY ? "# Written by Rota: no maintenance.\n" : """
+                # Written by Rota: maintenance.
+                error_page 503 /rota-maintenance;
+                location = /rota-maintenance {
+                    internal;
+                    default_type text/html;
+                    alias "%s";
+                }
+                if ($uri != /rota-maintenance) {
+                    return 503;
+                }
+                """.formatted(page);
+    }
+
+    /** For an {@code upstream} block: the server's line with or without the word {@code down}, all else as it was. */
+    private static String servers(String text, String server, Work.Nginx work) throws ActionFailure {
+        Matcher line = Pattern.compile("(?m)^(\\s*server\\s+" + Pattern.quote(server) + ")((?:\\s[^;#\\n]*)?);")
+                .matcher(text);
+        if (!line.find()) {
+            throw new ActionFailure(
+                    StepCode.BAD_PATH, work.file() + " has no line 'server " + server + ";' that could be changed");
+        }
+        boolean down = work.state() != ProxyState.READY;
+        return line.replaceAll(found -> {
+            String options = found.group(2).replaceAll("\\s+down\\b", "").stripTrailing();
+            return Matcher.quoteReplacement(found.group(1) + options + (down ? " down;" : ";"));
+        });
+    }
+
+    /** Nginx is the system's: the recipe's user does not apply. */
+    private static CommandRunner.Result nginx(Work.Nginx work, ActionTask task, String... arguments)
+            throws IOException, InterruptedException {
+        List<String> words = new ArrayList<>(work.program());
+        words.addAll(List.of(arguments));
+        return CommandRunner.run(
+                new CommandLine(words, Map.of(), Optional.empty(), Optional.empty(), RunAs.self()),
+                task.deadline().remaining(COMMAND_LIMIT));
+    }
+
+    /** A worker, and the master that started it: there may be several on a host. */
+    private record Worker(long pid, long master) {}
+
+    private static List<Worker> workers() {
+        return ProcessTable.all().stream()
+                .filter(p -> p.text().strip().equals(WORKER))
+                .map(p -> new Worker(p.pid(), ProcessTable.parent(p.pid()).orElse(0)))
+                .toList();
+    }
+
+    private static void awaitEnd(List<Worker> old, Deadline deadline) throws ActionFailure, InterruptedException {
+        Optional<Long> master = Optional.empty();
+        while (true) {
+            List<ProcessTable.Running> all = ProcessTable.all();
+            List<Long> leaving = all.stream()
+                    .filter(p -> p.text().startsWith(LEAVING))
+                    .map(ProcessTable.Running::pid)
+                    .toList();
+            List<Long> there = all.stream().map(ProcessTable.Running::pid).toList();
+            if (master.isEmpty()) {
+                // the first that leaves tells whose workers are replaced
+                master = old.stream()
+                        .filter(w -> leaving.contains(w.pid()) || !there.contains(w.pid()))
+                        .map(Worker::master)
+                        .findFirst();
+            }
+            Optional<Long> ours = master;
+            long left = old.stream()
+                    .filter(w -> ours.isEmpty() || ours.get() == w.master())
+                    .filter(w -> there.contains(w.pid()))
+                    .count();
+            if (left == 0) {
+                return;
+            }
+            if (deadline.passed()) {
+                throw new ActionFailure(
+                        StepCode.NOT_PROVEN,
+                        left + " workers of nginx still serve connections from before the change;"
+                                + " worker_shutdown_timeout bounds how long they may");
+            }
+            deadline.pause(LOOK_EVERY);
+        }
+    }
+}

@@ -1,0 +1,183 @@
+package dev.rota.agent.action.release;
+
+import dev.rota.agent.action.api.Action;
+import dev.rota.agent.action.api.ActionFailure;
+import dev.rota.agent.action.api.ActionResult;
+import dev.rota.agent.action.api.ActionTask;
+import dev.rota.agent.action.api.ArtifactRef;
+import dev.rota.agent.action.api.StepContext;
+import dev.rota.agent.action.archive.ArchiveReader;
+import dev.rota.agent.action.archive.Extractor;
+import dev.rota.agent.exec.FileSystemSync;
+import dev.rota.agent.exec.RunAs;
+import dev.rota.agent.file.DiskSpace;
+import dev.rota.agent.file.DurableFiles;
+import dev.rota.agent.file.FileTrees;
+import dev.rota.contract.ArtifactFormat;
+import dev.rota.contract.StepCode;
+import dev.rota.contract.Work;
+import java.io.IOException;
+import java.nio.file.AtomicMoveNotSupportedException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.ReentrantLock;
+
+/** Unpacks an archive into a directory that appears all at once and names the archive's digest in {@code .rota-artifact}. */
+public final class UnpackAction implements Action<Work.Unpack> {
+    /** The file that says which artifact a directory was unpacked from. */
+    static final String MARKER = ".rota-artifact";
+
+    private final DigestCache verified;
+    private final ReentrantLock preparing = new ReentrantLock();
+
+    public UnpackAction(DigestCache verified) {
+        this.verified = verified;
+    }
+
+    @Override
+    public ActionResult perform(Work.Unpack work, ActionTask task)
+            throws ActionFailure, IOException, InterruptedException {
+        Path from = Path.of(work.from());
+        Path to = ReleaseDirectories.existing(Path.of(work.to()), task.context());
+        if (work.from().isEmpty()) {
+            return ReleaseDirectories.requireKept(to, task.context());
+        }
+        requireArchive(from, task.context());
+        Path parent = to.toAbsolutePath().getParent();
+        if (!Files.isRegularFile(from) || parent == null) {
+            throw new ActionFailure(StepCode.BAD_PATH, from + " is not there to be unpacked");
+        }
+        String digest = digest(from, task.context());
+        if (!preparing.tryLock(task.deadline().remaining().toMillis(), TimeUnit.MILLISECONDS)) {
+            throw new ActionFailure(StepCode.TIMED_OUT, "another artifact was being unpacked until the deadline");
+        }
+        try {
+            unpack(from, digest, to, parent, task.context());
+        } finally {
+            preparing.unlock();
+        }
+        return ActionResult.at(task.context().clock().instant());
+    }
+
+    @Override
+    public List<String> preview(Work.Unpack work) {
+        return List.of("unpack " + work.from(), "to " + work.to());
+    }
+
+    private static void requireArchive(Path from, StepContext context) throws ActionFailure, IOException {
+        Optional<ArtifactRef> artifact =
+                context.artifact().filter(a -> context.places().artifact(a).equals(from));
+        if (artifact.isPresent()) {
+            FetchedArtifact fetched = new FetchedArtifact(artifact.get(), context);
+            if (fetched.holdsPackages() || fetched.isExecutable()) {
+                throw new ActionFailure(
+                        StepCode.BAD_ARCHIVE,
+                        "this node installs the product from an archive, but the release consists of "
+                                + (fetched.holdsPackages() ? "packages" : ArtifactFormat.EXECUTABLE.description()));
+            }
+        }
+    }
+
+    private static void unpack(Path from, String digest, Path to, Path parent, StepContext context)
+            throws ActionFailure, IOException, InterruptedException {
+        if (marker(to).filter(digest::equals).isPresent()) {
+            return;
+        }
+        if (FileTrees.exists(to) && marker(to).isEmpty()) {
+            throw new ActionFailure(
+                    StepCode.BAD_PATH, to + " is there and was not unpacked by Rota: move it away first");
+        }
+        Files.createDirectories(parent);
+        FileTrees.sweep(to);
+        Path fresh = FileTrees.beside(to);
+        try {
+            if (!takePrepared(context, digest, fresh)) {
+                extract(from, digest, fresh, context);
+            }
+            FileSystemSync.sync(parent);
+            FileTrees.replace(fresh, to);
+        } finally {
+            FileTrees.delete(fresh);
+        }
+    }
+
+    /** Unpacks the context's artifact, which is complete, where a step that is to unpack it will look for it. */
+    public void prepare(StepContext context) throws ActionFailure, IOException, InterruptedException {
+        ArtifactRef artifact = context.artifact().orElseThrow();
+        Path tree = context.places().unpacked(artifact);
+        preparing.lockInterruptibly();
+        try {
+            if (marker(tree).isEmpty()) {
+                FileTrees.sweep(tree);
+                Path fresh = FileTrees.beside(tree);
+                try {
+                    extract(context.places().artifact(artifact), artifact.sha256(), fresh, context);
+                    FileTrees.replace(fresh, tree);
+                } finally {
+                    FileTrees.delete(fresh);
+                }
+            }
+        } finally {
+            preparing.unlock();
+        }
+    }
+
+    private static void extract(Path from, String digest, Path fresh, StepContext context)
+            throws ActionFailure, IOException {
+        try {
+            Files.createDirectory(fresh);
+            ArchiveReader.extract(from, Extractor.ofRelease(fresh, context.space(fresh)), false);
+            FileTrees.delete(fresh.resolve(MARKER));
+            Files.writeString(fresh.resolve(MARKER), digest + "\n");
+            Optional<RunAs.Ids> owner = context.user().ids();
+            if (owner.isPresent()) {
+                FileTrees.own(fresh, owner.get().uid(), owner.get().gid());
+            }
+        } catch (IOException e) {
+            if (DiskSpace.isFull(e)) {
+                throw new ActionFailure(StepCode.DISK_FULL, "unpacking " + from.getFileName() + ": " + e.getMessage());
+            }
+            throw e;
+        }
+    }
+
+    /** Whether there was a prepared tree; it is moved, which works on one file system only. */
+    private static boolean takePrepared(StepContext context, String digest, Path fresh) throws IOException {
+        Optional<Path> tree = context.artifact()
+                .filter(a -> a.sha256().equals(digest))
+                .map(a -> context.places().unpacked(a));
+        if (tree.isEmpty() || marker(tree.get()).filter(digest::equals).isEmpty()) {
+            return false;
+        }
+        try {
+            Files.move(tree.get(), fresh, StandardCopyOption.ATOMIC_MOVE);
+            return true;
+        } catch (AtomicMoveNotSupportedException e) {
+            FileTrees.delete(tree.get());
+            return false;
+        }
+    }
+
+    private String digest(Path from, StepContext context) throws IOException, ActionFailure {
+        Optional<ArtifactRef> artifact =
+                context.artifact().filter(a -> context.places().artifact(a).equals(from));
+        String found = verified.digest(artifact.map(context.places()::download).orElse(from));
+        Optional<String> expected = artifact.map(ArtifactRef::sha256);
+        if (expected.isPresent() && !expected.get().equals(found)) {
+            throw new ActionFailure(
+                    StepCode.DIGEST_MISMATCH, from + " has SHA-256 " + found + " instead of " + expected.get());
+        }
+        return found;
+    }
+
+    /** The digest of the artifact a directory was unpacked from, if it says so. */
+    public static Optional<String> marker(Path directory) throws IOException {
+        return Files.isDirectory(directory)
+                ? DurableFiles.readText(directory.resolve(MARKER)).map(String::strip)
+                : Optional.empty();
+    }
+}

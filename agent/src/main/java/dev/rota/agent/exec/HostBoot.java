@@ -1,0 +1,48 @@
+package dev.rota.agent.exec;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+
+/** Waits for the host to finish booting, because systemd may start the agent before other services. */
+public final class HostBoot {
+    private static final Duration RECENT = Duration.ofMinutes(10);
+    private static final Duration LIMIT = Duration.ofMinutes(5);
+    private static final Duration ANSWER = Duration.ofSeconds(10);
+    private static final Duration PAUSE = Duration.ofSeconds(1);
+    private static final Set<String> UNDER_WAY = Set.of("initializing", "starting");
+
+    private final Path uptime;
+    private final String systemctl;
+
+    /** This host's. */
+    public HostBoot() {
+        this(Path.of("/proc/uptime"), "systemctl");
+    }
+
+    /** For tests. */
+    HostBoot(Path uptime, String systemctl) {
+        this.uptime = uptime;
+        this.systemctl = systemctl;
+    }
+
+    /** Waits until systemd has started all it starts by itself, at most five minutes; not at all where there is no systemd. */
+    public void awaitEnd() throws IOException, InterruptedException {
+        double seconds = Double.parseDouble(Files.readString(uptime).split(" ", 2)[0]);
+        if (seconds > RECENT.toSeconds()) {
+            return;
+        }
+        CommandLine question = new CommandLine(
+                List.of(systemctl, "is-system-running"), Map.of(), Optional.empty(), Optional.empty(), RunAs.self());
+        long end = System.nanoTime() + LIMIT.toNanos();
+        while (UNDER_WAY.contains(CommandRunner.run(question, ANSWER).output().strip())
+                && System.nanoTime() - end < 0) {
+            Thread.sleep(PAUSE.toMillis());
+        }
+    }
+}

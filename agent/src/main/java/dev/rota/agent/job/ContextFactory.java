@@ -1,0 +1,216 @@
+package dev.rota.agent.job;
+
+import dev.rota.agent.action.api.ArtifactRef;
+import dev.rota.agent.action.api.ArtifactSource;
+import dev.rota.agent.action.api.DataLayout;
+import dev.rota.agent.action.api.StepContext;
+import dev.rota.agent.action.api.TemplateExpander;
+import dev.rota.agent.exec.RunAs;
+import dev.rota.agent.file.DurableFiles;
+import dev.rota.agent.job.store.JobId;
+import dev.rota.contract.Recipe;
+import dev.rota.contract.Template;
+import dev.rota.contract.Values;
+import dev.rota.wire.agent.v1.Artifact;
+import dev.rota.wire.agent.v1.ListModules;
+import dev.rota.wire.agent.v1.RunStep;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.time.Clock;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+
+/**
+ * Builds the context of a step or observation from this node's settings.
+ *
+ * @param node this agent's own node
+ * @param parameters the recipe's parameters with their values on this node
+ * @param outputBytes how much output to keep on disk for each step
+ */
+public record ContextFactory(
+        String node,
+        Recipe recipe,
+        NodeParameters parameters,
+        RunAs user,
+        DataLayout places,
+        ArtifactSource source,
+        long outputBytes,
+        long diskFloorBytes,
+        Clock clock) {
+    /** A command keeps this part of a step's output from its start and as much from its end; recipes run few commands in a phase. */
+    private static final int SHARE = 16;
+
+    /** With the configured values of the parameters, and nothing discovered yet. */
+    public ContextFactory(
+            String node,
+            Recipe recipe,
+            Map<String, String> configured,
+            RunAs user,
+            DataLayout places,
+            ArtifactSource source,
+            long outputBytes,
+            long diskFloorBytes,
+            Clock clock) {
+        this(
+                node,
+                recipe,
+                new NodeParameters(recipe, node, configured),
+                user,
+                places,
+                source,
+                outputBytes,
+                diskFloorBytes,
+                clock);
+    }
+
+    /** Creates the recipe's script files and its state directory. */
+    public void writeFiles() throws IOException {
+        ScriptFiles.write(recipe, places.scripts(recipe.digest()));
+        DurableFiles.directories(state(), PosixFilePermissions.fromString("rwx--x--x"));
+        Optional<RunAs.Ids> owner = user.ids();
+        if (owner.isPresent()) {
+            Files.setAttribute(state(), "unix:uid", owner.get().uid());
+        }
+    }
+
+    private Path state() {
+        return places.state().resolve(recipe.name());
+    }
+
+    private Map<String, String> withFiles(Map<String, String> parameterValues) {
+        Map<String, String> values = new TreeMap<>(parameterValues);
+        values.putAll(ScriptFiles.values(recipe, places));
+        values.put(Values.STATE_DIR, state().toString());
+        return values;
+    }
+
+    /** Where the SQL statements of the current step are. */
+    Path statements() {
+        return places.data().resolve("sql");
+    }
+
+    /**
+     * Updates the discovered parameters when that is due.
+     *
+     * @param force also if the last attempt is recent
+     * @return why the last attempt failed
+     */
+    public Optional<String> discover(boolean force) throws InterruptedException {
+        return parameters.refresh(observation(parameters.hints()), force);
+    }
+
+    /** The context of a look at this node. */
+    public StepContext observation() {
+        return observation(parameters.values());
+    }
+
+    private StepContext observation(Map<String, String> parameterValues) {
+        Map<String, String> values = withFiles(parameterValues);
+        values.put(Values.NODE_NAME, node);
+        values.put(Values.NODE_MEMBER, Template.expand(recipe.member(), values));
+        return context(values, Optional.empty());
+    }
+
+    /** What a step carries out: its phase, or what takes the phase back; nothing if the recipe has none. */
+    static Optional<Recipe.PhaseSpec> phase(Recipe recipe, JobId id, RunStep order) {
+        if (order.getSqlCount() > 0) {
+            return recipe.installation().sql();
+        }
+        Optional<Recipe.PhaseSpec> phase = order.getModules()
+                ? recipe.modules().flatMap(m -> m.phase(id.phase(), order.getBack()))
+                : recipe.phase(id.phase(), order.getBack());
+        return order.getUndo() ? phase.filter(p -> !p.undo().isEmpty()).map(Recipe.PhaseSpec::taken) : phase;
+    }
+
+    /**
+     * The context of a step.
+     *
+     * @throws IllegalArgumentException if its artifact is none
+     */
+    StepContext step(RunStep order) {
+        Map<String, String> values = withFiles(parameters.values());
+        if (order.getModules()) {
+            values.put(Values.ARTIFACT_FILE, "");
+            values.put(Values.ARTIFACT_SHA256, "");
+        }
+        // The node's own configuration wins: a coordinator cannot opt in to SQL, or name another program.
+        order.getValuesMap().forEach(values::putIfAbsent);
+        values.putIfAbsent(Values.BACKUP_SHARED, "yes");
+        values.put(Values.SQL_DIR, statements().toString());
+        Optional<ArtifactRef> artifact = Optional.empty();
+        if (order.hasArtifact() && !order.getArtifact().getSha256().isEmpty()) {
+            ArtifactRef ref = artifact(order.getArtifact());
+            values.put(Values.ARTIFACT_FILE, places.artifact(ref).toString());
+            values.put(Values.ARTIFACT_SHA256, ref.sha256());
+            artifact = Optional.of(ref);
+        }
+        if (order.getBack()) {
+            // The release that was installed before Rota has no artifact.
+            values.putIfAbsent(Values.ARTIFACT_FILE, "");
+        }
+        values.put(Values.BACKUP_DIR, backup(order).toString());
+        values.putIfAbsent(Values.ROLLOUT_ID, order.getId().getRolloutId());
+        values.putIfAbsent(Values.HOP_ID, order.getId().getRolloutId());
+        values.putIfAbsent(Values.NODE_NAME, order.getId().getNode());
+        return context(values, artifact);
+    }
+
+    /**
+     * The context of the question for modules.
+     *
+     * @throws IllegalArgumentException if what is offered is no artifact
+     */
+    StepContext list(ListModules request) {
+        Map<String, String> values = withFiles(parameters.values());
+        values.put(Values.NODE_NAME, node);
+        values.put(Values.NODE_MEMBER, Template.expand(recipe.member(), values));
+        values.put(Values.MODULE_NAMES, String.join(" ", request.getNamesList()));
+        Optional<ArtifactRef> offered =
+                request.hasOffered() ? Optional.of(artifact(request.getOffered())) : Optional.empty();
+        values.put(
+                Values.ARTIFACT_FILE,
+                offered.map(ref -> places.artifact(ref).toString()).orElse(""));
+        return context(values, offered);
+    }
+
+    /**
+     * Where a step's backups go. A coordinator from before there were hops names none.
+     *
+     * @throws IllegalArgumentException if the hop's id is no plain name
+     */
+    Path backup(RunStep order) {
+        String own = order.getValuesOrDefault(Values.HOP_ID, order.getId().getRolloutId());
+        String hop = order.getBackupHop().isEmpty() ? own : order.getBackupHop();
+        return places.backup(JobId.hop(hop), order.getId().getNode());
+    }
+
+    /** The context of fetching an artifact outside of any step. */
+    StepContext prefetch(ArtifactRef artifact) {
+        return context(withFiles(parameters.values()), Optional.of(artifact));
+    }
+
+    /**
+     * The artifact of a message.
+     *
+     * @throws IllegalArgumentException if it is none
+     */
+    static ArtifactRef artifact(Artifact wire) {
+        return new ArtifactRef(wire.getSha256(), wire.getSizeBytes(), wire.getFileName());
+    }
+
+    private StepContext context(Map<String, String> values, Optional<ArtifactRef> artifact) {
+        return new StepContext(
+                recipe,
+                new TemplateExpander(values),
+                user,
+                places,
+                artifact,
+                source,
+                Math.max(4096, outputBytes / SHARE),
+                diskFloorBytes,
+                clock);
+    }
+}

@@ -1,0 +1,462 @@
+package dev.rota.agent.job;
+
+import dev.rota.agent.action.ActionDispatcher;
+import dev.rota.agent.action.api.ActionFailure;
+import dev.rota.agent.action.api.ArtifactRef;
+import dev.rota.agent.action.api.DataLayout;
+import dev.rota.agent.action.api.StepContext;
+import dev.rota.agent.action.api.TemplateExpander;
+import dev.rota.agent.exec.FileSystemSync;
+import dev.rota.agent.exec.RunAs;
+import dev.rota.agent.file.DurableFiles;
+import dev.rota.agent.file.FileTrees;
+import dev.rota.agent.job.store.JobDirectory;
+import dev.rota.agent.job.store.JobId;
+import dev.rota.agent.job.store.JobStore;
+import dev.rota.agent.job.store.TermStore;
+import dev.rota.agent.step.JobState;
+import dev.rota.agent.step.Outcome;
+import dev.rota.agent.step.StepMeasurements;
+import dev.rota.agent.step.Verdict;
+import dev.rota.contract.Phase;
+import dev.rota.contract.Recipe;
+import dev.rota.contract.StepCode;
+import dev.rota.contract.Values;
+import dev.rota.wire.agent.v1.Prefetch;
+import dev.rota.wire.agent.v1.RunStep;
+import dev.rota.wire.agent.v1.StepHistory;
+import dev.rota.wire.agent.v1.StepId;
+import dev.rota.wire.agent.v1.StepResult;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.TreeMap;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Runs each step request at most once despite duplicates and crashes. Creates the job directory before work starts and
+ * retains the result until the coordinator has committed it.
+ */
+public final class JobManager implements AutoCloseable {
+    private static final Logger LOG = LoggerFactory.getLogger(JobManager.class);
+    /** A node's turn is one step at a time; the rest is helping peers. */
+    private static final int MAX_RUNNING = 16;
+
+    private static final int MAX_OPEN = 64;
+    private static final Duration RETRY_WRITE = Duration.ofSeconds(1);
+
+    private final StepTargets subjects;
+    /** Of the product; what it says of the node, of places and of time holds for every step. */
+    private final ContextFactory contexts;
+
+    private final TermStore terms;
+    private final JobStore store;
+    private final RolloutHistory history;
+    private final ActionDispatcher actions = new ActionDispatcher();
+    private final Prefetcher prefetcher = new Prefetcher(actions);
+    private final JobListener listener;
+    private final BackupStore backups;
+    private final StaleModules stale;
+    private final ModuleSteps moduleSteps;
+    private final ModuleLister modules;
+    /** Steps whose result is not acknowledged: running ones map to nothing yet. */
+    private final Map<JobId, Optional<StepResult>> open = new TreeMap<>();
+
+    private final Map<JobId, Thread> workers = new TreeMap<>();
+    private boolean closed;
+
+    /**
+     * Opens the job directories below the data directory, with the default for how many backups are kept.
+     *
+     * @param keepJobs how many acknowledged steps to keep
+     */
+    public JobManager(ContextFactory contexts, TermStore terms, int keepJobs, JobListener listener) throws IOException {
+        this(
+                StepTargets.of(contexts),
+                terms,
+                keepJobs,
+                new BackupStore(contexts.places(), BackupStore.DEFAULT_KEEP),
+                listener);
+    }
+
+    /**
+     * Opens the job directories below the data directory.
+     *
+     * @param keepJobs how many acknowledged steps to keep
+     */
+    public JobManager(StepTargets subjects, TermStore terms, int keepJobs, BackupStore backups, JobListener listener)
+            throws IOException {
+        this.subjects = subjects;
+        this.contexts = subjects.product();
+        this.terms = terms;
+        this.store = new JobStore(contexts.places().jobs(), keepJobs);
+        this.history = new RolloutHistory(contexts.places(), store);
+        this.listener = listener;
+        this.backups = backups;
+        this.stale = new StaleModules(contexts.places());
+        this.moduleSteps = new ModuleSteps(stale);
+        this.modules = new ModuleLister(subjects, actions, prefetcher, stale);
+        subjects.writeFiles();
+    }
+
+    /** Goes on with every step that an earlier agent process left unfinished. */
+    public synchronized void resume() throws IOException {
+        prune();
+        for (Map.Entry<JobId, JobDirectory> e : store.open().entrySet()) {
+            JobDirectory directory = e.getValue();
+            Optional<StepResult> result = directory.result();
+            open.put(e.getKey(), result);
+            if (result.isEmpty()) {
+                LOG.info("going on with step {}", e.getKey());
+                start(e.getKey(), directory);
+            }
+        }
+    }
+
+    /** Takes an order: begins it, or goes on with what is known of it, or refuses it. The listener hears the result. */
+    public synchronized void run(RunStep order) {
+        try {
+            Optional<Verdict> refusal = accept(order);
+            if (refusal.isPresent()) {
+                LOG.warn(
+                        "refused step {}: {}",
+                        text(order.getId()),
+                        refusal.get().message());
+                listener.ended(StepResults.refused(
+                        order, refusal.get(), contexts.clock().instant()));
+            }
+        } catch (IOException e) {
+            LOG.error("cannot record step {}", text(order.getId()), e);
+            Verdict verdict =
+                    Verdict.refused(StepCode.IO_ERROR, "the agent cannot write its job directory: " + e.getMessage());
+            listener.ended(StepResults.refused(order, verdict, contexts.clock().instant()));
+        }
+    }
+
+    /** Fetches an artifact that a step may need soon, unless steps are running. */
+    public synchronized void prefetch(Prefetch order) throws IOException {
+        if (closed || !workers.isEmpty() || !terms.admit(order.getTerm())) {
+            return;
+        }
+        try {
+            ArtifactRef artifact = ContextFactory.artifact(order.getArtifact());
+            prefetcher.begin(artifact, contexts.prefetch(artifact));
+        } catch (IllegalArgumentException e) {
+            LOG.warn("asked to prefetch what is no artifact: {}", e.getMessage());
+        }
+    }
+
+    private Optional<Verdict> accept(RunStep order) throws IOException {
+        JobId id;
+        try {
+            id = JobId.of(order.getId());
+        } catch (IllegalArgumentException e) {
+            return Optional.of(Verdict.refused(StepCode.BAD_REQUEST, String.valueOf(e.getMessage())));
+        }
+        if (closed) {
+            return Optional.of(Verdict.refused(StepCode.BUSY, "the agent is stopping"));
+        }
+        if (!terms.admit(order.getTerm())) {
+            return Optional.of(Verdict.refused(
+                    StepCode.STALE_TERM,
+                    "term " + order.getTerm() + " is over: this agent has seen term " + terms.highest()));
+        }
+        JobDirectory directory = store.directory(id);
+        if (directory.exists()) {
+            if (!directory.isResentBy(order)) {
+                return Optional.of(
+                        Verdict.refused(
+                                StepCode.STEP_CONFLICT,
+                                "this agent has already run another step with the id " + id
+                                        + "; if the coordinator was restored from a backup, abort the rollout and make a new plan"));
+            }
+            directory.result().ifPresent(listener::ended);
+            return Optional.empty();
+        }
+        Optional<Verdict> refusal =
+                new StepValidator(subjects.of(order.getRecipe(), order.getRecipeDigest())).refusal(id, order);
+        if (refusal.isEmpty()) {
+            refusal = underWay(id);
+        }
+        if (refusal.isEmpty() && workers.size() >= MAX_RUNNING) {
+            refusal = Optional.of(Verdict.refused(StepCode.BUSY, MAX_RUNNING + " steps are running already"));
+        }
+        if (refusal.isPresent()) {
+            return refusal;
+        }
+        directory.create(order);
+        history.add(order, contexts.clock().instant());
+        LOG.info("accepted step {}, term {}, token {}", id, order.getTerm(), order.getToken());
+        open.put(id, Optional.empty());
+        start(id, directory);
+        return Optional.empty();
+    }
+
+    /** Neither an abort nor a time-out of the coordinator ends a step, and nothing else may be done to the node beside it. */
+    private Optional<Verdict> underWay(JobId id) throws IOException {
+        Optional<JobId> other = open.entrySet().stream()
+                .filter(e -> e.getValue().isEmpty())
+                .map(Map.Entry::getKey)
+                .filter(w -> w.node().equals(id.node()))
+                .findFirst();
+        if (other.isEmpty()) {
+            return Optional.empty();
+        }
+        JobId w = other.get();
+        OptionalLong group = store.directory(w).group();
+        return Optional.of(Verdict.refused(
+                StepCode.BUSY,
+                w.phase().label() + " of rollout " + w.rollout() + " is still under way for " + w.node()
+                        + ": retry when it has ended, or end its command there"
+                        + (group.isPresent() ? " (kill -- -" + group.getAsLong() + ")" : "")));
+    }
+
+    private void start(JobId id, JobDirectory directory) {
+        Thread worker = new Thread(() -> work(id, directory), "step " + id);
+        worker.setDaemon(true);
+        workers.put(id, worker);
+        worker.start();
+    }
+
+    private void work(JobId id, JobDirectory directory) {
+        try {
+            StepResult result = result(id, directory);
+            record(directory, result);
+            synchronized (this) {
+                open.put(id, Optional.of(result));
+            }
+            LOG.info("step {}: {} {} {}", id, result.getOutcome(), result.getCode(), result.getMessage());
+            listener.ended(result);
+        } catch (InterruptedException e) {
+            LOG.info("step {} goes on when the agent is back", id);
+        } finally {
+            synchronized (this) {
+                workers.remove(id);
+            }
+        }
+    }
+
+    private StepResult result(JobId id, JobDirectory directory) throws InterruptedException {
+        String token = "";
+        try {
+            RunStep order = directory.order();
+            token = order.getToken();
+            JobState.Finished end = carryOut(id, directory, order);
+            return StepResults.of(order.getId(), token, end, contexts.clock().instant());
+        } catch (IOException e) {
+            if (Thread.currentThread().isInterrupted()) {
+                // the agent is going down, which breaks reading and writing: the step has not failed
+                throw new InterruptedException(e.toString());
+            }
+            LOG.error("step {} cannot go on", id, e);
+            return ended(
+                    id,
+                    token,
+                    StepCode.IO_ERROR,
+                    "the agent cannot read or write the step's directory: " + e.getMessage());
+        } catch (RuntimeException e) {
+            LOG.error("step {} met a fault of the agent", id, e);
+            return ended(id, token, StepCode.INTERNAL, "fault of the agent, see its log: " + e);
+        }
+    }
+
+    private JobState.Finished carryOut(JobId id, JobDirectory directory, RunStep order)
+            throws IOException, InterruptedException {
+        ContextFactory about = subjects.of(order.getRecipe(), order.getRecipeDigest());
+        Recipe recipe = about.recipe();
+        Optional<Recipe.PhaseSpec> found = ContextFactory.phase(recipe, id, order);
+        if (found.isEmpty() || !order.getRecipeDigest().equals(recipe.digest())) {
+            StepMeasurements ledger = StepMeasurements.begin(contexts.clock().instant());
+            String message = "the recipe was changed while the step was in progress; how far it got is unknown";
+            return new JobState.Finished(Verdict.failed(StepCode.RECIPE_MISMATCH, message, "", ""), ledger);
+        }
+        Recipe.PhaseSpec phase = found.get();
+        StepContext context = about.step(order);
+        prefetcher.yieldTo(context.artifact());
+        makeBackupDirectory(context, phase, contexts.backup(order));
+        Duration timeout =
+                order.getTimeoutMs() == 0 ? phase.within() : Duration.ofMillis(order.getTimeoutMs() & 0xffffffffL);
+        JobReporter reporter = new JobReporter(id, listener);
+        if (order.getSqlCount() > 0) {
+            // After a restart of the agent, a command may still be reading the files.
+            if (directory.progress().isEmpty()) {
+                ScriptFiles.writeStatements(order.getSqlList(), about.statements());
+            }
+            return new JobRunner(directory, phase, context, actions, timeout, reporter, false).run();
+        }
+        Map<String, String> restorable;
+        try {
+            restorable = backups.verified(order);
+        } catch (ActionFailure e) {
+            Verdict unfit = Verdict.failed(e.code(), e.message(), "read the backup back", "");
+            return new JobState.Finished(
+                    unfit, StepMeasurements.begin(contexts.clock().instant()));
+        }
+        Optional<JobState.Finished> runsOn =
+                StoppedNodeGuard.ensure(directory, order, phase, context, actions, reporter);
+        if (runsOn.isPresent()) {
+            return runsOn.get();
+        }
+        JobRunner runner = new JobRunner(
+                directory,
+                phase,
+                context,
+                actions,
+                timeout,
+                reporter,
+                order.getModules() || subjects.isSystem(order.getRecipe()));
+        moduleSteps.begin(order, id.phase());
+        JobState.Finished end;
+        try {
+            end = runner.run();
+        } finally {
+            moduleSteps.end(order, id.phase());
+        }
+        if (end.verdict().outcome() != Outcome.DONE) {
+            return end;
+        }
+        if (id.phase() == Phase.INSTALL) {
+            Optional<Verdict> unwritten = flush(Path.of(context.values().text(recipe.installed())));
+            if (unwritten.isPresent()) {
+                return new JobState.Finished(unwritten.get(), end.ledger());
+            }
+        }
+        moduleSteps.done(order, id.phase(), end.ledger().facts());
+        backups.done(order, id.phase(), end.ledger().facts(), contexts.clock().instant());
+        return new JobState.Finished(end.verdict(), end.ledger().withWork(0, restorable));
+    }
+
+    /** The step is not repeated once it is recorded as done: a power cut must not leave a release whose files are empty. */
+    private static Optional<Verdict> flush(Path installed) throws InterruptedException {
+        try {
+            if (Files.exists(installed)) {
+                FileSystemSync.sync(installed);
+            }
+            return Optional.empty();
+        } catch (IOException e) {
+            return Optional.of(Verdict.failed(
+                    StepCode.IO_ERROR, String.valueOf(e.getMessage()), "write the release to the disk", ""));
+        }
+    }
+
+    /** The recipes that steps may name. */
+    public StepTargets subjects() {
+        return subjects;
+    }
+
+    /** What can be loaded again while the product runs. */
+    public ModuleLister modules() {
+        return modules;
+    }
+
+    /** Modules whose files may be newer than the code that runs. */
+    public StaleModules stale() {
+        return stale;
+    }
+
+    /** What this agent has saved. */
+    public BackupStore backups() {
+        return backups;
+    }
+
+    /** Creates it for the recipe's user, if the phase refers to it. */
+    private static void makeBackupDirectory(StepContext context, Recipe.PhaseSpec phase, Path backup)
+            throws IOException {
+        if (TemplateExpander.uses(phase, Values.BACKUP_DIR)) {
+            DurableFiles.directories(backup.resolveSibling(".").normalize(), DataLayout.BACKUPS_OF_A_HOP);
+            DurableFiles.directories(backup);
+            Optional<RunAs.Ids> owner = context.user().ids();
+            if (owner.isPresent()) {
+                FileTrees.chown(backup, owner.get().uid(), owner.get().gid());
+            }
+        }
+    }
+
+    private StepResult ended(JobId id, String token, StepCode code, String message) {
+        StepMeasurements ledger = StepMeasurements.begin(contexts.clock().instant());
+        JobState.Finished end = new JobState.Finished(Verdict.failed(code, message, "", ""), ledger);
+        return StepResults.of(id.wire(), token, end, contexts.clock().instant());
+    }
+
+    /** A result that is not on the disk is not told: after a crash the step would be run again. */
+    private static void record(JobDirectory directory, StepResult result) throws InterruptedException {
+        while (true) {
+            try {
+                directory.finish(result);
+                return;
+            } catch (IOException e) {
+                if (Thread.interrupted()) {
+                    throw new InterruptedException("the agent is going down");
+                }
+                LOG.error("cannot write the result of {}: {}; trying again", directory.path(), e.toString());
+                Thread.sleep(RETRY_WRITE.toMillis());
+            }
+        }
+    }
+
+    /** The coordinator has committed a result; it is not sent again. */
+    public synchronized void acknowledge(StepId wire) throws IOException {
+        JobId id;
+        try {
+            id = JobId.of(wire);
+        } catch (IllegalArgumentException e) {
+            LOG.warn("acknowledgement of a step that is none: {}", e.getMessage());
+            return;
+        }
+        Optional<StepResult> result = open.getOrDefault(id, Optional.empty());
+        if (result.isPresent()) {
+            store.directory(id).ack();
+            open.remove(id);
+            prune();
+        }
+    }
+
+    private void prune() throws IOException {
+        try {
+            history.save();
+        } catch (IOException e) {
+            // A full disk must not stop the agent; the directories hold the same number.
+            LOG.warn("old job directories are kept: cannot record the highest rollout number: {}", e.toString());
+            return;
+        }
+        store.prune();
+    }
+
+    /** How far this agent has come, for a coordinator to compare with its journal. */
+    public synchronized StepHistory history() {
+        return history.toWire();
+    }
+
+    /** Results that are not acknowledged yet. */
+    public synchronized List<StepResult> unacknowledged() {
+        return open.values().stream().flatMap(Optional::stream).toList();
+    }
+
+    /** Steps whose result is not acknowledged yet, running or ended; at most 64. */
+    public synchronized List<StepId> open() {
+        return open.keySet().stream().map(JobId::wire).limit(MAX_OPEN).toList();
+    }
+
+    /** Lets go of all running steps, without waiting for them: their commands go on, and so do they after a restart. */
+    @Override
+    public void close() {
+        List<Thread> running;
+        synchronized (this) {
+            closed = true;
+            prefetcher.stop();
+            running = new ArrayList<>(workers.values());
+        }
+        running.forEach(Thread::interrupt);
+    }
+
+    private static String text(StepId id) {
+        return id.getRolloutId() + " " + id.getNode() + " " + id.getPhase() + " " + id.getAttempt();
+    }
+}

@@ -1,0 +1,178 @@
+package dev.rota.agent.job;
+
+import dev.rota.agent.action.ActionDispatcher;
+import dev.rota.agent.action.api.ActionFailure;
+import dev.rota.agent.action.api.ActionTask;
+import dev.rota.agent.action.api.ArtifactRef;
+import dev.rota.agent.action.api.Deadline;
+import dev.rota.agent.action.api.StepContext;
+import dev.rota.agent.action.observe.ModuleQuery;
+import dev.rota.contract.Recipe;
+import dev.rota.contract.RefusalCode;
+import dev.rota.contract.StepCode;
+import dev.rota.contract.Work;
+import dev.rota.wire.agent.v1.ListModules;
+import dev.rota.wire.agent.v1.Module;
+import dev.rota.wire.agent.v1.ModuleList;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.concurrent.atomic.AtomicInteger;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Lists the product's modules and the changes a reload would make. Runs one query at a time and rejects requests when
+ * its short queue is full. Thread-safe.
+ */
+public final class ModuleLister {
+    private static final Logger LOG = LoggerFactory.getLogger(ModuleLister.class);
+    private static final Duration FETCH_LIMIT = Duration.ofMinutes(2);
+    private static final int MAX_WAITING = 4;
+    private static final int MAX_NAMES = 200;
+    private static final int MAX_LISTED = 2_000;
+    private static final int MAX_TEXT = 255;
+    private static final int MAX_DETAIL = 1_000;
+    private static final int MAX_PROBLEMS = 20;
+    private static final int MAX_PROBLEM = 500;
+
+    private final StepTargets subjects;
+    private final ActionDispatcher actions;
+    private final Prefetcher prefetcher;
+    private final StaleModules stale;
+    private final AtomicInteger waiting = new AtomicInteger();
+
+    ModuleLister(StepTargets subjects, ActionDispatcher actions, Prefetcher prefetcher, StaleModules stale) {
+        this.subjects = subjects;
+        this.actions = actions;
+        this.prefetcher = prefetcher;
+        this.stale = stale;
+    }
+
+    /** Asks the product; the answer has the code of what went wrong, if anything did. Takes three minutes at most, and as long for each that waits. */
+    public ModuleList list(ListModules request) throws InterruptedException {
+        ContextFactory contexts = subjects.of(request.getRecipe(), request.getRecipeDigest());
+        if (!request.getRecipe().isEmpty()
+                && !(contexts.recipe().name().equals(request.getRecipe())
+                        && contexts.recipe().digest().equals(request.getRecipeDigest()))) {
+            String message = "this agent has another recipe " + request.getRecipe()
+                    + " than the coordinator; install the same file on both";
+            return refused(request, StepCode.RECIPE_MISMATCH.name(), message);
+        }
+        Optional<Recipe.Modules> modules = contexts.recipe().modules();
+        if (modules.isEmpty()) {
+            String message = "recipe " + contexts.recipe().name() + " does not say what can be loaded again while the"
+                    + " product runs";
+            return refused(request, RefusalCode.NO_MODULES.name(), message);
+        }
+        if (request.getNamesCount() > MAX_NAMES) {
+            return refused(request, StepCode.BAD_REQUEST.name(), "more than " + MAX_NAMES + " names");
+        }
+        try {
+            if (waiting.incrementAndGet() > MAX_WAITING) {
+                return refused(request, StepCode.BUSY.name(), "the product is being asked for its modules already");
+            }
+            return ask(contexts, request, modules.get());
+        } catch (IllegalArgumentException e) {
+            return refused(request, StepCode.BAD_REQUEST.name(), String.valueOf(e.getMessage()));
+        } catch (ActionFailure e) {
+            String code = e.code() == StepCode.NO_ARTIFACT
+                    ? RefusalCode.ARTIFACT_UNKNOWN.name()
+                    : e.code().name();
+            return refused(request, code, e.message());
+        } catch (IOException e) {
+            LOG.warn("cannot list the modules: {}", e.toString());
+            return refused(request, StepCode.IO_ERROR.name(), e.toString());
+        } finally {
+            waiting.decrementAndGet();
+        }
+    }
+
+    private synchronized ModuleList ask(ContextFactory contexts, ListModules request, Recipe.Modules modules)
+            throws ActionFailure, IOException, InterruptedException {
+        StepContext context = contexts.list(request);
+        if (context.artifact().isPresent()) {
+            fetch(context);
+        }
+        long before = stale.changes();
+        ModuleQuery.Answer answer =
+                ModuleQuery.ask(context, modules.list(), Deadline.in(ModuleQuery.LIMIT, context.clock()));
+        Set<String> wanted = new TreeSet<>(request.getNamesList());
+        List<Module> all = answer.modules().stream()
+                .filter(m -> wanted.isEmpty() || wanted.contains(m.getOrDefault("name", "")))
+                .map(ModuleLister::module)
+                .sorted((a, b) -> a.getName().compareTo(b.getName()))
+                .toList();
+        if (!subjects.isSystem(request.getRecipe())) {
+            stale.seenAlike(
+                    all.stream()
+                            .filter(m ->
+                                    !m.getLoaded().isEmpty() && m.getLoaded().equals(m.getInstalled()))
+                            .map(Module::getName)
+                            .toList(),
+                    before);
+        }
+        ModuleList.Builder list =
+                ModuleList.newBuilder().setRequestId(request.getRequestId()).setRecipe(request.getRecipe());
+        all.stream().limit(MAX_LISTED).forEach(list::addModules);
+        if (all.size() > MAX_LISTED) {
+            list.addProblems((all.size() - MAX_LISTED) + " more modules are not listed: ask for them by name");
+        }
+        answer.problems().stream()
+                .limit(MAX_PROBLEMS - 1L)
+                .map(p -> cut(p, MAX_PROBLEM))
+                .forEach(list::addProblems);
+        return list.build();
+    }
+
+    private void fetch(StepContext context) throws ActionFailure, IOException, InterruptedException {
+        prefetcher.yieldTo(context.artifact());
+        ActionTask task = new ActionTask(
+                context, context.places().artifacts(), Deadline.in(FETCH_LIMIT, context.clock()), output -> {});
+        var unused = actions.perform(new Work.Fetch(), task);
+        LOG.info(
+                "{} is here to be compared",
+                context.artifact().map(ArtifactRef::fileName).orElse(""));
+    }
+
+    private static Module module(Map<String, String> found) {
+        return Module.newBuilder()
+                .setName(cut(found.getOrDefault("name", ""), MAX_TEXT))
+                .setLoaded(cut(found.getOrDefault("loaded", ""), MAX_TEXT))
+                .setInstalled(cut(found.getOrDefault("installed", ""), MAX_TEXT))
+                .setOffered(cut(found.getOrDefault("offered", ""), MAX_TEXT))
+                .setChange(change(found))
+                .setDetail(cut(found.getOrDefault("detail", ""), MAX_DETAIL))
+                .setListed(found.getOrDefault("listed", "").equals("yes"))
+                .setOwner(cut(found.getOrDefault("owner", ""), MAX_TEXT))
+                .build();
+    }
+
+    /** A product that does not compare has digests or versions all the same. */
+    private static String change(Map<String, String> found) {
+        String loaded = found.getOrDefault("loaded", "");
+        String offered = found.getOrDefault("offered", "");
+        String next = offered.isEmpty() ? found.getOrDefault("installed", "") : offered;
+        String otherwise = next.isEmpty() || next.equals(loaded) ? "none" : "code";
+        return Optional.ofNullable(found.get("change"))
+                .filter(c -> !c.isEmpty())
+                .orElse(otherwise);
+    }
+
+    private static ModuleList refused(ListModules request, String code, String message) {
+        return ModuleList.newBuilder()
+                .setRequestId(request.getRequestId())
+                .setRecipe(request.getRecipe())
+                .setCode(code)
+                .addProblems(cut(message, MAX_PROBLEM))
+                .build();
+    }
+
+    private static String cut(String text, int max) {
+        return text.length() <= max ? text : text.substring(0, max - 3) + "...";
+    }
+}

@@ -1,0 +1,54 @@
+package dev.rota.agent.job;
+
+import java.io.IOException;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * Selects the recipe and context for a step's target: the product or the operating system.
+ *
+ * @param system the packages of the operating system; absent: this agent leaves them alone
+ * @param earlier earlier revisions of both recipes
+ */
+public record StepTargets(ContextFactory product, Optional<ContextFactory> system, List<ContextFactory> earlier) {
+    /** The product alone. */
+    public static StepTargets of(ContextFactory product) {
+        return new StepTargets(product, Optional.empty(), List.of());
+    }
+
+    /** The revision with that digest. Without one, the newest: of the system's recipe if that is named, else of the product's. */
+    public ContextFactory of(String recipe, String digest) {
+        return earlier.stream()
+                .filter(c ->
+                        c.recipe().name().equals(recipe) && c.recipe().digest().equals(digest))
+                .findFirst()
+                .or(() -> system.filter(s -> s.recipe().name().equals(recipe)))
+                .orElse(product);
+    }
+
+    /** Whether that is about the operating system and not about the product. */
+    boolean isSystem(String recipe) {
+        return system.filter(s -> s.recipe().name().equals(recipe)).isPresent()
+                && !product.recipe().name().equals(recipe);
+    }
+
+    /** The digests of all revisions that this agent can run. */
+    public List<String> digests() {
+        return all().stream().map(c -> c.recipe().digest()).distinct().toList();
+    }
+
+    /** Writes the scripts of all revisions and removes any others. */
+    void writeFiles() throws IOException {
+        for (ContextFactory revision : all()) {
+            revision.writeFiles();
+        }
+        ScriptFiles.retain(all().stream().map(ContextFactory::recipe).toList(), product.places());
+    }
+
+    /** The newest come last, so their users own the state directories. */
+    private List<ContextFactory> all() {
+        return Stream.concat(earlier.stream(), Stream.concat(Stream.of(product), system.stream()))
+                .toList();
+    }
+}

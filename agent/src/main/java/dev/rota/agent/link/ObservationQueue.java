@@ -1,0 +1,175 @@
+package dev.rota.agent.link;
+
+import com.google.protobuf.Timestamp;
+import dev.rota.agent.action.api.StepContext;
+import dev.rota.agent.action.observe.ProductObserver;
+import dev.rota.agent.action.observe.RollbackSurvey;
+import dev.rota.agent.action.observe.Survey;
+import dev.rota.agent.job.ContextFactory;
+import dev.rota.agent.job.StaleModules;
+import dev.rota.wire.agent.v1.Observation;
+import java.time.Clock;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Executor;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Future;
+import java.util.function.Consumer;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Coalesces observation requests. Requests that arrive during an observation share the next one, so no result predates
+ * its request. Slow replica queries do not delay the others. Confined to the link thread.
+ */
+final class ObservationQueue {
+    private static final Logger LOG = LoggerFactory.getLogger(ObservationQueue.class);
+    private static final int MAX_WAITING = 64;
+    private static final int MAX_STALE = 100;
+
+    private final StaleModules stale;
+    private final ExecutorService pool;
+    private final Executor linkThread;
+    private final Consumer<Observation> send;
+    private final Clock clock;
+    private final Map<Questions, Lane> lanes = new HashMap<>();
+    private ContextFactory revision;
+
+    ObservationQueue(
+            ContextFactory contexts,
+            StaleModules stale,
+            ExecutorService pool,
+            Executor linkThread,
+            Consumer<Observation> send,
+            Clock clock) {
+        this.revision = contexts;
+        this.stale = stale;
+        this.pool = pool;
+        this.linkThread = linkThread;
+        this.send = send;
+        this.clock = clock;
+    }
+
+    /** What to ask beside the usual. */
+    record Questions(boolean replicas, boolean master, boolean survey) {
+        static final Questions NONE = new Questions(false, false, false);
+    }
+
+    /** Sets the revision of the recipe for all observations that begin after this call. */
+    void use(ContextFactory contexts) {
+        revision = contexts;
+    }
+
+    /** Asks for a look that begins after this call; 0 for one nobody asked for. */
+    void request(long requestId, Questions also) {
+        lanes.computeIfAbsent(also, Lane::new).request(requestId);
+    }
+
+    private final class Lane {
+        private final Questions also;
+        private final List<Long> waiting = new ArrayList<>();
+        private boolean looking;
+
+        Lane(Questions also) {
+            this.also = also;
+        }
+
+        void request(long requestId) {
+            if (waiting.size() < MAX_WAITING && !waiting.contains(requestId)) {
+                waiting.add(requestId);
+            }
+            if (!looking) {
+                look();
+            }
+        }
+
+        private void look() {
+            looking = true;
+            List<Long> served = List.copyOf(waiting);
+            waiting.clear();
+            ContextFactory contexts = revision;
+            pool.execute(() -> {
+                try {
+                    Observation seen = observe(contexts, also);
+                    linkThread.execute(() -> answer(served, seen));
+                } catch (InterruptedException e) {
+                    Thread.currentThread().interrupt();
+                } catch (ExecutionException | RuntimeException e) {
+                    LOG.error("cannot look at the product", e);
+                    linkThread.execute(this::next);
+                }
+            });
+        }
+
+        private void answer(List<Long> served, Observation seen) {
+            Instant now = clock.instant();
+            for (long requestId : served) {
+                send.accept(message(seen, requestId, now));
+            }
+            next();
+        }
+
+        private void next() {
+            looking = false;
+            if (!waiting.isEmpty()) {
+                look();
+            }
+        }
+    }
+
+    private Observation observe(ContextFactory contexts, Questions also)
+            throws InterruptedException, ExecutionException {
+        Optional<String> undiscovered = contexts.discover(also.survey());
+        StepContext context = contexts.observation();
+        Optional<Future<Survey>> pending =
+                also.survey() ? Optional.of(pool.submit(() -> Survey.of(context))) : Optional.empty();
+        Optional<Future<RollbackSurvey>> rollback =
+                also.survey() ? Optional.of(pool.submit(() -> RollbackSurvey.of(context))) : Optional.empty();
+        Observation.Builder b = encode(new ProductObserver(context, pool).observe(also.replicas(), also.master()));
+        if (pending.isPresent()) {
+            Survey survey = pending.get().get();
+            b.setSurveyKnown(survey.error().isEmpty())
+                    .setSurveyError(survey.error())
+                    .putAllFacts(survey.facts())
+                    .addAllWarnings(survey.warnings());
+        }
+        if (rollback.isPresent()) {
+            RollbackSurvey found = rollback.get().get();
+            b.setRollbackObstacle(found.obstacle()).addAllRollbackVersions(found.versions());
+        }
+        // Without any discovery the health checks ran with defaults, and their failure is only a consequence.
+        if (!b.getHealthy() && contexts.parameters().discovered().isEmpty()) {
+            undiscovered.ifPresent(b::setUnhealthyReason);
+        }
+        return b.build();
+    }
+
+    private Observation message(Observation seen, long requestId, Instant now) {
+        return seen.toBuilder()
+                .setRequestId(requestId)
+                .setAt(Timestamp.newBuilder().setSeconds(now.getEpochSecond()).setNanos(now.getNano()))
+                .addAllStaleModules(stale.names().stream().limit(MAX_STALE).toList())
+                .build();
+    }
+
+    private static Observation.Builder encode(ProductObserver.Result seen) {
+        Observation.Builder b = Observation.newBuilder()
+                .setMember(seen.member())
+                .setRunningVersion(seen.version())
+                .setArtifactSha256(seen.artifact())
+                .setHealthy(seen.unhealthy().isEmpty())
+                .setUnhealthyReason(seen.unhealthy())
+                .setDiskFreeBytes(seen.diskFreeBytes())
+                .addAllProblems(seen.problems())
+                .setProductMs((int) Math.min(seen.productMs(), Integer.MAX_VALUE));
+        seen.master().ifPresent(b::setMaster);
+        seen.members().ifPresent(m -> b.addAllMembers(m).setMembersKnown(true));
+        seen.replicas().ifPresent(r -> b.putAllReplicas(r).setReplicasKnown(true));
+        return b;
+    }
+}

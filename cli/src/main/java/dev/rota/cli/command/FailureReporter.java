@@ -1,0 +1,83 @@
+package dev.rota.cli.command;
+
+import dev.rota.cli.command.base.CommandContext;
+import dev.rota.cli.exit.CommandFailure;
+import dev.rota.cli.exit.ExitCode;
+import dev.rota.cli.view.TimeFormat;
+import java.util.List;
+import java.util.Optional;
+import picocli.CommandLine;
+import picocli.CommandLine.IExecutionExceptionHandler;
+import picocli.CommandLine.IParameterExceptionHandler;
+import picocli.CommandLine.MissingParameterException;
+import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.ParseResult;
+import picocli.CommandLine.UnmatchedArgumentException;
+
+/** Prints an error and its hints to standard error, with a stack trace only in verbose mode. */
+final class FailureReporter implements IExecutionExceptionHandler, IParameterExceptionHandler {
+    private final CommandContext context;
+
+    FailureReporter(CommandContext context) {
+        this.context = context;
+    }
+
+    @Override
+    public int handleExecutionException(Exception thrown, CommandLine commandLine, ParseResult parseResult) {
+        CommandFailure failure = thrown instanceof CommandFailure known ? known : internal(thrown);
+        String code = failure.rotaCode().isEmpty() ? "" : " [" + failure.rotaCode() + "]";
+        context.console()
+                .note("rota: "
+                        + TimeFormat.readable(
+                                failure.sentence(), context.console().page()) + code);
+        failure.hints().forEach(hint -> context.console().note("hint: " + hint));
+        if (context.verbose()) {
+            thrown.printStackTrace(context.session().err());
+            context.session().err().flush();
+        }
+        return failure.exitCode().code();
+    }
+
+    @Override
+    public int handleParseException(ParameterException thrown, String[] arguments) {
+        CommandLine commandLine = thrown.getCommandLine();
+        String sentence = String.valueOf(thrown.getMessage());
+        if (thrown instanceof UnmatchedArgumentException unmatched) {
+            sentence = unmatched(unmatched, commandLine);
+        }
+        context.console()
+                .note("rota: " + sentence.replaceAll("\\s*\\R\\s*", " ").replaceFirst("^Error: ", ""));
+        if (thrown instanceof MissingParameterException) {
+            swallowed(arguments).ifPresent(hint -> context.console().note("hint: " + hint));
+        }
+        String name = commandLine.getCommandSpec().qualifiedName(" ");
+        context.console().note("hint: see " + name + " --help");
+        return ExitCode.USAGE.code();
+    }
+
+    /** The name of a window may be left out, so that whatever stands in its place is taken for it. */
+    private static Optional<String> swallowed(String... arguments) {
+        int option = List.of(arguments).indexOf("--in-window");
+        return option < 0 || option + 1 >= arguments.length || arguments[option + 1].startsWith("-")
+                ? Optional.empty()
+                : Optional.of("'" + arguments[option + 1]
+                        + "' was taken for the window's name; if it is none, put it before --in-window");
+    }
+
+    private static String unmatched(UnmatchedArgumentException thrown, CommandLine commandLine) {
+        String argument = thrown.getUnmatched().get(0);
+        boolean option = argument.startsWith("-");
+        boolean command =
+                !option && commandLine.getCommandSpec().positionalParameters().isEmpty();
+        String kind = option ? "unknown option" : command ? "unknown command" : "unexpected argument";
+        List<String> suggestions = command || option ? thrown.getSuggestions() : List.of();
+        return kind + " '" + argument + "'"
+                + (suggestions.isEmpty() ? "" : "; did you mean " + String.join(" or ", suggestions) + "?");
+    }
+
+    private static CommandFailure internal(Exception thrown) {
+        String what = thrown.getMessage() == null ? thrown.getClass().getSimpleName() : thrown.getMessage();
+        return CommandFailure.of(
+                ExitCode.INTERNAL, "internal error: " + what, "run it again with --verbose for the stack trace");
+    }
+}

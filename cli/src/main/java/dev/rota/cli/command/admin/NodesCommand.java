@@ -1,0 +1,48 @@
+package dev.rota.cli.command.admin;
+
+import dev.rota.cli.client.OperatorClient;
+import dev.rota.cli.command.base.CommandContext;
+import dev.rota.cli.command.base.RemoteCommand;
+import dev.rota.cli.exit.ExitCode;
+import dev.rota.cli.view.admin.NodesView;
+import dev.rota.wire.operator.v1.ListNodesRequest;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Parameters;
+
+/** {@code rota nodes}: lists nodes with their state and problems. */
+@Command(
+        name = "nodes",
+        header = "Shows every node.",
+        customSynopsis = {
+            "rota nodes [OPTIONS] [CLUSTER]",
+            "       rota nodes backups [CLUSTER|NODE]",
+            "       rota nodes restore [OPTIONS] NODE",
+            "       rota nodes modules NODE|CLUSTER",
+        },
+        description =
+                "Shows every node: its version, whether it serves, its agent, the phase it is in, and everything that"
+                        + " is wrong with it.",
+        footerHeading = "%nExamples:%n",
+        footer = {"  rota nodes", "  rota nodes chat --output json", "  rota nodes backups chat"})
+public final class NodesCommand extends RemoteCommand {
+    @Parameters(
+            arity = "0..1",
+            paramLabel = "CLUSTER",
+            defaultValue = "",
+            description = "Only this cluster; default: all.")
+    String cluster = "";
+
+    public NodesCommand(CommandContext context) {
+        super(context);
+    }
+
+    @Override
+    protected ExitCode run(OperatorClient client) {
+        return context()
+                .show(
+                        client.nodes(ListNodesRequest.newBuilder()
+                                .setCluster(cluster)
+                                .build()),
+                        NodesView::text);
+    }
+}

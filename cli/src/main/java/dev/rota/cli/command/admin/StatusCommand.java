@@ -1,0 +1,38 @@
+package dev.rota.cli.command.admin;
+
+import dev.rota.cli.client.OperatorClient;
+import dev.rota.cli.command.base.CommandContext;
+import dev.rota.cli.command.base.RemoteCommand;
+import dev.rota.cli.command.base.WindowZones;
+import dev.rota.cli.exit.ExitCode;
+import dev.rota.cli.view.admin.StatusView;
+import dev.rota.wire.operator.v1.Cluster;
+import dev.rota.wire.operator.v1.Status;
+import picocli.CommandLine.Command;
+
+/** {@code rota status}: shows the leader and the state of every cluster. */
+@Command(
+        name = "status",
+        header = "Shows the coordinators and every cluster.",
+        description =
+                "Shows the coordinator that answered, who leads, and every cluster: nodes, versions that run, and the rollout under way.",
+        footerHeading = "%nExamples:%n",
+        footer = {"  rota status", "  rota status --output json"})
+public final class StatusCommand extends RemoteCommand {
+    public StatusCommand(CommandContext context) {
+        super(context);
+    }
+
+    @Override
+    protected ExitCode run(OperatorClient client) {
+        Status status = client.status();
+        // while nobody leads, nobody would answer a question about windows
+        boolean waits =
+                !status.getMayBeOld() && status.getClustersList().stream().anyMatch(Cluster::hasBarred);
+        return context()
+                .show(
+                        status,
+                        (shown, page) -> StatusView.text(
+                                shown, waits ? page.in(context().clocks(client, WindowZones.ANY)) : page));
+    }
+}

@@ -1,0 +1,148 @@
+package dev.rota.cli.command.base;
+
+import com.google.protobuf.Message;
+import dev.rota.cli.client.Address;
+import dev.rota.cli.client.ConnectionSettings;
+import dev.rota.cli.client.OperatorClient;
+import dev.rota.cli.command.console.Console;
+import dev.rota.cli.command.option.Choices.Output;
+import dev.rota.cli.command.watch.RolloutWatch;
+import dev.rota.cli.command.watch.RunWatch;
+import dev.rota.cli.exit.CommandFailure;
+import dev.rota.cli.exit.ExitCode;
+import dev.rota.cli.view.Json;
+import dev.rota.cli.view.layout.Page;
+import dev.rota.wire.operator.v1.Binding;
+import dev.rota.wire.operator.v1.Plan;
+import dev.rota.wire.operator.v1.Rollout;
+import dev.rota.wire.operator.v1.Run;
+import java.nio.file.Path;
+import java.time.ZoneId;
+import java.util.Arrays;
+import java.util.List;
+import java.util.function.BiFunction;
+
+/** Gives a command its console and client, configured from the session and the global options. */
+public final class CommandContext {
+    private final Session session;
+    private final GlobalOptions options;
+    private final Console console;
+
+    public CommandContext(Session session, GlobalOptions options) {
+        this.session = session;
+        this.options = options;
+        this.console = new Console(session.out(), session.err(), session.terminal(), this::page);
+    }
+
+    public Session session() {
+        return session;
+    }
+
+    public Console console() {
+        return console;
+    }
+
+    public boolean verbose() {
+        return options.verbose;
+    }
+
+    public boolean json() {
+        return options.output == Output.JSON;
+    }
+
+    /** Opens the connection. */
+    OperatorClient connect() {
+        return session.clients().open(new ConnectionSettings(coordinators(), identity(), options.timeout));
+    }
+
+    /** Shows an answer in the format that was asked for. */
+    public <M extends Message> ExitCode show(M answer, BiFunction<M, Page, String> view) {
+        console.print(json() ? Json.document(answer) : view.apply(answer, console.page()));
+        return ExitCode.DONE;
+    }
+
+    /** Shows a plan, in the time of its window. */
+    public ExitCode show(OperatorClient client, Plan plan, BiFunction<Plan, Page, String> view) {
+        return show(plan, (shown, page) -> view.apply(shown, page.in(clocks(client, plan.getBinding()))));
+    }
+
+    /** Shows a rollout, in the time of its window. */
+    public ExitCode show(OperatorClient client, Rollout rollout, BiFunction<Rollout, Page, String> view) {
+        return show(rollout, (shown, page) -> view.apply(shown, page.in(clocks(client, rollout.getBinding()))));
+    }
+
+    /** Follows a rollout to its end, in the time of its window. */
+    public ExitCode follow(OperatorClient client, Rollout rollout) {
+        Console shown = json() ? console : console.in(clocks(client, rollout.getBinding()));
+        return new RolloutWatch(shown, session.interrupts(), session.pacer(), json()).follow(client, rollout);
+    }
+
+    /** The zone of the window something is bound to, else that of whoever asks. */
+    public ZoneId clocks(OperatorClient client, Binding binding) {
+        return WindowZones.of(binding, client, session.clock().getZone());
+    }
+
+    /** Shows the run of a script, in the time of its window. */
+    public ExitCode show(OperatorClient client, Run run, BiFunction<Run, Page, String> view) {
+        return show(run, (shown, page) -> view.apply(shown, page.in(clocks(client, WindowZones.binding(run)))));
+    }
+
+    /** Follows the run of a script to its end, in the time of its window. */
+    public ExitCode follow(OperatorClient client, Run run) {
+        Console shown = json() ? console : console.in(clocks(client, WindowZones.binding(run)));
+        return new RunWatch(shown, session.interrupts(), session.pacer(), json()).follow(client, run);
+    }
+
+    /** A fresh request id. */
+    public String requestId() {
+        return session.requestIds().get();
+    }
+
+    private Page page() {
+        boolean terminal = session.terminal().interactive();
+        boolean colours = switch (options.color) {
+            case ALWAYS -> true;
+            case NEVER -> false;
+            case AUTO ->
+                terminal && variable("NO_COLOR").isEmpty() && !variable("TERM").equals("dumb");
+        };
+        return new Page(
+                terminal ? session.terminal().columns() : Page.UNLIMITED,
+                colours,
+                session.clock().instant(),
+                session.clock().getZone());
+    }
+
+    private List<Address> coordinators() {
+        if (!options.coordinators.isEmpty()) {
+            return options.coordinators;
+        }
+        String variable = variable("ROTA_COORDINATOR");
+        if (variable.isBlank()) {
+            throw CommandFailure.of(
+                    ExitCode.USAGE,
+                    "no coordinator given",
+                    "name one with --coordinator HOST:PORT or in ROTA_COORDINATOR");
+        }
+        try {
+            return Arrays.stream(variable.split(",", -1))
+                    .map(String::strip)
+                    .map(Address::parse)
+                    .toList();
+        } catch (IllegalArgumentException e) {
+            throw CommandFailure.of(ExitCode.USAGE, "ROTA_COORDINATOR: " + e.getMessage());
+        }
+    }
+
+    private Path identity() {
+        if (options.identity != null) {
+            return options.identity;
+        }
+        String variable = variable("ROTA_IDENTITY");
+        return variable.isBlank() ? session.home().resolve(".config/rota/identity") : Path.of(variable);
+    }
+
+    private String variable(String name) {
+        return session.environment().getOrDefault(name, "");
+    }
+}

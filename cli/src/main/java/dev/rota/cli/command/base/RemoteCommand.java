@@ -1,0 +1,33 @@
+package dev.rota.cli.command.base;
+
+import dev.rota.cli.client.OperatorClient;
+import dev.rota.cli.exit.ExitCode;
+import java.io.IOException;
+import java.util.concurrent.Callable;
+
+/** Base class for commands that call a coordinator. */
+public abstract class RemoteCommand implements Callable<Integer> {
+    private final CommandContext context;
+
+    public RemoteCommand(CommandContext context) {
+        this.context = context;
+    }
+
+    public final CommandContext context() {
+        return context;
+    }
+
+    /** Checks what was given before anything is opened. */
+    public void validate() throws IOException {}
+
+    /** Asks and shows. */
+    protected abstract ExitCode run(OperatorClient client) throws IOException, InterruptedException;
+
+    @Override
+    public final Integer call() throws IOException, InterruptedException {
+        validate();
+        try (OperatorClient client = context.connect()) {
+            return run(client).code();
+        }
+    }
+}

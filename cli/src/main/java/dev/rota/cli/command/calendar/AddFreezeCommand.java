@@ -1,0 +1,159 @@
+package dev.rota.cli.command.calendar;
+
+import com.google.protobuf.util.Timestamps;
+import dev.rota.cli.client.OperatorClient;
+import dev.rota.cli.command.base.CommandContext;
+import dev.rota.cli.command.base.RemoteCommand;
+import dev.rota.cli.command.option.LengthConverter;
+import dev.rota.cli.command.option.TimeArgument;
+import dev.rota.cli.exit.CommandFailure;
+import dev.rota.cli.exit.ExitCode;
+import dev.rota.cli.view.calendar.FreezesView;
+import dev.rota.wire.operator.v1.AddFreezeRequest;
+import dev.rota.wire.operator.v1.Calendar;
+import dev.rota.wire.operator.v1.Freeze;
+import dev.rota.wire.operator.v1.GetCalendarRequest;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.ZoneId;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.ArgGroup;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+
+/** Adds a freeze to the calendar. */
+@Command(
+        name = "add",
+        customSynopsis = {
+            "rota freezes add [--from TIME] (--to TIME | --for TIME) --reason TEXT",
+            "           [OPTIONS]",
+        },
+        header = "Adds a freeze.",
+        description = {
+            "From --from to --to nothing new begins, whatever the windows say. Nodes whose turn has begun go on to where they serve. What"
+                    + " takes something back is stopped only when --operation names it.",
+            "",
+            "A TIME is one of these:",
+            "  2026-12-24               all of that day",
+            "  2026-12-24T18:00         by the clocks of --zone",
+            "  2026-12-24T18:00+01:00   with its offset",
+            "  now, +2h, +3d            from now, as the leading coordinator has it"
+        },
+        footerHeading = "%nExamples:%n",
+        footer = {
+            "  rota freezes add --to +2h --reason 'incident 4711'",
+            "  rota freezes add --from 2026-12-21 --to 2027-01-03 --zone Europe/Berlin \\",
+            "      --name end-of-year --reason 'end of the year'",
+            "  rota freezes add --from '2026-11-27 00:00' --for 4d --cluster shop \\",
+            "      --reason 'busiest days'",
+            "  rota freezes add --to +1d --operation upgrade,rollback --reason audit"
+        })
+public final class AddFreezeCommand extends RemoteCommand {
+    @Option(
+            names = "--from",
+            paramLabel = "TIME",
+            converter = TimeArgument.Converter.class,
+            description = "When it begins. Default: now.")
+    TimeArgument from = new TimeArgument.Ahead(Duration.ZERO);
+
+    @ArgGroup(multiplicity = "1")
+    End end = new End();
+
+    /** One of the two. */
+    static final class End {
+        @Option(
+                names = "--to",
+                paramLabel = "TIME",
+                converter = TimeArgument.Converter.class,
+                description = "When it ends; a day alone: at the end of that day.")
+        @Nullable TimeArgument to;
+
+        @Option(
+                names = "--for",
+                paramLabel = "TIME",
+                converter = LengthConverter.class,
+                description = "How long it lasts from its beginning, such as 2h or 14d.")
+        @Nullable Duration length;
+    }
+
+    @Option(
+            names = "--reason",
+            required = true,
+            paramLabel = "TEXT",
+            description = "Why; shown to whoever is stopped by it.")
+    String reason = "";
+
+    @Option(
+            names = "--name",
+            paramLabel = "NAME",
+            defaultValue = "",
+            description = "What it is called. Default: the coordinator finds a name.")
+    String name = "";
+
+    @Option(
+            names = "--zone",
+            paramLabel = "ZONE",
+            description = "Whose clocks days and local times go by, such as Europe/Berlin. Default: those here.")
+    @Nullable ZoneId zone;
+
+    @Mixin
+    ScopeOptions scope = new ScopeOptions();
+
+    @Option(names = "--replace", description = "It may take the place of the freeze with its name.")
+    boolean replace;
+
+    public AddFreezeCommand(CommandContext context) {
+        super(context);
+    }
+
+    @Override
+    public void validate() {
+        if (reason.isBlank()) {
+            throw CommandFailure.of(ExitCode.USAGE, "--reason is empty");
+        }
+    }
+
+    @Override
+    protected ExitCode run(OperatorClient client) {
+        ZoneId clocks = zone == null ? context().session().clock().getZone() : zone;
+        Instant now = now(client);
+        Instant begins = from.first(now, clocks);
+        Instant ends =
+                end.to == null ? begins.plus(end.length == null ? Duration.ZERO : end.length) : end.to.end(now, clocks);
+        if (!ends.isAfter(begins)) {
+            CommandFailure failure = CommandFailure.of(
+                    ExitCode.USAGE,
+                    "the freeze would end at " + ends.atZone(clocks).toOffsetDateTime() + ", not after it begins at "
+                            + begins.atZone(clocks).toOffsetDateTime());
+            throw end.to != null && end.to.relative()
+                    ? failure.hint("--to +2h counts from now; --for 2h counts from the beginning")
+                    : failure;
+        }
+        Freeze freeze = Freeze.newBuilder()
+                .setName(name)
+                .setFrom(Timestamps.fromMillis(begins.toEpochMilli()))
+                .setTo(Timestamps.fromMillis(ends.toEpochMilli()))
+                .setReason(reason)
+                .setScope(scope.scope())
+                .build();
+        return context()
+                .show(
+                        client.addFreeze(AddFreezeRequest.newBuilder()
+                                .setRequestId(context().requestId())
+                                .setFreeze(freeze)
+                                .setReplace(replace)
+                                .build()),
+                        (added, page) -> FreezesView.added(added, page.in(clocks)));
+    }
+
+    /** The leader's clock, by which freezes go, where it is needed: the one here may be off. */
+    private Instant now(OperatorClient client) {
+        Instant here = context().session().clock().instant();
+        if (!from.relative() && (end.to == null || !end.to.relative())) {
+            return here;
+        }
+        Calendar calendar = client.calendar(GetCalendarRequest.getDefaultInstance());
+        return calendar.hasNow() ? Instant.ofEpochMilli(Timestamps.toMillis(calendar.getNow())) : here;
+    }
+}

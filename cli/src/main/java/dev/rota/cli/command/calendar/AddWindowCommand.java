@@ -1,0 +1,206 @@
+package dev.rota.cli.command.calendar;
+
+import dev.rota.cli.client.OperatorClient;
+import dev.rota.cli.command.base.CommandContext;
+import dev.rota.cli.command.base.RemoteCommand;
+import dev.rota.cli.command.option.LengthConverter;
+import dev.rota.cli.command.option.WallClockTime;
+import dev.rota.cli.command.option.ZoneParser;
+import dev.rota.cli.exit.CommandFailure;
+import dev.rota.cli.exit.ExitCode;
+import dev.rota.cli.view.calendar.WindowsView;
+import dev.rota.cli.view.layout.Units;
+import dev.rota.wire.operator.v1.AddWindowRequest;
+import dev.rota.wire.operator.v1.PreviewWindowsRequest;
+import dev.rota.wire.operator.v1.Window;
+import java.time.Duration;
+import java.time.LocalDate;
+import java.time.LocalDateTime;
+import java.time.LocalTime;
+import java.util.List;
+import java.util.Optional;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** Adds a maintenance window and shows its next openings. */
+@Command(
+        name = "add",
+        customSynopsis = {
+            "rota windows add NAME --zone ZONE --start TIME --duration TIME",
+            "           [--daily | --weekly DAY,... | --monthly DAY,... | --rule RRULE]",
+            "           [OPTIONS]",
+        },
+        header = "Adds a maintenance window.",
+        description = {
+            "Adds a window, and shows its next openings in its own time and in UTC, so that a mistake is seen. It opens once, unless one of"
+                    + " --daily, --weekly, --monthly and --rule says how it recurs. The time of day stays the same when clocks are changed; the"
+                    + " duration is time that passes.",
+        },
+        footerHeading = "%nExamples:%n",
+        footer = {
+            "  rota windows add sunday --weekly sun --start 02:00 --duration 4h \\",
+            "      --zone Europe/Berlin",
+            "  rota windows add nights --weekly mon,tue,wed,thu --start 22:30 --duration 5h \\",
+            "      --zone UTC",
+            "  rota windows add patch-day --monthly 'second tue' --start 23:00 \\",
+            "      --duration 3h --zone America/New_York --operation upgrade,restart",
+            "  rota windows add move --start 2027-03-28T01:00 --duration 12h \\",
+            "      --zone Asia/Tokyo --mode full-stop --dry-run",
+            "  rota windows add odd --rule 'FREQ=WEEKLY;INTERVAL=2;BYDAY=SU' \\",
+            "      --start 2027-01-03T03:00 --duration 2h --zone Europe/Paris \\",
+            "      --except 2027-12-26"
+        })
+public final class AddWindowCommand extends RemoteCommand {
+    /** Openings that are shown of a window that is not added. */
+    private static final int SHOWN = 5;
+
+    private static final Duration SHORTEST = Duration.ofMinutes(1);
+    private static final Duration LONGEST = Duration.ofDays(31);
+
+    @Parameters(paramLabel = "NAME", description = "What it is called: letters, digits, '-', '_' and '.'.")
+    String name = "";
+
+    @Option(
+            names = "--zone",
+            required = true,
+            paramLabel = "ZONE",
+            description = "Whose clocks it goes by, as an IANA name such as Europe/Berlin.")
+    String zone = "";
+
+    @Option(
+            names = "--start",
+            required = true,
+            paramLabel = "TIME",
+            converter = WallClockTime.Converter.class,
+            description =
+                    "When it first opens, such as 2027-03-28T02:00, or the next day that fits. The time alone (02:00) will do with"
+                            + " --daily, --weekly and --monthly.")
+    WallClockTime start = new WallClockTime(Optional.empty(), Optional.empty());
+
+    @Option(
+            names = "--duration",
+            required = true,
+            paramLabel = "TIME",
+            converter = LengthConverter.class,
+            description = "How long it stays open, such as 90m, 4h or 2d: from 1 minute to 31 days.")
+    Duration duration = Duration.ZERO;
+
+    @Mixin
+    RecurrenceOptions recurrence = new RecurrenceOptions();
+
+    @Option(
+            names = "--date",
+            paramLabel = "TIME",
+            split = ",",
+            converter = WallClockTime.Converter.class,
+            description = "Opens then, too: a day, at the time of --start, or a day and a time. Repeatable.")
+    List<WallClockTime> dates = List.of();
+
+    @Option(
+            names = "--except",
+            paramLabel = "TIME",
+            split = ",",
+            converter = WallClockTime.Converter.class,
+            description = "Does not open then, say on a holiday: a day, or a day and a time. Repeatable.")
+    List<WallClockTime> except = List.of();
+
+    @Mixin
+    ScopeOptions scope = new ScopeOptions();
+
+    @Option(names = "--replace", description = "It may take the place of the window with its name.")
+    boolean replace;
+
+    @Option(names = "--dry-run", description = "Only show when it would open. Nothing is added, and viewers may.")
+    boolean dryRun;
+
+    public AddWindowCommand(CommandContext context) {
+        super(context);
+    }
+
+    @Override
+    public void validate() {
+        require(recurrence.problem().isEmpty(), recurrence.problem());
+        require(start.time().isPresent(), "--start needs a time of day, such as 02:00");
+        require(
+                start.date().isPresent() || recurrence.common(),
+                "--start needs a day, such as 2027-03-28T02:00, unless --daily, --weekly or --monthly says which");
+        require(
+                dates.stream().allMatch(d -> d.date().isPresent())
+                        && except.stream().allMatch(d -> d.date().isPresent()),
+                "--date and --except need a day, such as 2027-12-26");
+        require(
+                duration.compareTo(SHORTEST) >= 0 && duration.compareTo(LONGEST) <= 0,
+                "--duration is from 1m to 31d, not " + Units.length(duration));
+    }
+
+    private static void require(boolean holds, String otherwise) {
+        if (!holds) {
+            throw CommandFailure.of(ExitCode.USAGE, otherwise, "more about it: rota help windows add");
+        }
+    }
+
+    @Override
+    protected ExitCode run(OperatorClient client) {
+        Window window = window();
+        try {
+            return add(client, window);
+        } catch (CommandFailure refused) {
+            throw ZoneParser.meant(zone)
+                    .filter(meant -> !refused.sentence().contains(meant))
+                    .map(meant -> refused.hint("did you mean --zone " + meant + "?"))
+                    .orElse(refused);
+        }
+    }
+
+    private ExitCode add(OperatorClient client, Window window) {
+        if (dryRun) {
+            PreviewWindowsRequest request = PreviewWindowsRequest.newBuilder()
+                    .setDraft(window)
+                    .setCount(SHOWN)
+                    .build();
+            return context()
+                    .show(client.previewWindows(request), (preview, page) -> WindowsView.draft(window, preview, page));
+        }
+        return context()
+                .show(
+                        client.addWindow(AddWindowRequest.newBuilder()
+                                .setRequestId(context().requestId())
+                                .setWindow(window)
+                                .setReplace(replace)
+                                .build()),
+                        WindowsView::one);
+    }
+
+    private Window window() {
+        LocalTime time = start.time().orElse(LocalTime.MIDNIGHT);
+        LocalDate from = start.date().orElseGet(this::today);
+        LocalDateTime first = (recurrence.common() ? recurrence.first(from) : from).atTime(time);
+        return Window.newBuilder()
+                .setName(name)
+                .setZone(zone)
+                .setStart(first.toString())
+                .setRule(recurrence.rule())
+                .addAllDates(starts(dates, first))
+                .addAllExcept(starts(except, first))
+                .setDurationMs(duration.toMillis())
+                .setScope(scope.scope())
+                .build();
+    }
+
+    private static List<String> starts(List<WallClockTime> days, LocalDateTime first) {
+        return days.stream()
+                .map(day -> day.or(first.toLocalDate(), first.toLocalTime()).toString())
+                .toList();
+    }
+
+    private LocalDate today() {
+        return ZoneParser.find(zone)
+                .map(known -> LocalDate.ofInstant(context().session().clock().instant(), known))
+                .orElseThrow(() -> CommandFailure.of(
+                        ExitCode.USAGE,
+                        "Invalid value for option '--zone': " + ZoneParser.unknown(zone),
+                        "with a day in --start only the coordinators need to know the zone"));
+    }
+}

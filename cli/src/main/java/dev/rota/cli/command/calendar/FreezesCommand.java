@@ -1,0 +1,87 @@
+package dev.rota.cli.command.calendar;
+
+import dev.rota.cli.client.OperatorClient;
+import dev.rota.cli.command.base.CommandContext;
+import dev.rota.cli.command.base.RemoteCommand;
+import dev.rota.cli.exit.ExitCode;
+import dev.rota.cli.view.calendar.FreezesView;
+import dev.rota.wire.operator.v1.GetCalendarRequest;
+import dev.rota.wire.operator.v1.RemoveFromCalendarRequest;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Parameters;
+
+/** {@code rota freezes}: lists and removes freezes. */
+@Command(
+        name = "freezes",
+        header = "Shows, adds and removes freezes.",
+        customSynopsis = {
+            "rota freezes [list]",
+            "       rota freezes add [OPTIONS] (--to TIME | --for TIME) --reason TEXT",
+            "       rota freezes import [OPTIONS] FILE",
+            "       rota freezes remove NAME",
+        },
+        description =
+                "Shows the freezes that are in force or ahead: times in which nothing new begins, whatever the windows say. Nodes whose turn"
+                        + " has begun go on to where they serve. What takes something back is only stopped by a freeze that names its"
+                        + " operation.",
+        footerHeading = "%nExamples:%n",
+        footer = {
+            "  rota freezes",
+            "  rota freezes add --from 2026-12-21 --to 2027-01-03 --reason 'end of the year'",
+            "  rota freezes remove freeze-1"
+        })
+public final class FreezesCommand extends RemoteCommand {
+    public FreezesCommand(CommandContext context) {
+        super(context);
+    }
+
+    @Override
+    protected ExitCode run(OperatorClient client) {
+        return list(context(), client);
+    }
+
+    private static ExitCode list(CommandContext context, OperatorClient client) {
+        return context.show(client.calendar(GetCalendarRequest.getDefaultInstance()), FreezesView::text);
+    }
+
+    @Command(
+            name = "list",
+            header = "Shows the freezes.",
+            description = "Shows the freezes that are in force or ahead, as 'rota freezes' does.",
+            footerHeading = "%nExamples:%n",
+            footer = {"  rota freezes list", "  rota freezes list --output json"})
+    public static final class List extends RemoteCommand {
+        public List(CommandContext context) {
+            super(context);
+        }
+
+        @Override
+        protected ExitCode run(OperatorClient client) {
+            return list(context(), client);
+        }
+    }
+
+    @Command(
+            name = "remove",
+            header = "Lifts a freeze.",
+            description = "Removes a freeze. Rollouts that wait for nothing else go on at once.",
+            footerHeading = "%nExamples:%n",
+            footer = "  rota freezes remove freeze-1")
+    public static final class Remove extends RemoteCommand {
+        @Parameters(paramLabel = "NAME", description = "The freeze's name.")
+        String name = "";
+
+        public Remove(CommandContext context) {
+            super(context);
+        }
+
+        @Override
+        protected ExitCode run(OperatorClient client) {
+            RemoveFromCalendarRequest request = RemoveFromCalendarRequest.newBuilder()
+                    .setRequestId(context().requestId())
+                    .setName(name)
+                    .build();
+            return context().show(client.removeFreeze(request), FreezesView::removed);
+        }
+    }
+}

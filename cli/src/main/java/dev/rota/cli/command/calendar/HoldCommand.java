@@ -1,0 +1,92 @@
+package dev.rota.cli.command.calendar;
+
+import dev.rota.cli.client.OperatorClient;
+import dev.rota.cli.command.base.CommandContext;
+import dev.rota.cli.command.base.RemoteCommand;
+import dev.rota.cli.exit.CommandFailure;
+import dev.rota.cli.exit.ExitCode;
+import dev.rota.cli.view.calendar.GlobalPauseView;
+import dev.rota.wire.operator.v1.Calendar;
+import dev.rota.wire.operator.v1.GetCalendarRequest;
+import dev.rota.wire.operator.v1.HoldAllRequest;
+import dev.rota.wire.operator.v1.ListRolloutsRequest;
+import dev.rota.wire.operator.v1.ReleaseAllRequest;
+import dev.rota.wire.operator.v1.Rollout;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.ArgGroup;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+
+/** {@code rota hold}: shows, sets or releases the global pause. */
+@Command(
+        name = "hold",
+        customSynopsis = {
+            "rota hold [OPTIONS]",
+            "       rota hold --all REASON",
+            "       rota hold --release",
+        },
+        header = "Stops everything, or lets it go on.",
+        description =
+                "Without an option shows whether everything is held, and where that stops each rollout. --all stops every rollout of every"
+                        + " cluster at its next safe point and lets none begin, whatever it does: nodes whose turn has begun go on to where"
+                        + " they serve. To stop one rollout: rota rollouts pause.",
+        footerHeading = "%nExamples:%n",
+        footer = {"  rota hold --all 'the storage is failing'", "  rota hold", "  rota hold --release"})
+public final class HoldCommand extends RemoteCommand {
+    @ArgGroup
+    @Nullable Change change;
+
+    /** At most one of the two. */
+    static final class Change {
+        @Option(names = "--all", paramLabel = "REASON", description = "Hold everything, and why.")
+        @Nullable String reason;
+
+        @Option(names = "--release", description = "Let everything go on, as windows and freezes allow.")
+        boolean release;
+    }
+
+    public HoldCommand(CommandContext context) {
+        super(context);
+    }
+
+    @Override
+    public void validate() {
+        if (change != null && change.reason != null && change.reason.isBlank()) {
+            throw CommandFailure.of(ExitCode.USAGE, "--all needs a reason, and it is empty");
+        }
+    }
+
+    @Override
+    protected ExitCode run(OperatorClient client) {
+        Calendar calendar = change == null
+                ? client.calendar(GetCalendarRequest.getDefaultInstance())
+                : change.reason == null ? release(client) : hold(client, change.reason);
+        return context().show(calendar, (shown, page) -> GlobalPauseView.text(shown, underWay(client), page));
+    }
+
+    private Calendar hold(OperatorClient client, String reason) {
+        return client.holdAll(HoldAllRequest.newBuilder()
+                .setRequestId(context().requestId())
+                .setReason(reason)
+                .build());
+    }
+
+    private Calendar release(OperatorClient client) {
+        return client.releaseAll(ReleaseAllRequest.newBuilder()
+                .setRequestId(context().requestId())
+                .build());
+    }
+
+    /** Those that have not ended. What was asked for is done by then, and counts, whether they can be listed or not. */
+    private List<Rollout> underWay(OperatorClient client) {
+        try {
+            return client.rollouts(
+                            ListRolloutsRequest.newBuilder().setActiveOnly(true).build())
+                    .getRolloutsList();
+        } catch (CommandFailure failure) {
+            context().console().note("rota: the rollouts under way cannot be listed: " + failure.sentence());
+            return List.of();
+        }
+    }
+}

@@ -1,0 +1,198 @@
+package dev.rota.cli.command.calendar;
+
+import dev.rota.cli.client.OperatorClient;
+import dev.rota.cli.command.base.CommandContext;
+import dev.rota.cli.command.base.RemoteCommand;
+import dev.rota.cli.exit.CommandFailure;
+import dev.rota.cli.exit.ExitCode;
+import dev.rota.cli.view.calendar.PreviewView;
+import dev.rota.cli.view.calendar.WindowsView;
+import dev.rota.wire.operator.v1.Calendar;
+import dev.rota.wire.operator.v1.GetCalendarRequest;
+import dev.rota.wire.operator.v1.PreviewWindowsRequest;
+import dev.rota.wire.operator.v1.RemoveFromCalendarRequest;
+import dev.rota.wire.operator.v1.Window;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** {@code rota windows}: lists, shows, previews and removes maintenance windows. */
+@Command(
+        name = "windows",
+        header = "Shows, adds and removes maintenance windows.",
+        customSynopsis = {
+            "rota windows [list]",
+            "       rota windows add [OPTIONS] NAME --zone ZONE --start TIME --duration TIME",
+            "       rota windows import [OPTIONS] FILE",
+            "       rota windows preview [OPTIONS] [NAME]",
+            "       rota windows show NAME",
+            "       rota windows remove NAME",
+        },
+        description =
+                "Shows the calendar: maintenance windows with their next openings, and freezes. A window is when plans that are bound to it"
+                        + " with --in-window may let a node's turn begin; what is not bound to one begins when it is applied.",
+        footerHeading = "%nExamples:%n",
+        footer = {
+            "  rota windows",
+            "  rota windows add sunday --weekly sun --start 02:00 --duration 4h \\",
+            "      --zone Europe/Berlin",
+            "  rota windows preview",
+            "  rota plan chat --to 24.02 --in-window sunday"
+        })
+public final class WindowsCommand extends RemoteCommand {
+    public WindowsCommand(CommandContext context) {
+        super(context);
+    }
+
+    @Override
+    protected ExitCode run(OperatorClient client) {
+        return list(context(), client);
+    }
+
+    private static ExitCode list(CommandContext context, OperatorClient client) {
+        return context.show(client.calendar(GetCalendarRequest.getDefaultInstance()), WindowsView::text);
+    }
+
+    @Command(
+            name = "list",
+            header = "Shows the calendar.",
+            description = "Shows all windows with their next openings, and freezes, as 'rota windows' does.",
+            footerHeading = "%nExamples:%n",
+            footer = {"  rota windows list", "  rota windows list --output json"})
+    public static final class List extends RemoteCommand {
+        public List(CommandContext context) {
+            super(context);
+        }
+
+        @Override
+        protected ExitCode run(OperatorClient client) {
+            return list(context(), client);
+        }
+    }
+
+    @Command(
+            name = "show",
+            header = "Shows one window.",
+            description = "Shows a window with its rule and its next openings, in its own time and in UTC.",
+            footerHeading = "%nExamples:%n",
+            footer = "  rota windows show sunday")
+    public static final class Show extends OneWindow {
+        private static final int OPENINGS = 10;
+
+        public Show(CommandContext context) {
+            super(context);
+        }
+
+        @Override
+        protected ExitCode run(OperatorClient client) {
+            Calendar calendar = client.calendar(
+                    GetCalendarRequest.newBuilder().setOpenings(OPENINGS).build());
+            Window window = calendar.getWindowsList().stream()
+                    .filter(w -> w.getName().equals(name))
+                    .findFirst()
+                    .orElseThrow(() -> CommandFailure.of(
+                            ExitCode.NOT_FOUND,
+                            "there is no window '" + name + "'",
+                            calendar.getWindowsCount() == 0
+                                    ? "there is none at all; rota windows add makes one"
+                                    : "there are: "
+                                            + String.join(
+                                                    ", ",
+                                                    calendar.getWindowsList().stream()
+                                                            .map(Window::getName)
+                                                            .toList())));
+            return context().show(window, WindowsView::one);
+        }
+    }
+
+    @Command(
+            name = "preview",
+            header = "Shows the next openings.",
+            description =
+                    "Shows the next openings one by one: in the window's own time with its offset, in UTC, which freezes cut into them, and what"
+                            + " would be done in them by the rollouts that wait.",
+            footerHeading = "%nExamples:%n",
+            footer = {
+                "  rota windows preview",
+                "  rota windows preview sunday --count 52",
+                "  rota windows preview --cluster chat"
+            })
+    public static final class Preview extends RemoteCommand {
+        private static final int MOST = 1000;
+
+        @Parameters(
+                arity = "0..1",
+                paramLabel = "NAME",
+                defaultValue = "",
+                description = "Only this window; default: all.")
+        String name = "";
+
+        @Option(names = "--count", paramLabel = "N", description = "How many openings, at most 1000. Default: 10.")
+        int count = 10;
+
+        @Option(
+                names = "--cluster",
+                paramLabel = "CLUSTER",
+                defaultValue = "",
+                description = "Only windows that are about this cluster.")
+        String cluster = "";
+
+        public Preview(CommandContext context) {
+            super(context);
+        }
+
+        @Override
+        public void validate() {
+            if (count < 1 || count > MOST) {
+                throw CommandFailure.of(ExitCode.USAGE, "--count is from 1 to " + MOST + ", not " + count);
+            }
+        }
+
+        @Override
+        protected ExitCode run(OperatorClient client) {
+            PreviewWindowsRequest request = PreviewWindowsRequest.newBuilder()
+                    .setName(name)
+                    .setCluster(cluster)
+                    .setCount(count)
+                    .build();
+            return context().show(client.previewWindows(request), PreviewView::text);
+        }
+    }
+
+    @Command(
+            name = "remove",
+            header = "Removes a window.",
+            description = "Removes a window. Refused while a rollout or a script that has not ended is bound to it.",
+            footerHeading = "%nExamples:%n",
+            footer = "  rota windows remove sunday")
+    public static final class Remove extends OneWindow {
+        @Option(
+                names = "--force",
+                description =
+                        "Even if plans that can still be applied are bound to it: they have to be made anew then.")
+        boolean force;
+
+        public Remove(CommandContext context) {
+            super(context);
+        }
+
+        @Override
+        protected ExitCode run(OperatorClient client) {
+            RemoveFromCalendarRequest request = RemoveFromCalendarRequest.newBuilder()
+                    .setRequestId(context().requestId())
+                    .setName(name)
+                    .setForce(force)
+                    .build();
+            return context().show(client.removeWindow(request), WindowsView::removed);
+        }
+    }
+
+    abstract static class OneWindow extends RemoteCommand {
+        @Parameters(paramLabel = "NAME", description = "The window's name.")
+        String name = "";
+
+        OneWindow(CommandContext context) {
+            super(context);
+        }
+    }
+}

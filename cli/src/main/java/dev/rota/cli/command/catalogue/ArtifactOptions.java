@@ -1,0 +1,105 @@
+package dev.rota.cli.command.catalogue;
+
+import dev.rota.cli.client.Download;
+import dev.rota.cli.command.base.TransferProgress;
+import dev.rota.cli.exit.CommandFailure;
+import dev.rota.cli.exit.ExitCode;
+import java.io.IOException;
+import java.net.URI;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Option;
+
+/** The mutually exclusive options that specify a release's artifact. */
+final class ArtifactOptions {
+    @Option(
+            names = "--file",
+            paramLabel = "[ARCH=]FILE",
+            description =
+                    "An archive, installer, binary, .deb or .rpm file. Repeat it for several packages or architectures.")
+    List<String> files = new ArrayList<>();
+
+    @Option(
+            names = "--package",
+            paramLabel = "NAME=VERSION",
+            description = "A package in the nodes' own apt or dnf repositories; may be repeated.")
+    List<String> packages = new ArrayList<>();
+
+    @Option(
+            names = "--url",
+            paramLabel = "URL",
+            description = "The artifact's http or https address; it is fetched and verified here. Needs --sha256.")
+    @Nullable String url;
+
+    private @Nullable ReleaseBundle bundle;
+
+    /** Finds what cannot be sent before anything is. */
+    void check() throws IOException {
+        if (url != null) {
+            try {
+                Download.url(url);
+            } catch (IllegalArgumentException e) {
+                throw CommandFailure.of(ExitCode.USAGE, "--url: " + e.getMessage());
+            }
+        }
+        List<ReleaseBundle.Input> inputs =
+                files.stream().map(ReleaseBundle.Input::parse).toList();
+        for (ReleaseBundle.Input input : inputs) {
+            String wrong = wrong(input.path());
+            if (!wrong.isEmpty()) {
+                throw CommandFailure.of(ExitCode.USAGE, "--file " + input.path() + " " + wrong);
+            }
+        }
+        if (!packages.isEmpty()) {
+            bundle = ReleaseBundle.ofPackages(packages);
+        } else if (inputs.size() > 1
+                || inputs.stream().anyMatch(input -> input.architecture().isPresent())) {
+            bundle = ReleaseBundle.ofFiles(inputs);
+        }
+    }
+
+    /** Whether the artifact is packed here rather than sent as it is; known after {@link #check}. */
+    boolean isBundle() {
+        return bundle != null;
+    }
+
+    private static String wrong(Path file) throws IOException {
+        if (!Files.exists(file)) {
+            return "does not exist";
+        } else if (!Files.isRegularFile(file)) {
+            return "is not a regular file";
+        } else if (!Files.isReadable(file)) {
+            return "is not readable";
+        }
+        return Files.size(file) == 0 ? "is empty" : "";
+    }
+
+    /** Something done with a local file. */
+    interface Use<T> {
+        T of(Path file, String name) throws IOException, InterruptedException;
+    }
+
+    /** Has the artifact as a local file for as long as it is used; what was fetched is removed afterwards. */
+    <T> T with(String release, TransferProgress progress, Use<T> use) throws IOException, InterruptedException {
+        if (url == null && bundle == null) {
+            Path local = Path.of(files.get(0));
+            return use.of(local, ReleaseBundle.plain(ModuleArchive.name(local)));
+        }
+        Path temporary = Files.createTempFile("rota-", ".part");
+        try {
+            if (bundle != null) {
+                bundle.write(temporary);
+                return use.of(temporary, ReleaseBundle.fileName(release));
+            }
+            URI from = Download.url(Objects.requireNonNull(url));
+            Download.fetch(from, temporary, size -> progress.of("fetching", size));
+            return use.of(temporary, ReleaseBundle.plain(Download.fileName(from)));
+        } finally {
+            Files.deleteIfExists(temporary);
+        }
+    }
+}

@@ -1,0 +1,42 @@
+package dev.rota.cli.command.option;
+
+import dev.rota.cli.client.Address;
+import dev.rota.cli.command.option.Choices.Color;
+import dev.rota.cli.command.option.Choices.Mode;
+import dev.rota.cli.command.option.Choices.OnFailure;
+import dev.rota.cli.command.option.Choices.Output;
+import dev.rota.contract.OperationKind;
+import java.time.Duration;
+import java.time.LocalDate;
+import java.time.ZoneId;
+import picocli.CommandLine;
+import picocli.CommandLine.TypeConversionException;
+
+/** Option converters shared by the command line and by scripts. */
+public final class Converters {
+    private Converters() {}
+
+    /** The same command, which can read all that options may be. */
+    public static CommandLine register(CommandLine command) {
+        return command.registerConverter(Output.class, Choices.converter(Output.values()))
+                .registerConverter(Color.class, Choices.converter(Color.values()))
+                .registerConverter(Mode.class, Choices.converter(Mode.values()))
+                .registerConverter(OnFailure.class, Choices.converter(OnFailure.values()))
+                .registerConverter(Choices.Pause.class, Choices.converter(Choices.Pause.values()))
+                .registerConverter(OperationKind.class, Choices.converter(Choices.schedulable()))
+                .registerConverter(Choices.Reboot.class, Choices.converter(Choices.Reboot.values()))
+                .registerConverter(Choices.AtClose.class, Choices.converter(Choices.AtClose.values()))
+                .registerConverter(ZoneId.class, ZoneParser::read)
+                .registerConverter(LocalDate.class, DateParser::day)
+                .registerConverter(Duration.class, new DurationConverter())
+                .registerConverter(Address.class, Converters::address);
+    }
+
+    private static Address address(String text) {
+        try {
+            return Address.parse(text);
+        } catch (IllegalArgumentException e) {
+            throw new TypeConversionException(e.getMessage());
+        }
+    }
+}

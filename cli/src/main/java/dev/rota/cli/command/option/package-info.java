@@ -1,0 +1,5 @@
+/** Parses option values: keywords, durations, times and zones. */
+@NullMarked
+package dev.rota.cli.command.option;
+
+import org.jspecify.annotations.NullMarked;

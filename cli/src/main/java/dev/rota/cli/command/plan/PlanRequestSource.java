@@ -1,0 +1,9 @@
+package dev.rota.cli.command.plan;
+
+import dev.rota.wire.operator.v1.CreatePlanRequest;
+
+/** A command that builds a plan request. Scripts use it to accept the same options. */
+public interface PlanRequestSource {
+    /** What the options ask for, without an id. */
+    CreatePlanRequest.Builder request();
+}

@@ -1,0 +1,80 @@
+package dev.rota.cli.command.plan;
+
+import dev.rota.cli.client.OperatorClient;
+import dev.rota.cli.command.base.CommandContext;
+import dev.rota.cli.command.base.RemoteCommand;
+import dev.rota.cli.command.option.Choices;
+import dev.rota.cli.command.option.Choices.Mode;
+import dev.rota.cli.exit.CommandFailure;
+import dev.rota.cli.exit.ExitCode;
+import dev.rota.wire.operator.v1.CreatePlanRequest;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** Base class for commands that give each node a turn without changing its release. */
+abstract class SameVersionCommand extends RemoteCommand implements PlanRequestSource {
+    @Parameters(paramLabel = "CLUSTER", description = "The cluster whose nodes take their turns.")
+    String cluster = "";
+
+    @Option(
+            names = "--mode",
+            paramLabel = "MODE",
+            completionCandidates = Choices.Modes.class,
+            description = "soft or full-stop; default: soft. A full stop is an outage.")
+    @Nullable Mode mode;
+
+    @Mixin
+    GateOptions gate = new GateOptions();
+
+    @Mixin
+    TurnOptions turns = new TurnOptions();
+
+    @Mixin
+    FailureOptions failure = new FailureOptions();
+
+    @Mixin
+    MonitoringOptions oversight = new MonitoringOptions();
+
+    @Mixin
+    WindowOptions binding = new WindowOptions();
+
+    @Mixin
+    ApplyOptions carryOut = new ApplyOptions();
+
+    SameVersionCommand(CommandContext context) {
+        super(context);
+    }
+
+    /** The command's own word. */
+    abstract String verb();
+
+    @Override
+    public void validate() {
+        Stream.of(turns.problem(), failure.problem(), binding.problem(), carryOut.problem())
+                .filter(problem -> !problem.isEmpty())
+                .findFirst()
+                .ifPresent(problem -> {
+                    throw CommandFailure.of(ExitCode.USAGE, problem, "more about it: rota help " + verb());
+                });
+    }
+
+    @Override
+    public CreatePlanRequest.Builder request() {
+        CreatePlanRequest.Builder request =
+                CreatePlanRequest.newBuilder().setCluster(cluster).setMode(mode == null ? "" : Choices.word(mode));
+        turns.into(request);
+        failure.policy().ifPresent(request::setFailure);
+        gate.into(request);
+        oversight.into(request);
+        binding.into(request);
+        return request;
+    }
+
+    @Override
+    protected ExitCode run(OperatorClient client) {
+        return carryOut.run(context(), client, request().setRequestId(context().requestId()));
+    }
+}

@@ -1,0 +1,156 @@
+package dev.rota.cli.command.script;
+
+import dev.rota.cli.command.base.CommandContext;
+import dev.rota.cli.command.base.RemoteCommand;
+import dev.rota.cli.command.option.Converters;
+import dev.rota.cli.command.plan.PatchCommand;
+import dev.rota.cli.command.plan.PlanCommand;
+import dev.rota.cli.command.plan.PlanRequestSource;
+import dev.rota.cli.command.plan.ReloadCommand;
+import dev.rota.cli.command.plan.RestartCommand;
+import dev.rota.cli.exit.CommandFailure;
+import dev.rota.contract.OperationKind;
+import dev.rota.contract.yaml.YamlMap;
+import dev.rota.contract.yaml.YamlNode;
+import dev.rota.wire.operator.v1.CreatePlanRequest;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import picocli.CommandLine;
+import picocli.CommandLine.Model.OptionSpec;
+import picocli.CommandLine.ParameterException;
+
+/** Parses an operation in a script. Its keys are the long options of the matching command, whose parser is reused. */
+final class OperationReader {
+    /** What can be done to a cluster, in the words of scripts. */
+    static final List<String> OPERATIONS = Arrays.stream(OperationKind.values())
+            .filter(OperationKind::scriptable)
+            .map(OperationKind::label)
+            .sorted()
+            .toList();
+
+    /** Options that are about this one call, about all of the script, or only for a person to decide. */
+    private static final Set<String> NOT_IN_SCRIPTS = Set.of(
+            "accept-loss",
+            "all-changed",
+            "apply",
+            "at-close",
+            "dry-run",
+            "explain",
+            "from",
+            "in-window",
+            "no-backup",
+            "no-wait",
+            "override-notes",
+            "rollback-of",
+            "wait");
+
+    private static final Pattern OPTION = Pattern.compile("--([a-z][a-z-]*)");
+    private static final Pattern INVALID = Pattern.compile("Invalid value for option '--[a-z-]+'[^:]*: ");
+
+    private final CommandContext context;
+
+    OperationReader(CommandContext context) {
+        this.context = context;
+    }
+
+    /** What a plan is to be asked for; problems are recorded with the file. */
+    CreatePlanRequest read(OperationKind operation, YamlNode node) {
+        YamlMap map = node.map();
+        CommandLine command = command(operation);
+        Map<String, OptionSpec> options = command.getCommandSpec().optionsMap();
+        boolean reload = operation == OperationKind.RELOAD;
+        map.allowOnly(keys(operation));
+        String cluster = map.require("cluster").word();
+        if (operation == OperationKind.UPGRADE) {
+            map.require("to").word();
+        }
+        List<String> arguments = new ArrayList<>();
+        for (String key : map.keys()) {
+            OptionSpec option = options.get("--" + key);
+            if (option != null && !NOT_IN_SCRIPTS.contains(key)) {
+                arguments.addAll(arguments(option, map.require(key)));
+            }
+        }
+        arguments.addAll(List.of("--", cluster));
+        List<Exception> errors =
+                command.parseArgs(arguments.toArray(String[]::new)).errors();
+        errors.forEach(e -> problem(map, String.valueOf(e.getMessage()), e));
+        CreatePlanRequest.Builder request = ((PlanRequestSource) command.getCommand()).request();
+        if (errors.isEmpty() && !cluster.isEmpty()) {
+            validate(command.getCommand(), map);
+        }
+        if (reload) {
+            map.get("from").ifPresent(from -> request.getReloadBuilder().setRelease(from.word()));
+        }
+        return request.build();
+    }
+
+    /** The keys an operation may have. */
+    String[] keys(OperationKind operation) {
+        return Stream.of(
+                        Stream.of("cluster"),
+                        operation == OperationKind.RELOAD ? Stream.of("from") : Stream.<String>empty(),
+                        command(operation).getCommandSpec().options().stream()
+                                .map(option -> option.longestName().substring(2))
+                                .filter(key -> !NOT_IN_SCRIPTS.contains(key))
+                                .sorted())
+                .flatMap(keys -> keys)
+                .toArray(String[]::new);
+    }
+
+    private CommandLine command(OperationKind operation) {
+        CommandLine command = new CommandLine(
+                switch (operation) {
+                    case UPGRADE -> new PlanCommand(context);
+                    case RESTART -> new RestartCommand(context);
+                    case PATCH -> new PatchCommand(context);
+                    case RELOAD -> new ReloadCommand(context);
+                    case ROLLBACK, RESTORE, REPAIR ->
+                        throw new IllegalArgumentException("a script cannot run a " + operation.label());
+                });
+        command.getCommandSpec().parser().collectErrors(true);
+        return Converters.register(command);
+    }
+
+    private static List<String> arguments(OptionSpec option, YamlNode value) {
+        String name = option.longestName();
+        if (option.arity().max() == 0) {
+            return value.bool() ? List.of(name) : List.of();
+        } else if (Map.class.isAssignableFrom(option.type())) {
+            YamlMap map = value.map();
+            return map.keys().stream()
+                    .map(key -> name + "=" + key + "=" + map.require(key).string())
+                    .toList();
+        }
+        List<YamlNode> values = value.isList() && option.isMultiValue() ? value.list() : List.of(value);
+        return values.stream().map(v -> name + "=" + v.word()).toList();
+    }
+
+    private static void validate(RemoteCommand command, YamlMap map) {
+        try {
+            command.validate();
+        } catch (CommandFailure failure) {
+            problem(map, failure.sentence(), failure);
+        } catch (IOException e) {
+            throw new IllegalStateException("a plan without files has read one", e);
+        }
+    }
+
+    /** Where the key is that the sentence is about. */
+    private static void problem(YamlMap map, String sentence, Exception why) {
+        Matcher named = OPTION.matcher(sentence);
+        String key = why instanceof ParameterException p && p.getArgSpec() instanceof OptionSpec option
+                ? option.longestName().substring(2)
+                : named.find() ? Objects.requireNonNull(named.group(1)) : "";
+        String what = OPTION.matcher(INVALID.matcher(sentence).replaceFirst("")).replaceAll("$1");
+        map.problems().add(map.at(key), key.isEmpty() || what.startsWith(key) ? what : key + ": " + what);
+    }
+}

@@ -1,0 +1,183 @@
+package dev.rota.cli.command.script;
+
+import dev.rota.cli.exit.CommandFailure;
+import dev.rota.cli.exit.ExitCode;
+import dev.rota.contract.OperationKind;
+import dev.rota.contract.yaml.ConfigException;
+import dev.rota.contract.yaml.Problems;
+import dev.rota.contract.yaml.YamlDocument;
+import dev.rota.contract.yaml.YamlMap;
+import dev.rota.contract.yaml.YamlNode;
+import dev.rota.wire.operator.v1.HttpCheck;
+import dev.rota.wire.operator.v1.Script;
+import dev.rota.wire.operator.v1.ScriptCheck;
+import dev.rota.wire.operator.v1.ScriptProblem;
+import dev.rota.wire.operator.v1.ScriptStep;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/**
+ * A parsed script file, with source positions for error messages.
+ *
+ * @param script the script; steps that failed to parse have no task
+ * @param problems what is wrong with the file itself, in its order
+ * @param unread numbers of the steps that failed to parse
+ */
+record ScriptFile(Script script, List<ScriptProblem> problems, Set<Integer> unread, YamlMap file) {
+    private static final int MAX_STEPS = 100;
+    private static final Duration LONGEST = Duration.ofHours(24);
+    private static final List<String> TASKS = Stream.concat(
+                    Stream.of("announce", "check", "manual", "wait"), OperationReader.OPERATIONS.stream())
+            .sorted()
+            .toList();
+    private static final String[] KEYS = Stream.concat(TASKS.stream(), Stream.of("on-failure", "only-if", "title"))
+            .toArray(String[]::new);
+    private static final Pattern PLACED = Pattern.compile("(?s)(?:.*?:)?(\\d+):(\\d+): (.*)");
+
+    /** Reads a file; what is wrong in it is for the caller to tell. */
+    static ScriptFile read(Path path, OperationReader operations) throws IOException {
+        if (!Files.exists(path) || Files.isDirectory(path)) {
+            throw CommandFailure.of(
+                    ExitCode.USAGE,
+                    Files.isDirectory(path) ? path + " is a folder" : "there is no file " + path,
+                    "a script is a YAML file; more about it: rota help run");
+        }
+        try {
+            return read(YamlDocument.parse(Files.readString(path), path.toString()), operations);
+        } catch (ConfigException e) {
+            throw CommandFailure.of(ExitCode.USAGE, String.valueOf(e.getMessage()));
+        }
+    }
+
+    private static ScriptFile read(YamlNode root, OperationReader operations) {
+        YamlMap file = root.map();
+        file.allowOnly("name", "in-window", "at-close", "steps");
+        Script.Builder script = Script.newBuilder().setName(file.require("name").word());
+        file.get("in-window").ifPresent(window -> script.setInWindow(window.word()));
+        file.get("at-close").ifPresent(what -> script.setAtClose(what.oneOf("finish", "rollback", "hold")));
+        List<YamlNode> steps = file.require("steps").list();
+        if (steps.size() > MAX_STEPS) {
+            file.require("steps").problem("a script has up to " + MAX_STEPS + " steps, not " + steps.size());
+        }
+        Set<Integer> unread = new HashSet<>();
+        Problems problems = root.problems();
+        for (YamlNode step : steps.subList(0, Math.min(MAX_STEPS, steps.size()))) {
+            int before = problems.lines().size();
+            ScriptStep read = step(step, operations);
+            boolean sound = problems.lines().size() == before;
+            script.addSteps(sound ? read : ScriptStep.getDefaultInstance());
+            if (!sound) {
+                unread.add(script.getStepsCount());
+            }
+        }
+        return new ScriptFile(
+                script.build(),
+                problems.lines().stream().map(ScriptFile::problem).toList(),
+                unread,
+                file);
+    }
+
+    private static ScriptStep step(YamlNode node, OperationReader operations) {
+        YamlMap map = node.map();
+        ScriptStep.Builder step = ScriptStep.newBuilder();
+        map.allowOnly(KEYS);
+        map.get("title").ifPresent(title -> step.setTitle(title.word()));
+        map.get("only-if").ifPresent(check -> step.setOnlyIf(check(check)));
+        map.get("on-failure")
+                .ifPresent(what -> step.setGoOn(what.oneOf("stop", "continue").equals("continue")));
+        List<String> tasks = map.keys().stream().filter(TASKS::contains).toList();
+        if (tasks.size() != 1) {
+            map.problem("a step does one thing, one of " + String.join(", ", TASKS)
+                    + (tasks.isEmpty() ? "; this one does nothing" : "; this one has " + String.join(" and ", tasks)));
+            return step.build();
+        }
+        String task = tasks.get(0);
+        YamlNode value = map.require(task);
+        switch (task) {
+            case "announce" -> step.setAnnounce(value.word());
+            case "check" -> step.setCheck(check(value));
+            case "manual" -> step.setManual(value.word());
+            case "wait" ->
+                step.setWaitMs(value.duration(Duration.ofSeconds(1), LONGEST).toMillis());
+            default -> step.setOperation(operations.read(OperationKind.of(task).orElseThrow(), value));
+        }
+        return step.build();
+    }
+
+    private static ScriptCheck check(YamlNode node) {
+        YamlMap map = node.map();
+        ScriptCheck.Builder check = ScriptCheck.newBuilder();
+        map.get("within")
+                .ifPresent(time ->
+                        check.setWithinMs(time.duration(Duration.ZERO, LONGEST).toMillis()));
+        if (map.has("command")) {
+            map.allowOnly("command", "within");
+            return check.setCommand(map.require("command").word()).build();
+        }
+        map.allowOnly("http", "status", "contains", "within", "command");
+        if (!map.has("http")) {
+            map.problem(
+                    "what is to be asked? http: ADDRESS, or command: NAME of one in the coordinators' configuration");
+            return check.build();
+        }
+        HttpCheck.Builder http =
+                HttpCheck.newBuilder().setUrl(map.require("http").word());
+        map.get("status")
+                .ifPresent(status ->
+                        http.addAllStatus(status.isList() ? status.list(YamlNode::word) : List.of(status.word())));
+        map.get("contains").ifPresent(text -> http.setContains(text.word()));
+        return check.setHttp(http).build();
+    }
+
+    /** What the coordinators say is wrong, with its place. What they say about steps that were not sent as they are is left out. */
+    List<ScriptProblem> placed(List<ScriptProblem> found) {
+        List<ScriptProblem> all = new ArrayList<>(problems);
+        found.stream()
+                .filter(p -> !unread.contains(p.getStep()))
+                .map(p -> at(place(p)).toBuilder().mergeFrom(p).build())
+                .forEach(all::add);
+        all.sort((a, b) -> a.getLine() != b.getLine() ? a.getLine() - b.getLine() : a.getColumn() - b.getColumn());
+        return all;
+    }
+
+    private String place(ScriptProblem problem) {
+        List<YamlNode> steps =
+                file.get("steps").filter(YamlNode::isList).map(YamlNode::list).orElse(List.of());
+        YamlMap map = problem.getStep() == 0 || problem.getStep() > steps.size()
+                ? file
+                : steps.get(problem.getStep() - 1).map();
+        String at = map.at();
+        for (String key : problem.getKey().split("\\.", -1)) {
+            at = map.at(key);
+            if (map.get(key).filter(YamlNode::isMap).isEmpty()) {
+                return at;
+            }
+            map = map.require(key).map();
+        }
+        return at;
+    }
+
+    private static ScriptProblem at(String place) {
+        return problem(place + ": ");
+    }
+
+    private static ScriptProblem problem(String line) {
+        Matcher placed = PLACED.matcher(line);
+        return placed.matches()
+                ? ScriptProblem.newBuilder()
+                        .setLine(Integer.parseInt(placed.group(1)))
+                        .setColumn(Integer.parseInt(placed.group(2)))
+                        .setSentence(String.valueOf(placed.group(3)))
+                        .build()
+                : ScriptProblem.newBuilder().setSentence(line).build();
+    }
+}

@@ -1,0 +1,61 @@
+package dev.rota.cli.view.admin;
+
+import dev.rota.cli.view.IdFormat;
+import dev.rota.cli.view.TimeFormat;
+import dev.rota.cli.view.layout.Cell;
+import dev.rota.cli.view.layout.Column;
+import dev.rota.cli.view.layout.Page;
+import dev.rota.cli.view.layout.Table;
+import dev.rota.cli.view.layout.Text;
+import dev.rota.cli.view.layout.TextWidth;
+import dev.rota.cli.view.layout.Tone;
+import dev.rota.cli.view.layout.Units;
+import dev.rota.wire.operator.v1.BackupList;
+import dev.rota.wire.operator.v1.NodeBackup;
+
+/** Renders a table of backups, followed by any query problems. */
+public final class BackupsView {
+    private BackupsView() {}
+
+    public static String text(BackupList backups, Page page) {
+        Text text = new Text(page);
+        if (backups.getBackupsList().isEmpty()) {
+            text.line("No backups.");
+        } else {
+            Table table = Table.of(
+                    Column.left("NODE"),
+                    Column.left("BACKUP"),
+                    Column.left("TAKEN"),
+                    Column.left("VERSION"),
+                    Column.right("SIZE"),
+                    Column.right("FILES"),
+                    Column.left("SHA-256"),
+                    Column.folded("VERIFIED", 8),
+                    Column.folded("PATH", 16));
+            backups.getBackupsList()
+                    .forEach(b -> table.row(
+                            Cell.of(b.getNode()),
+                            Cell.of(b.getHop()),
+                            Cell.of(b.hasAt() ? TimeFormat.withAge(b.getAt(), page) : ""),
+                            Cell.of(b.getVersion()),
+                            Cell.of(Units.size(b.getSizeBytes())),
+                            Cell.of(b.getFiles()),
+                            Cell.of(IdFormat.shown(b.getSha256())),
+                            verified(b),
+                            Cell.of(b.getPath())));
+            text.table(0, table);
+        }
+        if (backups.getProblemsCount() > 0) {
+            text.heading("Problems");
+            backups.getProblemsList().forEach(problem -> text.paragraph(2, TextWidth.printable(problem)));
+        }
+        return text.toString();
+    }
+
+    private static Cell verified(NodeBackup b) {
+        if (!b.getProblem().isEmpty()) {
+            return Cell.of(b.getProblem(), Tone.BAD);
+        }
+        return b.getVerified() ? Cell.of("read back") : Cell.of("no", Tone.WARN);
+    }
+}

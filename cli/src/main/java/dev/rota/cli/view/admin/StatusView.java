@@ -1,0 +1,165 @@
+package dev.rota.cli.view.admin;
+
+import dev.rota.cli.view.IdFormat;
+import dev.rota.cli.view.TimeFormat;
+import dev.rota.cli.view.calendar.FreezesView;
+import dev.rota.cli.view.calendar.GlobalPauseView;
+import dev.rota.cli.view.calendar.ScheduleView;
+import dev.rota.cli.view.layout.Cell;
+import dev.rota.cli.view.layout.Column;
+import dev.rota.cli.view.layout.Page;
+import dev.rota.cli.view.layout.Table;
+import dev.rota.cli.view.layout.Text;
+import dev.rota.cli.view.layout.TextWidth;
+import dev.rota.cli.view.layout.Tone;
+import dev.rota.cli.view.layout.Units;
+import dev.rota.cli.view.script.RunView;
+import dev.rota.wire.operator.v1.Cluster;
+import dev.rota.wire.operator.v1.Status;
+
+/** Renders the status of the responding coordinator and all clusters. */
+public final class StatusView {
+    private StatusView() {}
+
+    public static String text(Status status, Page page) {
+        Text text = new Text(page)
+                .line(page.paint(Tone.STRONG, "coordinator " + TextWidth.orDash(status.getCoordinator())))
+                .field("version", status.getVersion())
+                .field("leader", leader(status), status.getLeaderName().isEmpty() ? Tone.BAD : Tone.PLAIN)
+                .field("journal", "term " + status.getTerm() + ", index " + status.getCommittedIndex());
+        if (status.getCoordinatorsCount() > 1) {
+            text.field("coordinators", CoordinatorsView.brief(status.getCoordinatorsList()));
+        }
+        if (status.getMayBeOld()) {
+            text.line("").line(page.paint(Tone.BAD, CoordinatorsView.OLD));
+        }
+        text.line("");
+        calendar(status, text);
+        if (status.getClustersList().isEmpty()) {
+            return CoordinatorsView.problems(text.line("No clusters."), status.getCoordinatorsList())
+                    .toString();
+        }
+        Table table = Table.of(
+                Column.left("CLUSTER"),
+                Column.left("RECIPE"),
+                Column.right("NODES"),
+                Column.right("SERVING"),
+                Column.right("CONNECTED"),
+                Column.folded("VERSIONS", 8),
+                Column.left("ROLLOUT"),
+                Column.left("STATE"));
+        status.getClustersList()
+                .forEach(cluster -> table.row(
+                        Cell.of(cluster.getName()),
+                        Cell.of(cluster.getRecipe()),
+                        Cell.of(cluster.getNodes()),
+                        serving(cluster),
+                        share(cluster.getConnected(), cluster),
+                        Cell.of(
+                                String.join(", ", cluster.getVersionsList()),
+                                cluster.getVersionsCount() > 1 ? Tone.WARN : Tone.PLAIN),
+                        Cell.of(IdFormat.shown(cluster.getActiveRollout())),
+                        Cell.state(cluster.getActiveRolloutState())));
+        text.table(0, table);
+        status.getClustersList().stream()
+                .filter(Cluster::hasBarred)
+                .forEach(cluster -> ScheduleView.notice(cluster.getActiveRollout(), cluster.getBarred(), text));
+        status.getClustersList().stream()
+                .filter(cluster -> !cluster.getGoingBack().isEmpty())
+                .forEach(cluster -> text.line("")
+                        .paragraph(
+                                0,
+                                "Going back from where " + IdFormat.shown(cluster.getActiveRollout()) + " is: "
+                                        + TextWidth.printable(cluster.getGoingBack())));
+        status.getClustersList()
+                .forEach(cluster -> cluster.getAlarmsList()
+                        .forEach(alarm -> text.line("")
+                                .line(page.paint(Tone.BAD, TextWidth.printable(cluster.getName() + ": " + code(alarm))))
+                                .paragraph(2, rest(alarm))));
+        status.getClustersList().forEach(cluster -> attention(cluster, text));
+        RunView.unfinished(status.getRunsList(), text);
+        return CoordinatorsView.problems(text, status.getCoordinatorsList()).toString();
+    }
+
+    /** What stops more than one cluster. */
+    private static void calendar(Status status, Text text) {
+        if (status.hasStandstill()) {
+            GlobalPauseView.notice(status.getStandstill(), text);
+            text.line("");
+        }
+        if (!status.getClockProblem().isEmpty()) {
+            text.line(text.page().paint(Tone.BAD, "CLOCK_SKEW"))
+                    .paragraph(2, TimeFormat.readable(status.getClockProblem(), text.page()))
+                    .line("");
+        }
+        if (status.getFreezesCount() > 0) {
+            status.getFreezesList().forEach(freeze -> FreezesView.notice(freeze, text));
+            text.line("");
+        }
+    }
+
+    private static String code(String alarm) {
+        int colon = alarm.indexOf(':');
+        return colon < 0 ? alarm : alarm.substring(0, colon);
+    }
+
+    private static String rest(String alarm) {
+        int colon = alarm.indexOf(':');
+        return colon < 0 ? "" : alarm.substring(colon + 1).strip();
+    }
+
+    private static void attention(Cluster cluster, Text text) {
+        if (cluster.hasMixedSince()) {
+            text.line("")
+                    .field(
+                            cluster.getName(),
+                            "two versions side by side since "
+                                    + TimeFormat.withAge(cluster.getMixedSince(), text.page()) + "; they may for "
+                                    + Units.setting(cluster.getMixedLimitMs()),
+                            Tone.WARN);
+        }
+        if (cluster.getDrifting() > 0) {
+            text.line("")
+                    .field(
+                            cluster.getName(),
+                            "DRIFT: " + cluster.getDrifting() + (cluster.getDrifting() == 1 ? " node is" : " nodes are")
+                                    + " not what was recorded: rota nodes " + cluster.getName(),
+                            Tone.BAD);
+        }
+        if (cluster.getStale() > 0) {
+            text.line("")
+                    .field(
+                            cluster.getName(),
+                            "STALE_MODULES: on " + cluster.getStale() + (cluster.getStale() == 1 ? " node" : " nodes")
+                                    + " files of modules are newer than what may run: rota doctor "
+                                    + cluster.getName(),
+                            Tone.BAD);
+        }
+        if (cluster.getLeftOver() > 0) {
+            text.line("")
+                    .field(
+                            cluster.getName(),
+                            "earlier rollouts left something over: rota doctor " + cluster.getName(),
+                            Tone.WARN);
+        }
+    }
+
+    private static String leader(Status status) {
+        if (status.getLeaderName().isEmpty()) {
+            return "none";
+        }
+        return status.getLeaderName() + (status.getLeader() ? " (this one)" : "");
+    }
+
+    /** Nobody knows whether a node serves whose agent is silent. */
+    private static Cell serving(Cluster cluster) {
+        int silent = cluster.getNodes() - cluster.getConnected();
+        return silent <= 0
+                ? share(cluster.getServing(), cluster)
+                : Cell.of(cluster.getServing() + ", " + silent + " not known", Tone.WARN);
+    }
+
+    private static Cell share(int nodes, Cluster cluster) {
+        return Cell.of(Integer.toString(nodes), nodes < cluster.getNodes() ? Tone.WARN : Tone.PLAIN);
+    }
+}

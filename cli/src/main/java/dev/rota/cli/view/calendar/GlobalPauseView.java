@@ -1,0 +1,87 @@
+package dev.rota.cli.view.calendar;
+
+import dev.rota.cli.view.IdFormat;
+import dev.rota.cli.view.TimeFormat;
+import dev.rota.cli.view.layout.Cell;
+import dev.rota.cli.view.layout.Column;
+import dev.rota.cli.view.layout.Page;
+import dev.rota.cli.view.layout.Table;
+import dev.rota.cli.view.layout.Text;
+import dev.rota.cli.view.layout.TextWidth;
+import dev.rota.cli.view.layout.Tone;
+import dev.rota.wire.operator.v1.Calendar;
+import dev.rota.wire.operator.v1.Rollout;
+import dev.rota.wire.operator.v1.Standstill;
+import java.util.List;
+
+/** Renders the global pause and where each active rollout will stop. */
+public final class GlobalPauseView {
+    private GlobalPauseView() {}
+
+    /**
+     * The standstill, if there is one.
+     *
+     * @param rollouts those that have not ended
+     */
+    public static String text(Calendar calendar, List<Rollout> rollouts, Page page) {
+        Text text = new Text(page);
+        if (!calendar.hasStandstill()) {
+            text.line("Nobody has stopped everything. To do so: rota hold --all REASON");
+        } else {
+            Standstill standstill = calendar.getStandstill();
+            text.line(page.paint(Tone.WARN, "everything is held"))
+                    .field("reason", standstill.getReason())
+                    .field("by", standstill.getBy())
+                    .field("since", standstill.hasAt() ? TimeFormat.withAge(standstill.getAt(), page) : "")
+                    .field("end it with", "rota hold --release");
+        }
+        if (!rollouts.isEmpty()) {
+            text.heading("Rollouts").table(2, rollouts(rollouts, calendar.hasStandstill()));
+        }
+        return text.toString();
+    }
+
+    private static Table rollouts(List<Rollout> rollouts, boolean held) {
+        Table table = held
+                ? Table.of(
+                        Column.left("CLUSTER"),
+                        Column.left("ROLLOUT"),
+                        Column.left("STATE"),
+                        Column.folded("WHERE", 16))
+                : Table.of(Column.left("CLUSTER"), Column.left("ROLLOUT"), Column.left("STATE"));
+        for (Rollout rollout : rollouts) {
+            Cell cluster = Cell.of(rollout.getCluster());
+            Cell id = Cell.of(IdFormat.shown(rollout.getId()));
+            Cell state = Cell.state(rollout.getState());
+            if (held) {
+                table.row(cluster, id, state, Cell.of(where(rollout)));
+            } else {
+                table.row(cluster, id, state);
+            }
+        }
+        return table;
+    }
+
+    private static String where(Rollout rollout) {
+        return rollout.getStopsAfter().isEmpty()
+                ? "stands still"
+                : "stops after " + TextWidth.printable(rollout.getStopsAfter());
+    }
+
+    /** A line at the top of what else is told of the calendar; nothing while nothing is held. */
+    static void notice(Calendar calendar, Text text) {
+        if (calendar.hasStandstill()) {
+            notice(calendar.getStandstill(), text);
+            text.line("");
+        }
+    }
+
+    public static void notice(Standstill standstill, Text text) {
+        text.line(text.page().paint(Tone.BAD, "ALL_HELD"))
+                .paragraph(
+                        2,
+                        "everything is held by " + TextWidth.orDash(standstill.getBy()) + ": "
+                                + TextWidth.printable(standstill.getReason())
+                                + "; it goes on with: rota hold --release");
+    }
+}

@@ -1,0 +1,145 @@
+package dev.rota.cli.view.plan;
+
+import dev.rota.cli.view.IdFormat;
+import dev.rota.cli.view.layout.Cell;
+import dev.rota.cli.view.layout.Column;
+import dev.rota.cli.view.layout.Page;
+import dev.rota.cli.view.layout.Table;
+import dev.rota.cli.view.layout.Text;
+import dev.rota.cli.view.layout.TextWidth;
+import dev.rota.cli.view.layout.Tone;
+import dev.rota.cli.view.layout.Units;
+import dev.rota.wire.operator.v1.NodeModule;
+import dev.rota.wire.operator.v1.NodeModuleList;
+import dev.rota.wire.operator.v1.NodeReload;
+import dev.rota.wire.operator.v1.Plan;
+import dev.rota.wire.operator.v1.ReloadedModule;
+import dev.rota.wire.operator.v1.Rollout;
+import java.time.Duration;
+
+/** Renders loaded and installed modules, planned reloads and their results. */
+public final class ModulesView {
+    private ModulesView() {}
+
+    /** One row for each module, and below what could not be found out. */
+    public static String text(NodeModuleList list, Page page) {
+        Text text = new Text(page);
+        if (list.getModulesList().isEmpty()) {
+            text.line("No modules to show.");
+        } else {
+            Table table = Table.of(
+                    Column.left("NODE"),
+                    Column.left("MODULE"),
+                    Column.left("RUNS"),
+                    Column.left("INSTALLED"),
+                    Column.left("CHANGE"),
+                    Column.left("OF"),
+                    Column.folded("DETAIL", 16));
+            list.getModulesList()
+                    .forEach(m -> table.row(
+                            Cell.of(m.getNode()),
+                            Cell.of(m.getName()),
+                            Cell.of(digest(m.getLoaded(), "not loaded")),
+                            Cell.of(digest(m.getInstalled(), "no file")),
+                            change(m),
+                            Cell.of(m.getOwner()),
+                            Cell.of(TextWidth.printable(m.getDetail()))));
+            text.table(0, table);
+        }
+        if (list.getApartCount() > 0) {
+            text.heading("The nodes run different versions");
+            list.getApartList().forEach(module -> text.paragraph(2, TextWidth.printable(module)));
+            String cluster =
+                    list.getModulesCount() == 0 ? "CLUSTER" : list.getModules(0).getCluster();
+            text.line("")
+                    .paragraph(
+                            0,
+                            "'rota doctor " + cluster
+                                    + "' has the commands where a reload has left them like that; 'rota reload "
+                                    + cluster + " --from DIRECTORY' has every node load the same.");
+        }
+        if (list.getProblemsCount() > 0) {
+            text.heading("Problems");
+            list.getProblemsList().forEach(problem -> text.paragraph(2, TextWidth.printable(problem)));
+        }
+        return text.toString();
+    }
+
+    private static Cell change(NodeModule m) {
+        return switch (m.getChange()) {
+            case "none" -> Cell.of("none");
+            case "code" -> Cell.of("can be loaded", Tone.GOOD);
+            case "structure" -> Cell.of("needs a restart", Tone.WARN);
+            case "broken" -> Cell.of("broken", Tone.BAD);
+            default -> Cell.of("not compared", Tone.WARN);
+        };
+    }
+
+    private static String digest(String digest, String otherwise) {
+        return digest.isEmpty() ? otherwise : IdFormat.shown(digest);
+    }
+
+    /** What a plan has loaded again; nothing of any other plan. */
+    static void add(Plan plan, Text text) {
+        if (plan.getModulesCount() == 0) {
+            return;
+        }
+        Table table =
+                Table.of(Column.left("NODE"), Column.left("MODULE"), Column.left("RUNS"), Column.left("WILL RUN"));
+        plan.getModulesList()
+                .forEach(m -> table.row(
+                        Cell.of(m.getNode()),
+                        Cell.of(m.getName()),
+                        Cell.of(digest(m.getBefore(), "not loaded")),
+                        Cell.of(digest(m.getAfter(), "not loaded"))));
+        text.heading("Modules that are loaded again").table(2, table);
+    }
+
+    /** What became of them on each node; nothing of any other rollout. */
+    public static void add(Rollout rollout, Text text) {
+        if (rollout.getReloadsCount() == 0) {
+            return;
+        }
+        Table table = Table.of(
+                Column.left("NODE"),
+                Column.left("STATE"),
+                Column.left("MODULE"),
+                Column.left("BEFORE"),
+                Column.left("AFTER"),
+                Column.right("LOADED IN"),
+                Column.right("SESSIONS"),
+                Column.right("TURN"));
+        for (NodeReload node : rollout.getReloadsList()) {
+            boolean first = true;
+            for (ReloadedModule m : node.getModulesList()) {
+                table.row(
+                        first ? Cell.of(node.getNode()) : Cell.EMPTY,
+                        first ? Cell.state(node.getState()) : Cell.EMPTY,
+                        Cell.of(m.getName()),
+                        Cell.of(digest(m.getBefore(), "not loaded")),
+                        after(m),
+                        Cell.of(m.hasLoadMs() ? m.getLoadMs() + " ms" : ""),
+                        first ? Cell.of(sessions(node)) : Cell.EMPTY,
+                        first ? Cell.of(took(node)) : Cell.EMPTY);
+                first = false;
+            }
+        }
+        text.heading("Modules").table(2, table);
+    }
+
+    private static Cell after(ReloadedModule m) {
+        return m.getAfter().isEmpty()
+                ? Cell.of("")
+                : Cell.of(IdFormat.shown(m.getAfter()), m.getAfter().equals(m.getWanted()) ? Tone.GOOD : Tone.WARN);
+    }
+
+    private static String sessions(NodeReload node) {
+        return node.hasSessionsBefore() && node.hasSessionsAfter()
+                ? node.getSessionsBefore() + " -> " + node.getSessionsAfter()
+                : "";
+    }
+
+    private static String took(NodeReload node) {
+        return node.getTookMs() == 0 ? "" : Units.elapsed(Duration.ofMillis(node.getTookMs()));
+    }
+}

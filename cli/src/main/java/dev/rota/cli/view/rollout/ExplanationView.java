@@ -1,0 +1,84 @@
+package dev.rota.cli.view.rollout;
+
+import dev.rota.cli.view.IdFormat;
+import dev.rota.cli.view.TimeFormat;
+import dev.rota.cli.view.calendar.ScheduleView;
+import dev.rota.cli.view.layout.Page;
+import dev.rota.cli.view.layout.Text;
+import dev.rota.cli.view.layout.TextWidth;
+import dev.rota.cli.view.layout.Tone;
+import dev.rota.wire.operator.v1.Explanation;
+import dev.rota.wire.operator.v1.Rollout;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+
+/** Renders the cause, duration and evidence of a wait, and the commands that resolve it. */
+public final class ExplanationView {
+    /** Lines of the smallest terminal anybody uses, less the prompt. */
+    static final int SCREEN = 23;
+
+    /** However much else there is to say, so much of the evidence is shown. */
+    private static final int FEWEST = 4;
+
+    /** States in which all that is said is about the time to come, and nothing is quoted from a product. */
+    private static final Set<String> AHEAD = Set.of("waiting", "planned");
+
+    private ExplanationView() {}
+
+    /** On one screen; evidence that does not fit is left out from the middle, and counted. */
+    public static String text(Explanation explanation, Page page) {
+        return text(explanation, Rollout.getDefaultInstance(), page, false);
+    }
+
+    /**
+     * The explanation.
+     *
+     * @param rollout the one it is about, if that waits for the calendar
+     * @param all whether all evidence is shown, however long
+     */
+    public static String text(Explanation explanation, Rollout rollout, Page page, boolean all) {
+        boolean ahead = AHEAD.contains(explanation.getState());
+        Text head = new Text(page)
+                .line(page.paint(Tone.STRONG, IdFormat.shown(explanation.getSubject())) + ": "
+                        + page.paint(Tone.of(explanation.getState()), TextWidth.orDash(explanation.getState())))
+                .field("waits for", waitsFor(explanation, ahead, page))
+                .field("since", explanation.hasSince() ? TimeFormat.withAge(explanation.getSince(), page) : "")
+                .field("node", explanation.getNode())
+                .field("phase", explanation.getPhase())
+                .field("code", explanation.getCode());
+        ScheduleView.explain(rollout, head);
+        Text answers = new Text(page);
+        HoldView.addAnswers(explanation.getAnswersList(), answers);
+        Text whole = new Text(page);
+        HoldView.addEvidence(
+                explanation.getEvidenceList().stream()
+                        .map(line -> ahead ? TimeFormat.readable(line, page) : line)
+                        .toList(),
+                whole);
+        int room = SCREEN - head.lines().size() - answers.lines().size();
+        List<String> evidence = all ? whole.lines() : cut(whole.lines(), Math.max(FEWEST, room));
+        return head.indented(0, evidence).indented(0, answers.lines()).toString();
+    }
+
+    private static String waitsFor(Explanation explanation, boolean ahead, Page page) {
+        String what = explanation.getWaitingFor();
+        if (what.isEmpty()) {
+            return "nothing";
+        }
+        return ahead ? TimeFormat.readable(what, page) : TimeFormat.readable(what);
+    }
+
+    /** The first lines say what failed, the last ones why. */
+    private static List<String> cut(List<String> lines, int most) {
+        if (lines.size() <= most) {
+            return lines;
+        }
+        int first = Math.min(3, most - 2);
+        int last = most - first - 1;
+        List<String> some = new ArrayList<>(lines.subList(0, first));
+        some.add("  | (" + (lines.size() - first - last) + " more lines; --all shows them)");
+        some.addAll(lines.subList(lines.size() - last, lines.size()));
+        return some;
+    }
+}

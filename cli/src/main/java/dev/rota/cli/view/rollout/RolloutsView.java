@@ -1,0 +1,58 @@
+package dev.rota.cli.view.rollout;
+
+import dev.rota.cli.view.IdFormat;
+import dev.rota.cli.view.TimeFormat;
+import dev.rota.cli.view.calendar.ScheduleView;
+import dev.rota.cli.view.layout.Cell;
+import dev.rota.cli.view.layout.Column;
+import dev.rota.cli.view.layout.Page;
+import dev.rota.cli.view.layout.Table;
+import dev.rota.cli.view.layout.Text;
+import dev.rota.cli.view.layout.Units;
+import dev.rota.wire.operator.v1.Rollout;
+import dev.rota.wire.operator.v1.RolloutList;
+
+/** Renders a table of rollouts. */
+public final class RolloutsView {
+    private RolloutsView() {}
+
+    public static String text(RolloutList rollouts, Page page) {
+        if (rollouts.getRolloutsList().isEmpty()) {
+            return "No rollouts.\n";
+        }
+        Table table = Table.of(
+                Column.left("ROLLOUT"),
+                Column.left("CLUSTER"),
+                Column.folded("PATH", 8),
+                Column.left("MODE"),
+                Column.left("STATE"),
+                Column.right("STEPS"),
+                Column.folded("STARTED", 10),
+                Column.right("TOOK"));
+        rollouts.getRolloutsList()
+                .forEach(rollout -> table.row(
+                        Cell.of(IdFormat.shown(rollout.getId())),
+                        Cell.of(rollout.getCluster()),
+                        Cell.of(rollout.getFrom() + " -> " + rollout.getTo()),
+                        Cell.of(rollout.getMode()),
+                        Cell.state(rollout.getState()),
+                        Cell.of(rollout.getStepsDone() + "/" + rollout.getStepsTotal()),
+                        Cell.of(rollout.hasStartedAt() ? TimeFormat.full(rollout.getStartedAt()) : ""),
+                        Cell.of(took(rollout, page))));
+        Text text = new Text(page).table(0, table);
+        rollouts.getRolloutsList().stream()
+                .filter(Rollout::hasBarred)
+                .forEach(rollout -> ScheduleView.notice(rollout.getId(), rollout.getBarred(), text));
+        return text.toString();
+    }
+
+    /** How long the rollout took, or has taken so far; empty before its start. */
+    static String took(Rollout rollout, Page page) {
+        if (!rollout.hasStartedAt()) {
+            return "";
+        }
+        return rollout.hasEndedAt()
+                ? Units.elapsed(TimeFormat.between(rollout.getStartedAt(), rollout.getEndedAt()))
+                : TimeFormat.age(rollout.getStartedAt(), page);
+    }
+}

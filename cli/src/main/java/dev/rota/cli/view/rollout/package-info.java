@@ -1,0 +1,5 @@
+/** Renders rollouts, their progress and their holds. */
+@NullMarked
+package dev.rota.cli.view.rollout;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,180 @@
+package dev.rota.cli.view.script;
+
+import dev.rota.cli.view.ProgressBar;
+import dev.rota.cli.view.TimeFormat;
+import dev.rota.cli.view.calendar.ScheduleView;
+import dev.rota.cli.view.layout.Cell;
+import dev.rota.cli.view.layout.Column;
+import dev.rota.cli.view.layout.Page;
+import dev.rota.cli.view.layout.Table;
+import dev.rota.cli.view.layout.Text;
+import dev.rota.cli.view.layout.TextWidth;
+import dev.rota.cli.view.layout.Tone;
+import dev.rota.cli.view.layout.Units;
+import dev.rota.cli.view.rollout.HoldView;
+import dev.rota.cli.view.rollout.LiveView;
+import dev.rota.wire.operator.v1.Run;
+import dev.rota.wire.operator.v1.RunList;
+import dev.rota.wire.operator.v1.RunProgress;
+import java.util.ArrayList;
+import java.util.List;
+
+/** Renders the list of script runs, or one run with its steps. */
+public final class RunView {
+    /** Steps on a live screen: the one in progress, and some before and after it. */
+    private static final int SHOWN = 7;
+
+    private RunView() {}
+
+    /** One row for each run. */
+    public static String list(RunList runs, Page page) {
+        if (runs.getRunsCount() == 0) {
+            return "No runs. 'rota run FILE' has a script run.\n";
+        }
+        Table table = Table.of(
+                Column.left("RUN"),
+                Column.left("STATE"),
+                Column.right("STEPS"),
+                Column.left("WINDOW"),
+                Column.folded("STARTED", 10),
+                Column.right("TOOK"),
+                Column.folded("BY", 6));
+        runs.getRunsList()
+                .forEach(run -> table.row(
+                        Cell.of(run.getId()),
+                        state(run),
+                        Cell.of(run.getStepsDone() + "/" + run.getStepsTotal()),
+                        Cell.of(run.getInWindow()),
+                        Cell.of(TimeFormat.full(run.getStartedAt())),
+                        Cell.of(took(run, page)),
+                        Cell.of(run.getBy())));
+        Text text = new Text(page).table(0, table);
+        unfinished(runs.getRunsList(), text);
+        return text.toString();
+    }
+
+    /** A line for each of these that waits, with the command that says more. */
+    public static void unfinished(List<Run> runs, Text text) {
+        for (Run run : runs) {
+            if (run.hasHold()) {
+                text.line("")
+                        .paragraph(
+                                0,
+                                run.getId() + " waits for a person: "
+                                        + TimeFormat.readable(run.getHold().getSentence()))
+                        .line("  rota why " + run.getId());
+            } else if (run.hasBarred()) {
+                ScheduleView.notice(run.getId(), run.getBarred(), text);
+            }
+        }
+    }
+
+    /** All of a run, with why it needs a person. */
+    public static String text(Run run, Page page) {
+        Text text = new Text(page)
+                .line(page.paint(Tone.STRONG, "run " + TextWidth.orDash(run.getId())) + " "
+                        + page.paint(tone(run), TextWidth.orDash(run.getState())))
+                .field("window", run.getInWindow())
+                .field("for", run.getOnce())
+                .field("by", run.getBy())
+                .field("started", TimeFormat.full(run.getStartedAt()))
+                .field("ended", run.hasEndedAt() ? TimeFormat.full(run.getEndedAt()) : "")
+                .field("duration", took(run, page))
+                .field("steps", run.getStepsDone() + " of " + run.getStepsTotal() + " are over");
+        if (run.hasBarred()) {
+            text.field("waits", TimeFormat.readable(run.getBarred().getSentence(), page), Tone.WARN)
+                    .field(
+                            "goes on",
+                            run.getBarred().hasNext()
+                                    ? TimeFormat.ahead(run.getBarred().getNext(), page)
+                                    : "");
+        }
+        text.line("").table(0, steps(run.getStepsList(), page));
+        if (run.hasHold()) {
+            text.line("");
+            HoldView.add(run.getHold(), text);
+        }
+        return text.toString();
+    }
+
+    /** The state after a command, and how to follow the run. */
+    public static String acknowledged(Run run, Page page) {
+        return "run " + run.getId() + ": " + page.paint(tone(run), TextWidth.orDash(run.getState())) + ", "
+                + run.getStepsDone() + " of " + run.getStepsTotal() + " steps are over\n"
+                + (run.hasBarred() ? "it " + waits(run, page) + "\n" : "")
+                + "follow it with: rota run watch " + run.getId() + "\n";
+    }
+
+    /** In one line, why a run waits for the calendar, and until when. */
+    public static String waits(Run run, Page page) {
+        return ScheduleView.waits(run.getBarred(), page);
+    }
+
+    /**
+     * A live view: the steps around the one in progress, and its rollout.
+     *
+     * @param notice a line about the connection, empty for none
+     * @param rows lines the terminal has
+     */
+    public static List<String> screen(Run run, String notice, int rows, Page page) {
+        List<String> lines = new ArrayList<>();
+        lines.add(page.paint(Tone.STRONG, "run " + run.getId()) + "  " + page.paint(tone(run), run.getState()));
+        lines.add(ProgressBar.of(run.getStepsDone(), run.getStepsTotal()) + "  steps " + run.getStepsDone() + "/"
+                + run.getStepsTotal() + "  " + took(run, page));
+        if (run.hasBarred() && !run.hasRollout()) {
+            lines.add(page.paint(Tone.WARN, TextWidth.clip(waits(run, page), page.width())));
+        }
+        lines.add("");
+        int first = Math.max(0, Math.min(run.getStepsDone() - SHOWN / 2, run.getStepsCount() - SHOWN));
+        int end = Math.min(run.getStepsCount(), first + SHOWN);
+        lines.addAll(steps(run.getStepsList().subList(first, end), page).lines(page));
+        if (run.hasRollout()) {
+            lines.add("");
+            lines.addAll(LiveView.lines(run.getRollout(), notice, rows - lines.size(), page));
+        } else if (!notice.isEmpty()) {
+            lines.add(page.paint(Tone.BAD, TextWidth.clip(notice, page.width())));
+        }
+        return lines;
+    }
+
+    private static Table steps(List<RunProgress> steps, Page page) {
+        Table table = Table.of(
+                Column.right("STEP"),
+                Column.left("STATE"),
+                Column.right("FOR"),
+                Column.left("ROLLOUT"),
+                Column.folded("WHAT", 16),
+                Column.folded("RESULT", 12));
+        steps.forEach(step -> table.row(
+                Cell.of(step.getNumber()),
+                Cell.state(step.getState()),
+                Cell.of(took(step, page)),
+                Cell.of(step.getRollout()),
+                Cell.of(step.getTitle()),
+                Cell.of(step.getSaid() + (step.getAttempt() > 1 ? " (attempt " + step.getAttempt() + ")" : ""))));
+        return table;
+    }
+
+    private static String took(RunProgress step, Page page) {
+        if (!step.hasStartedAt()) {
+            return "";
+        }
+        return step.hasEndedAt()
+                ? Units.elapsed(TimeFormat.between(step.getStartedAt(), step.getEndedAt()))
+                : TimeFormat.age(step.getStartedAt(), page);
+    }
+
+    private static String took(Run run, Page page) {
+        return run.hasEndedAt()
+                ? Units.elapsed(TimeFormat.between(run.getStartedAt(), run.getEndedAt()))
+                : TimeFormat.age(run.getStartedAt(), page);
+    }
+
+    private static Cell state(Run run) {
+        return Cell.of(run.getState(), tone(run));
+    }
+
+    private static Tone tone(Run run) {
+        return run.getState().equals("stopped") ? Tone.BAD : Tone.of(run.getState());
+    }
+}

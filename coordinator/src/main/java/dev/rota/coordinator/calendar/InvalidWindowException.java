@@ -1,0 +1,15 @@
+package dev.rota.coordinator.calendar;
+
+/** Thrown within this package for a window that can never open. */
+final class InvalidWindowException extends Exception {
+    private static final long serialVersionUID = 1;
+
+    InvalidWindowException(String sentence) {
+        super(sentence);
+    }
+
+    /** In one sentence, with the value and the next step. */
+    String sentence() {
+        return String.valueOf(getMessage());
+    }
+}

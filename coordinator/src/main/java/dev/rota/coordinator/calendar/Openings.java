@@ -1,0 +1,82 @@
+package dev.rota.coordinator.calendar;
+
+import dev.rota.coordinator.domain.calendar.Window;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Iterator;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Computes a window's openings as half-open intervals of elapsed time. An opening belongs to the day it starts. A start
+ * in a daylight saving gap moves forward by the gap; an ambiguous start uses its first occurrence.
+ */
+public final class Openings {
+    private static final Instant FIRST = Instant.EPOCH;
+    private static final Instant END = Instant.parse("3000-01-01T00:00:00Z");
+
+    private Openings() {}
+
+    /**
+     * What is wrong with a window, in one sentence that goes on from its name; empty: nothing.
+     *
+     * <p>It is read as of when it was added, so that one whose last opening is over has not become wrong.
+     */
+    public static Optional<String> problem(Window w) {
+        try {
+            WindowSchedule schedule = WindowSchedule.of(w);
+            schedule.requireExceptions();
+            if (!after(schedule, w, w.at()).hasNext()) {
+                throw new InvalidWindowException(
+                        after(schedule, w, FIRST).hasNext()
+                                ? "it has no opening after " + w.at() + "; let it begin or end later"
+                                : "it never opens: "
+                                        + (w.rule().isEmpty()
+                                                ? "all of its starts are left out"
+                                                : "its rule '" + w.rule() + "' names no time that there is"));
+            }
+            return Optional.empty();
+        } catch (InvalidWindowException e) {
+            return Optional.of(e.sentence());
+        }
+    }
+
+    /**
+     * Its openings that end after {@code from}, oldest first, merged where they touch or overlap; worked out one by one, without end where
+     * the rule has none. Nothing where the window is broken.
+     */
+    public static Iterator<Opening> after(Window w, Instant from) {
+        return ahead(w, from);
+    }
+
+    static LookaheadIterator<Opening> ahead(Window w, Instant from) {
+        try {
+            return after(WindowSchedule.of(w), w, from);
+        } catch (InvalidWindowException e) {
+            return LookaheadIterator.of(List.of());
+        }
+    }
+
+    private static LookaheadIterator<Opening> after(WindowSchedule schedule, Window w, Instant from) {
+        if (!from.isBefore(END)) {
+            return LookaheadIterator.of(List.of());
+        }
+        Instant asked = from.isBefore(FIRST) ? FIRST : from;
+        Duration back = w.duration().multipliedBy(2);
+        while (true) {
+            Instant first = asked.minus(back);
+            LookaheadIterator<Opening> all = schedule.openings(first);
+            boolean whole = back.compareTo(MergedOpenings.LONGEST) > 0;
+            for (Opening o = all.peek(); o != null && !o.to().isAfter(asked); o = all.peek()) {
+                all.next();
+                whole = true;
+            }
+            Opening next = all.peek();
+            // What began before `first` may reach into the opening it begins with.
+            if (whole || next == null || next.from().isAfter(first.plus(w.duration()))) {
+                return all;
+            }
+            back = back.multipliedBy(4);
+        }
+    }
+}

@@ -1,0 +1,139 @@
+package dev.rota.coordinator.calendar;
+
+import dev.rota.coordinator.domain.DurationText;
+import dev.rota.coordinator.domain.calendar.Window;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.LocalDateTime;
+import java.time.ZoneId;
+import java.util.Collections;
+import java.util.List;
+import java.util.Optional;
+import java.util.SortedSet;
+import java.util.TreeSet;
+import org.jspecify.annotations.Nullable;
+
+/** A window with its time zone resolved and its recurrence rule parsed. */
+final class WindowSchedule {
+    private static final Duration SHORTEST = Duration.ofMinutes(1);
+    private static final Duration LONGEST = Duration.ofDays(31);
+    /** A year before is a slip. */
+    private static final LocalDateTime FIRST = LocalDateTime.of(1970, 1, 1, 0, 0);
+    /** Nothing is looked for beyond. */
+    private static final LocalDateTime END = LocalDateTime.of(3000, 1, 1, 0, 0);
+    /** How far a start may be moved, where a zone has skipped a day. */
+    private static final Duration MOVED = Duration.ofDays(1);
+
+    private final Window window;
+    private final ZoneId zone;
+    private final Optional<Recurrence> rule;
+    private final SortedSet<LocalDateTime> dates;
+    private final SortedSet<LocalDateTime> except;
+
+    private WindowSchedule(Window window, ZoneId zone, Optional<Recurrence> rule) {
+        this.window = window;
+        this.zone = zone;
+        this.rule = rule;
+        this.dates = new TreeSet<>(window.dates());
+        this.except = new TreeSet<>(window.except());
+    }
+
+    static WindowSchedule of(Window w) throws InvalidWindowException {
+        ZoneId zone = Zones.named(w.zone());
+        if (w.duration().compareTo(SHORTEST) < 0 || w.duration().compareTo(LONGEST) > 0) {
+            throw new InvalidWindowException("it is open for "
+                    + (w.duration().isNegative() ? "less than nothing" : DurationText.text(w.duration()))
+                    + "; give it a duration of " + DurationText.text(SHORTEST) + " to " + DurationText.text(LONGEST));
+        }
+        check(w.start());
+        for (LocalDateTime date : w.dates()) {
+            check(date);
+        }
+        WindowSchedule schedule = new WindowSchedule(
+                w, zone, w.rule().isEmpty() ? Optional.empty() : Optional.of(Recurrence.read(w.rule())));
+        schedule.requirePauses();
+        return schedule;
+    }
+
+    private static void check(LocalDateTime start) throws InvalidWindowException {
+        if (start.isBefore(FIRST) || !start.isBefore(END)) {
+            throw new InvalidWindowException("it begins in the year " + start.getYear() + "; years are "
+                    + FIRST.getYear() + " to " + (END.getYear() - 1));
+        }
+        if (!start.withNano(0).equals(start)) {
+            throw new InvalidWindowException("it begins at " + start + "; let it begin on a full second");
+        }
+    }
+
+    /** A rule that begins again before the window has closed keeps it open. */
+    private void requirePauses() throws InvalidWindowException {
+        if (rule.isEmpty()) {
+            return;
+        }
+        Opening first = new MergedOpenings(openings(new ZonedStarts(ruled(window.start()), zone))).peek();
+        if (first != null && first.length().compareTo(MergedOpenings.LONGEST) >= 0) {
+            throw new InvalidWindowException("it never closes: its rule '" + window.rule() + "' opens it again before "
+                    + DurationText.text(window.duration())
+                    + " are over; give it a shorter duration, or plan without a window");
+        }
+    }
+
+    /** Openings of the starts that are not before {@code from}, merged. */
+    LookaheadIterator<Opening> openings(Instant from) {
+        LocalDateTime local = LocalDateTime.ofInstant(from.minus(MOVED), zone);
+        ZonedStarts starts = new ZonedStarts(local(local, except), zone);
+        Instant first = starts.peek();
+        while (first != null && first.isBefore(from)) {
+            starts.next();
+            first = starts.peek();
+        }
+        return new MergedOpenings(openings(starts));
+    }
+
+    private LookaheadIterator<Opening> openings(ZonedStarts starts) {
+        return new LookaheadIterator<>() {
+            @Override
+            @Nullable Opening find() {
+                Instant start = starts.peek();
+                return start == null ? null : new Opening(starts.next(), start.plus(window.duration()));
+            }
+        };
+    }
+
+    /**
+     * A start that was to be left out, and is not, since the window begins at another time that day: most likely a slip. Days on which it
+     * does not begin at all may be named, as lists of holidays do.
+     */
+    void requireExceptions() throws InvalidWindowException {
+        if (except.isEmpty()) {
+            return;
+        }
+        SortedSet<LocalDateTime> all = new TreeSet<>();
+        LookaheadIterator<LocalDateTime> starts =
+                local(except.first().toLocalDate().atStartOfDay(), Collections.emptySortedSet());
+        LocalDateTime end = except.last().toLocalDate().plusDays(1).atStartOfDay();
+        for (LocalDateTime next = starts.peek(); next != null && next.isBefore(end); next = starts.peek()) {
+            all.add(starts.next());
+        }
+        for (LocalDateTime e : except) {
+            SortedSet<LocalDateTime> day = all.subSet(
+                    e.toLocalDate().atStartOfDay(), e.toLocalDate().plusDays(1).atStartOfDay());
+            if (!day.isEmpty() && !day.contains(e)) {
+                throw new InvalidWindowException(
+                        "it leaves out " + e + ", but begins at " + day.first() + " that day; leave out that");
+            }
+        }
+    }
+
+    /** In local time, from then on; dates may come before the rule begins. */
+    private LookaheadIterator<LocalDateTime> local(LocalDateTime from, SortedSet<LocalDateTime> without) {
+        return new LocalStarts(ruled(from), dates.tailSet(from), without);
+    }
+
+    private LookaheadIterator<LocalDateTime> ruled(LocalDateTime from) {
+        if (rule.isPresent()) {
+            return rule.get().starts(window.start(), from, zone, END);
+        }
+        return LookaheadIterator.of(window.start().isBefore(from) ? List.of() : List.of(window.start()));
+    }
+}

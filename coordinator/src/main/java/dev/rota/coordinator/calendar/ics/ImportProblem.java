@@ -1,0 +1,10 @@
+package dev.rota.coordinator.calendar.ics;
+
+/**
+ * An error that prevents a calendar import.
+ *
+ * @param line of the file, from 1
+ * @param title of the event; empty: it is not about one, or that has none
+ * @param sentence the error message
+ */
+public record ImportProblem(int line, String title, String sentence) {}

@@ -1,0 +1,14 @@
+package dev.rota.coordinator.calendar.ics;
+
+import dev.rota.coordinator.domain.calendar.Scope;
+import java.time.Instant;
+
+/**
+ * The events and options of a calendar import.
+ *
+ * @param events of the file
+ * @param calendar identifies the file and prefixes the imported names; may be empty
+ * @param scope of all that comes from it
+ * @param prune what came from it before goes when its event does
+ */
+public record ImportSource(CalendarFile events, String calendar, Scope scope, boolean prune, String by, Instant at) {}

@@ -1,0 +1,22 @@
+package dev.rota.coordinator.calendar.ics;
+
+/** Thrown within this package for an event that cannot be imported. */
+final class InvalidEventException extends Exception {
+    private static final long serialVersionUID = 1;
+
+    private final int line;
+
+    /** {@code sentence} goes on from "it". */
+    InvalidEventException(int line, String sentence) {
+        super(sentence);
+        this.line = line;
+    }
+
+    int line() {
+        return line;
+    }
+
+    String sentence() {
+        return String.valueOf(getMessage());
+    }
+}

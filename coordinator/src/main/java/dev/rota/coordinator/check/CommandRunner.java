@@ -1,0 +1,106 @@
+package dev.rota.coordinator.check;
+
+import dev.rota.coordinator.port.check.CheckResult;
+import java.io.File;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.TimeUnit;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Runs a configured command as the coordinator's user, without a shell, and retains the start of its output. On
+ * timeout, kills it and its descendants.
+ */
+final class CommandRunner {
+    private static final int MAX_BYTES = 4096;
+    private static final long LOOK_MS = 10;
+    private static final Logger LOG = LoggerFactory.getLogger(CommandRunner.class);
+
+    private CommandRunner() {}
+
+    /** Runs it without input; it is well when its exit status is 0. */
+    static CheckResult run(List<String> command, Duration timeout) {
+        return run(new ProcessBuilder(command).redirectInput(new File("/dev/null")), "", timeout);
+    }
+
+    /**
+     * Runs it with more in its environment.
+     *
+     * @param input at most what a pipe holds, 64 KB: whether it is read is the program's business
+     */
+    static CheckResult run(List<String> command, Map<String, String> environment, String input, Duration timeout) {
+        ProcessBuilder program = new ProcessBuilder(command);
+        program.environment().putAll(environment);
+        return run(program, input, timeout);
+    }
+
+    private static CheckResult run(ProcessBuilder program, String input, Duration timeout) {
+        long end = System.nanoTime() + timeout.toNanos();
+        Process process;
+        try {
+            process = program.redirectErrorStream(true).start();
+        } catch (IOException e) {
+            return new CheckResult(false, "it cannot be run: " + e.getMessage());
+        }
+        try {
+            give(input, process);
+            return answer(process, end, timeout);
+        } catch (IOException e) {
+            return new CheckResult(false, "its output cannot be read: " + e.getMessage());
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            return new CheckResult(false, "the coordinator is about to end");
+        } finally {
+            kill(process);
+        }
+    }
+
+    private static void give(String input, Process process) {
+        try (OutputStream in = process.getOutputStream()) {
+            in.write(input.getBytes(StandardCharsets.UTF_8));
+        } catch (IOException e) {
+            LOG.debug("a program does not want its input", e);
+        }
+    }
+
+    /** Never waits for output: a child that outlives the command may keep it open. */
+    private static CheckResult answer(Process process, long end, Duration timeout)
+            throws IOException, InterruptedException {
+        StringBuilder said = new StringBuilder();
+        InputStream out = process.getInputStream();
+        while (true) {
+            boolean over = process.waitFor(LOOK_MS, TimeUnit.MILLISECONDS);
+            read(out, said);
+            if (over) {
+                int status = process.exitValue();
+                return status == 0
+                        ? new CheckResult(true, said.toString())
+                        : new CheckResult(false, "exit status " + status + (said.isEmpty() ? "" : ": " + said));
+            }
+            if (System.nanoTime() - end > 0) {
+                return new CheckResult(
+                        false, "not done within " + timeout.toMillis() + " ms" + (said.isEmpty() ? "" : ": " + said));
+            }
+        }
+    }
+
+    private static void read(InputStream out, StringBuilder said) throws IOException {
+        for (int there = out.available(); there > 0; there = out.available()) {
+            byte[] bytes = out.readNBytes(Math.min(there, MAX_BYTES));
+            if (said.length() < MAX_BYTES) {
+                said.append(new String(bytes, StandardCharsets.UTF_8));
+            }
+        }
+    }
+
+    private static void kill(Process process) {
+        process.descendants().forEach(ProcessHandle::destroyForcibly);
+        process.destroyForcibly();
+    }
+}

@@ -1,0 +1,48 @@
+package dev.rota.coordinator.check;
+
+import dev.rota.coordinator.port.check.Check;
+import dev.rota.coordinator.port.check.CheckResult;
+import dev.rota.coordinator.port.check.ExternalChecks;
+import java.time.Duration;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.SynchronousQueue;
+import java.util.concurrent.ThreadPoolExecutor;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+
+/** Runs external checks. Blocking checks share a bounded pool and fail when it is full. */
+public final class ExternalCheckRunner implements ExternalChecks, AutoCloseable {
+    private static final int THREADS_MAX = 32;
+
+    private final ThreadPoolExecutor threads = new ThreadPoolExecutor(
+            0, THREADS_MAX, 30, TimeUnit.SECONDS, new SynchronousQueue<>(), ExternalCheckRunner::thread);
+    private final HttpCheck http = new HttpCheck(threads);
+
+    private static Thread thread(Runnable task) {
+        Thread thread = new Thread(task, "rota-checks");
+        thread.setDaemon(true);
+        return thread;
+    }
+
+    @Override
+    public void ask(Check check, Duration timeout, Consumer<CheckResult> answer) {
+        try {
+            if (check instanceof Check.Http h) {
+                http.ask(h, timeout, answer);
+            } else if (check instanceof Check.Tcp t) {
+                threads.execute(() -> answer.accept(TcpCheck.ask(t, timeout)));
+            } else {
+                Check.Run run = (Check.Run) check;
+                threads.execute(() -> answer.accept(CommandRunner.run(run.command(), timeout)));
+            }
+        } catch (RejectedExecutionException e) {
+            answer.accept(new CheckResult(
+                    false, THREADS_MAX + " checks wait for their answers already, no more can be asked"));
+        }
+    }
+
+    @Override
+    public void close() {
+        threads.shutdownNow();
+    }
+}

@@ -1,0 +1,121 @@
+package dev.rota.coordinator.check;
+
+import dev.rota.coordinator.codec.notification.BuiltInTemplate;
+import dev.rota.coordinator.codec.notification.NotificationFields;
+import dev.rota.coordinator.domain.notification.Notification;
+import dev.rota.coordinator.port.check.CheckResult;
+import dev.rota.coordinator.port.notification.NotificationTarget;
+import dev.rota.coordinator.port.notification.NotificationTransport;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.SynchronousQueue;
+import java.util.concurrent.ThreadPoolExecutor;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+
+/** Delivers notifications by HTTP or local command. Uses its own threads so that a hung target cannot block checks. */
+public final class ExternalNotificationTransport implements NotificationTransport, AutoCloseable {
+    /** More than there can be targets, each of which is told one thing at a time. */
+    private static final int THREADS_MAX = 64;
+    /** Nobody is left alone for longer because he asks for it. */
+    private static final Duration MAX_PAUSE = Duration.ofMinutes(10);
+    /** Refusals that may pass; all others of the 400s mean that the same request would be refused again. */
+    private static final Set<Integer> MAY_PASS = Set.of(408, 425, 429);
+
+    private static final int SHORTEST_SECRET = 6;
+
+    private final ThreadPoolExecutor threads = new ThreadPoolExecutor(
+            0, THREADS_MAX, 30, TimeUnit.SECONDS, new SynchronousQueue<>(), ExternalNotificationTransport::thread);
+    private final WebClient web = new WebClient(threads);
+
+    private static Thread thread(Runnable task) {
+        Thread thread = new Thread(task, "rota-messenger");
+        thread.setDaemon(true);
+        return thread;
+    }
+
+    @Override
+    public void send(NotificationTarget target, Notification notice, Consumer<Receipt> answer) {
+        try {
+            if (target.way() instanceof NotificationTarget.Web w) {
+                post(w, notice, target.timeout(), answer);
+            } else {
+                NotificationTarget.Run run = (NotificationTarget.Run) target.way();
+                threads.execute(() -> answer.accept(run(run, notice, target.timeout())));
+            }
+        } catch (RejectedExecutionException e) {
+            answer.accept(new Receipt(false, true, Duration.ZERO, "the coordinator is about to end"));
+        } catch (IllegalArgumentException e) {
+            // Its message would quote the header or the template, and with it a secret.
+            answer.accept(new Receipt(
+                    false, false, Duration.ZERO, "the request cannot be made: a header or the body is no good"));
+        }
+    }
+
+    private void post(NotificationTarget.Web to, Notification notice, Duration timeout, Consumer<Receipt> answer) {
+        HttpRequest.Builder request = HttpRequest.newBuilder(to.url())
+                .header("Content-Type", to.template().contentType())
+                .header("Idempotency-Key", notice.id().toString())
+                .POST(HttpRequest.BodyPublishers.ofString(to.template().body(notice)));
+        to.headers().forEach(request::header);
+        web.ask(
+                request,
+                timeout,
+                response -> answer.accept(receipt(to, response)),
+                why -> answer.accept(new Receipt(false, true, Duration.ZERO, why)));
+    }
+
+    private static Receipt receipt(NotificationTarget.Web to, HttpResponse<String> response) {
+        int status = response.statusCode();
+        if (status >= 200 && status < 300) {
+            return new Receipt(true, false, Duration.ZERO, "status " + status);
+        }
+        boolean again = status >= 500 || MAY_PASS.contains(status);
+        String said = "answered with status " + status
+                + (status >= 300 && status < 400 ? ", which sends elsewhere; nobody is followed there" : "")
+                + (response.body().isBlank() ? "" : ": " + response.body().strip());
+        return new Receipt(false, again, pause(response), withoutSecrets(to, said));
+    }
+
+    /** Error pages like to repeat what was asked for; what they say is shown to everybody who may look. */
+    private static String withoutSecrets(NotificationTarget.Web to, String said) {
+        List<String> secrets = new ArrayList<>(to.headers().values());
+        secrets.add(to.url().getRawPath());
+        secrets.add(to.url().getRawQuery());
+        String rest = said;
+        for (String secret : secrets) {
+            rest = secret == null || secret.length() < SHORTEST_SECRET ? rest : rest.replace(secret, "...");
+        }
+        return rest;
+    }
+
+    private static Duration pause(HttpResponse<String> response) {
+        return response.headers()
+                .firstValue("Retry-After")
+                .filter(s -> s.matches("\\d{1,9}"))
+                .map(s -> Duration.ofSeconds(Long.parseLong(s)))
+                .map(d -> d.compareTo(MAX_PAUSE) > 0 ? MAX_PAUSE : d)
+                .orElse(Duration.ZERO);
+    }
+
+    private static Receipt run(NotificationTarget.Run to, Notification n, Duration timeout) {
+        Map<String, String> environment = new HashMap<>();
+        NotificationFields.of(n)
+                .forEach((name, value) -> environment.put("ROTA_" + name.toUpperCase(Locale.ROOT), value));
+        CheckResult a = CommandRunner.run(to.command(), environment, BuiltInTemplate.JSON.body(n), timeout);
+        return new Receipt(a.ok(), true, Duration.ZERO, a.said());
+    }
+
+    @Override
+    public void close() {
+        threads.shutdownNow();
+    }
+}

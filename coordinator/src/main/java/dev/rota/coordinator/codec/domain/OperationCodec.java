@@ -1,0 +1,156 @@
+package dev.rota.coordinator.codec.domain;
+
+import dev.rota.contract.OperationKind;
+import dev.rota.contract.Version;
+import dev.rota.coordinator.domain.plan.Operation;
+import dev.rota.coordinator.domain.plan.Plan;
+import dev.rota.coordinator.domain.plan.PlannedHop;
+import dev.rota.coordinator.domain.plan.Reason;
+import dev.rota.coordinator.domain.plan.RollbackSource;
+import dev.rota.coordinator.plan.OperationRequest;
+import dev.rota.coordinator.plan.PlanRequest;
+import dev.rota.wire.journal.v1.OperationRecord;
+import dev.rota.wire.journal.v1.PatchChoiceRecord;
+import dev.rota.wire.journal.v1.PlanRecord;
+import dev.rota.wire.journal.v1.PlanRequestRecord;
+import java.util.List;
+import java.util.Optional;
+import java.util.TreeMap;
+
+/** The operation of a plan, and the request of a script step, to and from the journal. */
+final class OperationCodec {
+    /** Readers of formats 4 to 6 parse a version in every step, and script digests cover it. It is read only for an upgrade. */
+    private static final String UNUSED_VERSION_FIELD = "0";
+
+    private OperationCodec() {}
+
+    /** Adds the plan's operation. The data of a rollback or restore is stored with the first hop. */
+    static PlanRecord.Builder write(Plan plan, PlanRecord.Builder to) {
+        to.setOperation(plan.operation().label());
+        return switch (plan.operation().kind()) {
+            case UPGRADE, ROLLBACK, RESTORE, RESTART, REPAIR -> to;
+            case RELOAD -> to.setReload(ReloadCodec.encode(plan.reload().orElseThrow()));
+            case PATCH -> to.setPatch(ReloadCodec.encode(plan.patch().orElseThrow()));
+        };
+    }
+
+    static Operation read(PlanRecord r, PlannedHop first) {
+        return switch (r.getOperation().isEmpty() ? impliedKind(r, first) : kind(r.getOperation())) {
+            case UPGRADE -> new Operation.Upgrade();
+            case ROLLBACK ->
+                new Operation.Rollback(first.rollbackOf()
+                        .orElseThrow(() -> new IllegalArgumentException("a rollback names no rollout"))
+                        .rollout());
+            case RESTORE ->
+                first.rollbackOf()
+                        .filter(RollbackSource::restores)
+                        .map(t -> new Operation.Restore(t.restored().firstKey(), t.hopId()))
+                        .orElseThrow(() -> new IllegalArgumentException("a restore names no backup"));
+            case RESTART -> new Operation.Restart();
+            case RELOAD -> ReloadCodec.decode(r.getReload(), first.rollbackOf().map(RollbackSource::rollout));
+            case PATCH -> ReloadCodec.decode(r.getPatch());
+            case REPAIR -> new Operation.Repair();
+        };
+    }
+
+    /** Formats 1 to 6 do not name the operation. */
+    private static OperationKind impliedKind(PlanRecord r, PlannedHop first) {
+        if (r.hasPatch()) {
+            return OperationKind.PATCH;
+        }
+        if (r.hasReload()) {
+            return OperationKind.RELOAD;
+        }
+        if (r.hasTakesBack()) {
+            return first.from().equals(first.to()) ? OperationKind.RESTORE : OperationKind.ROLLBACK;
+        }
+        List<Reason.Code> reasons = first.reasons().stream().map(Reason::code).toList();
+        if (reasons.contains(Reason.Code.RESTART)) {
+            return OperationKind.RESTART;
+        }
+        return reasons.contains(Reason.Code.LEFT_OVER) ? OperationKind.REPAIR : OperationKind.UPGRADE;
+    }
+
+    static OperationRecord encode(PlanRequest request) {
+        OperationRecord.Builder b = OperationRecord.newBuilder()
+                .setKind(request.operation().kind().label())
+                .setRequest(OptionsCodec.encode(request.options())
+                        .setCluster(request.cluster())
+                        .setTo(UNUSED_VERSION_FIELD));
+        return request.operation().accept(new ArgumentWriter(b)).build();
+    }
+
+    static PlanRequest decode(OperationRecord r) {
+        PlanRequestRecord q = r.getRequest();
+        OperationKind kind = kind(r.getKind());
+        OperationRequest operation = switch (kind) {
+            case UPGRADE ->
+                new OperationRequest.Upgrade(
+                        Version.parse(q.getTo()),
+                        q.getAllowDowngrade(),
+                        new TreeMap<>(q.getAssumeMap()),
+                        "",
+                        q.getAgain());
+            case RESTART -> new OperationRequest.Restart();
+            case RELOAD ->
+                new OperationRequest.Reload(
+                        r.getModulesList(),
+                        "",
+                        r.getRelease().isEmpty() ? Optional.empty() : Optional.of(Version.parse(r.getRelease())),
+                        "");
+            case PATCH ->
+                new OperationRequest.Patch(
+                        ReloadCodec.reboot(r.getPatch().getReboot()),
+                        r.getPatch().getSecurityOnly());
+            case ROLLBACK, RESTORE, REPAIR -> throw notScriptable(kind);
+        };
+        return new PlanRequest(q.getCluster(), operation, OptionsCodec.decode(q), false);
+    }
+
+    private static OperationKind kind(String label) {
+        return OperationKind.of(label).orElseThrow(() -> PlanCodec.unknown("operation", label));
+    }
+
+    private static IllegalArgumentException notScriptable(OperationKind kind) {
+        return PlanCodec.unknown("script operation", kind.label());
+    }
+
+    private record ArgumentWriter(OperationRecord.Builder to)
+            implements OperationRequest.Visitor<OperationRecord.Builder, RuntimeException> {
+        @Override
+        public OperationRecord.Builder upgrade(OperationRequest.Upgrade r) {
+            return to.setRequest(to.getRequest().toBuilder()
+                    .setTo(r.to().text())
+                    .setAllowDowngrade(r.allowDowngrade())
+                    .putAllAssume(r.assume())
+                    .setAgain(r.again()));
+        }
+
+        @Override
+        public OperationRecord.Builder rollback(OperationRequest.Rollback r) {
+            throw notScriptable(r.kind());
+        }
+
+        @Override
+        public OperationRecord.Builder restore(OperationRequest.Restore r) {
+            throw notScriptable(r.kind());
+        }
+
+        @Override
+        public OperationRecord.Builder restart(OperationRequest.Restart r) {
+            return to;
+        }
+
+        @Override
+        public OperationRecord.Builder reload(OperationRequest.Reload r) {
+            return to.addAllModules(r.names())
+                    .setRelease(r.release().map(Version::text).orElse(""));
+        }
+
+        @Override
+        public OperationRecord.Builder patch(OperationRequest.Patch r) {
+            return to.setPatch(
+                    PatchChoiceRecord.newBuilder().setReboot(r.reboot().label()).setSecurityOnly(r.securityOnly()));
+        }
+    }
+}

@@ -1,0 +1,24 @@
+package dev.rota.coordinator.domain;
+
+import java.time.Duration;
+
+/** Formats durations in the notation operators use. */
+public final class DurationText {
+    private DurationText() {}
+
+    /** {@code 2d}, {@code 3h20m}, {@code 45s}; what is shorter than a second is left out. */
+    public static String text(Duration d) {
+        StringBuilder text = new StringBuilder();
+        append(text, d.toDays(), "d");
+        append(text, d.toHoursPart(), "h");
+        append(text, d.toMinutesPart(), "m");
+        append(text, d.toSecondsPart(), "s");
+        return text.isEmpty() ? "0s" : text.toString();
+    }
+
+    private static void append(StringBuilder text, long count, String unit) {
+        if (count != 0) {
+            text.append(count).append(unit);
+        }
+    }
+}

@@ -1,0 +1,11 @@
+package dev.rota.coordinator.domain.calendar;
+
+import java.time.Instant;
+
+/** An operator's pause of all rollouts, in force until released. */
+public record GlobalPause(String reason, String by, Instant at) {
+    /** Why nothing may begin, for a person. */
+    public String sentence() {
+        return by + " has stopped everything: " + reason;
+    }
+}

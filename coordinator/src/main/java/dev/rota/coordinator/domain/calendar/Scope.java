@@ -1,0 +1,40 @@
+package dev.rota.coordinator.domain.calendar;
+
+import dev.rota.coordinator.domain.Mode;
+import dev.rota.coordinator.domain.plan.Plan;
+import java.util.Collections;
+import java.util.EnumSet;
+import java.util.Set;
+import java.util.SortedSet;
+import java.util.TreeSet;
+
+/**
+ * The clusters, operations and modes that a window or freeze covers. An empty filter matches everything.
+ *
+ * @param clusters by name
+ * @param operations as {@code Operation.label} names them
+ * @param modes soft, full stop
+ */
+public record Scope(SortedSet<String> clusters, SortedSet<String> operations, Set<Mode> modes) {
+    /** Whatever is done to whatever cluster. */
+    public static final Scope ALL = new Scope(new TreeSet<>(), new TreeSet<>(), Set.of());
+
+    /** Copies the sets. */
+    public Scope {
+        clusters = Collections.unmodifiableSortedSet(new TreeSet<>(clusters));
+        operations = Collections.unmodifiableSortedSet(new TreeSet<>(operations));
+        modes = modes.isEmpty() ? Set.of() : Collections.unmodifiableSet(EnumSet.copyOf(modes));
+    }
+
+    /** Whether it is about that plan. */
+    public boolean covers(Plan plan) {
+        return covers(plan.cluster(), plan.operation().label(), plan.mode());
+    }
+
+    /** Whether it is about such a plan. */
+    public boolean covers(String cluster, String operation, Mode mode) {
+        return (clusters.isEmpty() || clusters.contains(cluster))
+                && (operations.isEmpty() || operations.contains(operation))
+                && (modes.isEmpty() || modes.contains(mode));
+    }
+}

@@ -1,0 +1,5 @@
+/** Maintenance windows, freezes and the global pause. */
+@NullMarked
+package dev.rota.coordinator.domain.calendar;
+
+import org.jspecify.annotations.NullMarked;

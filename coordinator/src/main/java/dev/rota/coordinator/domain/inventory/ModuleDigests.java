@@ -1,0 +1,52 @@
+package dev.rota.coordinator.domain.inventory;
+
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+
+/**
+ * Groups nodes by their version of a module.
+ *
+ * @param nodes by digest, each list in order; nodes that have none, or of which it is not known, are missing
+ */
+public record ModuleDigests(SortedMap<String, List<String>> nodes) {
+    private static final int DIGITS = 12;
+
+    /** Copies the collections. */
+    public ModuleDigests {
+        SortedMap<String, List<String>> all = new TreeMap<>();
+        nodes.forEach((digest, list) -> all.put(digest, List.copyOf(list)));
+        nodes = Collections.unmodifiableSortedMap(all);
+    }
+
+    /** Of a digest for each node; an empty one says nothing. */
+    public static ModuleDigests of(SortedMap<String, String> byNode) {
+        SortedMap<String, List<String>> nodes = new TreeMap<>();
+        byNode.forEach((node, digest) -> {
+            if (!digest.isEmpty()) {
+                nodes.computeIfAbsent(digest, d -> new ArrayList<>()).add(node);
+            }
+        });
+        return new ModuleDigests(nodes);
+    }
+
+    /** Whether there are nodes with different versions. */
+    public boolean differ() {
+        return nodes.size() > 1;
+    }
+
+    /** Every version for a person, such as {@code n1, n3 9e107d9d372b; n2 0f343b093112}. */
+    public String text() {
+        return nodes.entrySet().stream()
+                .map(e -> String.join(", ", e.getValue()) + " " + shown(e))
+                .collect(Collectors.joining("; "));
+    }
+
+    private static String shown(Map.Entry<String, List<String>> e) {
+        return e.getKey().substring(0, Math.min(DIGITS, e.getKey().length()));
+    }
+}

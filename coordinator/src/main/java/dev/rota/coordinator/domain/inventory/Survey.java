@@ -1,0 +1,30 @@
+package dev.rota.coordinator.domain.inventory;
+
+import dev.rota.contract.Version;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+
+/**
+ * An agent's report on its installation, requested when a plan is created or applied.
+ *
+ * @param facts named as for {@code --assume}
+ * @param warnings what an operator should know before the node is stopped
+ * @param error why facts and warnings are unknown; empty when the survey succeeded
+ * @param rollbackObstacle why the running release could not be installed again; empty when it could
+ * @param rollbackVersions releases the node can install from its own disk
+ */
+public record Survey(
+        Map<String, String> facts,
+        List<String> warnings,
+        String error,
+        String rollbackObstacle,
+        List<Version> rollbackVersions) {
+    /** Copies the collections. */
+    public Survey {
+        facts = Collections.unmodifiableSortedMap(new TreeMap<>(facts));
+        warnings = List.copyOf(warnings);
+        rollbackVersions = List.copyOf(rollbackVersions);
+    }
+}

@@ -1,0 +1,44 @@
+package dev.rota.coordinator.domain.monitoring;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * The external probe, budget, blockers and stability period of a rollout.
+ *
+ * @param probe the external probe, if any
+ * @param budget needs a probe
+ * @param blockers external checks, asked before each node is taken out of service
+ * @param blockedLimit how long they may block until the rollout is held
+ * @param between how long the cluster must stay healthy before the next node is taken out; empty means the recipe's
+ *     value in a request, and no wait in a plan
+ * @param known what was broken when the plan was made
+ */
+public record MonitoringPolicy(
+        Optional<ProbePlan> probe,
+        Budget budget,
+        List<BlockerPlan> blockers,
+        Duration blockedLimit,
+        Optional<Duration> between,
+        List<BaselineProblem> known) {
+    /** How long blockers may block unless the plan says otherwise. */
+    public static final Duration BLOCKED_LIMIT = Duration.ofHours(1);
+
+    /** Copies the lists. */
+    public MonitoringPolicy {
+        blockers = List.copyOf(blockers);
+        known = List.copyOf(known);
+    }
+
+    /** How long the whole cluster must keep being well between two nodes. */
+    public Duration betweenStable() {
+        return between.orElse(Duration.ZERO);
+    }
+
+    /** Only the agents watch. */
+    public static MonitoringPolicy none() {
+        return new MonitoringPolicy(
+                Optional.empty(), Budget.none(), List.of(), BLOCKED_LIMIT, Optional.empty(), List.of());
+    }
+}

@@ -1,0 +1,76 @@
+package dev.rota.coordinator.domain.notification;
+
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.SortedSet;
+import java.util.TreeSet;
+
+/**
+ * A message for notification targets. Each text field is one line without control characters.
+ *
+ * @param code stable word that says more than the kind; may be empty
+ * @param clusters it is about; empty: all
+ * @param rollout may be empty
+ * @param node may be empty
+ * @param sentence at most {@value #MAX_SENTENCE} characters
+ * @param command a suggested next command; may be empty
+ */
+public record Notification(
+        NotificationId id,
+        NotificationKind kind,
+        String code,
+        SortedSet<String> clusters,
+        String rollout,
+        String node,
+        String sentence,
+        Instant at,
+        String command) {
+    /** Longer sentences are cut: chat systems take about 2000 characters, and escaping adds some. */
+    public static final int MAX_SENTENCE = 1000;
+
+    private static final int MAX_WORD = 300;
+    private static final String NO_TEXT = "[\\p{Cntrl}\\u0080-\\u009f\\u2028\\u2029]+";
+
+    /** Copies the set, and makes lines of the texts. */
+    public Notification {
+        code = line(code, MAX_WORD);
+        clusters = Collections.unmodifiableSortedSet(new TreeSet<>(clusters));
+        rollout = line(rollout, MAX_WORD);
+        node = line(node, MAX_WORD);
+        sentence = line(sentence, MAX_SENTENCE);
+        command = line(command, MAX_WORD);
+    }
+
+    /** One that only tries whether it arrives. */
+    public static Notification test(String sentence, Instant at) {
+        // Unlike the id of any other test, so that nobody takes it for a repetition.
+        NotificationId id = new NotificationId(at.toEpochMilli(), 0);
+        return new Notification(
+                id, NotificationKind.TEST, "", new TreeSet<>(), "", "", sentence, at, "rota notifications");
+    }
+
+    /** All of it for a person: two or three lines without markup. */
+    public String text() {
+        List<String> about = new ArrayList<>();
+        if (!rollout.isEmpty()) {
+            about.add("rollout " + rollout);
+        }
+        if (!node.isEmpty()) {
+            about.add("node " + node);
+        }
+        about.add(Instant.ofEpochSecond(at.getEpochSecond()).toString());
+        return "[" + kind.label() + "] " + sentence + "\n" + String.join(", ", about)
+                + (command.isEmpty() ? "" : "\nnext: " + command);
+    }
+
+    private static String line(String text, int max) {
+        String clean = text.replaceAll(NO_TEXT, " ").strip();
+        if (clean.length() <= max) {
+            return clean;
+        }
+        int end = max - 3;
+        return clean.substring(0, Character.isHighSurrogate(clean.charAt(end - 1)) ? end - 1 : end) + "...";
+    }
+}

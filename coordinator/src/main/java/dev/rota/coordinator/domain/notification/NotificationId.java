@@ -1,0 +1,37 @@
+package dev.rota.coordinator.domain.notification;
+
+import java.util.Comparator;
+import java.util.Optional;
+
+/**
+ * An increasing notification identifier, identical on every coordinator.
+ *
+ * @param index of the journal's entry it comes from
+ * @param number among those of the entry, from 1
+ */
+public record NotificationId(long index, int number) implements Comparable<NotificationId> {
+    /** Before the first one. */
+    public static final NotificationId NONE = new NotificationId(0, 0);
+
+    private static final Comparator<NotificationId> ORDER =
+            Comparator.comparingLong(NotificationId::index).thenComparingInt(NotificationId::number);
+
+    /** The one that is written like this. */
+    public static Optional<NotificationId> parse(String text) {
+        int dot = text.indexOf('.');
+        return text.matches("\\d{1,18}\\.\\d{1,9}")
+                ? Optional.of(new NotificationId(
+                        Long.parseLong(text.substring(0, dot)), Integer.parseInt(text.substring(dot + 1))))
+                : Optional.empty();
+    }
+
+    @Override
+    public int compareTo(NotificationId other) {
+        return ORDER.compare(this, other);
+    }
+
+    @Override
+    public String toString() {
+        return index + "." + number;
+    }
+}

@@ -1,0 +1,60 @@
+package dev.rota.coordinator.domain.plan;
+
+import dev.rota.coordinator.domain.Citation;
+import java.util.Collections;
+import java.util.List;
+import java.util.SortedMap;
+import java.util.TreeMap;
+
+/**
+ * The release note findings and survey facts behind a plan.
+ *
+ * @param findings what the notes say about the way, in their order; at most {@value #MAX_FINDINGS}
+ * @param manual the operator's tasks
+ * @param assumed what was taken as known about the cluster, such as {@code storage} = {@code sql}
+ * @param override the reason for overriding unclear notes, or empty
+ * @param again the reason for retrying a rolled-back version, or empty
+ * @param detected facts that all nodes reported alike; the plan is stale when one changes
+ * @param warnings what an operator should know before applying the plan
+ * @param sql the statements that Rota runs
+ */
+public record Evidence(
+        List<Citation> findings,
+        List<ManualStep> manual,
+        SortedMap<String, String> assumed,
+        String override,
+        String again,
+        SortedMap<String, String> detected,
+        List<String> warnings,
+        List<SqlStep> sql) {
+    /** More than a person reads. */
+    public static final int MAX_FINDINGS = 200;
+
+    /** Copies the collections. */
+    public Evidence {
+        findings = List.copyOf(findings);
+        manual = List.copyOf(manual);
+        assumed = Collections.unmodifiableSortedMap(new TreeMap<>(assumed));
+        detected = Collections.unmodifiableSortedMap(new TreeMap<>(detected));
+        warnings = List.copyOf(warnings);
+        sql = List.copyOf(sql);
+    }
+
+    /** Of a plan that no notes were read for. */
+    public static Evidence none() {
+        return of(List.of(), List.of());
+    }
+
+    /** Of a plan that has only manual steps and warnings. */
+    public static Evidence of(List<ManualStep> manual, List<String> warnings) {
+        return new Evidence(List.of(), manual, new TreeMap<>(), "", "", new TreeMap<>(), warnings, List.of());
+    }
+
+    /** The SQL statements of a batch; none for most. */
+    public List<String> statements(int batch) {
+        return sql.stream()
+                .filter(s -> s.batch() == batch)
+                .flatMap(s -> s.statements().stream())
+                .toList();
+    }
+}

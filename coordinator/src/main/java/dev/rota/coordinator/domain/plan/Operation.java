@@ -1,0 +1,122 @@
+package dev.rota.coordinator.domain.plan;
+
+import dev.rota.contract.OperationKind;
+import java.util.Optional;
+
+/**
+ * The operation that a plan performs. Rules ask for its properties; code that treats every operation differently switches on
+ * {@link #kind} without a default, so a new operation does not compile until each case is decided.
+ */
+public sealed interface Operation
+        permits Operation.Upgrade,
+                Operation.Rollback,
+                Operation.Restore,
+                Operation.Restart,
+                Reload,
+                Patch,
+                Operation.Repair {
+
+    /** Installs another release, in one or more hops. */
+    record Upgrade() implements Operation {
+        @Override
+        public OperationKind kind() {
+            return OperationKind.UPGRADE;
+        }
+    }
+
+    /** Returns to the release that the cluster ran before a rollout. */
+    record Rollback(String rollout) implements Operation {
+        @Override
+        public OperationKind kind() {
+            return OperationKind.ROLLBACK;
+        }
+
+        @Override
+        public Optional<String> rollbackOf() {
+            return Optional.of(rollout);
+        }
+    }
+
+    /** Restores a node's backup, named by the hop that made it, under the installed release. */
+    record Restore(String node, String backup) implements Operation {
+        @Override
+        public OperationKind kind() {
+            return OperationKind.RESTORE;
+        }
+    }
+
+    /** Restarts the nodes with the installed release. */
+    record Restart() implements Operation {
+        @Override
+        public OperationKind kind() {
+            return OperationKind.RESTART;
+        }
+    }
+
+    /** Runs the compensations that earlier rollouts left pending. */
+    record Repair() implements Operation {
+        @Override
+        public OperationKind kind() {
+            return OperationKind.REPAIR;
+        }
+    }
+
+    /** Its kind. */
+    OperationKind kind();
+
+    /** The label of its kind. */
+    default String label() {
+        return kind().label();
+    }
+
+    /** The id of the rollout that it reverts. */
+    default Optional<String> rollbackOf() {
+        return Optional.empty();
+    }
+
+    /** Whether it only undoes earlier work, and so may be the cure for a failing service. */
+    default boolean recovers() {
+        return switch (kind()) {
+            case ROLLBACK, RESTORE, REPAIR -> true;
+            case RELOAD -> rollbackOf().isPresent();
+            case UPGRADE, RESTART, PATCH -> false;
+        };
+    }
+
+    /** See {@link OperationKind#keepsReleaseAndData}. */
+    default boolean keepsReleaseAndData() {
+        return kind().keepsReleaseAndData();
+    }
+
+    /** Whether a node keeps serving during its turn. */
+    default boolean keepsNodesInService() {
+        return switch (kind()) {
+            case RELOAD -> true;
+            case UPGRADE, ROLLBACK, RESTORE, RESTART, PATCH, REPAIR -> false;
+        };
+    }
+
+    /** Whether the product is stopped and started again with the same release and data. */
+    default boolean restartsInPlace() {
+        return switch (kind()) {
+            case RESTART, PATCH -> true;
+            case UPGRADE, ROLLBACK, RESTORE, RELOAD, REPAIR -> false;
+        };
+    }
+
+    /** Whether it only finishes the cleanup of earlier rollouts, so nodes may be down when it starts. */
+    default boolean onlyCompensates() {
+        return switch (kind()) {
+            case REPAIR -> true;
+            case UPGRADE, ROLLBACK, RESTORE, RESTART, RELOAD, PATCH -> false;
+        };
+    }
+
+    /** Whether rolling a node back leaves in place what the install phase installed. */
+    default boolean installsPermanently() {
+        return switch (kind()) {
+            case PATCH -> true;
+            case UPGRADE, ROLLBACK, RESTORE, RESTART, RELOAD, REPAIR -> false;
+        };
+    }
+}

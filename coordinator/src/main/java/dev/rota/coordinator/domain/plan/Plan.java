@@ -1,0 +1,319 @@
+package dev.rota.coordinator.domain.plan;
+
+import dev.rota.contract.Phase;
+import dev.rota.contract.Recipe.GateSettings;
+import dev.rota.contract.Recipe.On;
+import dev.rota.contract.Version;
+import dev.rota.coordinator.domain.Mode;
+import dev.rota.coordinator.domain.monitoring.MonitoringPolicy;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.stream.IntStream;
+
+/**
+ * The complete description of a rollout, fixed before it starts.
+ *
+ * @param id SHA-256 (hex) of the canonical form of all the rest
+ * @param recipeDigest of the recipe it was made with
+ * @param hops the way, one release after the other; at least one, each beginning where the one before ends
+ * @param members every node of the cluster as it was when the plan was made
+ * @param batches of all hops, run one after the other
+ * @param membersCompared the product lists its members, and the lists are compared before leave and in the health gate
+ * @param replicasCompared the product's replicas are compared before a node leaves
+ * @param evidence what the release notes had to say
+ * @param options the request's options, completed by the planner
+ * @param basis what else it was made from, by what it is called: digests that must be the same when it is applied
+ */
+public record Plan(
+        String id,
+        Operation operation,
+        String cluster,
+        String product,
+        String recipeDigest,
+        List<PlannedHop> hops,
+        List<Member> members,
+        List<Batch> batches,
+        GateSettings gate,
+        Turns turns,
+        boolean membersCompared,
+        boolean replicasCompared,
+        Evidence evidence,
+        RolloutOptions options,
+        SortedMap<String, String> basis,
+        Instant createdAt,
+        String createdBy) {
+    /** Copies the collections. */
+    public Plan {
+        if (hops.isEmpty() || hops.get(0).firstBatch() != 0) {
+            throw new IllegalArgumentException("a plan begins with a hop, and the hop with the first batch");
+        }
+        for (int i = 1; i < hops.size(); i++) {
+            if (!hops.get(i - 1).to().equals(hops.get(i).from())
+                    || hops.get(i - 1).firstBatch() >= hops.get(i).firstBatch()) {
+                throw new IllegalArgumentException("a hop begins where the one before ends");
+            }
+        }
+        hops = List.copyOf(hops);
+        members = List.copyOf(members);
+        batches = List.copyOf(batches);
+        basis = Collections.unmodifiableSortedMap(new TreeMap<>(basis));
+    }
+
+    /** The modules it has loaded again while the product runs, if that is what it does. */
+    public Optional<Reload> reload() {
+        return operation instanceof Reload r ? Optional.of(r) : Optional.empty();
+    }
+
+    /** The packages of the operating systems it updates while the product is stopped, if that is what it does. */
+    public Optional<Patch> patch() {
+        return operation instanceof Patch p ? Optional.of(p) : Optional.empty();
+    }
+
+    /**
+     * Whether a step is carried out by the recipe of operating systems instead of the product's: the product has no other undo of
+     * {@code stage}.
+     */
+    public boolean bySystem(Phase phase, boolean undo) {
+        return undo ? phase == Phase.STAGE : patch().isPresent() && Patch.PHASES.contains(phase);
+    }
+
+    /** The rollout it takes back, if it is a rollback. */
+    public Optional<String> rollbackOf() {
+        return operation.rollbackOf();
+    }
+
+    /** The version the nodes to be upgraded run. */
+    public Version from() {
+        return hops.get(0).from();
+    }
+
+    /** The version all nodes run in the end. */
+    public Version to() {
+        return hops.get(hops.size() - 1).to();
+    }
+
+    /** Soft only if every hop is. */
+    public Mode mode() {
+        return deciding().mode();
+    }
+
+    /** The hop that made the mode what it is: the first that is a full stop, else the first. */
+    public PlannedHop deciding() {
+        return hops.stream().filter(h -> h.mode() == Mode.FULL_STOP).findFirst().orElse(hops.get(0));
+    }
+
+    /** The hop a batch belongs to; the last one for what comes after the last batch. */
+    public PlannedHop hopOf(int batch) {
+        PlannedHop last = hops.get(0);
+        for (PlannedHop h : hops) {
+            if (h.firstBatch() <= batch) {
+                last = h;
+            }
+        }
+        return last;
+    }
+
+    /** Index behind the last batch of a hop. */
+    public int endOf(PlannedHop hop) {
+        return hops.stream()
+                .mapToInt(PlannedHop::firstBatch)
+                .filter(first -> first > hop.firstBatch())
+                .findFirst()
+                .orElse(batches.size());
+    }
+
+    /** Index of the first batch of the hop in which a node has that phase. */
+    public OptionalInt first(PlannedHop hop, Phase phase) {
+        return IntStream.range(hop.firstBatch(), endOf(hop))
+                .filter(i -> batches.get(i).has(phase))
+                .findFirst();
+    }
+
+    /**
+     * The node whose backup in a hop includes what the cluster shares, such as an SQL dump. In a soft hop it is backed up first; in a full
+     * stop it starts first, and is the one that a rollback restores.
+     */
+    public Optional<String> sharedBackupNode(PlannedHop hop) {
+        return first(hop, hop.mode() == Mode.SOFT ? Phase.BACKUP : Phase.VERIFY).stream()
+                .mapToObj(i -> batches.get(i).lanes().get(0).node())
+                .findFirst();
+    }
+
+    /** Whether Rota runs SQL statements in a hop. */
+    public boolean runsSql(PlannedHop hop) {
+        return evidence.sql().stream().anyMatch(s -> hopOf(s.batch()).equals(hop));
+    }
+
+    /** Why the installed release cannot be installed again; empty when no node reported an obstacle. */
+    public String rollbackObstacle() {
+        return hops.get(0).rollbackPath().obstacle();
+    }
+
+    /** Whether a batch begins another hop than the first. */
+    public boolean beginsHop(int batch) {
+        return batch > 0 && hops.stream().anyMatch(h -> h.firstBatch() == batch);
+    }
+
+    /** The versions on the way, the installed one first. */
+    public List<Version> path() {
+        List<Version> path = new ArrayList<>(List.of(from()));
+        hops.forEach(h -> path.add(h.to()));
+        return List.copyOf(path);
+    }
+
+    /**
+     * A node as it was when the plan was made: its name in the product's cluster and the version it ran.
+     *
+     * @param artifactSha256 of the artifact it ran from; empty: not known
+     */
+    public record Member(String node, String member, String zone, Version version, String artifactSha256) {}
+
+    /**
+     * Lanes that run side by side.
+     *
+     * @param safePoint the run may be paused or aborted before this batch: every node serves
+     */
+    public record Batch(String title, List<Lane> lanes, boolean safePoint) {
+        /** Copies the lanes. */
+        public Batch {
+            lanes = List.copyOf(lanes);
+        }
+
+        /** Whether any node has a step of that phase. */
+        public boolean has(Phase phase) {
+            return lanes.stream().flatMap(l -> l.steps().stream()).anyMatch(s -> s.phase() == phase);
+        }
+
+        /** Whether all its steps are compensations. */
+        public boolean undoes() {
+            return lanes.stream().flatMap(l -> l.steps().stream()).allMatch(PlannedStep::undo);
+        }
+
+        /** The lane of a node, if it has one in this batch. */
+        public Optional<Lane> lane(String node) {
+            for (Lane l : lanes) {
+                if (l.node().equals(node)) {
+                    return Optional.of(l);
+                }
+            }
+            return Optional.empty();
+        }
+    }
+
+    /** What one node does in one batch, one step after the other. */
+    public record Lane(String node, List<PlannedStep> steps) {
+        /** Copies the steps. */
+        public Lane {
+            steps = List.copyOf(steps);
+        }
+    }
+
+    /**
+     * One phase of a lane.
+     *
+     * @param acts the recipe has actions for it; without, only its gate is passed
+     * @param estimate how long it will take, where that can be said
+     * @param back it goes back to the release the hop comes from, instead of on to the one it leads to
+     * @param undo it takes back what its phase did
+     */
+    public record PlannedStep(
+            Phase phase,
+            On on,
+            Duration within,
+            boolean acts,
+            Optional<Duration> estimate,
+            boolean back,
+            boolean undo) {
+        /** A step that carries its phase out. */
+        public PlannedStep(
+                Phase phase, On on, Duration within, boolean acts, Optional<Duration> estimate, boolean back) {
+            this(phase, on, within, acts, estimate, back, false);
+        }
+
+        /** Takes back what the phase did. */
+        public static PlannedStep undo(Phase phase, On on, Duration within, Optional<Duration> estimate) {
+            return new PlannedStep(phase, on, within, true, estimate, false, true);
+        }
+
+        /** The same phase on the way back. */
+        public PlannedStep forRollback() {
+            return new PlannedStep(phase, on, within, acts, estimate, true);
+        }
+
+        /** What it is called in plans and reports. */
+        public String title() {
+            return undo ? "undo " + phase.label() : phase.label();
+        }
+    }
+
+    /** What watches over the rollout beside its agents. */
+    public MonitoringPolicy oversight() {
+        return options.monitoring();
+    }
+
+    /** The member of a node. */
+    public Member member(String node) {
+        for (Member m : members) {
+            if (m.node().equals(node)) {
+                return m;
+            }
+        }
+        throw new IllegalArgumentException("node " + node + " is not in plan " + id);
+    }
+
+    /** This plan under its content address. */
+    public Plan withId(String newId) {
+        return copy(newId, options);
+    }
+
+    /** With other options, and so without a content address. */
+    public Plan with(RolloutOptions other) {
+        return copy("", other);
+    }
+
+    private Plan copy(String newId, RolloutOptions newOptions) {
+        return new Plan(
+                newId,
+                operation,
+                cluster,
+                product,
+                recipeDigest,
+                hops,
+                members,
+                batches,
+                gate,
+                turns,
+                membersCompared,
+                replicasCompared,
+                evidence,
+                newOptions,
+                basis,
+                createdAt,
+                createdBy);
+    }
+
+    /** Most nodes that may be out of service at once in soft mode. */
+    public int maxUnavailable() {
+        return options.maxUnavailable().atMost(members.size());
+    }
+
+    /** Fewest nodes that must serve in soft mode. */
+    public int minServing() {
+        return options.minServing().atLeast(members.size());
+    }
+
+    /** How many steps all batches have together. */
+    public int stepCount() {
+        return batches.stream()
+                .flatMap(b -> b.lanes().stream())
+                .mapToInt(l -> l.steps().size())
+                .sum();
+    }
+}

@@ -1,0 +1,100 @@
+package dev.rota.coordinator.domain.plan;
+
+import dev.rota.contract.Recipe.FullStop;
+import dev.rota.contract.Version;
+import dev.rota.coordinator.domain.Mode;
+import dev.rota.coordinator.domain.catalogue.Release;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * One hop of a plan: it brings the cluster from one release to another.
+ *
+ * @param firstBatch index of its first batch in the plan; its last is the one before the next hop's first
+ * @param mode soft or full stop
+ * @param strategy how a full stop is done; irrelevant for soft
+ * @param reasons the evaluated rules in order; exactly one decided
+ * @param migrations the new release's scripts to run on the way, in order; one that may have several names has them all,
+ *     separated by {@code |}
+ * @param downgrade the operator asked for an older version and the recipe allows it
+ * @param artifact of the release it installs
+ * @param undo the effects that can and cannot be rolled back
+ * @param rollbackPath how to roll back a node's turn
+ * @param rollbackOf the earlier hop that this one reverts, if any
+ */
+public record PlannedHop(
+        Version from,
+        Version to,
+        int firstBatch,
+        Mode mode,
+        FullStop strategy,
+        List<Reason> reasons,
+        List<String> migrations,
+        boolean downgrade,
+        Release.ArtifactRef artifact,
+        List<RollbackNote> undo,
+        RollbackPath rollbackPath,
+        Optional<RollbackSource> rollbackOf) {
+    /** Copies the lists. */
+    public PlannedHop {
+        reasons = List.copyOf(reasons);
+        migrations = List.copyOf(migrations);
+        undo = List.copyOf(undo);
+    }
+
+    /** A hop that leads on. */
+    public PlannedHop(
+            Version from,
+            Version to,
+            int firstBatch,
+            Mode mode,
+            FullStop strategy,
+            List<Reason> reasons,
+            List<String> migrations,
+            boolean downgrade,
+            Release.ArtifactRef artifact,
+            List<RollbackNote> undo,
+            RollbackPath wayBack) {
+        this(
+                from,
+                to,
+                firstBatch,
+                mode,
+                strategy,
+                reasons,
+                migrations,
+                downgrade,
+                artifact,
+                undo,
+                wayBack,
+                Optional.empty());
+    }
+
+    /** Whether it is a rollback or restore to a release that the nodes have on disk and the catalogue lacks. */
+    public boolean usesLocalRelease() {
+        return rollbackOf.filter(t -> t.restores() || !from.equals(to)).isPresent()
+                && artifact.equals(Release.ArtifactRef.NONE);
+    }
+
+    /** Nodes that are outside the cluster when it begins; see {@link RollbackSource#detached}. */
+    public List<String> detached() {
+        return rollbackOf.map(RollbackSource::detached).orElse(List.of());
+    }
+
+    /** This hop and all that follow it up to that one, as a single one. */
+    public PlannedHop upTo(PlannedHop last) {
+        return new PlannedHop(
+                from,
+                last.to,
+                firstBatch,
+                mode,
+                strategy,
+                reasons,
+                migrations,
+                downgrade,
+                last.artifact,
+                undo,
+                last.rollbackPath,
+                rollbackOf);
+    }
+}

@@ -1,0 +1,61 @@
+package dev.rota.coordinator.domain.plan;
+
+import dev.rota.contract.OperationKind;
+import dev.rota.coordinator.domain.catalogue.Release;
+import java.util.Collections;
+import java.util.List;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+
+/**
+ * Reloads modules while the product runs. The release does not change.
+ *
+ * @param changes by node, each by name; a node without one is not touched
+ * @param artifact the archive they come from; empty: the files that are installed
+ * @param rollbackOf the earlier reload that it reverts
+ */
+public record Reload(
+        SortedMap<String, List<Change>> changes, Optional<Release.ArtifactRef> artifact, Optional<String> rollbackOf)
+        implements Operation {
+    /** Copies the collections. */
+    public Reload {
+        SortedMap<String, List<Change>> all = new TreeMap<>();
+        changes.forEach((node, list) -> all.put(node, List.copyOf(list)));
+        changes = Collections.unmodifiableSortedMap(all);
+    }
+
+    /**
+     * A module that is loaded again. Digests are the product's own.
+     *
+     * @param before of what ran when the plan was made; empty: it was not loaded
+     * @param after of what is to run
+     */
+    public record Change(String name, String before, String after) {}
+
+    /** What changes on a node. */
+    public List<Change> of(String node) {
+        return changes.getOrDefault(node, List.of());
+    }
+
+    /** The names of all modules, each once, sorted. */
+    public List<String> names() {
+        return changes.values().stream()
+                .flatMap(List::stream)
+                .map(Change::name)
+                .distinct()
+                .sorted()
+                .toList();
+    }
+
+    /** The names of a node's modules, separated by spaces. */
+    public String namesOf(String node) {
+        return of(node).stream().map(Change::name).collect(Collectors.joining(" "));
+    }
+
+    @Override
+    public OperationKind kind() {
+        return OperationKind.RELOAD;
+    }
+}

@@ -1,0 +1,13 @@
+package dev.rota.coordinator.domain.plan;
+
+import dev.rota.coordinator.domain.Citation;
+import java.util.Optional;
+
+/**
+ * A statement that some effect of a hop can or cannot be rolled back.
+ *
+ * @param possible it can
+ * @param sentence for an operator
+ * @param cited the lines of the notes that say so
+ */
+public record RollbackNote(boolean possible, String sentence, Optional<Citation> cited) {}

@@ -1,0 +1,29 @@
+package dev.rota.coordinator.domain.plan;
+
+import dev.rota.coordinator.domain.catalogue.Release;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * The steps, artifact and obstacles for rolling a hop back to its source release.
+ *
+ * @param steps the phases with dedicated rollback actions; others use their forward actions
+ * @param artifact the previous release's artifact, if known
+ * @param readsNewerData that release runs on data the new one has written
+ * @param obstacle why that release cannot be installed again; empty when no node reported an obstacle
+ */
+public record RollbackPath(
+        List<Plan.PlannedStep> steps, Optional<Release.ArtifactRef> artifact, boolean readsNewerData, String obstacle) {
+    /** Nothing is known. */
+    public static final RollbackPath NONE = new RollbackPath(List.of(), Optional.empty(), false);
+
+    /** Copies the list. */
+    public RollbackPath {
+        steps = List.copyOf(steps);
+    }
+
+    /** Without an obstacle. */
+    public RollbackPath(List<Plan.PlannedStep> steps, Optional<Release.ArtifactRef> artifact, boolean readsNewerData) {
+        this(steps, artifact, readsNewerData, "");
+    }
+}

@@ -1,0 +1,41 @@
+package dev.rota.coordinator.domain.plan;
+
+import java.time.Instant;
+import java.util.Collections;
+import java.util.List;
+import java.util.SortedMap;
+import java.util.TreeMap;
+
+/**
+ * The hop of an earlier rollout that a rollback hop reverts.
+ *
+ * @param rollout its id
+ * @param hopId id of the hop in it, which names its backups
+ * @param restored the backups to restore by node, losing later writes; empty to keep the data
+ * @param detached nodes that left the cluster in an aborted rollout, after a verified backup, and have not joined again
+ */
+public record RollbackSource(String rollout, String hopId, SortedMap<String, Backup> restored, List<String> detached) {
+    /** Copies the collections. */
+    public RollbackSource {
+        restored = Collections.unmodifiableSortedMap(new TreeMap<>(restored));
+        detached = List.copyOf(detached);
+    }
+
+    /** In a cluster that has all its members. */
+    public RollbackSource(String rollout, String hopId, SortedMap<String, Backup> restored) {
+        this(rollout, hopId, restored, List.of());
+    }
+
+    /** Whether data is put back. */
+    public boolean restores() {
+        return !restored.isEmpty();
+    }
+
+    /**
+     * A verified backup of a node.
+     *
+     * @param sha256 of the archive
+     * @param at when the backup had been made, by the leader's clock
+     */
+    public record Backup(String sha256, Instant at, long sizeBytes) {}
+}

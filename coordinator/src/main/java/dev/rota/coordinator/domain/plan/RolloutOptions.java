@@ -1,0 +1,96 @@
+package dev.rota.coordinator.domain.plan;
+
+import dev.rota.contract.Recipe.GateSettings;
+import dev.rota.coordinator.domain.Mode;
+import dev.rota.coordinator.domain.monitoring.MonitoringPolicy;
+import java.time.Duration;
+import java.util.Optional;
+
+/**
+ * The options common to all operations, shared by requests, script steps and plans. {@code mode}, {@code gate} and {@code canaries} are
+ * input for planners only: a rollout follows the resulting hops, gate and turns, and plans in journal formats 1 to 6 omit the three.
+ *
+ * @param mode the mode the operator insists on; soft is refused where it is forbidden
+ * @param gate changes to the recipe's health gate
+ * @param maxUnavailable most nodes out of service at once in soft mode
+ * @param minServing fewest nodes in service in soft mode
+ * @param canaries the nodes that go first
+ * @param failure the response to a failed step
+ * @param mixedLimit how long the cluster may run two versions before an alarm
+ * @param monitoring external monitoring; the planner adds the configured probe and blockers
+ * @param binding the maintenance window; empty to start when applied
+ */
+public record RolloutOptions(
+        Optional<Mode> mode,
+        GateOverrides gate,
+        CountOrPercent maxUnavailable,
+        CountOrPercent minServing,
+        Canaries canaries,
+        FailurePolicy failure,
+        Duration mixedLimit,
+        MonitoringPolicy monitoring,
+        Optional<WindowBinding> binding) {
+    /** The default, and longest, mixed-version limit. */
+    public static final Duration DEFAULT_MIXED_LIMIT = Duration.ofHours(24);
+
+    /** The shortest mixed-version limit. */
+    public static final Duration MIN_MIXED_LIMIT = Duration.ofMinutes(1);
+
+    /** Every option at its default. */
+    public static final RolloutOptions DEFAULT = new RolloutOptions(
+            Optional.empty(),
+            GateOverrides.NONE,
+            CountOrPercent.ONE,
+            CountOrPercent.ONE,
+            Canaries.NONE,
+            FailurePolicy.DEFAULT,
+            DEFAULT_MIXED_LIMIT,
+            MonitoringPolicy.none(),
+            Optional.empty());
+
+    /** Health gate settings that replace the recipe's where present. */
+    public record GateOverrides(
+            Optional<Duration> initial, Optional<Duration> stable, Optional<Duration> retry, Optional<Duration> every) {
+        /** Keeps the recipe's settings. */
+        public static final GateOverrides NONE =
+                new GateOverrides(Optional.empty(), Optional.empty(), Optional.empty(), Optional.empty());
+
+        /** The effective settings. */
+        public GateSettings applyTo(GateSettings recipe) {
+            return new GateSettings(
+                    initial.orElse(recipe.initial()),
+                    stable.orElse(recipe.stable()),
+                    retry.orElse(recipe.retry()),
+                    every.orElse(recipe.every()));
+        }
+    }
+
+    /** With another failure policy. */
+    public RolloutOptions with(FailurePolicy other) {
+        return new RolloutOptions(
+                mode, gate, maxUnavailable, minServing, canaries, other, mixedLimit, monitoring, binding);
+    }
+
+    /** With other monitoring. */
+    public RolloutOptions with(MonitoringPolicy other) {
+        return new RolloutOptions(
+                mode, gate, maxUnavailable, minServing, canaries, failure, mixedLimit, other, binding);
+    }
+
+    /** Bound to a window. */
+    public RolloutOptions with(WindowBinding other) {
+        return new RolloutOptions(
+                mode, gate, maxUnavailable, minServing, canaries, failure, mixedLimit, monitoring, Optional.of(other));
+    }
+
+    /** Bound to no window. */
+    public RolloutOptions unbound() {
+        return new RolloutOptions(
+                mode, gate, maxUnavailable, minServing, canaries, failure, mixedLimit, monitoring, Optional.empty());
+    }
+
+    /** With other availability bounds. */
+    public RolloutOptions withBounds(CountOrPercent unavailable, CountOrPercent serving) {
+        return new RolloutOptions(mode, gate, unavailable, serving, canaries, failure, mixedLimit, monitoring, binding);
+    }
+}

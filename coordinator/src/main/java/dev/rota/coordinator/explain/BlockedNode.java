@@ -1,0 +1,55 @@
+package dev.rota.coordinator.explain;
+
+import dev.rota.coordinator.rollout.state.HoldCode;
+import dev.rota.coordinator.rollout.state.NodeState;
+import dev.rota.coordinator.rollout.state.NodeState.Gating;
+import dev.rota.coordinator.rollout.state.RolloutState;
+import dev.rota.coordinator.rollout.state.RolloutStatus;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * A node whose turn is delayed only by blockers.
+ *
+ * @param since when they began to
+ * @param until when the rollout is held if they still do
+ * @param said one line per blocker
+ */
+public record BlockedNode(String node, Instant since, Instant until, List<String> said) {
+    /** The code while they block, and of the hold that comes of it. */
+    public static final String CODE = HoldCode.BLOCKED.name();
+
+    /** Copies the list. */
+    public BlockedNode {
+        said = List.copyOf(said);
+    }
+
+    /** Of a rollout; empty while no node is blocked, or a person is asked for something. */
+    public static Optional<BlockedNode> of(RolloutState s) {
+        boolean moves = s.status() instanceof RolloutStatus.Running || s.status() instanceof RolloutStatus.Stopping;
+        return s.nodes().entrySet().stream()
+                .filter(e -> moves && e.getValue() instanceof Gating)
+                .flatMap(e -> of(s, e).stream())
+                .findFirst();
+    }
+
+    private static Optional<BlockedNode> of(RolloutState s, Map.Entry<String, NodeState> e) {
+        return of(s, e.getKey(), (Gating) e.getValue());
+    }
+
+    static Optional<BlockedNode> of(RolloutState s, String node, Gating g) {
+        boolean blocked = g.passingSince().isEmpty()
+                && !g.evidence().isEmpty()
+                && g.trace().sickSince().isEmpty()
+                && !s.plan().oversight().blockers().isEmpty();
+        return blocked
+                ? Optional.of(new BlockedNode(
+                        node,
+                        g.failingSince(),
+                        g.failingSince().plus(s.plan().oversight().blockedLimit()),
+                        g.evidence()))
+                : Optional.empty();
+    }
+}

@@ -1,0 +1,132 @@
+package dev.rota.coordinator.explain;
+
+import dev.rota.contract.Phase;
+import dev.rota.coordinator.domain.plan.Plan.PlannedStep;
+import dev.rota.coordinator.explain.WaitExplanation.Answer;
+import dev.rota.coordinator.rollout.engine.BudgetRules;
+import dev.rota.coordinator.rollout.engine.NodeRollbackSteps;
+import dev.rota.coordinator.rollout.engine.SkipRules;
+import dev.rota.coordinator.rollout.engine.WindowCloseRules;
+import dev.rota.coordinator.rollout.state.NodeRollback;
+import dev.rota.coordinator.rollout.state.NodeState.Stuck;
+import dev.rota.coordinator.rollout.state.RolloutState;
+import dev.rota.coordinator.rollout.state.RolloutStatus;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.SortedMap;
+import java.util.stream.Collectors;
+
+/** Lists the operator's allowed answers to a hold and their effects on stuck nodes. */
+public final class HoldAnswers {
+    private HoldAnswers() {}
+
+    public static List<Answer> of(RolloutState s) {
+        SortedMap<String, Stuck> stuck = WindowCloseRules.stuck(s);
+        String id = s.id();
+        List<Answer> answers = new ArrayList<>();
+        String retry = BudgetRules.spent(s)
+                ? "go on; the budget counts anew from here"
+                : WindowCloseRules.holds(s)
+                        ? "go on with the turn until the node serves, although nothing may begin now"
+                        : "try the failed step again, as a new attempt";
+        answers.add(new Answer("retry", retry, "rota rollouts retry " + id));
+        boolean back = !stuck.isEmpty()
+                && stuck.keySet().stream()
+                        .allMatch(n -> s.rollbacks().containsKey(n)
+                                || NodeRollbackSteps.obstacle(s, n).isEmpty());
+        if (back) {
+            answers.add(new Answer(
+                    "rollback", backwards(s, stuck) + andTheOthers(s, false), "rota rollouts rollback " + id));
+            if (!othersToGoBack(s).isEmpty()
+                    && !alreadyAll(s)
+                    && s.hop().rollbackPath().obstacle().isEmpty()) {
+                answers.add(new Answer(
+                        "rollback-all",
+                        backTo(s, stuck) + andTheOthers(s, true),
+                        "rota rollouts rollback " + id + " --all"));
+            }
+        }
+        boolean skippable = !stuck.isEmpty()
+                && stuck.entrySet().stream()
+                        .allMatch(e ->
+                                SkipRules.obstacle(s, e.getKey(), e.getValue()).isEmpty());
+        if (skippable) {
+            answers.add(new Answer("skip", without(s, stuck), "rota rollouts skip " + id));
+        }
+        return answers;
+    }
+
+    /** Why there is no way back, one line a node; for the evidence. */
+    static List<String> rollbackObstacles(RolloutState s) {
+        return WindowCloseRules.stuck(s).keySet().stream()
+                .filter(n -> !s.rollbacks().containsKey(n))
+                .flatMap(n -> NodeRollbackSteps.obstacle(s, n).stream())
+                .map(why -> "no rollback: " + why)
+                .distinct()
+                .toList();
+    }
+
+    /** What comes after every answer that lets it go on. */
+    static String asked(RolloutStatus.Stopping st) {
+        return st.by() + " has asked for it to " + (st.abort() ? "end" : "pause") + " at " + st.at()
+                + ": once it goes on, it does so at the next safe point";
+    }
+
+    private static String backwards(RolloutState s, SortedMap<String, Stuck> stuck) {
+        return stuck.keySet().stream().map(n -> backwards(s, n)).collect(Collectors.joining("; "));
+    }
+
+    private static String backTo(RolloutState s, SortedMap<String, Stuck> stuck) {
+        return stuck.keySet().stream()
+                .map(n -> NodeRollbackSteps.steps(s, n).isEmpty()
+                        ? "leave " + n + " as it is"
+                        : "take " + n + " back to " + before(s, n))
+                .collect(Collectors.joining("; "));
+    }
+
+    /** What a node had before its turn. */
+    static String before(RolloutState s, String node) {
+        return s.plan().reload().isPresent()
+                ? "the modules of before"
+                : s.versionBefore(node).text();
+    }
+
+    private static String andTheOthers(RolloutState s, boolean all) {
+        List<String> others = othersToGoBack(s);
+        return others.isEmpty() || !(all || alreadyAll(s))
+                ? "; then end the rollout"
+                : "; then " + String.join(", ", others) + " as well"
+                        + (others.size() == 1 ? "" : ", one after the other") + "; then end the rollout";
+    }
+
+    private static boolean alreadyAll(RolloutState s) {
+        return s.rollbacks().values().stream().anyMatch(NodeRollback::all);
+    }
+
+    /** Those that are upgraded and in service. */
+    private static List<String> othersToGoBack(RolloutState s) {
+        return s.facts().upgraded().stream()
+                .filter(n -> !s.facts().outOfService().contains(n)
+                        && !WindowCloseRules.stuck(s).containsKey(n))
+                .toList();
+    }
+
+    private static String backwards(RolloutState s, String node) {
+        if (s.rollbacks().containsKey(node)) {
+            return "go on taking " + node + " back to " + before(s, node);
+        }
+        List<PlannedStep> way = NodeRollbackSteps.steps(s, node);
+        return way.isEmpty()
+                ? "leave " + node + " as it is: nothing has been done to it yet"
+                : "take " + node + " back to " + before(s, node) + " ("
+                        + way.stream().map(PlannedStep::phase).map(Phase::label).collect(Collectors.joining(", "))
+                        + ")";
+    }
+
+    private static String without(RolloutState s, Map<String, Stuck> stuck) {
+        return stuck.entrySet().stream()
+                .map(e -> SkipRules.effect(s, e.getKey(), e.getValue()))
+                .collect(Collectors.joining("; "));
+    }
+}

@@ -1,0 +1,70 @@
+package dev.rota.coordinator.explain;
+
+import dev.rota.coordinator.domain.plan.Plan;
+import dev.rota.coordinator.domain.plan.Reload;
+import dev.rota.coordinator.explain.WaitExplanation.Answer;
+import dev.rota.coordinator.history.RolloutHistory;
+import dev.rota.coordinator.ledger.CoordinatorState;
+import dev.rota.coordinator.plan.maintenance.ReloadRollbackPlanner;
+import dev.rota.coordinator.rollout.state.RolloutState;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Collectors;
+
+/** Lists the operator's options for a partial reload: complete it or roll it back across the cluster. */
+public final class ReloadAnswers {
+    private ReloadAnswers() {}
+
+    /** For the rollout with that id; none once it is forgotten. */
+    public static List<Answer> of(CoordinatorState s, String reload) {
+        return s.rollout(reload)
+                .filter(r -> r.plan().reload().isPresent())
+                .map(ReloadAnswers::of)
+                .orElse(List.of());
+    }
+
+    private static List<Answer> of(RolloutState r) {
+        Plan plan = r.plan();
+        String anew = "rota reload " + plan.cluster() + " --from DIRECTORY";
+        List<Answer> answers = new ArrayList<>();
+        if (sameEverywhere(plan)) {
+            answers.add(new Answer(
+                    "complete",
+                    "have every node load what " + r.id() + " has loaded",
+                    "rota reload " + plan.cluster() + " --from " + r.id()));
+        } else {
+            answers.add(new Answer("reload", "have every node load the same files, from a directory", anew));
+        }
+        if (!RolloutHistory.loaded(r).isEmpty()) {
+            answers.add(
+                    ReloadRollbackPlanner.obstacle(plan).isEmpty()
+                            ? new Answer(
+                                    "take-back",
+                                    "have every node load what it ran before " + r.id(),
+                                    "rota plan " + plan.cluster() + " --rollback-of " + r.id())
+                            : new Answer(
+                                    "take-back", "have every node load the files of before, from a directory", anew));
+        }
+        return answers;
+    }
+
+    /** The same in one line. */
+    public static String advice(CoordinatorState s, String reload) {
+        return of(s, reload).stream()
+                .map(a -> a.effect() + ": '" + a.command() + "'")
+                .collect(Collectors.joining("; or "));
+    }
+
+    /** Files that were in place already may differ from node to node. */
+    private static boolean sameEverywhere(Plan plan) {
+        List<Reload.Change> changes = plan.reload().stream()
+                .flatMap(r -> r.changes().values().stream())
+                .flatMap(List::stream)
+                .toList();
+        return changes.stream().map(Reload.Change::name).distinct().count()
+                == changes.stream()
+                        .map(c -> c.name() + " " + c.after())
+                        .distinct()
+                        .count();
+    }
+}

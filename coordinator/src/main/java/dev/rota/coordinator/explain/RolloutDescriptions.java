@@ -1,0 +1,90 @@
+package dev.rota.coordinator.explain;
+
+import dev.rota.contract.Phase;
+import dev.rota.coordinator.domain.Mode;
+import dev.rota.coordinator.domain.calendar.Freeze;
+import dev.rota.coordinator.domain.plan.Plan;
+import dev.rota.coordinator.domain.plan.PlannedHop;
+import dev.rota.coordinator.rollout.state.RolloutState;
+import dev.rota.coordinator.rollout.state.RolloutStatus;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
+
+/** Self-contained sentences about plans and rollouts, for notifications and explanations. */
+public final class RolloutDescriptions {
+    private RolloutDescriptions() {}
+
+    /** What a plan does, as the subject of a sentence. */
+    public static String does(Plan p) {
+        return switch (p.operation().kind()) {
+            case REPAIR -> "the repair of " + p.cluster();
+            case RELOAD -> "the reload of modules of " + p.cluster();
+            case PATCH -> "the update of the operating systems of " + p.cluster();
+            case RESTART -> "the restart of " + p.cluster();
+            case RESTORE -> "the restore of a backup in " + p.cluster();
+            case ROLLBACK -> "the rollback of " + p.cluster() + " to " + p.to();
+            case UPGRADE -> "the upgrade of " + p.cluster() + " to " + p.to();
+        };
+    }
+
+    public static String started(RolloutState r) {
+        boolean whole = r.plan().mode() == Mode.FULL_STOP;
+        return r.startedBy() + " has started " + does(r.plan()) + (whole ? ", by a full stop" : ", node by node");
+    }
+
+    /** When it goes on, for the end of a sentence. */
+    public static String next(Optional<Instant> next) {
+        return next.map(t -> "; the next opening begins at " + t).orElse("");
+    }
+
+    /** A node's turn is over; {@code was} still knows how far the hop had come. */
+    public static String done(RolloutState was, RolloutState r, String node) {
+        if (r.rollbacks().containsKey(node)) {
+            return "the turn of " + node + " was taken back: it serves with " + HoldAnswers.before(was, node);
+        }
+        PlannedHop hop = was.hop();
+        long turns = was.plan().batches().subList(hop.firstBatch(), was.plan().endOf(hop)).stream()
+                .flatMap(b -> b.lanes().stream())
+                .filter(l -> l.steps().stream().anyMatch(s -> s.phase() == Phase.VERIFY))
+                .map(Plan.Lane::node)
+                .distinct()
+                .count();
+        int over = was.facts().verified().size() + (was.facts().verified().contains(node) ? 0 : 1);
+        String with = was.plan().operation().keepsReleaseAndData() ? "" : " with " + hop.to();
+        return node + " has had its turn and serves" + with + "; " + over + " of " + turns + " are done";
+    }
+
+    public static String finished(RolloutState r) {
+        String what = does(r.plan());
+        if (r.status() instanceof RolloutStatus.Aborted a) {
+            return what + " was ended early by " + a.by() + "; " + out(r);
+        } else if (r.status() instanceof RolloutStatus.RolledBack b) {
+            String back = r.rollbacks().keySet().stream()
+                    .map(n -> n + " to " + HoldAnswers.before(r, n))
+                    .collect(Collectors.joining(", "));
+            return what + " was taken back (by " + b.by() + "): " + back + "; " + out(r);
+        }
+        return what + " has succeeded";
+    }
+
+    private static String out(RolloutState r) {
+        return r.facts().outOfService().isEmpty()
+                ? "every node is in service"
+                : "out of service: " + String.join(", ", r.facts().outOfService());
+    }
+
+    public static String added(Freeze f) {
+        List<String> which = new ArrayList<>(f.scope().operations());
+        f.scope().modes().forEach(m -> which.add(m.label()));
+        String clusters = f.scope().clusters().isEmpty()
+                ? "all clusters"
+                : String.join(", ", f.scope().clusters());
+        return f.by() + " has added freeze " + f.name() + " for " + clusters
+                + (which.isEmpty() ? "" : " (" + String.join(", ", which) + ")") + ", from " + f.from() + " to "
+                + f.to()
+                + ": " + f.reason();
+    }
+}

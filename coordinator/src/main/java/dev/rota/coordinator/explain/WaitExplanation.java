@@ -1,0 +1,358 @@
+package dev.rota.coordinator.explain;
+
+import dev.rota.contract.Phase;
+import dev.rota.coordinator.domain.DiagnosticCode;
+import dev.rota.coordinator.domain.calendar.Calendar;
+import dev.rota.coordinator.domain.plan.ManualStep;
+import dev.rota.coordinator.ledger.MixedVersions;
+import dev.rota.coordinator.rollout.engine.BudgetRules;
+import dev.rota.coordinator.rollout.engine.CanaryPause;
+import dev.rota.coordinator.rollout.engine.Compensations;
+import dev.rota.coordinator.rollout.engine.NodeRollbackSteps;
+import dev.rota.coordinator.rollout.engine.ParallelTurnRules;
+import dev.rota.coordinator.rollout.engine.PendingEffects;
+import dev.rota.coordinator.rollout.engine.ReloadRules;
+import dev.rota.coordinator.rollout.engine.WindowCloseRules;
+import dev.rota.coordinator.rollout.state.HoldCode;
+import dev.rota.coordinator.rollout.state.NodeFacts;
+import dev.rota.coordinator.rollout.state.NodeState;
+import dev.rota.coordinator.rollout.state.RolloutState;
+import dev.rota.coordinator.rollout.state.RolloutStatus;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+
+/**
+ * Explains a rollout's wait: its cause, start time and evidence, and the commands that resolve it.
+ *
+ * @param code stable word; empty when nothing is wrong
+ * @param evidence oldest first
+ */
+public record WaitExplanation(
+        String code,
+        String state,
+        String waitingFor,
+        Optional<Instant> since,
+        Optional<String> node,
+        Optional<Phase> phase,
+        List<String> evidence,
+        List<Answer> answers) {
+
+    /** The code of a rollout that waits for an agent that does not answer. */
+    public static final String AGENT_SILENT = HoldCode.AGENT_SILENT.name();
+
+    /** Something a person may answer, and the command that does it. */
+    public record Answer(String name, String effect, String command) {}
+
+    /** Explains a rollout that no calendar is about. */
+    public static WaitExplanation explain(RolloutState s, Predicate<String> connected, Instant now) {
+        return explain(s, Calendar.empty(), connected, now);
+    }
+
+    /** Explains a rollout; {@code connected} tells whether a node's agent is connected now. */
+    public static WaitExplanation explain(RolloutState s, Calendar calendar, Predicate<String> connected, Instant now) {
+        WaitExplanation plain = s.status() instanceof RolloutStatus.WaitingForCalendar b
+                ? CalendarWaitExplanation.of(s, b, calendar, now)
+                : explain(s, connected);
+        WaitExplanation why = MixedVersions.of(s)
+                .filter(mixed -> mixed.tooLong(now) || !(s.status() instanceof RolloutStatus.Held))
+                .map(mixed -> mixed(plain, mixed, now))
+                .orElse(plain);
+        return Stall.of(s, now)
+                .map(stall -> stalled(why, stall, stall.cause(s, connected)))
+                .orElse(why);
+    }
+
+    private static WaitExplanation mixed(WaitExplanation why, MixedVersions mixed, Instant now) {
+        List<String> evidence = new ArrayList<>(List.of(mixed.sentence(now)));
+        evidence.addAll(why.evidence());
+        return new WaitExplanation(
+                why.code().isEmpty() && mixed.tooLong(now) ? DiagnosticCode.MIXED_TOO_LONG.name() : why.code(),
+                why.state(),
+                why.waitingFor(),
+                why.since(),
+                why.node(),
+                why.phase(),
+                evidence,
+                why.answers());
+    }
+
+    private static WaitExplanation stalled(WaitExplanation why, Stall stall, String cause) {
+        List<String> evidence =
+                new ArrayList<>(List.of("likely cause: " + cause, "it was waiting for " + why.waitingFor()));
+        evidence.addAll(why.evidence());
+        return new WaitExplanation(
+                DiagnosticCode.STALLED.name(),
+                why.state(),
+                "nothing that could still come: " + stall.subject() + " should have ended long ago",
+                Optional.of(stall.since()),
+                stall.node(),
+                stall.phase(),
+                evidence,
+                why.answers());
+    }
+
+    private static WaitExplanation explain(RolloutState s, Predicate<String> connected) {
+        if (s.status() instanceof RolloutStatus.Held h) {
+            List<String> evidence = new ArrayList<>(h.evidence());
+            evidence.addAll(outOfService(s));
+            if (BudgetRules.anyContinues(s)) {
+                evidence.add("what is out of service goes on all the same until it serves again");
+            }
+            evidence.addAll(HoldAnswers.rollbackObstacles(s));
+            h.asked().ifPresent(st -> evidence.add(HoldAnswers.asked(st)));
+            return new WaitExplanation(
+                    h.code(),
+                    h.label(),
+                    "a person: " + h.sentence(),
+                    Optional.of(h.since()),
+                    Optional.of(h.node()),
+                    Optional.of(h.phase()),
+                    evidence,
+                    answers(s));
+        } else if (s.status() instanceof RolloutStatus.Unconfirmed u) {
+            return new WaitExplanation(
+                    DiagnosticCode.MANUAL_STEP.name(),
+                    u.label(),
+                    "a person: " + manual(u),
+                    Optional.of(u.since()),
+                    Optional.empty(),
+                    Optional.empty(),
+                    toDo(s),
+                    answers(s));
+        } else if (s.status() instanceof RolloutStatus.Paused p) {
+            return CanaryPause.of(s)
+                    .map(pause -> new WaitExplanation(
+                            DiagnosticCode.PAUSED_AFTER_CANARY.name(),
+                            p.label(),
+                            "a person: " + pause.sentence(),
+                            Optional.of(p.at()),
+                            Optional.empty(),
+                            Optional.empty(),
+                            pause.evidence(s),
+                            answers(s)))
+                    .orElseGet(() -> simple(s, "a person: paused by " + p.by(), Optional.of(p.at())));
+        } else if (s.status() instanceof RolloutStatus.Aborted
+                && !s.facts().outOfService().isEmpty()) {
+            return simple(
+                    s,
+                    "a person: it was aborted with nodes out of service" + underWay(s) + "; 'rota doctor "
+                            + s.plan().cluster() + "' says what is left to do, and with --fix does what it may",
+                    Optional.empty());
+        } else if (s.status() instanceof RolloutStatus.RolledBack r) {
+            return simple(s, rolledBack(s, r), Optional.empty());
+        } else if (s.status().ended()) {
+            return simple(s, "nothing: it has ended", Optional.empty());
+        }
+        return s.nodes().entrySet().stream()
+                .flatMap(e -> busy(s, e, connected).stream())
+                .findFirst()
+                .orElseGet(() -> simple(s, "the next step to start", Optional.empty()));
+    }
+
+    /** An abort of a rollout that is held does not wait for what other nodes are doing. */
+    private static String underWay(RolloutState s) {
+        String steps = s.nodes().entrySet().stream()
+                .filter(e -> e.getValue() instanceof NodeState.Working)
+                .map(e -> ((NodeState.Working) e.getValue()).phase().label() + " of " + e.getKey())
+                .collect(Collectors.joining(", "));
+        return steps.isEmpty()
+                ? ""
+                : " while " + steps + " was under way, which goes on to its end: start nothing there before";
+    }
+
+    private static String rolledBack(RolloutState s, RolloutStatus.RolledBack r) {
+        String nodes = String.join(", ", s.rollbacks().keySet());
+        String upgraded = s.facts().upgraded().stream()
+                .map(n -> NodeRollbackSteps.obstacle(s, n)
+                        .filter(why -> r.all())
+                        .map(why -> n + " (" + why + ")")
+                        .orElse(n))
+                .collect(Collectors.joining(", "));
+        boolean reload = s.plan().reload().isPresent();
+        return "nothing: it has ended; " + nodes + " went back to "
+                + (reload ? "the modules of before" : s.hop().from()) + " (by " + r.by() + ")"
+                + (upgraded.isEmpty()
+                        ? ""
+                        : "; on " + (reload ? "the new ones" : s.hop().to()) + " stayed " + upgraded);
+    }
+
+    /** What a person may answer now. */
+    public static List<Answer> answers(RolloutState s) {
+        String id = s.id();
+        Answer resume = new Answer("resume", "go on with the next batch", "rota rollouts resume " + id);
+        Answer pause = new Answer("pause", "stop at the next safe point", "rota rollouts pause " + id);
+        if (s.status() instanceof RolloutStatus.Unconfirmed u) {
+            String which = u.open().size() == 1 ? u.open().get(0) : "--all";
+            return List.of(
+                    new Answer(
+                            "confirm", "it is done, or not needed: go on", "rota rollouts confirm " + id + " " + which),
+                    abort(s, leftAsIs(s)));
+        } else if (s.status() instanceof RolloutStatus.Held) {
+            List<Answer> answers = new ArrayList<>(HoldAnswers.of(s));
+            answers.add(
+                    abort(s, BudgetRules.anyContinues(s) ? "end the rollout once all nodes serve again" : leftAsIs(s)));
+            return List.copyOf(answers);
+        } else if (s.status() instanceof RolloutStatus.Paused) {
+            return List.of(resume, abort(s, CanaryPause.abortEffect(s)));
+        } else if (s.status() instanceof RolloutStatus.WaitingForCalendar) {
+            return List.of(
+                    new Answer("pause", "stay here until a person resumes it", pause.command()),
+                    abort(s, "end the rollout here; every node is in service"));
+        } else if (s.status() instanceof RolloutStatus.Running) {
+            return List.of(pause, abort(s, "end the rollout at the next safe point"));
+        } else if (s.status() instanceof RolloutStatus.Stopping st && !st.abort()) {
+            return List.of(resume);
+        }
+        return List.of();
+    }
+
+    /** What a person would have to repair by hand. */
+    private static String leftAsIs(RolloutState s) {
+        NodeFacts f = s.facts();
+        List<String> left = new ArrayList<>();
+        f.outOfService()
+                .forEach(n -> left.add(n + " is out of service"
+                        + (f.left().contains(n) ? ", outside the cluster" : "")
+                        + (f.down().contains(n) ? ", stopped" : "")));
+        ReloadRules.unproven(s)
+                .forEach(n -> left.add(n + " has other modules than before, and nobody has proven them"));
+        String first = Compensations.noneOpen(s) ? "" : "undo what can be undone at any time, then ";
+        return left.isEmpty()
+                ? first + "end the rollout here; every node stays as it is"
+                : first + "end the rollout here; nodes stay as they are, and 'rota doctor' brings back what it may: "
+                        + String.join("; ", left);
+    }
+
+    private static Answer abort(RolloutState s, String effect) {
+        return new Answer("abort", effect, "rota rollouts abort " + s.id());
+    }
+
+    /** What a rollout waits for that a person must confirm. */
+    public static String manual(RolloutStatus.Unconfirmed u) {
+        return "manual " + (u.open().size() == 1 ? "step " : "steps ") + String.join(", ", u.open())
+                + " must be confirmed";
+    }
+
+    /** The manual steps a rollout waits for, line by line. */
+    public static List<String> toDo(RolloutState s) {
+        List<String> lines = new ArrayList<>();
+        for (ManualStep step : s.unconfirmed()) {
+            lines.add(step.id() + ": " + step.title()
+                    + step.cited().map(c -> " (" + c.place() + ")").orElse(""));
+            step.lines().forEach(l -> lines.add("  " + l));
+        }
+        return lines;
+    }
+
+    private static WaitExplanation simple(RolloutState s, String waitingFor, Optional<Instant> since) {
+        return new WaitExplanation(
+                "",
+                s.status().label(),
+                waitingFor,
+                since,
+                Optional.empty(),
+                Optional.empty(),
+                outOfService(s),
+                answers(s));
+    }
+
+    /** The node whose lane this one waits for before its next step may begin. */
+    public static Optional<String> waitsFor(RolloutState s, String node) {
+        return s.node(node) instanceof NodeState.Ready r ? ParallelTurnRules.blocker(s, node, r) : Optional.empty();
+    }
+
+    private static List<String> outOfService(RolloutState s) {
+        List<String> lines = new ArrayList<>();
+        if (!s.facts().outOfService().isEmpty()) {
+            lines.add("out of service: " + String.join(", ", s.facts().outOfService()));
+        }
+        lines.addAll(ParallelTurnRules.explained(s));
+        lines.addAll(WindowCloseRules.explained(s));
+        return lines;
+    }
+
+    private static String onItsWay(RolloutState s, String node) {
+        return s.rollbacks().containsKey(node) ? " on its way back" : "";
+    }
+
+    private static List<String> underWay(RolloutState s, String node) {
+        List<String> lines = new ArrayList<>();
+        Optional.ofNullable(s.rollbacks().get(node))
+                .ifPresent(t -> lines.add(
+                        node + " goes back to " + HoldAnswers.before(s, node) + " (by " + t.by() + "): " + t.why()));
+        lines.addAll(outOfService(s));
+        return lines;
+    }
+
+    private static String attempt(RolloutState s, String node, NodeState.Working w) {
+        return PendingEffects.title(s, node, w) + " of " + node + onItsWay(s, node) + ", attempt " + w.attempt();
+    }
+
+    private static String silent(RolloutState s, String node, NodeState.Working w) {
+        return "the agent of " + w.executor() + " to come back (is rota-agent running there?); it works on "
+                + attempt(s, node, w) + "; held if it does not answer until " + w.deadline();
+    }
+
+    /** What to tell people when the agent that works on a node's step does not answer. */
+    public static String silence(RolloutState s, String node, NodeState.Working w) {
+        return RolloutDescriptions.does(s.plan()) + " waits for " + silent(s, node, w);
+    }
+
+    private static Optional<WaitExplanation> busy(
+            RolloutState s, Map.Entry<String, NodeState> e, Predicate<String> connected) {
+        String node = e.getKey();
+        if (e.getValue() instanceof NodeState.Working w) {
+            boolean here = connected.test(w.executor());
+            return Optional.of(new WaitExplanation(
+                    here ? "" : AGENT_SILENT,
+                    s.status().label(),
+                    here
+                            ? "the agent of " + w.executor() + " to finish " + attempt(s, node, w) + ", until "
+                                    + w.deadline()
+                            : silent(s, node, w),
+                    Optional.of(w.since()),
+                    Optional.of(node),
+                    Optional.of(w.phase()),
+                    underWay(s, node),
+                    answers(s)));
+        } else if (e.getValue() instanceof NodeState.Gating g) {
+            boolean passing = g.passingSince().isPresent();
+            Optional<BlockedNode> blocked = BlockedNode.of(s, node, g);
+            List<String> evidence = new ArrayList<>(g.evidence());
+            if (g.trace().flips() > 1) {
+                evidence.add("it went from holding to not holding or back "
+                        + g.trace().flips() + " times since " + g.since());
+            }
+            evidence.addAll(underWay(s, node));
+            return Optional.of(new WaitExplanation(
+                    passing ? "" : blocked.isPresent() ? BlockedNode.CODE : DiagnosticCode.GATE_NOT_PASSED.name(),
+                    s.status().label(),
+                    "the " + g.purpose().label() + " gate of " + node + onItsWay(s, node)
+                            + (passing ? ", which holds and must stay so" : " to hold")
+                            + blocked.map(b -> "; held if the blockers let no node pass until " + b.until())
+                                    .orElse(""),
+                    Optional.of(g.passingSince().orElse(g.since())),
+                    Optional.of(node),
+                    Optional.of(g.phase()),
+                    evidence,
+                    answers(s)));
+        }
+        if (e.getValue() instanceof NodeState.Retrying r) {
+            return Optional.of(new WaitExplanation(
+                    DiagnosticCode.RETRYING.name(),
+                    s.status().label(),
+                    "the pause before " + r.phase().label() + " of " + node + " is tried again, until " + r.until(),
+                    Optional.empty(),
+                    Optional.of(node),
+                    Optional.of(r.phase()),
+                    List.of(r.why()),
+                    answers(s)));
+        }
+        return Optional.empty();
+    }
+}

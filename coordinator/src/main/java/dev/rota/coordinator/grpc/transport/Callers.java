@@ -1,0 +1,68 @@
+package dev.rota.coordinator.grpc.transport;
+
+import dev.rota.coordinator.security.Identity;
+import io.grpc.Context;
+import io.grpc.Status;
+import io.grpc.StatusRuntimeException;
+import java.util.Optional;
+
+/** Provides and authorizes the current caller's identity. Valid only on the thread serving the call. */
+public final class Callers {
+    /** Set by {@link IdentityInterceptor} for every call. */
+    public static final Context.Key<Identity> IDENTITY = Context.key("rota-identity");
+
+    private Callers() {}
+
+    /** The caller; empty outside of a call. */
+    public static Optional<Identity> current() {
+        return Optional.ofNullable(IDENTITY.get());
+    }
+
+    /**
+     * The node whose agent calls.
+     *
+     * @throws StatusRuntimeException PERMISSION_DENIED, naming the caller
+     */
+    public static String requireAgent() {
+        Identity caller = require();
+        if (caller instanceof Identity.Agent agent) {
+            return agent.node();
+        }
+        throw denied(caller + " may not do this; only agents may");
+    }
+
+    /**
+     * The coordinator that calls.
+     *
+     * @throws StatusRuntimeException PERMISSION_DENIED, naming the caller
+     */
+    public static String requireCoordinator() {
+        Identity caller = require();
+        if (caller instanceof Identity.Coordinator coordinator) {
+            return coordinator.name();
+        }
+        throw denied(caller + " may not do this; only coordinators may");
+    }
+
+    /**
+     * Makes sure that an agent or a coordinator calls.
+     *
+     * @return whether it is an agent
+     * @throws StatusRuntimeException PERMISSION_DENIED, naming the caller
+     */
+    public static boolean requireAgentOrCoordinator() {
+        return !(require() instanceof Identity.Coordinator) && !requireAgent().isEmpty();
+    }
+
+    /** The authenticated caller, whom the service layer authorizes. */
+    static Identity require() {
+        return current()
+                .orElseThrow(() -> Status.UNAUTHENTICATED
+                        .withDescription("the caller is not known")
+                        .asRuntimeException());
+    }
+
+    private static StatusRuntimeException denied(String message) {
+        return Status.PERMISSION_DENIED.withDescription(message).asRuntimeException();
+    }
+}

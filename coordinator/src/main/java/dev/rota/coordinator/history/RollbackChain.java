@@ -1,0 +1,116 @@
+package dev.rota.coordinator.history;
+
+import dev.rota.contract.Phase;
+import dev.rota.coordinator.domain.StepReport;
+import dev.rota.coordinator.domain.plan.Plan;
+import dev.rota.coordinator.domain.plan.RollbackSource;
+import dev.rota.coordinator.ledger.CoordinatorState;
+import dev.rota.coordinator.plan.PlanBasis;
+import dev.rota.coordinator.rollout.state.RolloutState;
+import dev.rota.coordinator.rollout.state.RolloutStatus;
+import dev.rota.coordinator.rollout.state.StepRecord;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+
+/** Relates a rollout to the later rollouts of its cluster, including attempts to roll it back. */
+final class RollbackChain {
+    private final RolloutState state;
+    private final List<RolloutState> before;
+    private final List<RolloutState> after;
+
+    RollbackChain(CoordinatorState all, RolloutState state) {
+        List<RolloutState> ofCluster = all.inOrder().stream()
+                .filter(r -> r.plan().cluster().equals(state.plan().cluster()))
+                .toList();
+        this.state = state;
+        this.before =
+                ofCluster.stream().takeWhile(r -> !r.id().equals(state.id())).toList();
+        this.after = ofCluster.stream().skip(before.size() + 1L).toList();
+    }
+
+    /** Later rollouts that are no {@link #attempts}, oldest first. */
+    List<RolloutState> later() {
+        Set<String> attempts = attempts().stream().map(RolloutState::id).collect(Collectors.toSet());
+        return after.stream().filter(r -> !attempts.contains(r.id())).toList();
+    }
+
+    /** Ways back from it that were given up, and ended rollouts that took those back in turn; oldest first. */
+    List<RolloutState> attempts() {
+        List<RolloutState> attempts = new ArrayList<>();
+        for (RolloutState r : after) {
+            boolean givenUp = takesBack(r, state) && !(r.status() instanceof RolloutStatus.Succeeded);
+            if (r.status().ended() && (givenUp || attempts.stream().anyMatch(a -> takesBack(r, a)))) {
+                attempts.add(r);
+            }
+        }
+        return attempts;
+    }
+
+    /** Ids of its hops that an attempt has wholly taken back, each with all hops after it. */
+    Set<String> hopsRolledBack() {
+        List<RolloutState> attempts = attempts();
+        return attempts.stream()
+                .filter(a -> takesBack(a, state))
+                .filter(a -> attempts.stream().noneMatch(r -> takesBack(r, a) && !RolloutHistory.leftAllAsItWas(r)))
+                .flatMap(a -> a.plan().hops().stream().filter(hop -> a.plan().endOf(hop) <= a.batch()))
+                .flatMap(hop -> hop.rollbackOf().stream())
+                .map(RollbackSource::hopId)
+                .collect(Collectors.toSet());
+    }
+
+    /** The rollout on whose account the data was not that of the release this one began from. */
+    Optional<String> halfChangedBy() {
+        return earlierAttempt().or(this::brokenOff).map(RolloutState::id);
+    }
+
+    /** One at the same way back: what it has restored is of the release to go back to. */
+    private Optional<RolloutState> earlierAttempt() {
+        return before.stream()
+                .filter(RolloutHistory::changesDataInItsHop)
+                .reduce((a, b) -> b)
+                .filter(r -> r.plan().rollbackOf().isPresent()
+                        && r.plan().rollbackOf().equals(state.plan().rollbackOf()));
+    }
+
+    /** None if somebody has brought the product up since. */
+    private Optional<RolloutState> brokenOff() {
+        List<String> nodes =
+                state.plan().members().stream().map(Plan.Member::node).toList();
+        if (!state.plan().basis().keySet().containsAll(PlanBasis.stopped(nodes).keySet())) {
+            return Optional.empty();
+        }
+        return before.stream()
+                .filter(r -> RolloutHistory.changesDataInItsHop(r)
+                        || r.history().stream().anyMatch(s -> done(s, Phase.START)))
+                .reduce((a, b) -> b)
+                .filter(RollbackChain::leftDataUnfinished);
+    }
+
+    /** Of the steps of its last hop that change data, one has begun, and one is not done. */
+    private static boolean leftDataUnfinished(RolloutState r) {
+        return RolloutHistory.changesDataInItsHop(r)
+                && IntStream.range(r.batch(), r.plan().endOf(r.hop()))
+                        .anyMatch(batch -> r.plan().batches().get(batch).lanes().stream()
+                                .anyMatch(lane -> owesData(r, batch, lane)));
+    }
+
+    private static boolean owesData(RolloutState r, int batch, Plan.Lane lane) {
+        return lane.steps().stream()
+                .map(Plan.PlannedStep::phase)
+                .filter(RolloutHistory.CHANGES_DATA::contains)
+                .anyMatch(phase -> r.history().stream()
+                        .noneMatch(s -> s.batch() == batch && s.node().equals(lane.node()) && done(s, phase)));
+    }
+
+    private static boolean done(StepRecord step, Phase phase) {
+        return step.phase() == phase && step.gate().isEmpty() && step.outcome() == StepReport.Outcome.DONE;
+    }
+
+    private static boolean takesBack(RolloutState r, RolloutState other) {
+        return r.plan().rollbackOf().equals(Optional.of(other.id()));
+    }
+}

@@ -1,0 +1,351 @@
+package dev.rota.coordinator.history;
+
+import dev.rota.contract.Phase;
+import dev.rota.contract.Version;
+import dev.rota.coordinator.domain.Compensation;
+import dev.rota.coordinator.domain.Mode;
+import dev.rota.coordinator.domain.StepReport;
+import dev.rota.coordinator.domain.plan.ManualStep;
+import dev.rota.coordinator.domain.plan.Operation;
+import dev.rota.coordinator.domain.plan.PlannedHop;
+import dev.rota.coordinator.domain.plan.Reload;
+import dev.rota.coordinator.domain.plan.Reversibility;
+import dev.rota.coordinator.domain.plan.RollbackSource;
+import dev.rota.coordinator.ledger.CoordinatorState;
+import dev.rota.coordinator.plan.maintenance.ReloadRollbackPlanner;
+import dev.rota.coordinator.plan.rollback.RolloutSummary;
+import dev.rota.coordinator.plan.rollback.SavedBackup;
+import dev.rota.coordinator.plan.upgrade.RollbackFeasibility;
+import dev.rota.coordinator.rollout.engine.ReloadRules;
+import dev.rota.coordinator.rollout.state.NodeState;
+import dev.rota.coordinator.rollout.state.RolloutState;
+import dev.rota.coordinator.rollout.state.RolloutStatus;
+import dev.rota.coordinator.rollout.state.StepRecord;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.SortedSet;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Derives a rollout's effects on its cluster from its step records. */
+public final class RolloutHistory {
+    static final List<Phase> CHANGES_DATA = List.of(Phase.MIGRATE, Phase.RESTORE, Phase.CONTRACT);
+
+    private final RolloutState state;
+
+    private RolloutHistory(RolloutState state) {
+        this.state = state;
+    }
+
+    /** Of a rollout, for a plan that takes it back. */
+    public static RolloutSummary of(CoordinatorState all, RolloutState state) {
+        RollbackChain succession = new RollbackChain(all, state);
+        Set<String> takenBack = succession.hopsRolledBack();
+        Optional<String> later = succession.later().stream()
+                .filter(r ->
+                        r.plan().operation().keepsReleaseAndData() ? loadsTheSame(all, r, state) : !leftAllAsItWas(r))
+                .map(RolloutState::id)
+                .reduce((a, b) -> b);
+        return new RolloutSummary(
+                state.id(),
+                state.plan(),
+                state.status().ended()
+                        ? Optional.empty()
+                        : Optional.of(state.status().label()),
+                later,
+                new RolloutHistory(state)
+                        .hops().stream()
+                                .takeWhile(done -> !takenBack.contains(done.id()))
+                                .toList(),
+                left(succession.attempts().stream().reduce(state, (a, b) -> b)),
+                succession.halfChangedBy(),
+                all.clusterFacts().leftOver(state.plan().cluster()).stream()
+                        .filter(c -> c.phase() == Phase.LEAVE)
+                        .map(Compensation::node)
+                        .collect(Collectors.toSet()));
+    }
+
+    /** Whether it has begun to migrate or restore in the hop it has got to. */
+    static boolean changesDataInItsHop(RolloutState state) {
+        return new RolloutHistory(state).phases(state.hop()).stream().anyMatch(CHANGES_DATA::contains);
+    }
+
+    /** It has changed modules that the other reload has changed, and was not taken back itself. */
+    private static boolean loadsTheSame(CoordinatorState all, RolloutState r, RolloutState other) {
+        List<String> names = other.plan().reload().map(Reload::names).orElse(List.of());
+        return r.plan()
+                        .reload()
+                        .filter(x -> x.names().stream().anyMatch(names::contains))
+                        .isPresent()
+                && r.plan().rollbackOf().isEmpty()
+                && !loaded(r).isEmpty()
+                && all.inOrder().stream()
+                        .noneMatch(b -> b.status() instanceof RolloutStatus.Succeeded
+                                && b.plan().reload().isPresent()
+                                && b.plan().rollbackOf().equals(Optional.of(r.id())));
+    }
+
+    /** The nodes whose modules a reload has changed, or may have, and that did not go back in it. */
+    public static SortedSet<String> loaded(RolloutState reload) {
+        SortedSet<String> nodes = new TreeSet<>();
+        reload.plan().reload().map(r -> r.changes().keySet()).orElse(new TreeSet<>()).stream()
+                .filter(n -> ReloadRules.CHANGES.stream().anyMatch(p -> reload.attempts(n, p) > 0))
+                .filter(n -> !(reload.rollbacks().containsKey(n)
+                        && reload.facts().verified().contains(n)))
+                .forEach(nodes::add);
+        return nodes;
+    }
+
+    /**
+     * Of the nodes that are stopped, those to which nothing else was done, by the release they have: since the rollout that stopped them began,
+     * none of their cluster has got another release or other data.
+     */
+    public static SortedMap<String, Version> untouched(CoordinatorState all, Collection<Compensation> leftOver) {
+        SortedMap<String, Version> untouched = new TreeMap<>();
+        for (Compensation c : leftOver) {
+            Optional<RolloutState> by = all.rollout(c.rollout()).filter(r -> c.phase() == Phase.STOP);
+            by.filter(r -> all.inOrder().stream()
+                            .dropWhile(x -> !x.id().equals(r.id()))
+                            .filter(x -> x.plan().cluster().equals(r.plan().cluster()))
+                            .allMatch(RolloutHistory::leftAllAsItWas))
+                    .ifPresent(r ->
+                            untouched.put(c.node(), r.plan().member(c.node()).version()));
+        }
+        return untouched;
+    }
+
+    /** It has ended with every node on the release and with the data it had before; whether all serve is seen when a plan is made. */
+    static boolean leftAllAsItWas(RolloutState r) {
+        SortedMap<String, Version> left = left(r);
+        return r.status().ended()
+                && r.plan().members().stream()
+                        .allMatch(m -> CHANGES_DATA.stream().allMatch(p -> r.attempts(m.node(), p) == 0))
+                && r.plan().members().stream().allMatch(m -> m.version().equals(left.get(m.node())));
+    }
+
+    /**
+     * The release the rollout has left on each node. A node on which an installation failed, or whose answer is missing, may have
+     * either, and is left out.
+     */
+    public static SortedMap<String, Version> left(RolloutState state) {
+        SortedMap<String, Version> left = new TreeMap<>();
+        state.plan().members().forEach(m -> left.put(m.node(), m.version()));
+        if (state.plan().operation().keepsNodesInService()) {
+            return left;
+        }
+        for (StepRecord r : state.history()) {
+            if (r.phase() == Phase.INSTALL && r.gate().isEmpty()) {
+                PlannedHop hop = state.plan().hopOf(r.batch());
+                if (r.outcome() == StepReport.Outcome.DONE) {
+                    left.put(r.node(), r.back() ? before(state, hop, r.node()) : hop.to());
+                } else if (r.outcome() != StepReport.Outcome.REFUSED) {
+                    left.remove(r.node());
+                }
+            }
+        }
+        state.nodes().forEach((node, s) -> {
+            if (s instanceof NodeState.Working w && w.phase() == Phase.INSTALL) {
+                left.remove(node);
+            } else if (s instanceof NodeState.Stuck st && st.gate().isEmpty() && st.phase() == Phase.INSTALL) {
+                left.remove(node);
+            }
+        });
+        return left;
+    }
+
+    /** What the cluster's last rollout has {@link #left}. Repairs and full-stop rollbacks may only guess the release of a stopped node. */
+    public static SortedMap<String, Version> installed(CoordinatorState all, String cluster) {
+        return all.inOrder().stream()
+                .filter(r -> r.plan().cluster().equals(cluster)
+                        && !r.plan().operation().onlyCompensates())
+                .reduce((a, b) -> b)
+                .filter(r -> r.plan().rollbackOf().isEmpty() || r.plan().mode() == Mode.SOFT)
+                .map(RolloutHistory::left)
+                .orElseGet(TreeMap::new);
+    }
+
+    private static Version before(RolloutState state, PlannedHop hop, String node) {
+        return hop.firstBatch() == 0 ? state.plan().member(node).version() : hop.from();
+    }
+
+    /** The backups of a node that the cluster's rollouts have made, newest first; not those of data that was half changed. */
+    public static List<SavedBackup> saved(CoordinatorState all, String cluster, String node) {
+        List<SavedBackup> saved = new ArrayList<>();
+        for (RolloutState r : all.inOrder()) {
+            if (!r.plan().cluster().equals(cluster)) {
+                continue;
+            }
+            boolean halfChanged = new RollbackChain(all, r).halfChangedBy().isPresent();
+            for (RolloutSummary.Done done : new RolloutHistory(r).hops()) {
+                RollbackSource.Backup backup = done.backups().get(node);
+                if (backup != null && !(halfChanged && done.hop().firstBatch() == 0)) {
+                    saved.add(
+                            0,
+                            new SavedBackup(
+                                    r.id(),
+                                    done.id(),
+                                    done.hop().from(),
+                                    backup,
+                                    r.plan().sharedBackupNode(done.hop()).orElse(node)));
+                }
+            }
+        }
+        return saved;
+    }
+
+    /** How the rollout could be taken back from where it is now, to where it began. */
+    public static Reversibility fromHere(RolloutState state) {
+        if (state.plan().reload().isPresent() && state.plan().rollbackOf().isEmpty()) {
+            return loaded(state).isEmpty()
+                            || ReloadRollbackPlanner.obstacle(state.plan()).isEmpty()
+                    ? Reversibility.REVERSIBLE
+                    : Reversibility.IRREVERSIBLE;
+        }
+        if (state.plan().operation().keepsReleaseAndData()) {
+            return Reversibility.REVERSIBLE;
+        }
+        return new RolloutHistory(state)
+                .hops().stream()
+                        .map(done -> RollbackFeasibility.after(state.plan(), done.hop(), done.phases()))
+                        .reduce(Reversibility.REVERSIBLE, Reversibility::and);
+    }
+
+    /** The same as a sentence for an operator. */
+    public static String sentence(RolloutState state) {
+        return switch (state.plan().operation().kind()) {
+            case UPGRADE, ROLLBACK, RESTORE -> releaseAndData(state);
+            case RELOAD -> reload(state);
+            case PATCH ->
+                "not possible: packages stay at the versions that were installed; the product has the release it had";
+            case RESTART, REPAIR -> "nothing to go back from: it installs nothing";
+        };
+    }
+
+    private static String releaseAndData(RolloutState state) {
+        RolloutHistory deeds = new RolloutHistory(state);
+        String from = state.plan().from().text();
+        if (!state.plan().rollbackObstacle().isEmpty() && fromHere(state) == Reversibility.IRREVERSIBLE) {
+            return "not possible: " + from + " cannot be installed again ("
+                    + state.plan().rollbackObstacle() + ")";
+        }
+        if (state.plan().operation() instanceof Operation.Restore restore) {
+            String node = restore.node();
+            return switch (fromHere(state)) {
+                case REVERSIBLE -> "possible: nothing was put back yet";
+                case WITH_RESTORE ->
+                    "possible: 'rota nodes restore " + node + " --backup " + state.id()
+                            + ".1' puts back what was there before";
+                case IRREVERSIBLE -> "not possible: what was there before was not backed up";
+            };
+        }
+        return switch (fromHere(state)) {
+            case REVERSIBLE ->
+                deeds.hops().stream().noneMatch(d -> d.phases().contains(Phase.START))
+                        ? "possible: no node has come up with another release yet"
+                        : "possible: " + from + " goes on with the data as it is";
+            case WITH_RESTORE ->
+                "possible with the data of the backups"
+                        + deeds.hops().stream()
+                                .flatMap(d -> d.backups().values().stream())
+                                .map(RollbackSource.Backup::at)
+                                .min(Comparator.naturalOrder())
+                                .map(at -> " (the oldest is of " + at + ")")
+                                .orElse("")
+                        + ": what was written since is lost";
+            case IRREVERSIBLE ->
+                "not possible with Rota: " + from + " does not go on with the data as it is, and"
+                        + " the recipe does not say how a backup is put back";
+        };
+    }
+
+    private static String reload(RolloutState state) {
+        String id = state.id();
+        if (state.plan().rollbackOf().isPresent()) {
+            return "possible: a reload with the files of rollout "
+                    + state.plan().rollbackOf().get() + " loads them again";
+        }
+        if (loaded(state).isEmpty()) {
+            return "possible: no node has other modules than before";
+        }
+        return ReloadRollbackPlanner.obstacle(state.plan())
+                .map(why -> "not possible with Rota: " + why)
+                .orElseGet(() -> "possible: 'rota plan " + state.plan().cluster() + " --rollback-of " + id + "'"
+                        + (state.status().ended() ? "" : ", once it has ended,")
+                        + " has the nodes load again what they ran before; each has the files in reloads/" + id);
+    }
+
+    private List<RolloutSummary.Done> hops() {
+        List<RolloutSummary.Done> all = new ArrayList<>();
+        int number = 0;
+        for (PlannedHop hop : state.plan().hops()) {
+            number++;
+            if (hop.firstBatch() <= state.batch()) {
+                all.add(new RolloutSummary.Done(
+                        state.id() + "." + number, hop, phases(hop), started(hop), backups(hop), byHand(hop)));
+            }
+        }
+        return all;
+    }
+
+    private Stream<StepRecord> ended(PlannedHop hop) {
+        int end = state.plan().endOf(hop);
+        return state.history().stream()
+                .filter(r -> r.gate().isEmpty() && r.batch() >= hop.firstBatch() && r.batch() < end);
+    }
+
+    /** What has failed, or is in progress, may have had its effect all the same. */
+    private Set<Phase> phases(PlannedHop hop) {
+        Set<Phase> phases = EnumSet.noneOf(Phase.class);
+        ended(hop).filter(r -> r.outcome() != StepReport.Outcome.REFUSED).forEach(r -> phases.add(r.phase()));
+        if (state.hop().equals(hop)) {
+            state.nodes().values().forEach(n -> {
+                if (n instanceof NodeState.Working w) {
+                    phases.add(w.phase());
+                } else if (n instanceof NodeState.Stuck s && s.gate().isEmpty()) {
+                    phases.add(s.phase());
+                }
+            });
+        }
+        return phases;
+    }
+
+    private List<String> started(PlannedHop hop) {
+        return ended(hop)
+                .filter(r -> r.phase() == Phase.START && r.outcome() == StepReport.Outcome.DONE)
+                .map(StepRecord::node)
+                .distinct()
+                .toList();
+    }
+
+    private SortedMap<String, RollbackSource.Backup> backups(PlannedHop hop) {
+        SortedMap<String, RollbackSource.Backup> all = new TreeMap<>();
+        ended(hop)
+                .filter(r -> r.phase() == Phase.BACKUP && r.outcome() == StepReport.Outcome.DONE)
+                .forEach(r -> r.backup()
+                        .ifPresent(b -> all.put(
+                                r.node(), new RollbackSource.Backup(b.sha256(), r.finishedAt(), b.sizeBytes()))));
+        return all;
+    }
+
+    /** What was confirmed before the hop changed anything, nodes of the old release have lived with. */
+    private List<ManualStep> byHand(PlannedHop hop) {
+        int end = state.plan().endOf(hop);
+        Optional<Integer> changed = ended(hop)
+                .filter(r -> r.phase() == Phase.STOP || r.phase() == Phase.INSTALL)
+                .map(StepRecord::batch)
+                .findFirst();
+        return Stream.concat(state.plan().evidence().manual().stream(), state.added().stream())
+                .filter(m -> state.facts().confirmed().contains(m.id()))
+                .filter(m -> m.beforeBatch() <= end
+                        && changed.filter(b -> m.beforeBatch() > b).isPresent())
+                .toList();
+    }
+}

@@ -1,0 +1,241 @@
+package dev.rota.coordinator.ledger;
+
+import dev.rota.contract.Version;
+import dev.rota.coordinator.domain.calendar.Calendar;
+import dev.rota.coordinator.domain.catalogue.NoteRef;
+import dev.rota.coordinator.domain.catalogue.Release;
+import dev.rota.coordinator.domain.inventory.Inventory;
+import dev.rota.coordinator.domain.plan.Plan;
+import dev.rota.coordinator.rollout.state.ImmutableSorted;
+import dev.rota.coordinator.rollout.state.RolloutState;
+import dev.rota.coordinator.script.Runs;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.function.Consumer;
+
+/**
+ * The complete replicated state of the coordinator. Immutable.
+ *
+ * @param releases by {@code product/version}
+ * @param plans by id
+ * @param rollouts by id
+ * @param planOrder ids of plans, oldest first
+ * @param rolloutOrder ids of rollouts, oldest first
+ * @param requests what an operator's request led to, by request id: answers to a repeated request
+ * @param requestOrder ids of remembered requests, oldest first
+ * @param notes of each product, by path
+ * @param coordinators where agents and operators reach each coordinator, {@code host:port} by name
+ * @param clusterFacts what is known about clusters beyond their rollouts
+ * @param calendar when what may be done
+ * @param runs of scripts
+ */
+public record CoordinatorState(
+        Inventory inventory,
+        SortedMap<String, Release> releases,
+        SortedMap<String, Plan> plans,
+        SortedMap<String, RolloutState> rollouts,
+        List<String> planOrder,
+        List<String> rolloutOrder,
+        SortedMap<String, String> requests,
+        List<String> requestOrder,
+        SortedMap<String, List<NoteRef>> notes,
+        SortedMap<String, String> coordinators,
+        ClusterFacts clusterFacts,
+        Calendar calendar,
+        Runs runs) {
+    /** Plans kept; older ones are forgotten, a rollout keeps its own. */
+    public static final int MAX_PLANS = 200;
+    /** Rollouts kept; older ended ones are forgotten. */
+    public static final int MAX_ROLLOUTS = 200;
+    /** Requests remembered for repetition. */
+    public static final int MAX_REQUESTS = 1000;
+    /** Releases in the catalogue; one list of them must fit into one answer. */
+    public static final int MAX_RELEASES = 5000;
+    /** Notes a product may have. */
+    public static final int MAX_NOTES = 2000;
+    /** Bytes the notes of a product may have together: all are read for a plan. */
+    public static final long MAX_NOTES_BYTES = 128L << 20;
+
+    /** Copies the collections. */
+    public CoordinatorState {
+        releases = ImmutableSorted.copyOf(releases);
+        plans = ImmutableSorted.copyOf(plans);
+        rollouts = ImmutableSorted.copyOf(rollouts);
+        requests = ImmutableSorted.copyOf(requests);
+        planOrder = List.copyOf(planOrder);
+        rolloutOrder = List.copyOf(rolloutOrder);
+        requestOrder = List.copyOf(requestOrder);
+        notes = ImmutableSorted.copyOfLists(notes);
+        coordinators = ImmutableSorted.copyOf(coordinators);
+    }
+
+    /** Before the first entry. */
+    public static CoordinatorState empty() {
+        return new CoordinatorState(
+                new Inventory(List.of()),
+                new TreeMap<>(),
+                new TreeMap<>(),
+                new TreeMap<>(),
+                List.of(),
+                List.of(),
+                new TreeMap<>(),
+                List.of(),
+                new TreeMap<>(),
+                new TreeMap<>(),
+                ClusterFacts.none(),
+                Calendar.empty(),
+                Runs.none());
+    }
+
+    CoordinatorState with(Inventory declared) {
+        return changed(d -> d.inventory = declared);
+    }
+
+    CoordinatorState withReleases(SortedMap<String, Release> all) {
+        return changed(d -> d.releases = all);
+    }
+
+    CoordinatorState withPlans(SortedMap<String, Plan> all, List<String> order) {
+        return changed(d -> {
+            d.plans = all;
+            d.planOrder = order;
+        });
+    }
+
+    /** The same state with other rollouts. */
+    public CoordinatorState withRollouts(SortedMap<String, RolloutState> all, List<String> order) {
+        return changed(d -> {
+            d.rollouts = all;
+            d.rolloutOrder = order;
+        });
+    }
+
+    CoordinatorState withRequests(SortedMap<String, String> all, List<String> order) {
+        return changed(d -> {
+            d.requests = all;
+            d.requestOrder = order;
+        });
+    }
+
+    CoordinatorState withNotes(SortedMap<String, List<NoteRef>> all) {
+        return changed(d -> d.notes = all);
+    }
+
+    CoordinatorState withCoordinators(SortedMap<String, String> all) {
+        return changed(d -> d.coordinators = all);
+    }
+
+    /** The same state with other facts about clusters. */
+    public CoordinatorState withClusterFacts(ClusterFacts facts) {
+        return changed(d -> d.clusterFacts = facts);
+    }
+
+    /** The same state with another calendar. */
+    public CoordinatorState with(Calendar other) {
+        return changed(d -> d.calendar = other);
+    }
+
+    /** The same state with other runs of scripts. */
+    public CoordinatorState with(Runs other) {
+        return changed(d -> d.runs = other);
+    }
+
+    private CoordinatorState changed(Consumer<Draft> change) {
+        Draft d = new Draft(this);
+        change.accept(d);
+        return d.state();
+    }
+
+    /** The notes of a product, by path. */
+    public List<NoteRef> notes(String product) {
+        return notes.getOrDefault(product, List.of());
+    }
+
+    /** The release of a product with that version. */
+    public Optional<Release> release(String product, Version version) {
+        return releasesOf(product).stream()
+                .filter(r -> r.version().equals(version))
+                .findFirst();
+    }
+
+    /** All releases of a product, by version. */
+    public List<Release> releasesOf(String product) {
+        return releases.values().stream()
+                .filter(r -> r.product().equals(product))
+                .sorted(Comparator.comparing(Release::version))
+                .toList();
+    }
+
+    /** The rollout of a cluster that has not ended. */
+    public Optional<RolloutState> active(String cluster) {
+        return rollouts.values().stream()
+                .filter(r -> r.plan().cluster().equals(cluster) && !r.status().ended())
+                .findFirst();
+    }
+
+    /** The rollout with that id. */
+    public Optional<RolloutState> rollout(String id) {
+        return Optional.ofNullable(rollouts.get(id));
+    }
+
+    /** All rollouts, oldest first. */
+    public List<RolloutState> inOrder() {
+        return rolloutOrder.stream()
+                .map(id -> Objects.requireNonNull(rollouts.get(id)))
+                .toList();
+    }
+
+    /** A state that is being put together from another one. */
+    private static final class Draft {
+        private Inventory inventory;
+        private SortedMap<String, Release> releases;
+        private SortedMap<String, Plan> plans;
+        private SortedMap<String, RolloutState> rollouts;
+        private List<String> planOrder;
+        private List<String> rolloutOrder;
+        private SortedMap<String, String> requests;
+        private List<String> requestOrder;
+        private SortedMap<String, List<NoteRef>> notes;
+        private SortedMap<String, String> coordinators;
+        private ClusterFacts clusterFacts;
+        private Calendar calendar;
+        private Runs runs;
+
+        Draft(CoordinatorState before) {
+            this.inventory = before.inventory;
+            this.releases = before.releases;
+            this.plans = before.plans;
+            this.rollouts = before.rollouts;
+            this.planOrder = before.planOrder;
+            this.rolloutOrder = before.rolloutOrder;
+            this.requests = before.requests;
+            this.requestOrder = before.requestOrder;
+            this.notes = before.notes;
+            this.coordinators = before.coordinators;
+            this.clusterFacts = before.clusterFacts;
+            this.calendar = before.calendar;
+            this.runs = before.runs;
+        }
+
+        CoordinatorState state() {
+            return new CoordinatorState(
+                    inventory,
+                    releases,
+                    plans,
+                    rollouts,
+                    planOrder,
+                    rolloutOrder,
+                    requests,
+                    requestOrder,
+                    notes,
+                    coordinators,
+                    clusterFacts,
+                    calendar,
+                    runs);
+        }
+    }
+}

@@ -1,0 +1,318 @@
+package dev.rota.coordinator.notification;
+
+import dev.rota.coordinator.domain.DiagnosticCode;
+import dev.rota.coordinator.domain.calendar.CalendarAdmission;
+import dev.rota.coordinator.domain.calendar.Freeze;
+import dev.rota.coordinator.domain.notification.Notification;
+import dev.rota.coordinator.domain.notification.NotificationId;
+import dev.rota.coordinator.domain.notification.NotificationKind;
+import dev.rota.coordinator.explain.RolloutDescriptions;
+import dev.rota.coordinator.explain.WaitExplanation;
+import dev.rota.coordinator.ledger.CoordinatorState;
+import dev.rota.coordinator.ledger.Entry;
+import dev.rota.coordinator.rollout.engine.CanaryPause;
+import dev.rota.coordinator.rollout.state.Event;
+import dev.rota.coordinator.rollout.state.RolloutState;
+import dev.rota.coordinator.rollout.state.RolloutStatus;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.SortedSet;
+import java.util.TreeMap;
+import java.util.TreeSet;
+
+/** Derives notifications from a committed entry and its state change, with the same ids on every coordinator. */
+public final class NotificationRules {
+    /** Reasons to wait that a person who knows already that it waits need not be told: others say the same, or it is as expected. */
+    private static final Set<String> NO_NEWS = Set.of(
+            CalendarAdmission.OUTSIDE_WINDOW,
+            CalendarAdmission.TOO_SHORT,
+            CalendarAdmission.CLOCK_SKEW,
+            CalendarAdmission.ALL_HELD);
+
+    private final long index;
+    private final Instant at;
+    private final List<Notification> all = new ArrayList<>();
+
+    private NotificationRules(long index, Instant at) {
+        this.index = index;
+        this.at = at;
+    }
+
+    /** What the entry has to tell, in the order of the ids; most have nothing. */
+    public static List<Notification> of(long index, Entry entry, CoordinatorState before, CoordinatorState after) {
+        List<Notification> own = own(index, entry, before, after);
+        if (own.isEmpty() || !own.get(0).rollout().isEmpty()) {
+            return own;
+        }
+        // What is decided for all may hold a rollout at once.
+        NotificationRules told = new NotificationRules(index, own.get(0).at());
+        told.all.addAll(own);
+        for (RolloutState r : after.rollouts().values()) {
+            before.rollout(r.id()).filter(was -> !was.equals(r)).ifPresent(was -> told.changed(was, r));
+        }
+        return List.copyOf(told.all);
+    }
+
+    private static List<Notification> own(long index, Entry entry, CoordinatorState before, CoordinatorState after) {
+        if (before.equals(after)) {
+            return List.of();
+        }
+        if (entry instanceof Entry.RolloutChanged e) {
+            NotificationRules told = new NotificationRules(index, e.event().at());
+            Optional<RolloutState> earlier = before.rollout(e.rolloutId());
+            after.rollout(e.rolloutId()).ifPresent(r -> earlier.ifPresent(was -> told.changed(was, r, e.event())));
+            return List.copyOf(told.all);
+        } else if (entry instanceof Entry.RolloutStarted e) {
+            NotificationRules told = new NotificationRules(index, e.at());
+            after.rollout(e.rolloutId()).ifPresent(r -> {
+                told.about(
+                        r,
+                        NotificationKind.STARTED,
+                        "",
+                        "",
+                        RolloutDescriptions.started(r),
+                        "rota rollouts watch " + r.id());
+                told.status(new RolloutStatus.Running(), r);
+            });
+            return List.copyOf(told.all);
+        } else if (entry instanceof Entry.RunStarted e) {
+            return RunNotifications.of(
+                    index, e.at(), before.runs().nextId(e.script().name()), after);
+        } else if (entry instanceof Entry.RunChanged e) {
+            return RunNotifications.of(index, e.event().at(), e.runId(), after);
+        }
+        return calendar(index, entry, before);
+    }
+
+    private static List<Notification> calendar(long index, Entry entry, CoordinatorState before) {
+        if (entry instanceof Entry.FreezeAdded e) {
+            Freeze f = e.freeze();
+            return one(
+                    index,
+                    f.at(),
+                    NotificationKind.FREEZE_ADDED,
+                    f.scope().clusters(),
+                    RolloutDescriptions.added(f),
+                    "rota freezes list");
+        } else if (entry instanceof Entry.FreezeRemoved e) {
+            Freeze f = before.calendar().freezes().get(e.name());
+            return f == null
+                    ? List.of()
+                    : one(
+                            index,
+                            e.at(),
+                            NotificationKind.FREEZE_REMOVED,
+                            f.scope().clusters(),
+                            e.by() + " has removed freeze " + f.name() + ", which was to end at " + f.to(),
+                            "rota freezes list");
+        } else if (entry instanceof Entry.CalendarChanged e) {
+            return changed(index, e, before);
+        } else if (entry instanceof Entry.AllHeld e) {
+            return one(
+                    index,
+                    e.standstill().at(),
+                    NotificationKind.ALL_HELD,
+                    new TreeSet<>(),
+                    e.standstill().sentence(),
+                    "rota hold --release");
+        } else if (entry instanceof Entry.AllReleased e) {
+            return one(
+                    index,
+                    e.at(),
+                    NotificationKind.ALL_RELEASED,
+                    new TreeSet<>(),
+                    e.by() + " lets everything go on",
+                    "rota rollouts list");
+        } else if (entry instanceof Entry.Announced e) {
+            SortedSet<String> clusters = new TreeSet<>(e.cluster().isEmpty() ? List.of() : List.of(e.cluster()));
+            if (e.silent().isPresent()) {
+                String rollout = e.silent().get().rolloutId();
+                return List.of(new Notification(
+                        new NotificationId(index, 1),
+                        NotificationKind.HELD,
+                        WaitExplanation.AGENT_SILENT,
+                        clusters,
+                        rollout,
+                        e.silent().get().node(),
+                        e.text(),
+                        e.at(),
+                        "rota why " + rollout));
+            }
+            return one(index, e.at(), NotificationKind.ANNOUNCEMENT, clusters, e.text(), "");
+        }
+        return List.of();
+    }
+
+    /** One for all freezes that come, and one for all that go. */
+    private static List<Notification> changed(long index, Entry.CalendarChanged e, CoordinatorState before) {
+        SortedMap<NotificationKind, List<Notification>> byKind = new TreeMap<>();
+        e.changes().stream()
+                .flatMap(change -> calendar(index, change, before).stream())
+                .forEach(n -> byKind.computeIfAbsent(n.kind(), kind -> new ArrayList<>())
+                        .add(n));
+        List<Notification> all = new ArrayList<>();
+        byKind.forEach((kind, same) -> {
+            Notification first = same.get(0);
+            SortedSet<String> clusters = new TreeSet<>();
+            if (same.stream().noneMatch(n -> n.clusters().isEmpty())) {
+                same.forEach(n -> clusters.addAll(n.clusters()));
+            }
+            String others = same.size() == 1 ? "" : "; and " + (same.size() - 1) + " more by the same import";
+            NotificationId id = new NotificationId(index, all.size() + 1);
+            all.add(new Notification(
+                    id, kind, "", clusters, "", "", first.sentence() + others, first.at(), first.command()));
+        });
+        return List.copyOf(all);
+    }
+
+    private static List<Notification> one(
+            long index,
+            Instant at,
+            NotificationKind kind,
+            SortedSet<String> clusters,
+            String sentence,
+            String command) {
+        return List.of(
+                new Notification(new NotificationId(index, 1), kind, "", clusters, "", "", sentence, at, command));
+    }
+
+    private void about(
+            RolloutState r, NotificationKind kind, String code, String node, String sentence, String command) {
+        all.add(new Notification(
+                new NotificationId(index, all.size() + 1),
+                kind,
+                code,
+                new TreeSet<>(Set.of(r.plan().cluster())),
+                r.id(),
+                node,
+                sentence,
+                at,
+                command));
+    }
+
+    private void changed(RolloutState was, RolloutState r, Event event) {
+        String node = event instanceof Event.StepReported s
+                ? s.key().node()
+                : event instanceof Event.GateObserved l ? l.node() : "";
+        if (!node.isEmpty() && serves(was, r, node)) {
+            about(
+                    r,
+                    NotificationKind.NODE_DONE,
+                    "",
+                    node,
+                    RolloutDescriptions.done(was, r, node),
+                    "rota rollouts show " + r.id());
+        }
+        changed(was, r);
+    }
+
+    private void changed(RolloutState was, RolloutState r) {
+        if (!was.admission().equals(r.admission())) {
+            admission(was, r);
+        }
+        if (!was.status().equals(r.status())) {
+            status(was.status(), r);
+        }
+    }
+
+    /** Its turn is over: it is back in service, or, where it never left, proven to be well. */
+    private static boolean serves(RolloutState was, RolloutState r, String node) {
+        boolean proven =
+                !was.facts().verified().contains(node) && r.facts().verified().contains(node);
+        return r.facts().serving(node) && (proven || !was.facts().serving(node));
+    }
+
+    private void admission(RolloutState was, RolloutState r) {
+        CalendarAdmission before = was.admission();
+        CalendarAdmission now = r.admission();
+        if (r.status().ended()) {
+            return;
+        }
+        if (now.code().equals(CalendarAdmission.CLOCK_SKEW) && !before.code().equals(CalendarAdmission.CLOCK_SKEW)) {
+            about(r, NotificationKind.CLOCK_PROBLEM, CalendarAdmission.CLOCK_SKEW, "", now.sentence(), "rota doctor");
+        }
+        if (!now.code().equals(CalendarAdmission.OUTSIDE_WINDOW)) {
+            return;
+        }
+        boolean closed = before.code().isEmpty() && before.until().isPresent();
+        boolean byPerson =
+                was.status().waitsSince().isPresent() && !(was.status() instanceof RolloutStatus.WaitingForCalendar);
+        Optional<Instant> passed = before.next()
+                .filter(t -> !before.code().isEmpty()
+                        && !t.isAfter(at)
+                        && !now.next().equals(before.next()));
+        if (closed && byPerson) {
+            String sentence =
+                    "an opening has closed while " + RolloutDescriptions.does(r.plan()) + " waited for a person";
+            missed(r, now.code(), sentence, now.next());
+        } else if (passed.isPresent()) {
+            missed(
+                    r,
+                    now.code(),
+                    "the opening of " + passed.get() + " has passed, and no coordinator was there to use it for "
+                            + RolloutDescriptions.does(r.plan()),
+                    now.next());
+        }
+    }
+
+    private void missed(RolloutState r, String code, String sentence, Optional<Instant> next) {
+        about(r, NotificationKind.MISSED, code, "", sentence + RolloutDescriptions.next(next), why(r));
+    }
+
+    private void status(RolloutStatus was, RolloutState r) {
+        if (r.status().ended()) {
+            boolean left = !r.facts().outOfService().isEmpty();
+            String command = left ? "rota doctor " + r.plan().cluster() : "rota rollouts report " + r.id();
+            about(r, NotificationKind.FINISHED, r.status().label(), "", RolloutDescriptions.finished(r), command);
+        } else if (r.status() instanceof RolloutStatus.WaitingForCalendar b) {
+            barred(was, r, b);
+        } else if (r.status() instanceof RolloutStatus.Running && was instanceof RolloutStatus.WaitingForCalendar b) {
+            String sentence =
+                    RolloutDescriptions.does(r.plan()) + " goes on; it had waited for the calendar since " + b.since();
+            about(r, NotificationKind.OPENED, "", "", sentence, "rota rollouts watch " + r.id());
+        } else if (r.status() instanceof RolloutStatus.Held h) {
+            boolean known = was instanceof RolloutStatus.Held w
+                    && w.since().equals(h.since())
+                    && w.code().equals(h.code());
+            if (!known) {
+                held(r, h.code(), h.node(), h.sentence());
+            }
+        } else if (r.status() instanceof RolloutStatus.Unconfirmed u) {
+            held(r, DiagnosticCode.MANUAL_STEP.name(), "", WaitExplanation.manual(u));
+        } else {
+            CanaryPause.of(r).ifPresent(p -> held(r, DiagnosticCode.PAUSED_AFTER_CANARY.name(), "", p.sentence()));
+        }
+    }
+
+    private void barred(RolloutStatus was, RolloutState r, RolloutStatus.WaitingForCalendar b) {
+        boolean waited = was instanceof RolloutStatus.WaitingForCalendar;
+        boolean same =
+                was instanceof RolloutStatus.WaitingForCalendar w && w.code().equals(b.code());
+        if (waited && !same && b.code().equals(CalendarAdmission.TOO_SHORT)) {
+            String sentence = "an opening passes without " + RolloutDescriptions.does(r.plan()) + ": " + b.sentence();
+            missed(r, b.code(), sentence, b.next());
+        } else if (waited ? !same && !NO_NEWS.contains(b.code()) : !b.code().equals(CalendarAdmission.CLOCK_SKEW)) {
+            String sentence = RolloutDescriptions.does(r.plan()) + " waits for the calendar: " + b.sentence()
+                    + RolloutDescriptions.next(b.next());
+            about(r, NotificationKind.WAITING, b.code(), "", sentence, why(r));
+        }
+    }
+
+    private void held(RolloutState r, String code, String node, String sentence) {
+        about(
+                r,
+                NotificationKind.HELD,
+                code,
+                node,
+                RolloutDescriptions.does(r.plan()) + " waits for a person: " + sentence,
+                why(r));
+    }
+
+    private static String why(RolloutState r) {
+        return "rota why " + r.id();
+    }
+}

@@ -1,0 +1,230 @@
+package dev.rota.coordinator.plan.layout;
+
+import dev.rota.contract.OperationKind;
+import dev.rota.contract.Phase;
+import dev.rota.contract.Recipe;
+import dev.rota.contract.Recipe.FullStop;
+import dev.rota.contract.Recipe.On;
+import dev.rota.contract.Recipe.PhaseSpec;
+import dev.rota.coordinator.domain.plan.Patch;
+import dev.rota.coordinator.domain.plan.Plan.Batch;
+import dev.rota.coordinator.domain.plan.Plan.Lane;
+import dev.rota.coordinator.domain.plan.Plan.PlannedStep;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+
+/** Arranges nodes and phases into batches for soft and full-stop mode. */
+public final class BatchLayout {
+    private static final List<Phase> PREPARE = List.of(Phase.STAGE, Phase.CHECK);
+    private static final List<Phase> SOFT_TURN = List.of(
+            Phase.BACKUP,
+            Phase.DRAIN,
+            Phase.LEAVE,
+            Phase.STOP,
+            Phase.INSTALL,
+            Phase.MIGRATE,
+            Phase.RESTORE,
+            Phase.START,
+            Phase.JOIN,
+            Phase.VERIFY,
+            Phase.UNDRAIN);
+    private static final List<Phase> SHRINK_OUT =
+            List.of(Phase.DRAIN, Phase.LEAVE, Phase.STOP, Phase.INSTALL, Phase.MIGRATE, Phase.RESTORE);
+    private static final List<Phase> SHRINK_STOP = List.of(Phase.DRAIN, Phase.STOP);
+    private static final List<Phase> SHRINK_LAST =
+            List.of(Phase.INSTALL, Phase.MIGRATE, Phase.RESTORE, Phase.START, Phase.VERIFY, Phase.UNDRAIN);
+    private static final Set<Phase> INSTALLS =
+            EnumSet.of(Phase.STAGE, Phase.INSTALL, Phase.MIGRATE, Phase.RESTORE, Phase.CLEANUP);
+    private static final List<Phase> SHRINK_BACK = List.of(Phase.START, Phase.JOIN, Phase.VERIFY, Phase.UNDRAIN);
+
+    private final Recipe recipe;
+    private final List<String> nodes;
+    private final Estimates estimates;
+    private final OperationKind kind;
+    private final List<Batch> batches = new ArrayList<>();
+
+    private BatchLayout(Recipe recipe, List<String> nodes, Estimates estimates, OperationKind kind) {
+        this.recipe = recipe;
+        this.nodes = nodes;
+        this.estimates = estimates;
+        this.kind = kind;
+    }
+
+    /** One turn after the other; the nodes of a turn side by side. */
+    public static List<Batch> soft(Recipe recipe, List<List<String>> turns, Estimates estimates, OperationKind kind) {
+        BatchLayout l =
+                new BatchLayout(recipe, turns.stream().flatMap(List::stream).toList(), estimates, kind);
+        l.prepare();
+        for (List<String> turn : turns) {
+            l.some(kind.label() + " " + String.join(", ", turn), turn, SOFT_TURN, true);
+        }
+        l.undo();
+        l.all("clean up", List.of(Phase.CLEANUP), true);
+        return List.copyOf(l.batches);
+    }
+
+    /** A full stop by this strategy; who is stopped last is started first. */
+    public static List<Batch> fullStop(
+            Recipe recipe, FullStop strategy, List<String> nodes, Estimates estimates, OperationKind kind) {
+        BatchLayout l = new BatchLayout(recipe, nodes, estimates, kind);
+        return strategy == FullStop.SHRINK ? l.shrink() : l.stopAll();
+    }
+
+    /** Stop all, change all, start the last stopped first. */
+    private List<Batch> stopAll() {
+        String firstUp = nodes.get(nodes.size() - 1);
+        List<String> others = nodes.subList(0, nodes.size() - 1);
+        prepare();
+        boolean stopped = backsUpStopped(recipe);
+        if (!stopped) {
+            all("back up", List.of(Phase.BACKUP), true);
+        }
+        all("drain", List.of(Phase.DRAIN), true);
+        for (String node : nodes) {
+            turn("stop " + node, node, List.of(Phase.STOP), !has(Phase.DRAIN) && node.equals(nodes.get(0)));
+        }
+        if (stopped) {
+            all("back up", List.of(Phase.BACKUP), false);
+        }
+        all("install", List.of(Phase.INSTALL), false);
+        migrate(firstUp);
+        all("catch up", List.of(Phase.RESTORE), false);
+        turn("start " + firstUp, firstUp, List.of(Phase.START, Phase.VERIFY), false);
+        some("start the others", others, List.of(Phase.START), false);
+        if (!others.isEmpty()) {
+            all("verify", List.of(Phase.VERIFY), false);
+        }
+        all("undrain", List.of(Phase.UNDRAIN), false);
+        undo();
+        all("clean up", List.of(Phase.CLEANUP), true);
+        return List.copyOf(batches);
+    }
+
+    /** All but the last leave; that one alone is upgraded; the others join it. */
+    private List<Batch> shrink() {
+        String last = nodes.get(nodes.size() - 1);
+        List<String> others = nodes.subList(0, nodes.size() - 1);
+        List<Phase> out = migratesOnce(recipe)
+                ? SHRINK_OUT.stream().filter(p -> p != Phase.MIGRATE).toList()
+                : SHRINK_OUT;
+        prepare();
+        all("back up", List.of(Phase.BACKUP), true);
+        for (String node : others) {
+            turn("take out " + node, node, out, node.equals(others.get(0)));
+        }
+        turn("stop " + last, last, SHRINK_STOP, others.isEmpty());
+        turn(kind.label() + " " + last, last, SHRINK_LAST, false);
+        for (String node : others) {
+            turn("bring back " + node, node, SHRINK_BACK, false);
+        }
+        undo();
+        all("clean up", List.of(Phase.CLEANUP), true);
+        return List.copyOf(batches);
+    }
+
+    /** Whether a full stop has the backup only when no node runs. */
+    public static boolean backsUpStopped(Recipe recipe) {
+        return Optional.ofNullable(recipe.phases().get(Phase.BACKUP))
+                .map(PhaseSpec::stopped)
+                .orElse(false);
+    }
+
+    private void prepare() {
+        all("prepare", PREPARE, true);
+        if (has(Phase.ANNOUNCE)) {
+            batches.add(new Batch("announce", List.of(lane(nodes.get(0), List.of(Phase.ANNOUNCE))), true));
+        }
+    }
+
+    private void undo() {
+        CompensationBatch.batch(recipe, nodes, estimates).ifPresent(batches::add);
+    }
+
+    private void migrate(String firstUp) {
+        some("migrate", migratesOnce(recipe) ? List.of(firstUp) : nodes, List.of(Phase.MIGRATE), false);
+    }
+
+    public static boolean migratesOnce(Recipe recipe) {
+        return Optional.ofNullable(recipe.phases().get(Phase.MIGRATE))
+                .map(Recipe.PhaseSpec::once)
+                .orElse(false);
+    }
+
+    private void all(String title, List<Phase> phases, boolean safePoint) {
+        some(title, nodes, phases, safePoint);
+    }
+
+    private void some(String title, List<String> who, List<Phase> phases, boolean safePoint) {
+        List<Lane> lanes = who.stream()
+                .map(n -> lane(n, phases))
+                .filter(lane -> !lane.steps().isEmpty())
+                .toList();
+        if (!lanes.isEmpty()) {
+            batches.add(new Batch(title, lanes, safePoint));
+        }
+    }
+
+    private void turn(String title, String node, List<Phase> phases, boolean safePoint) {
+        some(title, List.of(node), phases, safePoint);
+    }
+
+    private Lane lane(String node, List<Phase> phases) {
+        return new Lane(
+                node,
+                phases.stream()
+                        .filter(p -> has(p) || p == Phase.VERIFY)
+                        .filter(p -> p != Phase.MIGRATE || mayMigrate(node))
+                        .map(this::step)
+                        .toList());
+    }
+
+    private boolean mayMigrate(String node) {
+        boolean done = batches.stream()
+                .flatMap(b -> b.lanes().stream())
+                .filter(l -> !l.node().equals(node))
+                .anyMatch(l -> l.steps().stream().anyMatch(s -> s.phase() == Phase.MIGRATE));
+        PhaseSpec spec = recipe.phases().get(Phase.MIGRATE);
+        return spec != null && (!spec.once() || !done);
+    }
+
+    private boolean has(Phase phase) {
+        return recipe.phases().containsKey(phase) && runs(phase) && (phase != Phase.BACKUP || backsUp());
+    }
+
+    /** What keeps its release keeps its data: a backup that is whole only of a stopped product, often of all its users' files, is not made. */
+    private boolean backsUp() {
+        return kind == OperationKind.UPGRADE || !backsUpStopped(recipe);
+    }
+
+    private PlannedStep step(Phase phase) {
+        PhaseSpec spec = recipe.phases().get(phase);
+        return spec == null
+                ? new PlannedStep(phase, On.SELF, Duration.ZERO, false, estimates.of(phase), false)
+                : new PlannedStep(phase, spec.on(), spec.within(), true, estimates.of(phase), false);
+    }
+
+    /** The strategy of a full stop of that many nodes. */
+    public static FullStop strategy(Recipe recipe, int nodes) {
+        boolean canShrink = joins(recipe) && nodes > 1;
+        return recipe.fullStop() == FullStop.SHRINK && canShrink ? FullStop.SHRINK : FullStop.STOP_ALL;
+    }
+
+    private boolean runs(Phase phase) {
+        return switch (kind) {
+            case UPGRADE -> true;
+            case RESTART -> !INSTALLS.contains(phase);
+            case PATCH -> !INSTALLS.contains(phase) || Patch.PHASES.contains(phase);
+            case ROLLBACK, RESTORE, RELOAD, REPAIR ->
+                throw new IllegalStateException("a " + kind.label() + " has its own layout");
+        };
+    }
+
+    /** Whether nodes of that product leave and join each other. */
+    public static boolean joins(Recipe recipe) {
+        return recipe.phases().containsKey(Phase.LEAVE) && recipe.phases().containsKey(Phase.JOIN);
+    }
+}

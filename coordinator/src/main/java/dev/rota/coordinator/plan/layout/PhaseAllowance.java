@@ -1,0 +1,78 @@
+package dev.rota.coordinator.plan.layout;
+
+import dev.rota.contract.Phase;
+import dev.rota.contract.Recipe;
+import dev.rota.contract.Recipe.PhaseSpec;
+import dev.rota.coordinator.domain.plan.Plan;
+import dev.rota.coordinator.domain.plan.Plan.PlannedStep;
+import java.time.Duration;
+import java.util.Collections;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+
+/**
+ * Computes the time to reserve for each phase before a window closes. Uses measured durations with a margin, else twice
+ * the recipe's estimate, else the phase timeout, which also caps the other two. Health gate waits count towards verify.
+ */
+public final class PhaseAllowance {
+    private static final int MARGIN_OF_RECIPES = 2;
+
+    private final Plan plan;
+    private final Recipe recipe;
+    private final DurationBounds longest;
+
+    private PhaseAllowance(Plan plan, Recipe recipe, DurationBounds longest) {
+        this.plan = plan;
+        this.recipe = recipe;
+        this.longest = longest;
+    }
+
+    /**
+     * By phase, for all that the plan has.
+     *
+     * @param recipe the one the plan was made with
+     */
+    public static SortedMap<Phase, Duration> of(Plan plan, Recipe recipe, DurationBounds longest) {
+        PhaseAllowance a = new PhaseAllowance(plan, recipe, longest);
+        SortedMap<Phase, Duration> all = new TreeMap<>();
+        plan.batches().stream()
+                .flatMap(b -> b.lanes().stream())
+                .flatMap(l -> l.steps().stream())
+                .distinct()
+                .forEach(step -> all.merge(step.phase(), a.of(step), PhaseAllowance::longer));
+        return Collections.unmodifiableSortedMap(all);
+    }
+
+    private Duration of(PlannedStep step) {
+        Duration work = step.acts() ? work(step) : Duration.ZERO;
+        return step.phase() == Phase.VERIFY ? work.plus(gates()) : work;
+    }
+
+    private Duration work(PlannedStep step) {
+        Duration most = Optional.ofNullable(longest.phases().get(step.phase()))
+                .or(() -> spec(step).flatMap(PhaseSpec::estimate).map(e -> e.multipliedBy(MARGIN_OF_RECIPES)))
+                .orElse(step.within());
+        return shorter(most, step.within());
+    }
+
+    private Optional<PhaseSpec> spec(PlannedStep step) {
+        return plan.reload().isPresent()
+                ? recipe.modules().flatMap(m -> m.phase(step.phase(), step.back()))
+                : recipe.phase(step.phase(), step.back());
+    }
+
+    /** Nobody knows how long a node needs to become well: then as long again as it must be well. */
+    private Duration gates() {
+        Duration waits = plan.gate().initial().plus(plan.gate().stable());
+        return waits.plus(shorter(longest.settling().orElse(waits), plan.gate().retry()));
+    }
+
+    private static Duration longer(Duration a, Duration b) {
+        return a.compareTo(b) >= 0 ? a : b;
+    }
+
+    private static Duration shorter(Duration a, Duration b) {
+        return a.compareTo(b) <= 0 ? a : b;
+    }
+}

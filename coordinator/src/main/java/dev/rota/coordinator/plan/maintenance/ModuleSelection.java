@@ -1,0 +1,241 @@
+package dev.rota.coordinator.plan.maintenance;
+
+import dev.rota.contract.RefusalCode;
+import dev.rota.coordinator.domain.inventory.ModuleDigests;
+import dev.rota.coordinator.domain.inventory.ObservedModule;
+import dev.rota.coordinator.domain.inventory.ObservedModule.Change;
+import dev.rota.coordinator.domain.inventory.ObservedModules;
+import dev.rota.coordinator.domain.plan.ManualStep;
+import dev.rota.coordinator.domain.plan.Reason;
+import dev.rota.coordinator.domain.plan.Reload;
+import dev.rota.coordinator.plan.PlanResult.Refused;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Selects the modules to reload on each node, and finds obstacles and differences between nodes. */
+final class ModuleSelection {
+    /** More are counted, not shown. */
+    private static final int SHOWN = 10;
+
+    private final String cluster;
+    private final String noun;
+    private final List<String> names;
+    private final boolean offered;
+    private final SortedMap<String, ObservedModules> seen;
+
+    /** Of what every agent of the cluster has said; {@code noun} is what the product calls a module. */
+    ModuleSelection(String cluster, String noun, ReloadPlanner.Choice choice) {
+        this.cluster = cluster;
+        this.noun = noun;
+        this.names = choice.names();
+        this.offered = choice.offered().isPresent();
+        this.seen = choice.seen();
+    }
+
+    /** A module on a node. */
+    private record Place(String node, ObservedModule module) {}
+
+    /** Why nothing is loaded, if nothing is. */
+    Optional<Refused> refused() {
+        return unknown().or(this::broken).or(this::structural).or(this::nothing);
+    }
+
+    /** What changes, by node. */
+    SortedMap<String, List<Reload.Change>> changes() {
+        SortedMap<String, List<Reload.Change>> all = new TreeMap<>();
+        chosen().forEach(p -> all.computeIfAbsent(p.node(), n -> new ArrayList<>())
+                .add(new Reload.Change(
+                        p.module().name(), p.module().loaded(), p.module().wanted())));
+        return all;
+    }
+
+    /**
+     * What was asked for and changes anything: of an archive, only what is in it. A file that is not the offered one is replaced even where
+     * the node runs that already, or the next restart would undo it.
+     */
+    private Stream<Place> chosen() {
+        return asked().filter(p -> p.module().change() != Change.NONE
+                || (offered && !p.module().offered().equals(p.module().installed())));
+    }
+
+    private Stream<Place> asked() {
+        return seen.entrySet().stream()
+                .flatMap(e -> e.getValue().modules().stream().map(m -> new Place(e.getKey(), m)))
+                .filter(p -> names.isEmpty() || names.contains(p.module().name()))
+                .filter(p -> !offered || !p.module().offered().isEmpty());
+    }
+
+    private Optional<Refused> unknown() {
+        List<String> unknown = names.stream()
+                .filter(n -> asked().noneMatch(p -> p.module().name().equals(n)))
+                .toList();
+        return unknown.isEmpty()
+                ? Optional.empty()
+                : Optional.of(new Refused(
+                        RefusalCode.UNKNOWN_MODULE,
+                        (offered ? "the files that were sent have no " : "no node of " + cluster + " has a ") + noun
+                                + " "
+                                + String.join(", ", unknown) + "; 'rota nodes modules " + cluster
+                                + "' lists what the nodes have"));
+    }
+
+    private Optional<Refused> broken() {
+        return first(Change.BROKEN)
+                .map(p -> new Refused(
+                        RefusalCode.MODULE_BROKEN,
+                        noun + " " + p.module().name() + " cannot be loaded on " + p.node() + ": "
+                                + p.module().detail() + "; no node was changed. "
+                                + (offered
+                                        ? "Send a whole file with --from, named after the module"
+                                        : "Put a whole file in its place, then plan again")));
+    }
+
+    private Optional<Refused> structural() {
+        Optional<Place> first = first(Change.STRUCTURE);
+        if (first.isEmpty()) {
+            return Optional.empty();
+        }
+        List<String> structural = names(Change.STRUCTURE);
+        List<String> others = chosen().map(p -> p.module().name())
+                .filter(n -> !structural.contains(n))
+                .distinct()
+                .sorted()
+                .toList();
+        String restart = offered
+                ? "Install the file on every node, by the product's own means or with a release; then 'rota restart "
+                        + cluster + "' has it run"
+                : "'rota restart " + cluster + "' restarts the nodes one after the other, and they run it then";
+        return Optional.of(new Refused(
+                RefusalCode.STRUCTURAL_CHANGE,
+                noun + " " + first.get().module().name() + " cannot be loaded while "
+                        + first.get().node()
+                        + " runs: " + first.get().module().detail()
+                        + (structural.size() > 1
+                                ? " (the same goes for " + shown(structural.subList(1, structural.size())) + ")"
+                                : "")
+                        + ". " + restart
+                        + (others.isEmpty()
+                                ? ""
+                                : "; the others can be loaded: --modules " + String.join(",", others))));
+    }
+
+    private Optional<Refused> nothing() {
+        if (chosen().findAny().isPresent()) {
+            return Optional.empty();
+        }
+        if (offered && asked().findAny().isEmpty()) {
+            return Optional.of(new Refused(
+                    RefusalCode.UNKNOWN_MODULE,
+                    "there is no " + noun + " of " + cluster + "'s product in the files that were sent"));
+        }
+        String details = names.isEmpty()
+                ? ""
+                : asked().filter(p -> !p.module().detail().isEmpty())
+                        .limit(SHOWN)
+                        .map(p -> "; " + p.module().name() + " on " + p.node() + ": "
+                                + p.module().detail())
+                        .collect(Collectors.joining());
+        return Optional.of(new Refused(
+                RefusalCode.NOTHING_CHANGED,
+                "every node of " + cluster + " runs "
+                        + (names.isEmpty() ? "its " + noun + "s" : String.join(", ", names))
+                        + " as " + (offered ? "in the files that were sent" : "installed")
+                        + ": there is nothing newer to load" + details + mixture()));
+    }
+
+    /** That nodes differ although each runs what it has, as after a rollout that was aborted halfway. */
+    private String mixture() {
+        return asked().map(p -> p.module().name())
+                .distinct()
+                .sorted()
+                .flatMap(name -> apart(name, ObservedModule::loaded).map(s -> name + " (" + s + ")").stream())
+                .limit(SHOWN)
+                .reduce((a, b) -> a + "; " + b)
+                .map(s -> ". But the nodes run different versions of " + s + "; --from loads the same on all")
+                .orElse("");
+    }
+
+    private Optional<Place> first(Change change) {
+        return chosen().filter(p -> p.module().change() == change).findFirst();
+    }
+
+    private List<String> names(Change change) {
+        return chosen().filter(p -> p.module().change() == change)
+                .map(p -> p.module().name())
+                .distinct()
+                .toList();
+    }
+
+    /** What a person must look at, since nobody could compare it. */
+    List<ManualStep> toCompare(int beforeBatch) {
+        List<ManualStep> steps = new ArrayList<>();
+        for (String name : names(Change.UNKNOWN)) {
+            steps.add(new ManualStep(
+                    "m" + (steps.size() + 1),
+                    beforeBatch,
+                    "make sure that " + noun + " " + name
+                            + " may be loaded while the product runs: what has changed in it"
+                            + " could not be compared",
+                    chosen().filter(p ->
+                                    p.module().name().equals(name) && p.module().change() == Change.UNKNOWN)
+                            .map(p -> p.node() + ": " + p.module().detail())
+                            .toList(),
+                    Optional.empty()));
+        }
+        return steps;
+    }
+
+    /** In what the nodes differ now, and in what they would still differ afterwards. */
+    List<Reason> differences() {
+        List<Reason> all = new ArrayList<>();
+        for (String name :
+                chosen().map(p -> p.module().name()).distinct().sorted().toList()) {
+            missing(name).ifPresent(s -> all.add(differs(s)));
+            apart(name, ObservedModule::loaded)
+                    .ifPresent(s -> all.add(differs("the nodes run different versions of " + name + ": " + s)));
+            apart(name, ObservedModule::wanted)
+                    .ifPresent(s -> all.add(differs("the nodes will run different versions of " + name
+                            + ", since their files differ: " + s + "; --from loads the same on all")));
+        }
+        return all.size() <= SHOWN ? all : all.subList(0, SHOWN);
+    }
+
+    private static Reason differs(String sentence) {
+        return new Reason(Reason.Code.MODULES_DIFFER, sentence, false);
+    }
+
+    private Optional<String> missing(String name) {
+        List<String> without = seen.entrySet().stream()
+                .filter(e -> e.getValue()
+                        .module(name)
+                        .filter(m -> !m.wanted().isEmpty())
+                        .isEmpty())
+                .map(Map.Entry::getKey)
+                .toList();
+        return without.isEmpty()
+                ? Optional.empty()
+                : Optional.of(String.join(", ", without) + (without.size() == 1 ? " has" : " have") + " no " + noun
+                        + " " + name + " and " + (without.size() == 1 ? "stays" : "stay") + " without");
+    }
+
+    /** Who has which digest, if those that have one do not have the same. */
+    private Optional<String> apart(String name, Function<ObservedModule, String> digest) {
+        SortedMap<String, String> byNode = new TreeMap<>();
+        seen.forEach((node, list) -> list.module(name).map(digest).ifPresent(d -> byNode.put(node, d)));
+        return Optional.of(ModuleDigests.of(byNode))
+                .filter(ModuleDigests::differ)
+                .map(ModuleDigests::text);
+    }
+
+    private static String shown(List<String> all) {
+        return String.join(", ", all.subList(0, Math.min(SHOWN, all.size())))
+                + (all.size() > SHOWN ? " and " + (all.size() - SHOWN) + " more" : "");
+    }
+}

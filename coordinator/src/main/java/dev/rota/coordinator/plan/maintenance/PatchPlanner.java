@@ -1,0 +1,161 @@
+package dev.rota.coordinator.plan.maintenance;
+
+import dev.rota.contract.Phase;
+import dev.rota.contract.Recipe;
+import dev.rota.contract.Recipe.PhaseSpec;
+import dev.rota.contract.RefusalCode;
+import dev.rota.coordinator.domain.inventory.Inventory;
+import dev.rota.coordinator.domain.inventory.ObservedModule;
+import dev.rota.coordinator.domain.inventory.ObservedModules;
+import dev.rota.coordinator.domain.plan.Patch;
+import dev.rota.coordinator.domain.plan.Patch.Reboot;
+import dev.rota.coordinator.domain.plan.Reason;
+import dev.rota.coordinator.domain.plan.Reload;
+import dev.rota.coordinator.plan.OperationRequest;
+import dev.rota.coordinator.plan.PlanInputs;
+import dev.rota.coordinator.plan.PlanRequest;
+import dev.rota.coordinator.plan.PlanResult;
+import dev.rota.coordinator.plan.PlanResult.Refused;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+
+/**
+ * Plans operating system updates as a restart that installs packages while the product is stopped and reboots the host
+ * if needed. Returns a plan or an actionable refusal.
+ */
+public final class PatchPlanner {
+
+    /** What agents list among the packages of a host that waits for its next boot since an earlier update. */
+    private static final String PENDING = "reboot";
+
+    /** How the recipe marks an update that closes a security hole. */
+    private static final String SECURITY = "security";
+
+    /** Of a host's packages nobody reads more in a plan, and all go to the agent in one message. */
+    private static final int MAX_PACKAGES = 2_000;
+
+    private final PlanInputs in;
+    private final OperationRequest.Patch choice;
+    private final SortedMap<String, ObservedModules> seen;
+
+    private PatchPlanner(PlanInputs in, OperationRequest.Patch choice, SortedMap<String, ObservedModules> seen) {
+        this.in = in;
+        this.choice = choice;
+        this.seen = seen;
+    }
+
+    /**
+     * Plans it.
+     *
+     * @param system the recipe of the operating system
+     * @param seen the packages that could be updated, by node; a node without an answer is missing
+     */
+    public static PlanResult plan(
+            PlanInputs in,
+            PlanRequest request,
+            Recipe system,
+            OperationRequest.Patch choice,
+            SortedMap<String, ObservedModules> seen) {
+        PatchPlanner planner = new PatchPlanner(in, choice, seen);
+        Optional<Refused> refused = ReloadPlanBuilder.unlisted(in, seen, "packages", "which packages it could update")
+                .or(planner::tooMany);
+        if (refused.isPresent()) {
+            return refused.get();
+        }
+        Patch patch = new Patch(planner.packages(), choice.reboot(), choice.securityOnly(), system.digest());
+        List<Inventory.Node> nodes = planner.nodes(patch);
+        return nodes.isEmpty()
+                ? planner.upToDate()
+                : RestartPlanner.plan(
+                        in,
+                        request,
+                        new RestartPlanner.Patching(
+                                merged(in.recipe(), system), nodes, patch, planner.unsure(), planner.byHand()));
+    }
+
+    /** The product's recipe, with what the system's does in its phases. */
+    public static Recipe merged(Recipe product, Recipe system) {
+        Map<Phase, PhaseSpec> phases = new EnumMap<>(Phase.class);
+        phases.putAll(product.phases());
+        Patch.PHASES.forEach(phase -> Optional.ofNullable(system.phases().get(phase))
+                .ifPresentOrElse(spec -> phases.put(phase, spec), () -> phases.remove(phase)));
+        return product.with(Collections.unmodifiableMap(phases));
+    }
+
+    private Optional<Refused> tooMany() {
+        return seen.entrySet().stream()
+                .filter(e -> e.getValue().modules().size() >= MAX_PACKAGES)
+                .findFirst()
+                .map(e -> new Refused(
+                        RefusalCode.TOO_MANY_PACKAGES,
+                        e.getKey() + " has " + MAX_PACKAGES + " packages or more to update: that is another release of"
+                                + " its operating system, which Rota does not install"));
+    }
+
+    private SortedMap<String, List<Reload.Change>> packages() {
+        SortedMap<String, List<Reload.Change>> all = new TreeMap<>();
+        seen.forEach((node, list) -> {
+            List<Reload.Change> changes = new ArrayList<>();
+            list.modules().stream()
+                    .filter(m -> m.change() == ObservedModule.Change.CODE
+                            && !m.name().equals(PENDING))
+                    .filter(m -> !choice.securityOnly() || m.detail().equals(SECURITY))
+                    .forEach(m -> changes.add(new Reload.Change(m.name(), m.loaded(), m.installed())));
+            if (!changes.isEmpty()) {
+                all.put(node, changes);
+            }
+        });
+        return all;
+    }
+
+    /** Those that have a reason to leave service. */
+    private List<Inventory.Node> nodes(Patch patch) {
+        return in.cluster().nodes().stream()
+                .filter(n -> patch.packages().containsKey(n.name())
+                        || choice.reboot() == Reboot.ALWAYS
+                        || (choice.reboot() == Reboot.WHEN_NEEDED && pending(n.name())))
+                .toList();
+    }
+
+    private boolean pending(String node) {
+        return Optional.ofNullable(seen.get(node))
+                .flatMap(s -> s.module(PENDING))
+                .isPresent();
+    }
+
+    private List<Reason> unsure() {
+        return seen.entrySet().stream()
+                .flatMap(e -> e.getValue().problems().stream().map(p -> e.getKey() + ": " + p))
+                .map(sentence -> new Reason(Reason.Code.PACKAGES_UNSURE, sentence, false))
+                .toList();
+    }
+
+    /** What would update the packages in the middle of it, and no agent can suspend. */
+    private List<String> byHand() {
+        return seen.entrySet().stream()
+                .flatMap(e -> e.getValue().modules().stream()
+                        .filter(m -> m.change() == ObservedModule.Change.UNKNOWN)
+                        .map(m -> e.getKey() + ": " + m.detail()))
+                .toList();
+    }
+
+    private Refused upToDate() {
+        List<String> held = seen.entrySet().stream()
+                .flatMap(e -> e.getValue().modules().stream()
+                        .filter(m -> m.change() == ObservedModule.Change.NONE)
+                        .map(m -> m.name() + " of " + e.getKey() + " is " + m.detail()))
+                .limit(3)
+                .toList();
+        return new Refused(
+                RefusalCode.UP_TO_DATE,
+                "no node of " + in.cluster().name() + " has a"
+                        + (choice.securityOnly() ? " security update" : "n update") + " to install"
+                        + (held.isEmpty() ? "" : "; " + String.join("; ", held)));
+    }
+}

@@ -1,0 +1,151 @@
+package dev.rota.coordinator.plan.maintenance;
+
+import dev.rota.contract.Recipe;
+import dev.rota.contract.Recipe.FullStop;
+import dev.rota.contract.Recipe.GateSettings;
+import dev.rota.contract.RefusalCode;
+import dev.rota.coordinator.domain.Mode;
+import dev.rota.coordinator.domain.inventory.Inventory;
+import dev.rota.coordinator.domain.inventory.ObservedModules;
+import dev.rota.coordinator.domain.monitoring.MonitoringPolicy;
+import dev.rota.coordinator.domain.plan.CountOrPercent;
+import dev.rota.coordinator.domain.plan.Evidence;
+import dev.rota.coordinator.domain.plan.ManualStep;
+import dev.rota.coordinator.domain.plan.Plan.Batch;
+import dev.rota.coordinator.domain.plan.PlannedHop;
+import dev.rota.coordinator.domain.plan.Reason;
+import dev.rota.coordinator.domain.plan.Reload;
+import dev.rota.coordinator.domain.plan.RollbackNote;
+import dev.rota.coordinator.domain.plan.RollbackPath;
+import dev.rota.coordinator.domain.plan.RollbackSource;
+import dev.rota.coordinator.plan.MonitoringPlanner;
+import dev.rota.coordinator.plan.PlanBasis;
+import dev.rota.coordinator.plan.PlanBuilder;
+import dev.rota.coordinator.plan.PlanInputs;
+import dev.rota.coordinator.plan.PlanRequest;
+import dev.rota.coordinator.plan.PlanResult;
+import dev.rota.coordinator.plan.PlanResult.Planned;
+import dev.rota.coordinator.plan.PlanResult.Refused;
+import dev.rota.coordinator.plan.layout.TurnOrder;
+import dev.rota.coordinator.plan.layout.TurnsBuilder;
+import java.util.List;
+import java.util.Optional;
+import java.util.SortedMap;
+
+/** The checks and plan construction shared by reloads and their rollbacks. */
+final class ReloadPlanBuilder {
+    private final PlanInputs in;
+    private final PlanRequest request;
+    private final SortedMap<String, ObservedModules> seen;
+    private final SameVersionPlan staying;
+    private final GateSettings gate;
+    private final ReloadLayout layout;
+
+    /** {@code seen}: what the agents say, by node. */
+    ReloadPlanBuilder(
+            PlanInputs in, PlanRequest request, Recipe.Modules modules, SortedMap<String, ObservedModules> seen) {
+        this.in = in;
+        this.request = request;
+        this.seen = seen;
+        this.staying = new SameVersionPlan(in, request);
+        this.gate = request.options().gate().applyTo(modules.gate());
+        this.layout = new ReloadLayout(modules, in.measured(), gate);
+    }
+
+    /**
+     * What a plan is about.
+     *
+     * @param toCompare what a person must look at first
+     * @param takesBack the rollout it takes back, if it is not one that leads on
+     */
+    record Subject(
+            Reload reload,
+            List<Reason> reasons,
+            List<ManualStep> toCompare,
+            List<RollbackNote> undo,
+            Optional<RollbackSource> takesBack) {}
+
+    /** What keeps the cluster from being planned for. */
+    Optional<Refused> refused() {
+        return staying.refused().or(() -> unlisted(in, seen, "modules", "which modules it has"));
+    }
+
+    /** Why the plan cannot be made when an agent did not say what it was asked for. */
+    static Optional<Refused> unlisted(
+            PlanInputs in, SortedMap<String, ObservedModules> seen, String things, String question) {
+        for (String node : in.cluster().nodeNames()) {
+            ObservedModules list = seen.get(node);
+            if (list == null) {
+                return Optional.of(new Refused(
+                        RefusalCode.NODE_SILENT,
+                        "the agent of node " + node + " does not say " + question + "; 'rota why " + node
+                                + "' says more, and an agent of a version before must be updated first"));
+            }
+            if (!list.code().isEmpty()) {
+                return Optional.of(new Refused(
+                        list.code(),
+                        "the " + things + " of " + node + " cannot be listed: "
+                                + (list.problems().isEmpty() ? list.code() : String.join("; ", list.problems()))));
+            }
+        }
+        return Optional.empty();
+    }
+
+    /** Index of the batch that changes the first node of a plan that leads on. */
+    int firstTurn() {
+        return layout.firstTurn();
+    }
+
+    /** The plan, unless its canaries cannot be. */
+    PlanResult plan(Subject subject) {
+        List<Inventory.Node> nodes = in.cluster().nodes().stream()
+                .filter(n -> !subject.reload().of(n.name()).isEmpty())
+                .toList();
+        Optional<Refused> noCanary = staying.canaries(nodes);
+        if (noCanary.isPresent()) {
+            return noCanary.get();
+        }
+        List<TurnOrder.Turn> turns = TurnOrder.soft(in, request.options().canaries(), nodes, 1, false);
+        List<String> order = turns.stream().map(t -> t.nodes().get(0)).toList();
+        List<Batch> batches = subject.takesBack().isPresent() ? layout.rollbackBatches(order) : layout.of(order);
+        TurnsBuilder places = new TurnsBuilder();
+        places.add(turns, 0, batches, request.options().canaries().pauseAfter());
+        return new Planned(PlanBuilder.of(in, request, in::member)
+                .options(request.options().with(oversight()).withBounds(CountOrPercent.ONE, CountOrPercent.ONE))
+                .gate(gate)
+                .turns(places.turns())
+                .replicasCompared(false)
+                .evidence(Evidence.of(subject.toCompare(), List.of()))
+                .basis(PlanBasis.modules(subject.reload(), seen))
+                .build(subject.reload(), List.of(hop(subject)), batches));
+    }
+
+    /** No node goes out of service, so nothing need settle between two of them unless somebody asks for it. */
+    private MonitoringPolicy oversight() {
+        MonitoringPolicy o = MonitoringPlanner.of(in, request);
+        return new MonitoringPolicy(
+                o.probe(),
+                o.budget(),
+                o.blockers(),
+                o.blockedLimit(),
+                request.options().monitoring().between(),
+                o.known());
+    }
+
+    private PlannedHop hop(Subject subject) {
+        return new PlannedHop(
+                staying.version(),
+                staying.version(),
+                0,
+                Mode.SOFT,
+                FullStop.STOP_ALL,
+                subject.reasons(),
+                List.of(),
+                false,
+                staying.artifact(),
+                subject.undo(),
+                new RollbackPath(
+                        subject.takesBack().isPresent() ? List.of() : layout.rollbackSteps(), Optional.empty(), true),
+                subject.takesBack());
+    }
+}

@@ -1,0 +1,113 @@
+package dev.rota.coordinator.plan.maintenance;
+
+import dev.rota.contract.Phase;
+import dev.rota.contract.Recipe;
+import dev.rota.contract.RefusalCode;
+import dev.rota.coordinator.domain.catalogue.Release.ArtifactRef;
+import dev.rota.coordinator.domain.inventory.Inventory;
+import dev.rota.coordinator.domain.inventory.ObservedModules;
+import dev.rota.coordinator.domain.plan.Reason;
+import dev.rota.coordinator.domain.plan.Reload;
+import dev.rota.coordinator.domain.plan.RollbackNote;
+import dev.rota.coordinator.plan.PlanInputs;
+import dev.rota.coordinator.plan.PlanRequest;
+import dev.rota.coordinator.plan.PlanResult;
+import dev.rota.coordinator.plan.PlanResult.Refused;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+
+/**
+ * Plans a module reload. All nodes prepare, then each loads and is verified in turn without leaving service. Returns a
+ * plan or an actionable refusal.
+ */
+public final class ReloadPlanner {
+
+    private final Inventory.Cluster cluster;
+    private final Choice choice;
+    private final Recipe.Modules modules;
+    private final ReloadPlanBuilder loading;
+
+    private ReloadPlanner(PlanInputs in, PlanRequest request, Choice choice, Recipe.Modules modules) {
+        this.cluster = in.cluster();
+        this.choice = choice;
+        this.modules = modules;
+        this.loading = new ReloadPlanBuilder(in, request, modules, choice.seen());
+    }
+
+    /**
+     * What is to be loaded, and what the agents say about it.
+     *
+     * @param names of modules; none: all that have changed
+     * @param offered the archive they come from; empty: the files that are installed
+     * @param seen by node; a node without an answer is missing
+     */
+    public record Choice(List<String> names, Optional<ArtifactRef> offered, SortedMap<String, ObservedModules> seen) {
+        /** Copies the collections. */
+        public Choice {
+            names = List.copyOf(names);
+            seen = new TreeMap<>(seen);
+        }
+    }
+
+    /** Plans it. */
+    public static PlanResult plan(PlanInputs in, PlanRequest request, Choice choice) {
+        return in.recipe()
+                .modules()
+                .map(m -> new ReloadPlanner(in, request, choice, m).plan())
+                .orElseGet(() -> noModules(in.cluster()));
+    }
+
+    /** There is nothing to ask the agents for. */
+    public static Refused noModules(Inventory.Cluster cluster) {
+        return new Refused(
+                RefusalCode.NO_MODULES,
+                "the recipe " + cluster.recipe() + " does not say how the product loads modules while it runs; 'rota"
+                        + " restart " + cluster.name() + "' restarts the nodes one after the other");
+    }
+
+    private PlanResult plan() {
+        ModuleSelection selection = new ModuleSelection(cluster.name(), modules.noun(), choice);
+        Optional<Refused> refused = loading.refused().or(selection::refused);
+        if (refused.isPresent()) {
+            return refused.get();
+        }
+        Reload reload = new Reload(selection.changes(), choice.offered(), Optional.empty());
+        return loading.plan(new ReloadPlanBuilder.Subject(
+                reload,
+                reasons(reload, selection),
+                selection.toCompare(loading.firstTurn()),
+                undo(),
+                Optional.empty()));
+    }
+
+    private List<Reason> reasons(Reload reload, ModuleSelection selection) {
+        List<Reason> reasons = new ArrayList<>(selection.differences());
+        List<String> names = reload.names();
+        reasons.add(new Reason(
+                Reason.Code.RELOAD,
+                "the product loads " + names.size() + " " + modules.noun() + (names.size() == 1 ? "" : "s")
+                        + " again while it runs, and no node leaves service: " + String.join(", ", names),
+                true));
+        return reasons;
+    }
+
+    private List<RollbackNote> undo() {
+        Phase first = modules.phases().containsKey(Phase.INSTALL) ? Phase.INSTALL : Phase.RELOAD;
+        boolean back = modules.rollback().containsKey(first);
+        return List.of(
+                new RollbackNote(
+                        back,
+                        back
+                                ? "a node that fails: it loads what it had before again, by itself unless --on-failure hold"
+                                : "a node that fails: the recipe does not say how what it had before is loaded again",
+                        Optional.empty()),
+                new RollbackNote(
+                        true,
+                        "nodes that have passed their health gate: with --on-failure rollback-all, or by another reload with"
+                                + " the files of before",
+                        Optional.empty()));
+    }
+}

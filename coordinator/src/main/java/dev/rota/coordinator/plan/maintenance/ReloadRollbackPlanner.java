@@ -1,0 +1,152 @@
+package dev.rota.coordinator.plan.maintenance;
+
+import dev.rota.contract.Phase;
+import dev.rota.contract.RefusalCode;
+import dev.rota.coordinator.domain.inventory.ObservedModule;
+import dev.rota.coordinator.domain.inventory.ObservedModules;
+import dev.rota.coordinator.domain.plan.Plan;
+import dev.rota.coordinator.domain.plan.Reason;
+import dev.rota.coordinator.domain.plan.Reload;
+import dev.rota.coordinator.domain.plan.RollbackNote;
+import dev.rota.coordinator.domain.plan.RollbackSource;
+import dev.rota.coordinator.plan.PlanInputs;
+import dev.rota.coordinator.plan.PlanRequest;
+import dev.rota.coordinator.plan.PlanResult;
+import dev.rota.coordinator.plan.PlanResult.Refused;
+import dev.rota.coordinator.plan.rollback.RollbackPlanner;
+import dev.rota.coordinator.plan.rollback.RolloutSummary;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.SortedSet;
+import java.util.TreeMap;
+import java.util.TreeSet;
+
+/**
+ * Plans the rollback of a finished reload: affected nodes restore and load their saved module files. Returns a plan or
+ * an actionable refusal.
+ */
+public final class ReloadRollbackPlanner {
+    private final PlanInputs in;
+    private final Past past;
+    private final Reload done;
+    private final List<String> strange = new ArrayList<>();
+
+    private ReloadRollbackPlanner(PlanInputs in, Past past, Reload done) {
+        this.in = in;
+        this.past = past;
+        this.done = done;
+    }
+
+    /**
+     * The reload that is taken back.
+     *
+     * @param changed the nodes it has changed, or may have
+     * @param seen what the agents say now, by node; a node without an answer is missing
+     */
+    public record Past(RolloutSummary rollout, SortedSet<String> changed, SortedMap<String, ObservedModules> seen) {
+        /** Copies the collections. */
+        public Past {
+            changed = new TreeSet<>(changed);
+            seen = new TreeMap<>(seen);
+        }
+    }
+
+    /** Plans the rollback. */
+    public static PlanResult plan(PlanInputs in, PlanRequest request, Past past) {
+        if (in.recipe().modules().isEmpty()) {
+            return ReloadPlanner.noModules(in.cluster());
+        }
+        ReloadPlanBuilder loading =
+                new ReloadPlanBuilder(in, request, in.recipe().modules().get(), past.seen());
+        Reload done = past.rollout().plan().reload().orElseThrow();
+        ReloadRollbackPlanner planner = new ReloadRollbackPlanner(in, past, done);
+        Optional<Refused> refused = planner.refused().or(loading::refused);
+        return refused.isPresent() ? refused.get() : planner.plan(loading);
+    }
+
+    /** Why what ran before a reload cannot be put back by Rota; empty when it can. */
+    public static Optional<String> obstacle(Plan plan) {
+        if (plan.rollbackOf().isPresent()) {
+            return Optional.of("it has put back the modules of before itself");
+        }
+        if (plan.hops().get(0).undo().stream().limit(1).noneMatch(RollbackNote::possible)) {
+            return Optional.of("the recipe does not say how a node loads what it had before (modules: rollback)");
+        }
+        boolean fetches = plan.batches().stream()
+                .flatMap(b -> b.lanes().stream())
+                .flatMap(l -> l.steps().stream())
+                .anyMatch(s -> s.phase() == Phase.STAGE);
+        boolean sent = plan.reload().flatMap(Reload::artifact).isPresent();
+        return fetches && !sent
+                ? Optional.of("the files had been replaced before it began, so that nobody has kept those of before")
+                : Optional.empty();
+    }
+
+    private Optional<Refused> refused() {
+        RolloutSummary rollout = past.rollout();
+        return RollbackPlanner.notEnded(rollout)
+                .or(() -> obstacle(rollout.plan()).map(why -> new Refused(RefusalCode.NO_WAY_BACK, noWay(why))))
+                .or(() -> RollbackPlanner.tooOld(rollout, in.cluster()));
+    }
+
+    private String noWay(String why) {
+        return "rollout " + past.rollout().id() + " cannot be taken back: " + why + ". 'rota reload "
+                + in.cluster().name() + " --from DIRECTORY' has every node load the files that are in a directory here";
+    }
+
+    private PlanResult plan(ReloadPlanBuilder loading) {
+        SortedMap<String, List<Reload.Change>> changes = new TreeMap<>();
+        done.changes().forEach((node, list) -> {
+            List<Reload.Change> back = list.stream()
+                    .filter(c -> past.changed().contains(node) && past.seen().containsKey(node))
+                    .flatMap(c -> back(node, c).stream())
+                    .toList();
+            if (!back.isEmpty()) {
+                changes.put(node, back);
+            }
+        });
+        String id = past.rollout().id();
+        if (!strange.isEmpty()) {
+            return new Refused(
+                    RefusalCode.VERSIONS_CHANGED,
+                    String.join("; ", strange) + ": that is neither what rollout " + id
+                            + " has loaded nor what ran before; 'rota reload "
+                            + in.cluster().name() + " --from DIRECTORY' has every node load the same");
+        }
+        if (changes.isEmpty()) {
+            return new Refused(
+                    RefusalCode.NOTHING_TO_TAKE_BACK,
+                    "no node has a module that rollout " + id + " has loaded; there is nothing to take back");
+        }
+        Reload reload = new Reload(changes, Optional.empty(), Optional.of(id));
+        return loading.plan(new ReloadPlanBuilder.Subject(
+                reload,
+                List.of(new Reason(
+                        Reason.Code.TAKES_BACK,
+                        String.join(", ", changes.keySet()) + (changes.size() == 1 ? " loads" : " load")
+                                + " again what ran before rollout " + id
+                                + ", from the files that were kept; no node leaves service",
+                        true)),
+                List.of(),
+                List.of(new RollbackNote(
+                        true, "the release, the data and all other modules stay as they are", Optional.empty())),
+                Optional.of(new RollbackSource(id, id + ".1", new TreeMap<>()))));
+    }
+
+    /** What a module goes back to, if there is anything of the reload. */
+    private Optional<Reload.Change> back(String node, Reload.Change c) {
+        Optional<ObservedModule> now =
+                Optional.ofNullable(past.seen().get(node)).flatMap(n -> n.module(c.name()));
+        String runs = now.map(ObservedModule::loaded).orElse("");
+        String file = now.map(ObservedModule::installed).orElse("");
+        if (runs.equals(c.after()) || file.equals(c.after())) {
+            return Optional.of(new Reload.Change(c.name(), runs, c.before()));
+        }
+        if (!runs.equals(c.before())) {
+            strange.add(node + " runs " + c.name() + " " + runs);
+        }
+        return Optional.empty();
+    }
+}

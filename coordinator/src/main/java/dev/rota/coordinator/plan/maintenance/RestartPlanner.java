@@ -1,0 +1,221 @@
+package dev.rota.coordinator.plan.maintenance;
+
+import dev.rota.contract.Phase;
+import dev.rota.contract.Recipe;
+import dev.rota.contract.Recipe.FullStop;
+import dev.rota.contract.Recipe.GateSettings;
+import dev.rota.contract.RefusalCode;
+import dev.rota.contract.Version;
+import dev.rota.coordinator.domain.Mode;
+import dev.rota.coordinator.domain.catalogue.Release.ArtifactRef;
+import dev.rota.coordinator.domain.inventory.Inventory;
+import dev.rota.coordinator.domain.plan.Evidence;
+import dev.rota.coordinator.domain.plan.ManualStep;
+import dev.rota.coordinator.domain.plan.Operation;
+import dev.rota.coordinator.domain.plan.Patch;
+import dev.rota.coordinator.domain.plan.Plan.Batch;
+import dev.rota.coordinator.domain.plan.Plan.PlannedStep;
+import dev.rota.coordinator.domain.plan.PlannedHop;
+import dev.rota.coordinator.domain.plan.Reason;
+import dev.rota.coordinator.domain.plan.Reason.Code;
+import dev.rota.coordinator.domain.plan.Reload;
+import dev.rota.coordinator.domain.plan.RollbackNote;
+import dev.rota.coordinator.domain.plan.RollbackPath;
+import dev.rota.coordinator.plan.PlanBuilder;
+import dev.rota.coordinator.plan.PlanInputs;
+import dev.rota.coordinator.plan.PlanRequest;
+import dev.rota.coordinator.plan.PlanResult;
+import dev.rota.coordinator.plan.PlanResult.Planned;
+import dev.rota.coordinator.plan.PlanResult.Refused;
+import dev.rota.coordinator.plan.layout.AvailabilityBounds;
+import dev.rota.coordinator.plan.layout.BatchLayout;
+import dev.rota.coordinator.plan.layout.Estimates;
+import dev.rota.coordinator.plan.layout.TurnOrder;
+import dev.rota.coordinator.plan.layout.TurnsBuilder;
+import dev.rota.coordinator.plan.mode.ModeDecision;
+import dev.rota.coordinator.plan.upgrade.RollbackPaths;
+import java.util.ArrayList;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+
+/** Plans a restart of every node with its installed release. Returns a plan or an actionable refusal. */
+public final class RestartPlanner {
+    /** What the recipe does of its own on the way back for these is about another release. */
+    private static final Set<Phase> INSTALLS = EnumSet.of(Phase.STAGE, Phase.INSTALL, Phase.MIGRATE, Phase.RESTORE);
+
+    private static final Set<Phase> OUT = EnumSet.of(Phase.DRAIN, Phase.LEAVE, Phase.STOP);
+
+    private final PlanInputs in;
+    private final PlanRequest request;
+    private final Optional<Patching> patching;
+    private final Recipe recipe;
+    private final List<Inventory.Node> nodes;
+    private final Operation operation;
+    private final SameVersionPlan staying;
+    private final AvailabilityBounds bounds;
+    private final GateSettings gate;
+    private final Estimates estimates;
+
+    private RestartPlanner(PlanInputs in, PlanRequest request, Optional<Patching> patching) {
+        this.in = in;
+        this.request = request;
+        this.patching = patching;
+        this.recipe = patching.map(Patching::recipe).orElse(in.recipe());
+        this.nodes = patching.map(Patching::nodes).orElse(in.cluster().nodes());
+        this.operation = patching.<Operation>map(Patching::patch).orElseGet(Operation.Restart::new);
+        this.staying = new SameVersionPlan(in, request);
+        this.bounds =
+                AvailabilityBounds.of(request.options(), in.cluster().nodes().size());
+        this.gate = request.options().gate().applyTo(recipe.gate());
+        this.estimates = new Estimates(recipe, in.measured(), gate);
+    }
+
+    /**
+     * What happens to the operating systems while the product is stopped.
+     *
+     * @param recipe the product's, with the phases of the system's
+     * @param nodes that are concerned, at least one
+     * @param unsure what could not be found out
+     * @param byHand what else updates packages, and a person must keep from it meanwhile
+     */
+    record Patching(Recipe recipe, List<Inventory.Node> nodes, Patch patch, List<Reason> unsure, List<String> byHand) {}
+
+    /** Plans it; a full stop only where the operator asks for one. */
+    public static PlanResult plan(PlanInputs in, PlanRequest request) {
+        return new RestartPlanner(in, request, Optional.empty()).plan();
+    }
+
+    /** The same with updates of the operating systems. */
+    static PlanResult plan(PlanInputs in, PlanRequest request, Patching patching) {
+        return new RestartPlanner(in, request, Optional.of(patching)).plan();
+    }
+
+    private PlanResult plan() {
+        boolean stop = request.options().mode().equals(Optional.of(Mode.FULL_STOP));
+        Optional<Refused> refused =
+                staying.refused().or(() -> staying.canaries(nodes)).or(() -> stop ? noCanaries() : outage());
+        if (refused.isPresent()) {
+            return refused.get();
+        }
+        FullStop strategy = BatchLayout.strategy(recipe, nodes.size());
+        List<TurnOrder.Turn> turns = stop
+                ? TurnOrder.fullStop(in, nodes)
+                : TurnOrder.soft(in, request.options().canaries(), nodes, bounds.atOnce(nodes.size()), false);
+        List<List<String>> order = turns.stream().map(TurnOrder.Turn::nodes).toList();
+        List<Batch> batches = stop
+                ? BatchLayout.fullStop(
+                        recipe, strategy, order.stream().flatMap(List::stream).toList(), estimates, operation.kind())
+                : BatchLayout.soft(recipe, order, estimates, operation.kind());
+        TurnsBuilder places = new TurnsBuilder();
+        places.add(turns, 0, batches, !stop && request.options().canaries().pauseAfter());
+        return new Planned(PlanBuilder.of(in, request, in::member)
+                .turns(places.turns())
+                .evidence(Evidence.of(byHand(batches), in.survey().warnings(nodes)))
+                .build(operation, List.of(hop(stop, strategy)), batches));
+    }
+
+    private Optional<Refused> noCanaries() {
+        return request.options().canaries().any()
+                ? Optional.of(new Refused(
+                        RefusalCode.CANARY,
+                        "a full stop takes all nodes at once and has no canaries: plan it without --canary"))
+                : Optional.empty();
+    }
+
+    /** Nobody should learn only from the users that a restart was an outage. */
+    private Optional<Refused> outage() {
+        if (!ModeDecision.notClustered(in).decided()) {
+            return bounds.refused(in.cluster().nodes().size());
+        }
+        String why = in.recipe().clustered()
+                ? "fewer than two nodes of " + in.cluster().name() + " serve"
+                : in.recipe().name() + " has no nodes that stand in for each other";
+        return Optional.of(new Refused(
+                RefusalCode.OUTAGE,
+                why + ", so a " + operation.label() + " is an outage; if that is meant, say so: 'rota "
+                        + operation.label() + " " + in.cluster().name() + " --mode full-stop'"));
+    }
+
+    private PlannedHop hop(boolean stop, FullStop strategy) {
+        Version version = staying.version();
+        ArtifactRef artifact = staying.artifact();
+        List<Reason> reasons = new ArrayList<>();
+        reasons.add(ModeDecision.operatorChoice(request));
+        if (!stop) {
+            reasons.add(ModeDecision.notClustered(in));
+        }
+        String kept = "every node is restarted with the " + version + " it has";
+        reasons.add(new Reason(
+                Code.RESTART,
+                patching.map(p -> packages(p) + "; " + kept).orElse("nothing is installed: " + kept),
+                !stop));
+        patching.ifPresent(p -> reasons.addAll(p.unsure()));
+        List<PlannedStep> back = RollbackPaths.steps(recipe, estimates).stream()
+                .filter(s -> !INSTALLS.contains(s.phase()))
+                .toList();
+        Optional<ArtifactRef> known =
+                Optional.of(artifact).filter(a -> !a.fileName().isEmpty());
+        return new PlannedHop(
+                version,
+                version,
+                0,
+                stop ? Mode.FULL_STOP : Mode.SOFT,
+                strategy,
+                reasons,
+                List.of(),
+                false,
+                artifact,
+                undo(stop),
+                new RollbackPath(back, known, true));
+    }
+
+    /** Before the first node leaves service. */
+    private List<ManualStep> byHand(List<Batch> batches) {
+        List<String> lines = patching.map(Patching::byHand).orElse(List.of());
+        if (lines.isEmpty()) {
+            return List.of();
+        }
+        int first = 0;
+        while (batches.get(first).lanes().stream()
+                .flatMap(l -> l.steps().stream())
+                .noneMatch(s -> OUT.contains(s.phase()))) {
+            first++;
+        }
+        return List.of(new ManualStep(
+                "m1",
+                first,
+                "see to it that nothing else updates packages while the nodes are patched",
+                lines,
+                Optional.empty()));
+    }
+
+    private static String packages(Patching p) {
+        long count = p.patch().packages().values().stream()
+                .flatMap(List::stream)
+                .map(Reload.Change::name)
+                .distinct()
+                .count();
+        return count == 0
+                ? "no package is updated"
+                : count + (count == 1 ? " package is" : " packages are") + " updated while the product is stopped";
+    }
+
+    private List<RollbackNote> undo(boolean stop) {
+        RollbackNote stays = patching.isEmpty()
+                ? new RollbackNote(true, "release and data stay as they are", Optional.empty())
+                : new RollbackNote(
+                        false,
+                        "packages that are installed: they stay at their new versions, also on a node that goes back",
+                        Optional.empty());
+        RollbackNote node = new RollbackNote(
+                !stop,
+                stop
+                        ? "a node of a full stop: none goes back by itself"
+                        : "a node whose turn fails: it is brought back with 'rota rollouts rollback', or by itself with"
+                                + " --on-failure rollback-node",
+                Optional.empty());
+        return List.of(stays, node);
+    }
+}

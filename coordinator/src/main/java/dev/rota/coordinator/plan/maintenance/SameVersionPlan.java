@@ -1,0 +1,74 @@
+package dev.rota.coordinator.plan.maintenance;
+
+import dev.rota.contract.Recipe.GateSettings;
+import dev.rota.contract.RefusalCode;
+import dev.rota.contract.Version;
+import dev.rota.coordinator.domain.catalogue.Release;
+import dev.rota.coordinator.domain.catalogue.Release.ArtifactRef;
+import dev.rota.coordinator.domain.inventory.Inventory;
+import dev.rota.coordinator.domain.inventory.NodeObservation;
+import dev.rota.coordinator.plan.MonitoringPlanner;
+import dev.rota.coordinator.plan.PlanInputs;
+import dev.rota.coordinator.plan.PlanRequest;
+import dev.rota.coordinator.plan.PlanResult.Refused;
+import dev.rota.coordinator.plan.layout.Estimates;
+import dev.rota.coordinator.plan.layout.TurnOrder;
+import java.util.List;
+import java.util.Optional;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+
+/** The checks and plan construction shared by operations that keep the installed release. */
+final class SameVersionPlan {
+    private final PlanInputs in;
+    private final PlanRequest request;
+
+    SameVersionPlan(PlanInputs in, PlanRequest request) {
+        this.in = in;
+        this.request = request;
+    }
+
+    /** What keeps the cluster from being planned for. */
+    Optional<Refused> refused() {
+        return in.notReady().or(() -> MonitoringPlanner.refused(in, request)).or(this::mixed);
+    }
+
+    private Optional<Refused> mixed() {
+        TreeSet<Version> versions =
+                in.cluster().nodes().stream().map(n -> in.version(n)).collect(Collectors.toCollection(TreeSet::new));
+        return versions.size() > 1
+                ? Optional.of(new Refused(
+                        RefusalCode.MIXED_VERSIONS,
+                        "the nodes of " + in.cluster().name() + " run the versions " + versions
+                                + "; bring them to one first ('rota plan "
+                                + in.cluster().name() + " --to " + versions.last() + "'), then plan again"))
+                : Optional.empty();
+    }
+
+    /** Why the canaries that were asked for cannot be. */
+    Optional<Refused> canaries(List<Inventory.Node> nodes) {
+        return TurnOrder.refused(in, request.options().canaries(), nodes)
+                .map(why -> new Refused(RefusalCode.CANARY, why));
+    }
+
+    /** What all nodes run. */
+    Version version() {
+        return in.version(in.cluster().nodes().get(0));
+    }
+
+    /** What all nodes run from; without a name where that is no release of the catalogue, without a digest where they differ or it is not known. */
+    ArtifactRef artifact() {
+        List<String> digests = in.cluster().nodeNames().stream()
+                .flatMap(n -> Optional.ofNullable(in.observations().get(n)).stream())
+                .map(NodeObservation::artifactSha256)
+                .distinct()
+                .toList();
+        String same = digests.size() == 1 ? digests.get(0) : "";
+        return Release.from(same, in.releases()).map(Release::artifact).orElseGet(() -> new ArtifactRef(same, 0, ""));
+    }
+
+    /** How long phases take. */
+    Estimates estimates(GateSettings gate) {
+        return new Estimates(in.recipe(), in.measured(), gate);
+    }
+}

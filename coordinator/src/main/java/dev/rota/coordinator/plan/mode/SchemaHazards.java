@@ -1,0 +1,77 @@
+package dev.rota.coordinator.plan.mode;
+
+import dev.rota.contract.Recipe.Hazard;
+import dev.rota.contract.Version;
+import dev.rota.coordinator.domain.plan.Reason;
+import dev.rota.coordinator.domain.plan.Reason.Code;
+import dev.rota.coordinator.plan.FactValues;
+import dev.rota.coordinator.plan.PlanInputs;
+import dev.rota.coordinator.plan.path.Hop;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+
+/** Finds schema changes that would break nodes still running the previous release. */
+public final class SchemaHazards {
+
+    private SchemaHazards() {}
+
+    static Reason find(PlanInputs in, Hop hop, HopNotes notes, SqlSchedule sql) {
+        SortedMap<String, String> facts = new TreeMap<>(notes.assumed());
+        facts.put(FactValues.APPLY_SQL, sql.complete() ? "yes" : "no");
+        Optional<Hazard> hazard = in.recipe().hazards().stream()
+                .filter(h -> between(h.release(), hop))
+                .filter(h -> mayHold(h.when(), facts))
+                .findFirst();
+        return hazard.map(h -> new Reason(
+                        Code.SCHEMA_HAZARD,
+                        h.release() + " " + h.why() + condition(h, facts)
+                                + (h.when().containsKey(FactValues.APPLY_SQL)
+                                        ? sql.shortfall().map(why -> "; " + why).orElse("")
+                                        : ""),
+                        true))
+                .orElseGet(() -> SqlRenames.find(notes)
+                        .or(sql::hazard)
+                        .orElseGet(() -> new Reason(
+                                Code.SCHEMA_HAZARD,
+                                "no change is known that nodes of " + hop.from() + " would not survive",
+                                false)));
+    }
+
+    /** Whether the hop leads past that release, or to it. */
+    public static boolean between(Version release, Hop hop) {
+        Version older = hop.from().compareTo(hop.to()) < 0 ? hop.from() : hop.to();
+        Version newer = older.equals(hop.from()) ? hop.to() : hop.from();
+        return release.compareTo(older) > 0 && release.compareTo(newer) <= 0;
+    }
+
+    /** Whether nobody has said that one of these is not so. */
+    public static boolean mayHold(Map<String, String> when, SortedMap<String, String> assumed) {
+        return when.entrySet().stream().allMatch(w -> mayHold(w, assumed));
+    }
+
+    private static boolean mayHold(Map.Entry<String, String> condition, SortedMap<String, String> assumed) {
+        String known = assumed.get(condition.getKey());
+        return known == null || FactValues.matches(condition.getKey(), condition.getValue(), known);
+    }
+
+    private static String condition(Hazard hazard, SortedMap<String, String> assumed) {
+        List<String> open = hazard.when().entrySet().stream()
+                .filter(w -> !assumed.containsKey(w.getKey()))
+                .map(w -> w.getKey() + "=" + w.getValue())
+                .toList();
+        if (!open.isEmpty()) {
+            return " (taken as so because nobody has said otherwise: " + String.join(", ", open)
+                    + "; --assume answers it)";
+        }
+        return hazard.when().isEmpty()
+                ? ""
+                : hazard.when().keySet().stream()
+                        .map(key -> key + "=" + Objects.requireNonNull(assumed.get(key)))
+                        .collect(Collectors.joining(", ", " (", ")"));
+    }
+}

@@ -1,0 +1,80 @@
+package dev.rota.coordinator.plan.rollback;
+
+import dev.rota.contract.Version;
+import dev.rota.coordinator.domain.catalogue.Release;
+import dev.rota.coordinator.domain.inventory.Inventory;
+import dev.rota.coordinator.domain.inventory.NodeObservation;
+import dev.rota.coordinator.domain.plan.Plan;
+import dev.rota.coordinator.plan.PlanInputs;
+import dev.rota.coordinator.plan.PlanResult.Refused;
+import dev.rota.coordinator.plan.layout.BatchLayout;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+
+/**
+ * Determines each node's release for a rollback or restore: the running version, else that of the installed artifact,
+ * else the one left by the last rollout. Products whose nodes join each other need all nodes running. Running nodes are
+ * not expected to list a stopped one.
+ */
+final class InstalledVersions {
+    private final PlanInputs in;
+    private final Map<String, Version> left;
+
+    /**
+     * Creates it.
+     *
+     * @param left what the last rollout has left on the nodes, as far as it knows
+     */
+    InstalledVersions(PlanInputs in, Map<String, Version> left) {
+        this.in = in;
+        this.left = Map.copyOf(left);
+    }
+
+    /** What keeps the cluster from being planned for. */
+    Optional<Refused> notReady() {
+        boolean allAnswer = in.observations().keySet().containsAll(in.cluster().nodeNames());
+        if (BatchLayout.joins(in.recipe()) || !allAnswer || stopped().isEmpty()) {
+            return in.notReady();
+        }
+        return in.cluster().nodes().stream()
+                .filter(n -> found(n).isEmpty())
+                .findFirst()
+                .flatMap(n -> in.notReady())
+                .map(r -> new Refused(
+                        r.code(),
+                        r.sentence() + ". Neither its files nor an earlier rollout tell which release is installed"
+                                + " there"));
+    }
+
+    /** Nodes whose product does not say its version. */
+    List<String> stopped() {
+        return in.cluster().nodes().stream()
+                .map(Inventory.Node::name)
+                .filter(n -> seen(n).version().isEmpty())
+                .toList();
+    }
+
+    /** Of a cluster that is ready. */
+    Version version(Inventory.Node n) {
+        return in.spelling(found(n).orElseThrow());
+    }
+
+    /** A node as a plan writes it down. */
+    Plan.Member member(Inventory.Node n) {
+        NodeObservation seen = seen(n.name());
+        return new Plan.Member(n.name(), seen.member(), n.zone(), version(n), seen.artifactSha256());
+    }
+
+    private Optional<Version> found(Inventory.Node n) {
+        NodeObservation seen = seen(n.name());
+        return seen.version()
+                .or(() -> Release.from(seen.artifactSha256(), in.releases()).map(Release::version))
+                .or(() -> Optional.ofNullable(left.get(n.name())));
+    }
+
+    private NodeObservation seen(String node) {
+        return Objects.requireNonNull(in.observations().get(node));
+    }
+}

@@ -1,0 +1,197 @@
+package dev.rota.coordinator.plan.rollback;
+
+import dev.rota.contract.Phase;
+import dev.rota.contract.Recipe.FullStop;
+import dev.rota.contract.RefusalCode;
+import dev.rota.coordinator.domain.Mode;
+import dev.rota.coordinator.domain.inventory.Inventory;
+import dev.rota.coordinator.domain.plan.Evidence;
+import dev.rota.coordinator.domain.plan.ManualStep;
+import dev.rota.coordinator.domain.plan.Operation;
+import dev.rota.coordinator.domain.plan.Plan;
+import dev.rota.coordinator.domain.plan.PlannedHop;
+import dev.rota.coordinator.domain.plan.RollbackNote;
+import dev.rota.coordinator.domain.plan.RollbackSource;
+import dev.rota.coordinator.domain.plan.Turns;
+import dev.rota.coordinator.plan.DataLossPolicy;
+import dev.rota.coordinator.plan.MonitoringPlanner;
+import dev.rota.coordinator.plan.PlanBasis;
+import dev.rota.coordinator.plan.PlanBuilder;
+import dev.rota.coordinator.plan.PlanInputs;
+import dev.rota.coordinator.plan.PlanRequest;
+import dev.rota.coordinator.plan.PlanResult.Refused;
+import dev.rota.coordinator.plan.layout.BatchLayout;
+import dev.rota.coordinator.plan.layout.Estimates;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedMap;
+
+/** The layout, data loss checks and explanations shared by rollback and restore plans. */
+final class RecoveryPlanBuilder {
+    private final PlanInputs in;
+    private final PlanRequest request;
+    private final InstalledVersions standing;
+    private final DataLossPolicy loss;
+
+    RecoveryPlanBuilder(PlanInputs in, PlanRequest request, InstalledVersions standing, DataLossPolicy loss) {
+        this.in = in;
+        this.request = request;
+        this.standing = standing;
+        this.loss = loss;
+    }
+
+    /** A budget needs a probe that measures it. */
+    Optional<Refused> unwatched() {
+        return MonitoringPlanner.refused(in, request);
+    }
+
+    /** A node that leaves needs a backup of this very rollout, so it cannot do without. */
+    Optional<Refused> backupNeeded() {
+        return loss.now() && BatchLayout.joins(in.recipe())
+                ? Optional.of(new Refused(
+                        RefusalCode.BACKUP_NEEDED,
+                        "nodes of " + in.recipe().name()
+                                + " leave and join on the way, and none leaves without a backup"
+                                + " of what it holds: plan without --no-backup"))
+                : Optional.empty();
+    }
+
+    /** What is overwritten is gone for good, so somebody must have said that it may be. */
+    Optional<Refused> refused(List<PlannedHop> hops, String what) {
+        Optional<Instant> since = hops.stream()
+                .flatMap(h -> h.rollbackOf().stream())
+                .flatMap(t -> t.restored().values().stream())
+                .map(RollbackSource.Backup::at)
+                .min(Comparator.naturalOrder());
+        return since.filter(at -> !loss.sinceBackup() && !request.dryRun())
+                .map(
+                        at -> new Refused(
+                                RefusalCode.DATA_LOST,
+                                what + " overwrites the data with its backups: everything written to "
+                                        + in.cluster().name() + " since " + at
+                                        + " is lost. If that may be lost, say so with --accept-loss; --dry-run shows the plan"));
+    }
+
+    /** Whether all nodes but one leave, and join that one again. */
+    boolean canShrink() {
+        return BatchLayout.joins(in.recipe()) && in.cluster().nodes().size() > 1;
+    }
+
+    /** The strategy of a full stop that takes this hop back. */
+    FullStop strategy(RollbackSource hop) {
+        return canShrink()
+                        && (hop.restores()
+                                || !hop.detached().isEmpty()
+                                || in.recipe().fullStop() == FullStop.SHRINK)
+                ? FullStop.SHRINK
+                : FullStop.STOP_ALL;
+    }
+
+    /**
+     * Lays a hop out.
+     *
+     * @param order in which nodes are taken out; the last one comes up first
+     * @param arrived nodes that have the release the hop leads to already
+     * @param source of the release to install
+     */
+    List<Plan.Batch> layout(
+            Mode mode, List<String> order, RollbackSource hop, List<String> arrived, RollbackLayout.Source source) {
+        RollbackLayout layout = new RollbackLayout(
+                in.recipe(),
+                order,
+                hop.restored().keySet(),
+                estimates(),
+                new RollbackLayout.LeftOut(
+                        Set.copyOf(standing.stopped()),
+                        Set.copyOf(arrived),
+                        Set.copyOf(hop.detached()),
+                        loss.now(),
+                        source));
+        if (mode == Mode.SOFT) {
+            return layout.soft();
+        }
+        return strategy(hop) == FullStop.SHRINK ? layout.shrink() : layout.stopAll();
+    }
+
+    Estimates estimates() {
+        return new Estimates(
+                in.recipe(),
+                in.measured(),
+                request.options().gate().applyTo(in.recipe().gate()));
+    }
+
+    /** What can be taken back after it, and what cannot. */
+    List<RollbackNote> undo(SortedMap<String, RollbackSource.Backup> restored) {
+        List<RollbackNote> all = new ArrayList<>();
+        restored.forEach((node, b) -> all.add(new RollbackNote(
+                false,
+                "everything written since the backup of " + node + " at " + b.at() + " is lost: "
+                        + (canShrink() ? "all nodes get" : node + " gets") + " what that backup holds",
+                Optional.empty())));
+        if (!restored.isEmpty() && in.recipe().phases().containsKey(Phase.BACKUP)) {
+            all.addAll(saved());
+        }
+        all.add(new RollbackNote(
+                restored.isEmpty(),
+                restored.isEmpty()
+                        ? "the data stays as it is, nothing that was written is lost"
+                        : "configuration and files that are not in the backup stay as they are",
+                Optional.empty()));
+        return all;
+    }
+
+    private List<RollbackNote> saved() {
+        boolean backsUpStopped = BatchLayout.backsUpStopped(in.recipe());
+        List<String> stopped = backsUpStopped ? List.of() : standing.stopped();
+        List<RollbackNote> all = new ArrayList<>();
+        if (loss.now()) {
+            all.add(new RollbackNote(
+                    false, "the data as it is now: it is not backed up, as was asked for", Optional.empty()));
+        } else {
+            if (!stopped.isEmpty()) {
+                all.add(new RollbackNote(
+                        false,
+                        "the data of " + String.join(", ", stopped)
+                                + " as it is now: a product that does not run is not backed up",
+                        Optional.empty()));
+            }
+            if (stopped.size() < in.cluster().nodes().size()) {
+                all.add(new RollbackNote(
+                        true,
+                        "the data as it is now: it is backed up once more "
+                                + (backsUpStopped ? "when all nodes are stopped" : "before any node is stopped"),
+                        Optional.empty()));
+            }
+        }
+        return all;
+    }
+
+    /** The plan of these hops. */
+    Plan whole(
+            Operation operation,
+            List<PlannedHop> hops,
+            List<Plan.Batch> batches,
+            List<ManualStep> manual,
+            Turns turns) {
+        SortedMap<String, String> basis = PlanBasis.of(
+                in.cluster(),
+                in.releases(),
+                in.notesDigest(),
+                hops.get(0).from(),
+                hops.get(hops.size() - 1).to());
+        basis.putAll(PlanBasis.stopped(standing.stopped()));
+        List<Inventory.Node> stopped = in.cluster().nodes().stream()
+                .filter(n -> batches.stream()
+                        .anyMatch(b -> b.has(Phase.STOP) && b.lane(n.name()).isPresent()))
+                .toList();
+        return PlanBuilder.of(in, request, standing::member)
+                .turns(turns)
+                .evidence(Evidence.of(manual, in.survey().warnings(stopped)))
+                .basis(basis)
+                .build(operation, hops, batches);
+    }
+}

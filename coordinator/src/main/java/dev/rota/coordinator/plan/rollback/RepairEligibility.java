@@ -1,0 +1,121 @@
+package dev.rota.coordinator.plan.rollback;
+
+import dev.rota.contract.Phase;
+import dev.rota.contract.Version;
+import dev.rota.coordinator.domain.Compensation;
+import dev.rota.coordinator.domain.catalogue.Release;
+import dev.rota.coordinator.domain.inventory.MembershipCheck;
+import dev.rota.coordinator.domain.inventory.NodeObservation;
+import dev.rota.coordinator.plan.rollback.RepairPlanner.Inputs;
+import java.util.List;
+import java.util.Optional;
+import java.util.TreeSet;
+
+/** Decides whether Rota can return a node to service, or an operator must act first. */
+final class RepairEligibility {
+    private RepairEligibility() {}
+
+    /** Why not; empty: it may. */
+    static Optional<String> obstacle(Inputs in, String node, List<Compensation> out) {
+        if (!in.cluster().nodeNames().contains(node)) {
+            return Optional.of(gone(in, node));
+        }
+        NodeObservation o = in.observations().get(node);
+        if (o == null) {
+            return Optional.of("the agent of " + node + " does not answer: start it first");
+        }
+        boolean left = out.stream().anyMatch(c -> c.phase() == Phase.LEAVE);
+        if (o.version().isEmpty()) {
+            return left
+                    ? Optional.of(
+                            "rule 4: " + node + " is outside the cluster and does not run: start the product, have it"
+                                    + " join through a node that serves, then again" + joinCommands(in, node, o, out))
+                    : startObstacle(in, node, out, o);
+        }
+        if (left && !seesAll(in, o)) {
+            return Optional.of(
+                    "rule 4: " + node + " is outside the cluster, and joining can wipe it: have the product join"
+                            + " through a node that serves, by its own commands, then again");
+        }
+        return o.healthy()
+                ? Optional.empty()
+                : Optional.of(
+                        "rule 5: " + node + " does not serve (" + o.unhealthyReason() + "): repair it, then again");
+    }
+
+    /** The recipe may have kept the product from starting, so its own phases are the reliable way. */
+    private static String joinCommands(Inputs in, String node, NodeObservation o, List<Compensation> out) {
+        String command = "'rota-agent try " + in.recipe().name() + " --config FILE --set release.version="
+                + installed(in, node, o).map(Version::text).orElse("VERSION");
+        String manual = in.observations().values().stream()
+                .filter(NodeObservation::healthy)
+                .map(NodeObservation::member)
+                .sorted()
+                .findFirst()
+                .map(peer -> ". On " + node + ", run " + command + " --set peer.member=" + peer
+                        + " --yes --phase start', then the same with '--phase join'")
+                .orElse("");
+        return manual + ". After a full-stop upgrade, use 'rota plan "
+                + in.cluster().name() + " --rollback-of " + out.get(0).rollout() + "' instead";
+    }
+
+    static String gone(Inputs in, String node) {
+        return "node " + node + " is no longer in cluster " + in.cluster().name() + "; if it is undone, 'rota doctor "
+                + in.cluster().name() + " ID --by-hand TEXT' says so";
+    }
+
+    private static boolean seesAll(Inputs in, NodeObservation o) {
+        return MembershipCheck.disagreements(in.cluster(), in.observations()).isEmpty()
+                && o.members()
+                        .filter(m -> m.size() == in.cluster().nodes().size())
+                        .isPresent();
+    }
+
+    private static Optional<String> startObstacle(Inputs in, String node, List<Compensation> out, NodeObservation o) {
+        String byHand = ": start the product by its own commands, then again";
+        Optional<Version> installed = installed(in, node, o);
+        boolean others = in.cluster().nodeNames().stream()
+                .filter(n -> !n.equals(node))
+                .flatMap(n -> Optional.ofNullable(in.observations().get(n)).stream())
+                .anyMatch(NodeObservation::healthy);
+        if (!in.recipe().phases().containsKey(Phase.START)) {
+            return Optional.of(node + " does not run, and the recipe does not say how it is started" + byHand);
+        } else if (in.recipe().phases().containsKey(Phase.MIGRATE)
+                && !in.untouched().containsKey(node)) {
+            return Optional.of(node + " does not run, and whether its data was migrated is not known: 'rota plan "
+                    + in.cluster().name() + " --rollback-of " + out.get(0).rollout()
+                    + "' takes back what was done; or start the product by its own commands, then again");
+        } else if (installed.isEmpty()) {
+            return Optional.of(
+                    node + " does not run, and what is installed there is no release of the catalogue" + byHand);
+        } else if (!others && !in.untouched().keySet().containsAll(in.cluster().nodeNames())) {
+            return Optional.of("no node of " + in.cluster().name() + " serves" + first(in)
+                    + " by the product's own commands, then again");
+        }
+        TreeSet<Version> versions = new TreeSet<>(List.of(installed.get()));
+        in.observations().values().forEach(x -> x.version().ifPresent(versions::add));
+        return versions.size() > 2
+                ? Optional.of("rule 11: with " + node + " the cluster would have the versions " + versions)
+                : Optional.empty();
+    }
+
+    /** Whom a person starts first when nobody serves. */
+    private static String first(Inputs in) {
+        List<String> members = in.cluster().nodeNames().stream()
+                .filter(n -> in.leftOver().stream().noneMatch(c -> c.node().equals(n) && c.phase() == Phase.LEAVE))
+                .toList();
+        return members.size() == 1
+                ? ", and " + members.get(0)
+                        + " alone has not left the cluster: start it first, then let the others join it,"
+                : ", and which of them must be started first is not known: start the one that was stopped last";
+    }
+
+    /** The release that is installed on a node whose product does not run. */
+    static Optional<Version> installed(Inputs in, String node, NodeObservation o) {
+        return Release.from(o.artifactSha256(), in.releases())
+                .map(Release::version)
+                .or(() -> Optional.ofNullable(in.untouched().get(node)))
+                .or(() -> Optional.ofNullable(in.installed().get(node))
+                        .filter(v -> o.artifactSha256().isEmpty()));
+    }
+}

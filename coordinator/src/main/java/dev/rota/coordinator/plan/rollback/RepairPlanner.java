@@ -1,0 +1,253 @@
+package dev.rota.coordinator.plan.rollback;
+
+import dev.rota.contract.Phase;
+import dev.rota.contract.Recipe;
+import dev.rota.contract.Recipe.FullStop;
+import dev.rota.contract.Recipe.On;
+import dev.rota.contract.Recipe.PhaseSpec;
+import dev.rota.contract.Version;
+import dev.rota.coordinator.domain.Compensation;
+import dev.rota.coordinator.domain.Mode;
+import dev.rota.coordinator.domain.catalogue.Release;
+import dev.rota.coordinator.domain.catalogue.Release.ArtifactRef;
+import dev.rota.coordinator.domain.inventory.Inventory;
+import dev.rota.coordinator.domain.inventory.NodeObservation;
+import dev.rota.coordinator.domain.plan.Operation;
+import dev.rota.coordinator.domain.plan.Plan;
+import dev.rota.coordinator.domain.plan.Plan.Batch;
+import dev.rota.coordinator.domain.plan.Plan.Lane;
+import dev.rota.coordinator.domain.plan.Plan.PlannedStep;
+import dev.rota.coordinator.domain.plan.PlannedHop;
+import dev.rota.coordinator.domain.plan.Reason;
+import dev.rota.coordinator.domain.plan.RollbackPath;
+import dev.rota.coordinator.domain.plan.RolloutOptions;
+import dev.rota.coordinator.plan.PlanBuilder;
+import dev.rota.coordinator.plan.path.KnownReleases;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * Plans the pending compensations that are safe to run, node by node. A node returns to service only through the health
+ * gate.
+ */
+public final class RepairPlanner {
+    private final Inputs in;
+    private final List<Kept> kept = new ArrayList<>();
+    private final List<Batch> batches = new ArrayList<>();
+    private Optional<Found> found = Optional.empty();
+
+    private RepairPlanner(Inputs in) {
+        this.in = in;
+    }
+
+    /**
+     * What a repair is made from.
+     *
+     * @param leftOver what is to be undone
+     * @param untouched nodes that were only stopped, by the release they have: nothing of their cluster was installed or migrated since
+     * @param installed the release that rollouts have left on each node, where that is certain
+     * @param observations by node; a node without one is not connected
+     */
+    public record Inputs(
+            Inventory.Cluster cluster,
+            Recipe recipe,
+            Collection<Release> releases,
+            List<Compensation> leftOver,
+            Map<String, Version> untouched,
+            Map<String, Version> installed,
+            Map<String, NodeObservation> observations,
+            Instant now,
+            String by) {}
+
+    /** What is not undone, and why. */
+    public record Kept(Compensation compensation, String why) {}
+
+    /**
+     * What was planned.
+     *
+     * @param plan without an id; empty when nothing may be undone
+     */
+    public record Result(Optional<Plan> plan, List<Kept> kept) {
+        /** Copies the list. */
+        public Result {
+            kept = List.copyOf(kept);
+        }
+    }
+
+    /** What a node is proven to run when it is brought back. */
+    private record Found(Version version, String artifactSha256) {}
+
+    /** Plans the repair. */
+    public static Result plan(Inputs in) {
+        return new RepairPlanner(in).plan();
+    }
+
+    private Result plan() {
+        lastStoppedFirst().forEach(this::bringBack);
+        undo();
+        if (batches.isEmpty()) {
+            return new Result(Optional.empty(), kept);
+        }
+        Optional<Found> proven = found.or(this::anyVersion);
+        if (proven.isEmpty()) {
+            in.leftOver().stream()
+                    .filter(c -> kept.stream().noneMatch(k -> k.compensation().equals(c)))
+                    .forEach(c -> keep(c, "no node of " + in.cluster().name() + " says its version"));
+            return new Result(Optional.empty(), kept);
+        }
+        return new Result(Optional.of(plan(proven.get())), kept);
+    }
+
+    /** Where nobody serves, the one that was stopped last has the newest data, and the others can join only it. */
+    private List<String> lastStoppedFirst() {
+        Comparator<Compensation> order =
+                Comparator.comparing(c -> c.phase() == Phase.STOP ? c.since() : Instant.MIN, Comparator.reverseOrder());
+        return in.leftOver().stream()
+                .sorted(order)
+                .map(Compensation::node)
+                .distinct()
+                .toList();
+    }
+
+    private Optional<Found> anyVersion() {
+        return in.cluster().nodeNames().stream()
+                .flatMap(n -> Optional.ofNullable(in.observations().get(n)).flatMap(o -> has(n, o)).stream())
+                .findFirst();
+    }
+
+    private Optional<Found> has(String node, NodeObservation o) {
+        return o.version()
+                .or(() -> RepairEligibility.installed(in, node, o))
+                .map(v -> new Found(KnownReleases.spelling(v, in.releases(), in.recipe()), o.artifactSha256()));
+    }
+
+    /** One node back into service, if it may be. */
+    private void bringBack(String node) {
+        List<Compensation> out = in.leftOver().stream()
+                .filter(c -> c.node().equals(node) && Compensation.TAKES_OUT.contains(c.phase()))
+                .toList();
+        if (out.isEmpty()) {
+            return;
+        }
+        Optional<String> obstacle = RepairEligibility.obstacle(in, node, out);
+        if (obstacle.isPresent()) {
+            out.forEach(c -> keep(c, obstacle.get()));
+            return;
+        }
+        NodeObservation o = Objects.requireNonNull(in.observations().get(node));
+        Found runs = has(node, o).orElseThrow();
+        if (found.isPresent() && !found.get().equals(runs)) {
+            String why = node + " has " + runs.version() + ", the nodes that are brought back now have "
+                    + found.get().version() + ": again when they are back";
+            out.forEach(c -> keep(c, why));
+            return;
+        }
+        found = Optional.of(runs);
+        boolean drained = out.stream().anyMatch(c -> c.phase() == Phase.DRAIN);
+        List<PlannedStep> steps = new ArrayList<>();
+        if (o.version().isEmpty()) {
+            steps.add(step(Phase.START));
+        }
+        steps.add(step(Phase.VERIFY));
+        if (drained && in.recipe().phases().containsKey(Phase.UNDRAIN)) {
+            steps.add(step(Phase.UNDRAIN));
+        }
+        batches.add(new Batch("bring back " + node, List.of(new Lane(node, steps)), true));
+    }
+
+    /** What can be undone whatever the node's product does. */
+    private void undo() {
+        List<Lane> lanes = new ArrayList<>();
+        for (String node : in.cluster().nodeNames()) {
+            List<PlannedStep> steps = Stream.of(Phase.ANNOUNCE, Phase.CHECK, Phase.STAGE)
+                    .flatMap(p -> in.leftOver().stream()
+                            .filter(c -> c.node().equals(node) && c.phase() == p)
+                            .limit(1))
+                    .flatMap(c -> undo(c).stream())
+                    .toList();
+            if (!steps.isEmpty()) {
+                lanes.add(new Lane(node, steps));
+            }
+        }
+        if (!lanes.isEmpty()) {
+            batches.add(new Batch("undo", lanes, true));
+        }
+        in.leftOver().stream()
+                .filter(c -> !Compensation.TAKES_OUT.contains(c.phase()))
+                .filter(c -> !in.cluster().nodeNames().contains(c.node()))
+                .forEach(c -> keep(c, RepairEligibility.gone(in, c.node())));
+    }
+
+    private Optional<PlannedStep> undo(Compensation c) {
+        PhaseSpec spec = in.recipe().phases().get(c.phase());
+        if (spec == null || spec.undo().isEmpty()) {
+            keep(
+                    c,
+                    "the recipe does not say any more how " + c.phase().label()
+                            + " is undone; if it is undone, 'rota doctor "
+                            + in.cluster().name() + " " + c.id() + " --by-hand TEXT' says so");
+            return Optional.empty();
+        }
+        if (!in.observations().containsKey(c.node())) {
+            keep(c, "the agent of " + c.node() + " does not answer");
+            return Optional.empty();
+        }
+        return Optional.of(PlannedStep.undo(c.phase(), spec.on(), spec.within(), spec.estimate()));
+    }
+
+    private PlannedStep step(Phase phase) {
+        PhaseSpec spec = in.recipe().phases().get(phase);
+        return spec == null
+                ? new PlannedStep(phase, On.SELF, Duration.ZERO, false, Optional.empty(), false)
+                : new PlannedStep(phase, spec.on(), spec.within(), true, spec.estimate(), false);
+    }
+
+    private void keep(Compensation c, String why) {
+        kept.add(new Kept(c, why));
+    }
+
+    private Plan plan(Found proven) {
+        PlannedHop hop = new PlannedHop(
+                proven.version(),
+                proven.version(),
+                0,
+                Mode.SOFT,
+                FullStop.STOP_ALL,
+                List.of(new Reason(
+                        Reason.Code.LEFT_OVER,
+                        "nothing is installed: what earlier rollouts left over is undone",
+                        true)),
+                List.of(),
+                false,
+                artifact(proven),
+                List.of(),
+                RollbackPath.NONE);
+        return new PlanBuilder(
+                        in.cluster(), in.recipe(), n -> member(n, proven), RolloutOptions.DEFAULT, in.now(), in.by())
+                .build(new Operation.Repair(), List.of(hop), batches);
+    }
+
+    private ArtifactRef artifact(Found proven) {
+        return Release.from(proven.artifactSha256(), in.releases())
+                .map(Release::artifact)
+                .orElseGet(() -> new ArtifactRef(proven.artifactSha256(), 0, ""));
+    }
+
+    private Plan.Member member(Inventory.Node n, Found proven) {
+        Optional<NodeObservation> o = Optional.ofNullable(in.observations().get(n.name()));
+        return new Plan.Member(
+                n.name(),
+                o.map(NodeObservation::member).orElse(n.name()),
+                n.zone(),
+                o.flatMap(NodeObservation::version).orElse(proven.version()),
+                o.map(NodeObservation::artifactSha256).orElse(""));
+    }
+}

@@ -1,0 +1,476 @@
+package dev.rota.coordinator.plan.rollback;
+
+import dev.rota.contract.Phase;
+import dev.rota.contract.RefusalCode;
+import dev.rota.contract.Version;
+import dev.rota.coordinator.domain.Mode;
+import dev.rota.coordinator.domain.catalogue.Release;
+import dev.rota.coordinator.domain.inventory.Inventory;
+import dev.rota.coordinator.domain.inventory.NodeObservation;
+import dev.rota.coordinator.domain.plan.ManualStep;
+import dev.rota.coordinator.domain.plan.Operation;
+import dev.rota.coordinator.domain.plan.Plan;
+import dev.rota.coordinator.domain.plan.PlannedHop;
+import dev.rota.coordinator.domain.plan.Reason;
+import dev.rota.coordinator.domain.plan.Reason.Code;
+import dev.rota.coordinator.domain.plan.Reversibility;
+import dev.rota.coordinator.domain.plan.RollbackNote;
+import dev.rota.coordinator.domain.plan.RollbackPath;
+import dev.rota.coordinator.domain.plan.RollbackSource;
+import dev.rota.coordinator.plan.ClusterSurvey;
+import dev.rota.coordinator.plan.DataLossPolicy;
+import dev.rota.coordinator.plan.PlanInputs;
+import dev.rota.coordinator.plan.PlanRequest;
+import dev.rota.coordinator.plan.PlanResult;
+import dev.rota.coordinator.plan.PlanResult.Planned;
+import dev.rota.coordinator.plan.PlanResult.Refused;
+import dev.rota.coordinator.plan.layout.AvailabilityBounds;
+import dev.rota.coordinator.plan.layout.TurnsBuilder;
+import dev.rota.coordinator.plan.upgrade.ManualSteps;
+import dev.rota.coordinator.plan.upgrade.RollbackFeasibility;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.TreeSet;
+
+/**
+ * Plans the rollback of a whole rollout, last hop first. Hops that each restore a backup are merged, because only the
+ * oldest backup matters and intermediate writes would be lost. Returns a plan or an actionable refusal.
+ */
+public final class RollbackPlanner {
+    private final PlanInputs in;
+    private final PlanRequest request;
+    private final RolloutSummary past;
+    private final Optional<ShrunkCluster> shrunk;
+    private final InstalledVersions standing;
+    private final RecoveryPlanBuilder putBack;
+    private final AvailabilityBounds bounds;
+    private final TurnsBuilder places = new TurnsBuilder();
+    private final List<PlannedHop> planned = new ArrayList<>();
+    private final List<Plan.Batch> batches = new ArrayList<>();
+    private final List<ManualStep> manual = new ArrayList<>();
+
+    private RollbackPlanner(PlanInputs in, PlanRequest request, RolloutSummary past, DataLossPolicy loss) {
+        this.in = in;
+        this.request = request;
+        this.past = past;
+        Optional<PlannedHop> last =
+                past.hops().stream().map(RolloutSummary.Done::hop).reduce((a, b) -> b);
+        this.shrunk = last.filter(h ->
+                        h.mode() == Mode.FULL_STOP || request.options().mode().equals(Optional.of(Mode.FULL_STOP)))
+                .flatMap(h -> ShrunkCluster.of(in, past.departed()));
+        Map<String, Version> installed = new TreeMap<>(past.left());
+        if (shrunk.isPresent()) {
+            // A node whose installation failed may have either release, so it gets the old one like an upgraded node.
+            in.cluster()
+                    .nodeNames()
+                    .forEach(n -> installed.putIfAbsent(n, last.orElseThrow().to()));
+        }
+        this.standing = new InstalledVersions(in, installed);
+        this.putBack = new RecoveryPlanBuilder(in, request, standing, loss);
+        this.bounds =
+                AvailabilityBounds.of(request.options(), in.cluster().nodes().size());
+    }
+
+    /**
+     * Plans the way back from what the cluster runs now to what it ran before the rollout.
+     *
+     * @param loss where data is put back and nothing of it may be lost, only a dry run shows the plan
+     */
+    public static PlanResult plan(PlanInputs in, PlanRequest request, RolloutSummary past, DataLossPolicy loss) {
+        return new RollbackPlanner(in, request, past, loss).plan();
+    }
+
+    private PlanResult plan() {
+        Optional<Refused> refused = inOrder()
+                .or(this::noCanaries)
+                .or(() -> shrunk.isPresent() ? Optional.empty() : standing.notReady())
+                .or(putBack::unwatched)
+                .or(putBack::backupNeeded);
+        if (refused.isPresent()) {
+            return refused.get();
+        }
+        boolean begun = false;
+        for (Leg leg : legs()) {
+            if (!begun) {
+                refused = versionsOf(leg);
+                boolean untouched = running(leg.done().hop().to()).isEmpty()
+                        && !leftStopped(leg.done())
+                        && detached().isEmpty();
+                if (refused.isEmpty() && untouched && leg.way() == Reversibility.REVERSIBLE) {
+                    continue;
+                }
+            }
+            refused = refused.or(() -> add(leg.done(), leg.way()));
+            if (refused.isPresent()) {
+                return refused.get();
+            }
+            begun = true;
+        }
+        return planned.isEmpty()
+                ? new Refused(
+                        RefusalCode.NOTHING_TO_TAKE_BACK,
+                        "no node runs what rollout " + past.id() + " has brought; there is nothing to take back")
+                : putBack.refused(planned, "taking rollout " + past.id() + " back")
+                        .<PlanResult>map(r -> r)
+                        .orElseGet(() -> new Planned(putBack.whole(
+                                new Operation.Rollback(past.id()), planned, batches, manual, places.turns())));
+    }
+
+    /** A node that was not started after an installation had begun may have half of each release, whichever its files name. */
+    private boolean leftStopped(RolloutSummary.Done done) {
+        return done.hop().mode() == Mode.FULL_STOP
+                && done.phases().contains(Phase.INSTALL)
+                && !standing.stopped().isEmpty();
+    }
+
+    /** What is taken back at once: a hop, or several with the oldest one's backup; {@code newest} is the last of them as it was. */
+    private record Leg(RolloutSummary.Done done, Reversibility way, RolloutSummary.Done newest) {}
+
+    private List<Leg> legs() {
+        List<Leg> legs = new ArrayList<>();
+        for (int i = past.hops().size() - 1; i >= 0; i--) {
+            RolloutSummary.Done done = past.hops().get(i);
+            Reversibility way = RollbackFeasibility.ofData(past.plan(), done.hop(), done.phases());
+            Leg before = legs.isEmpty() ? null : legs.get(legs.size() - 1);
+            if (before != null && before.way() == Reversibility.WITH_RESTORE && way == Reversibility.WITH_RESTORE) {
+                legs.set(legs.size() - 1, new Leg(joined(done, before.done()), way, before.newest()));
+            } else {
+                legs.add(new Leg(done, way, done));
+            }
+        }
+        return legs;
+    }
+
+    private static RolloutSummary.Done joined(RolloutSummary.Done first, RolloutSummary.Done last) {
+        List<ManualStep> byHand = new ArrayList<>(last.byHand());
+        byHand.addAll(first.byHand());
+        return new RolloutSummary.Done(
+                first.id(), first.hop().upTo(last.hop()), first.phases(), last.started(), first.backups(), byHand);
+    }
+
+    private Optional<Refused> noCanaries() {
+        return request.options().canaries().any()
+                ? Optional.of(new Refused(
+                        RefusalCode.CANARY,
+                        "a plan that takes a rollout back has no canaries: plan it without --canary"))
+                : Optional.empty();
+    }
+
+    /** A rollout is taken back as a whole only after its end. */
+    public static Optional<Refused> notEnded(RolloutSummary past) {
+        return past.state()
+                .map(state -> new Refused(
+                        RefusalCode.NOT_ENDED,
+                        "rollout " + past.id() + " is " + state + "; 'rota rollouts rollback " + past.id()
+                                + "' takes back the node it works on, in a full stop 'rota rollouts abort " + past.id()
+                                + "' ends it; then the whole can be taken back"));
+    }
+
+    /** What came later is taken back first. */
+    public static Optional<Refused> tooOld(RolloutSummary past, Inventory.Cluster cluster) {
+        return past.later()
+                .map(later -> new Refused(
+                        RefusalCode.ROLLOUT_TOO_OLD,
+                        "rollout " + later + " of cluster " + cluster.name() + " came after " + past.id()
+                                + ", so the cluster is not as " + past.id() + " has left it; take back " + later
+                                + " first"));
+    }
+
+    private Optional<Refused> inOrder() {
+        Optional<Refused> notEnded = notEnded(past);
+        if (notEnded.isPresent()) {
+            return notEnded;
+        }
+        return switch (past.plan().operation().kind()) {
+            case UPGRADE, ROLLBACK -> halfChanged().or(() -> tooOld(past, in.cluster()));
+            case RESTORE ->
+                Optional.of(new Refused(
+                        RefusalCode.RESTORED,
+                        "rollout " + past.id() + " has put a backup back; what was there before is in its own backup:"
+                                + " 'rota nodes restore NODE --backup " + past.id() + ".1'"));
+            case REPAIR -> nothingToRollBack("has installed nothing: it has undone what earlier rollouts left over");
+            case RESTART, PATCH ->
+                nothingToRollBack("has left every node with the release it had, and only restarted it");
+            case RELOAD ->
+                nothingToRollBack("has left every node with the release it had: 'rota reload "
+                        + in.cluster().name() + " --from' loads the module files of before again");
+        };
+    }
+
+    private Optional<Refused> nothingToRollBack(String why) {
+        return Optional.of(new Refused(RefusalCode.NOTHING_TO_TAKE_BACK, "rollout " + past.id() + " " + why));
+    }
+
+    private Optional<Refused> halfChanged() {
+        String plan = "'rota plan " + in.cluster().name();
+        return past.halfChangedBy()
+                .map(by -> new Refused(
+                        RefusalCode.DATA_HALF_CHANGED,
+                        "rollout " + past.id() + " began with data that " + by + " had left half changed, and taking it"
+                                + " back would put that into service. If " + past.id() + " was given up, " + plan
+                                + " --rollback-of "
+                                + past.plan().rollbackOf().orElse(by) + "' finishes its work; after that, " + plan
+                                + " --to VERSION' upgrades"));
+    }
+
+    private Optional<Refused> versionsOf(Leg leg) {
+        RolloutSummary.Done done = leg.newest();
+        // The last is where a way back that was given up may have brought a node.
+        List<Version> expected =
+                List.of(done.hop().to(), done.hop().from(), leg.done().hop().from());
+        TreeSet<String> strange = new TreeSet<>();
+        for (Inventory.Node n : in.cluster().nodes()) {
+            Version v = standing.version(n);
+            if (!expected.contains(v)) {
+                strange.add(n.name() + " runs " + v);
+            }
+        }
+        return strange.isEmpty()
+                ? Optional.empty()
+                : Optional.of(new Refused(
+                        RefusalCode.VERSIONS_CHANGED,
+                        String.join(", ", strange) + ", and rollout " + past.id() + " has left "
+                                + done.hop().from() + " or " + done.hop().to()
+                                + " on every node; what has happened since cannot be taken back with it"));
+    }
+
+    private List<Inventory.Node> running(Version version) {
+        return in.cluster().nodes().stream()
+                .filter(n -> standing.version(n).equals(version))
+                .toList();
+    }
+
+    private Optional<Refused> add(RolloutSummary.Done done, Reversibility way) {
+        PlannedHop hop = done.hop();
+        Optional<Release> target = in.release(hop.from());
+        List<String> lacking = lacking(hop.from());
+        if (target.map(r -> r.withdrawn().isPresent()).orElse(!lacking.isEmpty())) {
+            return Optional.of(new Refused(
+                    RefusalCode.RELEASE_MISSING,
+                    "the way back leads to " + in.recipe().name() + " " + hop.from() + ", which "
+                            + (target.isEmpty()
+                                    ? "is not in the catalogue, nor on disk on " + String.join(", ", lacking)
+                                    : "was withdrawn")
+                            + ": add it ('rota"
+                            + " releases add " + in.recipe().name() + " " + hop.from()
+                            + " --file FILE'), then plan again"));
+        }
+        if (way == Reversibility.IRREVERSIBLE) {
+            return Optional.of(new Refused(RefusalCode.NO_WAY_BACK, noWay(hop)));
+        }
+        Decided decided = decide(hop, way);
+        if (decided.mode() == Mode.FULL_STOP && request.options().mode().equals(Optional.of(Mode.SOFT))) {
+            return Optional.of(new Refused(
+                    RefusalCode.SOFT_FORBIDDEN,
+                    "going back to " + hop.from() + " softly is not possible: "
+                            + decided.reasons()
+                                    .get(decided.reasons().size() - 1)
+                                    .sentence()));
+        }
+        boolean first = planned.isEmpty();
+        RollbackOrder turns = new RollbackOrder(in, done);
+        List<String> order = turns.of(
+                first && decided.mode() == Mode.SOFT
+                        ? running(hop.to())
+                        : in.cluster().nodes(),
+                decided.mode() == Mode.SOFT);
+        List<String> detached = detached();
+        order = order.stream()
+                .sorted(Comparator.comparing(n -> !detached.contains(n)))
+                .toList();
+        SortedMap<String, RollbackSource.Backup> restored = new TreeMap<>();
+        if (way == Reversibility.WITH_RESTORE) {
+            Optional<Refused> missing = choose(done, order, restored);
+            if (missing.isPresent()) {
+                return missing;
+            }
+            if (putBack.canShrink()) {
+                order = lastOf(order, restored.firstKey());
+            } else if (in.recipe().installation().sql().isPresent()) {
+                order = lastOf(order, past.plan().sharedBackupNode(hop).orElseThrow());
+            }
+        }
+        if (detached.contains(order.get(order.size() - 1))) {
+            return Optional.of(new Refused(
+                    RefusalCode.MEMBERS_DISAGREE,
+                    "the backup to restore is on " + order.get(order.size() - 1)
+                            + ", which is outside the cluster; start it and join it to the others, then plan again"));
+        }
+        Optional<Refused> tight = decided.mode() == Mode.SOFT ? tooTight() : Optional.empty();
+        if (tight.isPresent()) {
+            return tight;
+        }
+        List<String> arrived =
+                first ? running(hop.from()).stream().map(Inventory.Node::name).toList() : List.of();
+        RollbackSource takenBack = new RollbackSource(past.id(), done.id(), restored, detached);
+        List<Plan.Batch> own = putBack.layout(
+                decided.mode(),
+                order,
+                takenBack,
+                arrived,
+                target.isPresent() ? RollbackLayout.Source.CATALOGUE : RollbackLayout.Source.DISK);
+        int start = batches.size();
+        byHand(done, start + ManualSteps.firstEffect(own));
+        if (decided.mode() == Mode.SOFT) {
+            places.add(turns.explained(order), start, own, false);
+        }
+        batches.addAll(own);
+        planned.add(new PlannedHop(
+                in.spelling(hop.to()),
+                in.spelling(hop.from()),
+                start,
+                decided.mode(),
+                putBack.strategy(takenBack),
+                decided.reasons(),
+                List.of(),
+                hop.from().compareTo(hop.to()) < 0,
+                target.map(Release::artifact).orElse(Release.ArtifactRef.NONE),
+                putBack.undo(restored),
+                new RollbackPath(
+                        restored.isEmpty() ? List.of() : hop.rollbackPath().steps(),
+                        Optional.of(hop.artifact()),
+                        restored.isEmpty()),
+                Optional.of(takenBack)));
+        return Optional.empty();
+    }
+
+    /** Nodes that are outside the cluster when the next hop begins. */
+    private List<String> detached() {
+        return shrunk.filter(s -> planned.isEmpty())
+                .map(ShrunkCluster::detached)
+                .orElse(List.of());
+    }
+
+    /** Nodes that neither have a release installed nor can install it from their own disk. */
+    private List<String> lacking(Version version) {
+        ClusterSurvey survey = in.survey();
+        return in.cluster().nodes().stream()
+                .filter(n -> !standing.version(n).equals(version) && !survey.keeps(n.name(), version))
+                .map(Inventory.Node::name)
+                .toList();
+    }
+
+    private record Decided(Mode mode, List<Reason> reasons) {}
+
+    private Decided decide(PlannedHop hop, Reversibility way) {
+        List<Reason> looked = new ArrayList<>();
+        boolean asked = request.options().mode().equals(Optional.of(Mode.FULL_STOP));
+        looked.add(new Reason(
+                Code.OPERATOR_CHOICE,
+                asked ? "the operator asked for a full stop" : "the operator did not ask for a full stop",
+                asked));
+        if (asked) {
+            return new Decided(Mode.FULL_STOP, looked);
+        }
+        long serving = in.cluster().nodes().stream()
+                .flatMap(n -> Optional.ofNullable(in.observations().get(n.name())).stream())
+                .filter(NodeObservation::healthy)
+                .count();
+        boolean few = serving < 2 || in.cluster().nodes().size() < 2;
+        looked.add(new Reason(
+                Code.NOT_CLUSTERED,
+                serving + " of " + in.cluster().nodes().size() + " nodes serve, a soft way back needs two",
+                few));
+        if (few) {
+            return new Decided(Mode.FULL_STOP, looked);
+        }
+        boolean soft = way == Reversibility.REVERSIBLE && hop.mode() == Mode.SOFT;
+        looked.add(new Reason(
+                Code.TAKES_BACK,
+                soft
+                        ? "the hop from " + hop.from() + " to " + hop.to() + " went node by node, and nothing keeps "
+                                + hop.from() + " from running beside " + hop.to()
+                        : way == Reversibility.WITH_RESTORE
+                                ? hop.from() + " does not go on with data of " + hop.to()
+                                        + ", so it is put back from the backup while no node runs"
+                                : "the hop from " + hop.from() + " to " + hop.to() + " was a full stop",
+                true));
+        return new Decided(soft ? Mode.SOFT : Mode.FULL_STOP, looked);
+    }
+
+    private String noWay(PlannedHop hop) {
+        List<String> why = new ArrayList<>();
+        hop.undo().stream()
+                .filter(u -> !u.possible())
+                .map(RollbackNote::sentence)
+                .forEach(why::add);
+        return "the hop from " + hop.from() + " to " + hop.to() + " cannot be taken back by Rota: "
+                + (why.isEmpty() ? "its plan knows no way" : String.join("; ", why))
+                + ". Go back by the product's own procedure";
+    }
+
+    private static List<String> lastOf(List<String> order, String node) {
+        List<String> moved = new ArrayList<>(order);
+        moved.remove(node);
+        moved.add(node);
+        return moved;
+    }
+
+    private Optional<Refused> tooTight() {
+        int total = in.cluster().nodes().size();
+        if (bounds.maxUnavailable() < 1) {
+            return Optional.of(new Refused(
+                    RefusalCode.MAX_UNAVAILABLE,
+                    "going back node by node takes one out of service at a time, --max-unavailable " + bounds.max()
+                            + " forbids that: allow 1, or ask for --mode full-stop"));
+        }
+        return total - 1 < bounds.minServing()
+                ? Optional.of(new Refused(
+                        RefusalCode.MIN_SERVING,
+                        "with " + total + " nodes and one out of service only " + (total - 1)
+                                + " serve, fewer than --min-serving " + bounds.min()))
+                : Optional.empty();
+    }
+
+    /**
+     * The backups to put back. Where nodes join, one is enough: the one with the shared data. Failing that,
+     * of a full stop that of the node that comes up first, else the oldest,
+     * from before any node had changed. Otherwise each node needs its own.
+     */
+    private Optional<Refused> choose(
+            RolloutSummary.Done done, List<String> order, SortedMap<String, RollbackSource.Backup> restored) {
+        SortedMap<String, RollbackSource.Backup> there = done.backups();
+        if (putBack.canShrink()) {
+            Optional<String> node = done.hop().mode() == Mode.FULL_STOP
+                    ? order.stream().filter(there::containsKey).reduce((a, b) -> b)
+                    : there.entrySet().stream()
+                            .min(Map.Entry.comparingByValue(Comparator.comparing(RollbackSource.Backup::at)))
+                            .map(Map.Entry::getKey);
+            past.plan()
+                    .sharedBackupNode(done.hop())
+                    .filter(there::containsKey)
+                    .or(() -> node)
+                    .flatMap(n -> Optional.ofNullable(there.get(n)).map(b -> Map.entry(n, b)))
+                    .ifPresent(e -> restored.put(e.getKey(), e.getValue()));
+        } else {
+            restored.putAll(there);
+        }
+        List<String> without = putBack.canShrink()
+                ? restored.isEmpty() ? order : List.of()
+                : order.stream().filter(n -> !there.containsKey(n)).toList();
+        return without.isEmpty()
+                ? Optional.empty()
+                : Optional.of(new Refused(
+                        RefusalCode.NO_BACKUP,
+                        "rollout " + past.id() + " took no verified backup of " + String.join(", ", without)
+                                + " on the hop to " + done.hop().to()
+                                + ", and without one the data cannot be put back"));
+    }
+
+    private void byHand(RolloutSummary.Done done, int before) {
+        for (ManualStep step : done.byHand()) {
+            manual.add(new ManualStep(
+                    "b" + (manual.size() + 1),
+                    before,
+                    "this was done by hand for " + done.hop().to() + "; undo what the backup does not bring back and "
+                            + done.hop().from() + " cannot live with: " + step.title(),
+                    step.lines(),
+                    step.cited()));
+        }
+    }
+}

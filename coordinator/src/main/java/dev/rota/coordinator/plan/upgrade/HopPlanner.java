@@ -1,0 +1,233 @@
+package dev.rota.coordinator.plan.upgrade;
+
+import dev.rota.contract.Change;
+import dev.rota.contract.OperationKind;
+import dev.rota.contract.Recipe.FullStop;
+import dev.rota.contract.Recipe.GateSettings;
+import dev.rota.contract.RefusalCode;
+import dev.rota.contract.Version;
+import dev.rota.coordinator.domain.Citation;
+import dev.rota.coordinator.domain.Mode;
+import dev.rota.coordinator.domain.catalogue.FailedVersion;
+import dev.rota.coordinator.domain.catalogue.Release;
+import dev.rota.coordinator.domain.inventory.Inventory;
+import dev.rota.coordinator.domain.plan.Evidence;
+import dev.rota.coordinator.domain.plan.FailurePolicy;
+import dev.rota.coordinator.domain.plan.ManualStep;
+import dev.rota.coordinator.domain.plan.Operation;
+import dev.rota.coordinator.domain.plan.Plan;
+import dev.rota.coordinator.domain.plan.PlannedHop;
+import dev.rota.coordinator.domain.plan.SqlStep;
+import dev.rota.coordinator.domain.plan.WindowBinding;
+import dev.rota.coordinator.plan.ClusterSurvey;
+import dev.rota.coordinator.plan.OperationRequest;
+import dev.rota.coordinator.plan.PlanBasis;
+import dev.rota.coordinator.plan.PlanBuilder;
+import dev.rota.coordinator.plan.PlanInputs;
+import dev.rota.coordinator.plan.PlanRequest;
+import dev.rota.coordinator.plan.PlanResult;
+import dev.rota.coordinator.plan.PlanResult.Planned;
+import dev.rota.coordinator.plan.PlanResult.Refused;
+import dev.rota.coordinator.plan.layout.AvailabilityBounds;
+import dev.rota.coordinator.plan.layout.BatchLayout;
+import dev.rota.coordinator.plan.layout.Estimates;
+import dev.rota.coordinator.plan.layout.TurnOrder;
+import dev.rota.coordinator.plan.layout.TurnsBuilder;
+import dev.rota.coordinator.plan.mode.HopNotes;
+import dev.rota.coordinator.plan.mode.ModeDecision;
+import dev.rota.coordinator.plan.mode.ProductNotes;
+import dev.rota.coordinator.plan.mode.SqlSchedule;
+import dev.rota.coordinator.plan.path.Hop;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.SortedMap;
+
+/** Lays out a plan's hops in sequence, each with its own mode. */
+final class HopPlanner {
+    private final PlanInputs in;
+    private final PlanRequest request;
+    private final OperationRequest.Upgrade upgrade;
+    private final List<Inventory.Node> todo;
+    private final ProductNotes notes;
+    private final GateSettings gate;
+    private final AvailabilityBounds bounds;
+    private final TurnsBuilder places = new TurnsBuilder();
+    private final List<PlannedHop> planned = new ArrayList<>();
+    private final List<Plan.Batch> batches = new ArrayList<>();
+    private final List<Citation> findings = new ArrayList<>();
+    private final List<ManualStep> manual = new ArrayList<>();
+    private final List<SqlStep> sqlSteps = new ArrayList<>();
+
+    /**
+     * Creates it.
+     *
+     * @param todo the nodes that do not run the target yet; all run the same version
+     */
+    HopPlanner(PlanInputs in, PlanRequest request, OperationRequest.Upgrade upgrade, List<Inventory.Node> todo) {
+        this.in = in;
+        this.request = request;
+        this.upgrade = upgrade;
+        this.todo = todo;
+        this.notes = new ProductNotes(in);
+        this.gate = request.options().gate().applyTo(in.recipe().gate());
+        this.bounds =
+                AvailabilityBounds.of(request.options(), in.cluster().nodes().size());
+    }
+
+    PlanResult plan(List<Hop> hops) {
+        Optional<FailedVersion> failed = failed(hops);
+        if (failed.isPresent() && upgrade.again().isEmpty()) {
+            return rolledBackBefore(failed.get());
+        }
+        if (!rollbackObstacle().isEmpty() && rollsBackAutomatically()) {
+            return new Refused(
+                    RefusalCode.NO_WAY_BACK,
+                    "rollback to " + hops.get(0).from() + " is impossible (" + rollbackObstacle()
+                            + "); fix that, or plan without an automatic rollback (--on-failure, --at-close)");
+        }
+        Optional<String> noCanary = TurnOrder.refused(in, request.options().canaries(), todo);
+        if (noCanary.isPresent()) {
+            return new Refused(RefusalCode.CANARY, noCanary.get());
+        }
+        for (Hop hop : hops) {
+            Optional<Release> target = in.release(hop.to());
+            if (target.isEmpty()) {
+                return new Refused(
+                        RefusalCode.PATH_FORBIDDEN,
+                        "the way goes by " + hop.to() + ", which is not in the catalogue: add it ('rota releases add "
+                                + in.recipe().name() + " " + hop.to() + " --file FILE'), then plan again");
+            }
+            Optional<Refused> refused = add(hop, target.get());
+            if (refused.isPresent()) {
+                return refused.get();
+            }
+        }
+        if (request.options().canaries().any() && planned.stream().noneMatch(h -> h.mode() == Mode.SOFT)) {
+            return new Refused(
+                    RefusalCode.CANARY,
+                    "a full stop takes all nodes at once and has no canaries; plan without --canary to see why it is one");
+        }
+        Version from = planned.get(0).from();
+        Version to = planned.get(planned.size() - 1).to();
+        return new Planned(PlanBuilder.of(in, request, in::member)
+                .turns(places.turns())
+                .evidence(evidence(hops))
+                .basis(PlanBasis.of(in.cluster(), in.releases(), in.notesDigest(), from, to))
+                .build(new Operation.Upgrade(), planned, batches));
+    }
+
+    private Evidence evidence(List<Hop> hops) {
+        ClusterSurvey survey = in.survey();
+        SortedMap<String, String> detected = survey.detected();
+        SortedMap<String, String> assumed = survey.facts(in.assumptions(upgrade));
+        detected.forEach(assumed::remove);
+        boolean allStop = planned.stream().anyMatch(h -> h.mode() == Mode.FULL_STOP);
+        List<String> warnings = new ArrayList<>(survey.conflicts(in.assumptions(upgrade)));
+        warnings.addAll(survey.warnings(allStop ? in.cluster().nodes() : todo));
+        return new Evidence(
+                findings.stream().distinct().limit(Evidence.MAX_FINDINGS).toList(),
+                manual,
+                assumed,
+                upgrade.overrideNotes(),
+                again(hops),
+                detected,
+                warnings,
+                sqlSteps);
+    }
+
+    private String rollbackObstacle() {
+        return in.survey()
+                .rollbackObstacle(todo.stream().map(Inventory.Node::name).toList());
+    }
+
+    private boolean rollsBackAutomatically() {
+        return request.options().failure().then() != FailurePolicy.Then.HOLD
+                || request.options()
+                        .binding()
+                        .filter(b -> b.atClose() == WindowBinding.AtClose.ROLLBACK)
+                        .isPresent();
+    }
+
+    /** The first version on the way that the cluster was rolled back from. */
+    private Optional<FailedVersion> failed(List<Hop> hops) {
+        return hops.stream()
+                .flatMap(h -> in.failed().stream().filter(f -> f.version().equals(h.to())))
+                .findFirst();
+    }
+
+    private Refused rolledBackBefore(FailedVersion f) {
+        return new Refused(
+                RefusalCode.ROLLED_BACK_BEFORE,
+                in.cluster().name() + " was rolled back from " + f.version() + " in rollout " + f.rollout() + " at "
+                        + f.at() + ": " + f.why() + "; if that will not happen again, say why: 'rota plan "
+                        + in.cluster().name() + " --to " + upgrade.to() + " --again WHY'");
+    }
+
+    /** A reason nobody needs is not kept. */
+    private String again(List<Hop> hops) {
+        return failed(hops).isPresent() ? upgrade.again() : "";
+    }
+
+    private Optional<Refused> add(Hop hop, Release target) {
+        HopNotes read = HopNotes.of(in, upgrade, hop, notes);
+        SqlSchedule sql = SqlSchedule.of(in, hop, read, notes);
+        ModeDecision decision = ModeDecision.of(in, request, upgrade, hop, target, read, sql);
+        Optional<Refused> refused = refused(decision, hop);
+        if (refused.isPresent()) {
+            return refused;
+        }
+        boolean whole = !planned.isEmpty() || decision.mode() == Mode.FULL_STOP;
+        boolean soft = decision.mode() == Mode.SOFT;
+        List<Inventory.Node> nodes = whole ? in.cluster().nodes() : todo;
+        List<TurnOrder.Turn> turns = soft
+                ? TurnOrder.soft(
+                        in,
+                        request.options().canaries(),
+                        nodes,
+                        bounds.atOnce(in.cluster().nodes().size()),
+                        BatchLayout.migratesOnce(in.recipe()))
+                : TurnOrder.fullStop(in, nodes);
+        List<List<String>> order = turns.stream().map(TurnOrder.Turn::nodes).toList();
+        List<String> oneByOne = order.stream().flatMap(List::stream).toList();
+        FullStop strategy =
+                BatchLayout.strategy(in.recipe(), in.cluster().nodes().size());
+        Estimates estimates = new Estimates(in.recipe(), in.measured(), gate);
+        List<Plan.Batch> work = soft
+                ? BatchLayout.soft(in.recipe(), order, estimates, OperationKind.UPGRADE)
+                : BatchLayout.fullStop(in.recipe(), strategy, oneByOne, estimates, OperationKind.UPGRADE);
+        SqlLayout layout = new SqlLayout(in.recipe(), decision.mode(), sql, work);
+        List<Plan.Batch> own = layout.batches();
+        String obstacle = planned.isEmpty() ? rollbackObstacle() : "";
+        int first = batches.size();
+
+        manual.addAll(ManualSteps.of(in.recipe(), hop, read, decision.mode(), manual.size(), first, layout));
+        findings.addAll(read.citations());
+        sqlSteps.addAll(layout.steps(first));
+        places.add(turns, first, own, soft && request.options().canaries().pauseAfter());
+        batches.addAll(own);
+        planned.add(new PlannedHop(
+                hop.from(),
+                hop.to(),
+                first,
+                decision.mode(),
+                strategy,
+                decision.reasons(),
+                hop.scripts(),
+                hop.change() == Change.DOWNGRADE,
+                target.artifact(),
+                RollbackNotes.of(in.recipe(), hop, decision.mode(), read, own, obstacle),
+                RollbackPaths.of(in, hop, decision.mode(), planned, estimates, obstacle)));
+        return Optional.empty();
+    }
+
+    private Optional<Refused> refused(ModeDecision decision, Hop hop) {
+        int total = in.cluster().nodes().size();
+        if (decision.mode() == Mode.FULL_STOP && request.options().mode().equals(Optional.of(Mode.SOFT))) {
+            String why = decision.reasons().get(decision.reasons().size() - 1).sentence();
+            return Optional.of(new Refused(
+                    RefusalCode.SOFT_FORBIDDEN, "a soft upgrade to " + hop.to() + " is not possible: " + why));
+        }
+        return decision.mode() == Mode.SOFT ? bounds.refused(total) : Optional.empty();
+    }
+}

@@ -1,0 +1,225 @@
+package dev.rota.coordinator.plan.upgrade;
+
+import dev.rota.contract.Phase;
+import dev.rota.contract.Recipe;
+import dev.rota.coordinator.domain.Mode;
+import dev.rota.coordinator.domain.plan.ManualStep;
+import dev.rota.coordinator.domain.plan.Plan;
+import dev.rota.coordinator.notes.Finding;
+import dev.rota.coordinator.notes.Finding.Timing;
+import dev.rota.coordinator.notes.sql.Database;
+import dev.rota.coordinator.notes.sql.Schema;
+import dev.rota.coordinator.notes.sql.SqlBlock;
+import dev.rota.coordinator.notes.sql.SqlStatement;
+import dev.rota.coordinator.notes.sql.SqlStatement.Effect;
+import dev.rota.coordinator.notes.text.Whitespace;
+import dev.rota.coordinator.plan.mode.HopNotes;
+import dev.rota.coordinator.plan.mode.SchemaHazards;
+import dev.rota.coordinator.plan.mode.SqlSchedule;
+import dev.rota.coordinator.plan.path.Hop;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+
+/** Converts instructions in release notes to manual steps before the batches that depend on them. */
+public final class ManualSteps {
+    /** More would be confirmed unread; the last step says so. */
+    private static final int MAX_STEPS = 50;
+
+    private static final int MAX_LINES = 400;
+    private static final Set<Phase> HARMLESS = Set.of(Phase.STAGE, Phase.CHECK);
+
+    private final Mode mode;
+    private final HopNotes notes;
+    private final int number;
+    private final int start;
+    private final int stopped;
+    private final int installed;
+    private final int end;
+    private final List<ManualStep> steps = new ArrayList<>();
+    private final Set<String> seen = new TreeSet<>();
+
+    private ManualSteps(Mode mode, HopNotes notes, int number, int start, int stopped, int installed, int end) {
+        this.mode = mode;
+        this.notes = notes;
+        this.number = number;
+        this.start = start;
+        this.stopped = stopped;
+        this.installed = installed;
+        this.end = end;
+    }
+
+    /**
+     * The steps for a hop.
+     *
+     * @param before how many steps the hops before have
+     * @param first index of the hop's first batch in the plan
+     * @param layout the hop's batches and SQL statements
+     */
+    static List<ManualStep> of(
+            Recipe recipe, Hop hop, HopNotes notes, Mode mode, int before, int first, SqlLayout layout) {
+        List<Plan.Batch> batches = layout.batches();
+        boolean statements = !recipe.notes().sqlRunByProduct() && !layout.placesStatements();
+        int start = firstEffect(batches);
+        int stopped = mode == Mode.SOFT ? start : Math.max(start, onceStopped(batches));
+        int installed = mode == Mode.SOFT ? start : Math.max(stopped, first(batches, Phase.START::equals));
+        ManualSteps steps = new ManualSteps(
+                mode, notes, before, first + start, first + stopped, first + installed, first + batches.size());
+        recipe.manual().stream()
+                .filter(m -> hop.from().compareTo(hop.to()) < 0)
+                .filter(m -> m.release().map(r -> SchemaHazards.between(r, hop)).orElse(true))
+                .filter(m -> m.change().map(hop.change()::equals).orElse(true))
+                .filter(m -> SchemaHazards.mayHold(m.when(), notes.assumed()))
+                .forEach(steps::own);
+        layout.manual().forEach((batch, items) -> steps.leftToOperator(items, first + batch));
+        notes.findings().stream()
+                .filter(f -> !f.optional())
+                .filter(f -> statements || f.kind() != Finding.Kind.DATABASE_CHANGE)
+                .forEach(steps::take);
+        return List.copyOf(steps.steps);
+    }
+
+    /** Index of the first batch that changes anything; their number when none does. */
+    public static int firstEffect(List<Plan.Batch> batches) {
+        return first(batches, phase -> !HARMLESS.contains(phase));
+    }
+
+    private static int first(List<Plan.Batch> batches, Predicate<Phase> wanted) {
+        for (int i = 0; i < batches.size(); i++) {
+            if (batches.get(i).lanes().stream()
+                    .flatMap(l -> l.steps().stream())
+                    .anyMatch(s -> wanted.test(s.phase()))) {
+                return i;
+            }
+        }
+        return batches.size();
+    }
+
+    /** Index of the first batch before which all nodes are stopped and backed up, in a full stop. */
+    private static int onceStopped(List<Plan.Batch> batches) {
+        int after = 0;
+        for (int i = 0; i < batches.size(); i++) {
+            boolean stops = batches.get(i).lanes().stream()
+                    .flatMap(l -> l.steps().stream())
+                    .anyMatch(s -> s.phase() == Phase.STOP || s.phase() == Phase.BACKUP);
+            after = stops ? i + 1 : after;
+        }
+        return after;
+    }
+
+    private void own(Recipe.Manual m) {
+        String only = m.when().isEmpty()
+                ? ""
+                : m.when().entrySet().stream()
+                        .map(w -> w.getKey() + "=" + w.getValue())
+                        .collect(Collectors.joining("; ", " [only ", "]"));
+        steps.add(new ManualStep(
+                "m" + (number + steps.size() + 1),
+                switch (m.due()) {
+                    case START -> start;
+                    case STOPPED -> stopped;
+                    case INSTALLED -> installed;
+                    case END -> end;
+                },
+                m.what() + only,
+                List.of(),
+                Optional.empty()));
+    }
+
+    private void take(Finding f) {
+        switch (f.kind()) {
+            case DATABASE_CHANGE -> f.sql().filter(notes::concerns).ifPresent(sql -> statements(f, sql));
+            case CONFIGURATION_CHANGE -> step(f, "check the configuration", List.of());
+            case PROXY_CHANGE -> step(f, "check the proxy", List.of());
+            case DNS_CHANGE -> step(f, "check DNS", List.of());
+            case MINIMUM_VERSION -> step(f, "check what is required", List.of());
+            case ONE_WAY -> step(f, "there is no way back without a backup", List.of());
+            default -> {}
+        }
+    }
+
+    /**
+     * While nodes take turns, what takes away comes after the last of them. In a full stop, what only adds comes before, to keep it
+     * short, and all else while no node runs that could stumble over it.
+     */
+    private void statements(Finding f, SqlBlock sql) {
+        boolean late = f.timing().equals(Optional.of(Timing.AFTER));
+        List<SqlStatement> first = new ArrayList<>();
+        List<SqlStatement> then = new ArrayList<>();
+        for (SqlStatement s : sql.statements()) {
+            boolean adds = s.effect() == Effect.EXPAND || s.effect() == Effect.READ;
+            boolean early = mode == Mode.SOFT ? s.effect() != Effect.CONTRACT : adds;
+            (early ? first : then).add(s);
+        }
+        add(f, sql, first, problems(first), late ? end : start);
+        add(f, sql, then, problems(then), late || mode == Mode.SOFT ? end : stopped);
+    }
+
+    private static List<String> problems(List<SqlStatement> statements) {
+        return statements.stream()
+                .flatMap(s ->
+                        s
+                                .problem()
+                                .map(p -> "-- line " + s.firstLine() + " cannot run as it is written: " + p)
+                                .stream())
+                .toList();
+    }
+
+    private void leftToOperator(List<SqlSchedule.Item> items, int beforeBatch) {
+        for (Finding f :
+                items.stream().map(SqlSchedule.Item::finding).distinct().toList()) {
+            List<SqlSchedule.Item> own =
+                    items.stream().filter(i -> i.finding().equals(f)).toList();
+            List<String> reasons = own.stream()
+                    .map(i ->
+                            "-- not run by Rota: " + Whitespace.fold(i.manual().orElseThrow()))
+                    .distinct()
+                    .toList();
+            add(
+                    f,
+                    f.sql().orElseThrow(),
+                    own.stream().map(SqlSchedule.Item::statement).toList(),
+                    reasons,
+                    beforeBatch);
+        }
+    }
+
+    private void add(Finding f, SqlBlock sql, List<SqlStatement> statements, List<String> comments, int beforeBatch) {
+        if (statements.isEmpty()) {
+            return;
+        }
+        List<String> lines = new ArrayList<>(comments);
+        statements.forEach(s -> (s.text() + ";").lines().forEach(lines::add));
+        String schema = sql.schema() == Schema.ANY ? "" : ", " + sql.schema().label() + " schema";
+        String database =
+                sql.database() == Database.ANY ? "" : " (" + sql.database().label() + schema + ")";
+        String title = "run " + statements.size() + " SQL statement" + (statements.size() == 1 ? "" : "s") + database;
+        put(f, beforeBatch, title, lines);
+    }
+
+    private void step(Finding f, String what, List<String> lines) {
+        put(f, timed(f), what + ": " + f.quote(), lines);
+    }
+
+    private int timed(Finding f) {
+        return f.timing().equals(Optional.of(Timing.AFTER)) ? end : start;
+    }
+
+    private void put(Finding f, int beforeBatch, String title, List<String> lines) {
+        String only = f.conditions().isEmpty() ? "" : " [only " + String.join("; ", f.conditions()) + "]";
+        if (!seen.add(beforeBatch + title + only + lines) || steps.size() >= MAX_STEPS) {
+            return;
+        }
+        boolean full = steps.size() == MAX_STEPS - 1;
+        steps.add(new ManualStep(
+                "m" + (number + steps.size() + 1),
+                beforeBatch,
+                full ? "read the notes: there is more to do by hand than is listed here" : title + only,
+                lines.size() <= MAX_LINES ? lines : lines.subList(0, MAX_LINES),
+                Optional.of(HopNotes.citation(f))));
+    }
+}

@@ -1,0 +1,54 @@
+package dev.rota.coordinator.plan.upgrade;
+
+import dev.rota.contract.MigrationChain;
+import dev.rota.contract.Phase;
+import dev.rota.contract.Recipe;
+import dev.rota.coordinator.domain.Mode;
+import dev.rota.coordinator.domain.catalogue.Release;
+import dev.rota.coordinator.domain.plan.Plan.PlannedStep;
+import dev.rota.coordinator.domain.plan.PlannedHop;
+import dev.rota.coordinator.domain.plan.RollbackPath;
+import dev.rota.coordinator.plan.PlanInputs;
+import dev.rota.coordinator.plan.layout.Estimates;
+import dev.rota.coordinator.plan.path.Hop;
+import java.util.List;
+import java.util.Optional;
+
+/** Derives a hop's rollback path from the recipe and the catalogue. */
+public final class RollbackPaths {
+    private RollbackPaths() {}
+
+    /** Of a hop that comes after these. Where nodes share their data and take turns, old ones run on what new ones write all the time. */
+    static RollbackPath of(
+            PlanInputs in, Hop hop, Mode mode, List<PlannedHop> before, Estimates estimates, String obstacle) {
+        Recipe recipe = in.recipe();
+        Optional<Release.ArtifactRef> artifact = before.isEmpty()
+                ? in.release(hop.from()).map(Release::artifact)
+                : Optional.of(before.get(before.size() - 1).artifact());
+        boolean kept = keepsData(recipe, hop);
+        return new RollbackPath(
+                steps(recipe, estimates).stream()
+                        .filter(s -> !kept || s.phase() != Phase.RESTORE)
+                        .toList(),
+                artifact,
+                kept || recipe.downgradeAllowed() || (recipe.dataShared() && mode == Mode.SOFT),
+                obstacle);
+    }
+
+    /** Whether all the hop runs is the script for hops within a series, which leaves the data as it is. */
+    static boolean keepsData(Recipe recipe, Hop hop) {
+        return recipe.path()
+                .migrations()
+                .flatMap(MigrationChain::withinSeries)
+                .filter(script -> hop.scripts().equals(List.of(script)))
+                .isPresent();
+    }
+
+    /** What the recipe does of its own when it goes back. */
+    public static List<PlannedStep> steps(Recipe recipe, Estimates estimates) {
+        return recipe.rollback().values().stream()
+                .map(s -> new PlannedStep(
+                        s.phase(), s.on(), s.within(), true, s.estimate().or(() -> estimates.of(s.phase())), true))
+                .toList();
+    }
+}

@@ -1,0 +1,113 @@
+package dev.rota.coordinator.plan.upgrade;
+
+import dev.rota.contract.RefusalCode;
+import dev.rota.contract.Version;
+import dev.rota.coordinator.domain.catalogue.Release;
+import dev.rota.coordinator.domain.inventory.Inventory;
+import dev.rota.coordinator.plan.MonitoringPlanner;
+import dev.rota.coordinator.plan.OperationRequest;
+import dev.rota.coordinator.plan.PlanInputs;
+import dev.rota.coordinator.plan.PlanRequest;
+import dev.rota.coordinator.plan.PlanResult;
+import dev.rota.coordinator.plan.PlanResult.Refused;
+import dev.rota.coordinator.plan.path.Hop;
+import dev.rota.coordinator.plan.path.PathFinder;
+import dev.rota.coordinator.plan.path.PathResult;
+import java.util.List;
+import java.util.Optional;
+import java.util.TreeSet;
+
+/** Plans an upgrade. Returns a plan or an actionable refusal. */
+public final class UpgradePlanner {
+    /** More cannot be overseen, nor done in a night. */
+    static final int MAX_HOPS = 30;
+
+    private UpgradePlanner() {}
+
+    /** Makes the plan that takes a cluster to the target release, or says why there can be none. */
+    public static PlanResult plan(PlanInputs in, PlanRequest request, OperationRequest.Upgrade upgrade) {
+        Optional<Refused> notReady = in.notReady().or(() -> MonitoringPlanner.refused(in, request));
+        if (notReady.isPresent()) {
+            return notReady.get();
+        }
+        Release target = in.release(upgrade.to()).orElse(null);
+        if (target == null) {
+            return new Refused(
+                    RefusalCode.NO_RELEASE,
+                    "there is no release " + upgrade.to() + " of " + in.recipe().name());
+        }
+        Version to = target.version();
+        if (target.withdrawn().isPresent()) {
+            return new Refused(
+                    RefusalCode.RELEASE_WITHDRAWN,
+                    in.recipe().name() + " " + to + " was withdrawn: "
+                            + target.withdrawn().get().reason());
+        }
+        Optional<Refused> mistyped = mistyped(in, upgrade);
+        if (mistyped.isPresent()) {
+            return mistyped.get();
+        }
+        List<Inventory.Node> todo = in.cluster().nodes().stream()
+                .filter(n -> !in.version(n).equals(to))
+                .toList();
+        if (todo.isEmpty()) {
+            return new Refused(
+                    RefusalCode.ALREADY_THERE, "every node of " + in.cluster().name() + " runs " + to + " already");
+        }
+        TreeSet<Version> versions = new TreeSet<>();
+        todo.forEach(n -> versions.add(in.version(n)));
+        if (versions.size() > 1) {
+            return new Refused(
+                    RefusalCode.MIXED_VERSIONS,
+                    "the nodes run " + versions + " beside " + to
+                            + "; a cluster may hold at most two versions: bring the nodes to one version first");
+        }
+        Version from = versions.first();
+        PathResult path = PathFinder.find(
+                in.recipe(), from, to, versions(in, false), versions(in, true), upgrade.allowDowngrade());
+        if (path instanceof PathResult.Refused refused) {
+            return new Refused(refused.code(), refused.sentence());
+        }
+        List<Hop> hops = ((PathResult.Found) path)
+                .hops().stream()
+                        .map(h -> new Hop(
+                                in.spelling(h.from()), in.spelling(h.to()), h.change(), h.skipped(), h.migrations()))
+                        .toList();
+        if (hops.size() > MAX_HOPS) {
+            return new Refused(
+                    RefusalCode.PATH_FORBIDDEN,
+                    "the way from " + from + " to " + to + " has " + hops.size() + " hops, a plan has at most "
+                            + MAX_HOPS + ": plan a part of it first, 'rota plan "
+                            + in.cluster().name() + " --to "
+                            + hops.get(MAX_HOPS - 1).to() + "'");
+        }
+        if (hops.size() > 1 && todo.size() < in.cluster().nodes().size()) {
+            return new Refused(
+                    RefusalCode.MIXED_VERSIONS,
+                    "some nodes run " + to + " already and the others " + from + ", from where the way goes by "
+                            + hops.get(0).to()
+                            + ": a cluster may hold at most two versions, so bring the nodes to one version"
+                            + " first, by the product's own procedure");
+        }
+        return new HopPlanner(in, request, upgrade, todo).plan(hops);
+    }
+
+    /** What is assumed may be any word of the notes, so only what looks like a word of the recipe, and is none, is refused. */
+    private static Optional<Refused> mistyped(PlanInputs in, OperationRequest.Upgrade request) {
+        return request.assume().keySet().stream()
+                .flatMap(key -> in.recipe().conditionLike(key).stream()
+                        .map(near -> new Refused(
+                                RefusalCode.ASSUMPTION,
+                                "the recipe " + in.recipe().name() + " does not ask for '" + key + "'; did you mean '"
+                                        + near + "'? It asks for "
+                                        + String.join(", ", in.recipe().conditions()))))
+                .findFirst();
+    }
+
+    private static List<Version> versions(PlanInputs in, boolean withdrawn) {
+        return in.releases().stream()
+                .filter(r -> r.withdrawn().isPresent() == withdrawn)
+                .map(Release::version)
+                .toList();
+    }
+}

@@ -1,0 +1,5 @@
+/** Plans upgrades. */
+@NullMarked
+package dev.rota.coordinator.plan.upgrade;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,113 @@
+package dev.rota.coordinator.port.check;
+
+import java.net.URI;
+import java.net.URISyntaxException;
+import java.util.List;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+
+/** The definition of an external HTTP, TCP or command check. */
+public sealed interface Check {
+    /** What is asked, in one line; two checks that ask the same have the same line. */
+    String what();
+
+    /**
+     * An HTTP address is fetched; redirections are not followed.
+     *
+     * @param expect must be found in the answer
+     * @param reject must not be found in it
+     * @param status those that are accepted
+     */
+    record Http(URI url, Optional<Pattern> expect, Optional<Pattern> reject, List<Status> status) implements Check {
+        private static final int MAX_ADDRESS = 2000;
+
+        /** Copies the list. */
+        public Http {
+            status = List.copyOf(status);
+        }
+
+        /** What is wrong with an address, in one sentence; empty: nothing. */
+        public static Optional<String> problem(String address) {
+            try {
+                URI url = new URI(address);
+                boolean web = "http".equals(url.getScheme()) || "https".equals(url.getScheme());
+                if (!web || url.getHost() == null || address.length() > MAX_ADDRESS) {
+                    return Optional.of("'" + address
+                            + "' is no web address: expected http://host/path or https://host/path, at most "
+                            + MAX_ADDRESS + " characters");
+                }
+                return url.getUserInfo() == null
+                        ? Optional.empty()
+                        : Optional.of("an address has no user and password: it is shown in plans and reports");
+            } catch (URISyntaxException e) {
+                return Optional.of("'" + address + "' is no web address: " + e.getReason());
+            }
+        }
+
+        /** Whether that status is accepted. */
+        public boolean accepts(int answered) {
+            return status.stream().anyMatch(s -> s.from() <= answered && answered <= s.to());
+        }
+
+        @Override
+        public String what() {
+            String accepted = status.stream().map(Status::toString).collect(Collectors.joining(", "));
+            return "GET " + url
+                    + (status.equals(Status.SUCCESS) ? "" : ", status " + accepted)
+                    + expect.map(p -> ", expect '" + p + "'").orElse("")
+                    + reject.map(p -> ", reject '" + p + "'").orElse("");
+        }
+    }
+
+    /** Status codes from one to another, both included. */
+    record Status(int from, int to) {
+        /** All that mean success. */
+        public static final List<Status> SUCCESS = List.of(new Status(200, 299));
+
+        private static final Pattern FORM = Pattern.compile("(?<from>[1-5]\\d\\d)(?:\\.\\.(?<to>[1-5]\\d\\d))?");
+
+        /** Reads {@code 200} and {@code 200..299}; nothing if the text is neither. */
+        public static Optional<Status> of(String text) {
+            Matcher m = FORM.matcher(text);
+            if (!m.matches()) {
+                return Optional.empty();
+            }
+            int from = Integer.parseInt(m.group("from"));
+            int to = m.group("to") == null ? from : Integer.parseInt(m.group("to"));
+            return from > to ? Optional.empty() : Optional.of(new Status(from, to));
+        }
+
+        /** That the text is none, and what would be. */
+        public static String none(String text) {
+            return "'" + text + "' is no status: expected one such as 200, or a range such as 200..299";
+        }
+
+        @Override
+        public String toString() {
+            return from == to ? Integer.toString(from) : from + ".." + to;
+        }
+    }
+
+    /** A connection to a port is made. */
+    record Tcp(String host, int port) implements Check {
+        @Override
+        public String what() {
+            return "connect to " + (host.contains(":") ? "[" + host + "]" : host) + ":" + port;
+        }
+    }
+
+    /** A command is run on the coordinator's host; it is well when its exit status is 0. */
+    record Run(List<String> command) implements Check {
+        /** Copies the words. */
+        public Run {
+            command = List.copyOf(command);
+        }
+
+        @Override
+        public String what() {
+            return "run " + String.join(" ", command);
+        }
+    }
+}

@@ -1,0 +1,18 @@
+package dev.rota.coordinator.port.check;
+
+/**
+ * The result of an external check.
+ *
+ * @param ok all was as it should be
+ * @param said the failure or command output, as one line of at most {@value #MAX_SAID} characters
+ */
+public record CheckResult(boolean ok, String said) {
+    /** Longer answers are cut. */
+    public static final int MAX_SAID = 300;
+
+    /** Makes one line of it. */
+    public CheckResult {
+        said = said.strip().replaceAll("\\p{Cntrl}+", " ");
+        said = said.length() > MAX_SAID ? said.substring(0, MAX_SAID) + "..." : said;
+    }
+}

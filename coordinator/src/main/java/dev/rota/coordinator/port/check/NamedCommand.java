@@ -1,0 +1,10 @@
+package dev.rota.coordinator.port.check;
+
+import java.time.Duration;
+
+/**
+ * A configured command that scripts can run by name. Operators cannot submit commands themselves.
+ *
+ * @param timeout it is killed then
+ */
+public record NamedCommand(Check.Run run, Duration timeout) {}

@@ -1,8 +1,0 @@
-package dev.rota.coordinator.rollout;
-
-/**
- * Why a gate does not hold.
- *
- * @param sentence for an operator, naming the node
- */
-record Problem(HoldCode code, String sentence) {}

@@ -1,0 +1,235 @@
+package dev.rota.coordinator.rollout.engine;
+
+import dev.rota.contract.Phase;
+import dev.rota.coordinator.domain.DurationText;
+import dev.rota.coordinator.domain.Mode;
+import dev.rota.coordinator.domain.calendar.CalendarAdmission;
+import dev.rota.coordinator.domain.plan.Plan;
+import dev.rota.coordinator.domain.plan.Plan.Batch;
+import dev.rota.coordinator.domain.plan.Plan.PlannedStep;
+import dev.rota.coordinator.plan.layout.PlanSegment;
+import dev.rota.coordinator.rollout.engine.SafetyRules.Violation;
+import dev.rota.coordinator.rollout.state.GatePurpose;
+import dev.rota.coordinator.rollout.state.NodeState.Gating;
+import dev.rota.coordinator.rollout.state.NodeState.Ready;
+import dev.rota.coordinator.rollout.state.NodeState.Waiting;
+import dev.rota.coordinator.rollout.state.NodeState.Working;
+import dev.rota.coordinator.rollout.state.RolloutState;
+import dev.rota.coordinator.rollout.state.RolloutStatus.Paused;
+import dev.rota.coordinator.rollout.state.RolloutStatus.Running;
+import dev.rota.coordinator.rollout.state.RolloutStatus.Stopping;
+import dev.rota.coordinator.rollout.state.RolloutStatus.WaitingForCalendar;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedSet;
+import java.util.TreeSet;
+import java.util.stream.Stream;
+
+/**
+ * Enforces calendar admission. A plan segment starts only if it is allowed and fits, and no serving node is taken out
+ * after the window closes. A node already out of service returns first.
+ */
+final class CalendarGate {
+    /** Under these nothing begins; under the others, what touches no node does. */
+    private static final Set<String> STOPS_ALL = Set.of(
+            CalendarAdmission.FROZEN,
+            CalendarAdmission.ALL_HELD,
+            CalendarAdmission.STALE_PLAN,
+            CalendarAdmission.WINDOW_CLOSED);
+
+    private CalendarGate() {}
+
+    /**
+     * Why the current batch may not begin now; empty when it may, or has begun.
+     *
+     * @param onward it follows the batch before it without a break
+     */
+    static Optional<WaitingForCalendar> batchObstacle(RolloutState s, boolean onward, Instant now) {
+        boolean asks = !s.admission().equals(CalendarAdmission.FREE)
+                && s.rollbacks().isEmpty()
+                && s.currentBatch().filter(Batch::safePoint).isPresent()
+                && unbegun(s, s.batch())
+                && !StepScheduler.undoing(s)
+                && allServe(s);
+        if (!asks
+                || lanes(s).allMatch(
+                                n -> s.node(n) instanceof Waiting || s.lane(n).isEmpty())) {
+            return Optional.empty();
+        }
+        return refused(s.plan(), s.batch(), onward, s.admission(), now);
+    }
+
+    /** What was begun before the close goes on to the next safe point; what no longer fits does not. */
+    private static Optional<WaitingForCalendar> refused(
+            Plan plan, int batch, boolean onward, CalendarAdmission a, Instant now) {
+        PlanSegment next = PlanSegment.from(plan, batch);
+        if (!a.code().isEmpty()) {
+            boolean begun = onward && PlanSegment.continuesSegment(plan, batch);
+            boolean stops = next.touches() || (!begun && STOPS_ALL.contains(a.code()));
+            return stops ? Optional.of(closed(a, now)) : Optional.empty();
+        }
+        String title = plan.batches().get(batch).title();
+        return next.touches() ? tooShort("'" + title + "'", next.needs(), a, now) : Optional.empty();
+    }
+
+    private static WaitingForCalendar closed(CalendarAdmission a, Instant now) {
+        return new WaitingForCalendar(a.code(), a.sentence(), a.next(), now);
+    }
+
+    private static Optional<WaitingForCalendar> tooShort(
+            String what, Duration needs, CalendarAdmission a, Instant now) {
+        return a.until().filter(end -> now.plus(needs).isAfter(end)).map(end -> {
+            String left = DurationText.text(Duration.between(now, end));
+            String sentence = what + " may take " + DurationText.text(needs) + ", with the time to take it back, and "
+                    + left + (left.equals("1s") ? " is" : " are") + " left until " + end;
+            return new WaitingForCalendar(CalendarAdmission.TOO_SHORT, sentence, a.next(), now);
+        });
+    }
+
+    /**
+     * Why the node stays in service, although this step of its lane comes next, which would take it out. It was admitted when its turn
+     * began; but a backup may have taken long, or a gate.
+     */
+    static Optional<WaitingForCalendar> takeOutObstacle(RolloutState s, String node, int step, Instant now) {
+        List<PlannedStep> lane = s.lane(node);
+        boolean goesOut = !s.admission().equals(CalendarAdmission.FREE)
+                && !s.rollbacks().containsKey(node)
+                && step < lane.size()
+                && StepScheduler.gateBefore(s, node, step, lane.get(step))
+                        .filter(GatePurpose.TAKE_OUT::equals)
+                        .isPresent();
+        if (!goesOut) {
+            return Optional.empty();
+        }
+        return s.admission().code().isEmpty()
+                ? tooShort("the turn of " + node, PlanSegment.turn(s.plan(), lane, step), s.admission(), now)
+                : Optional.of(closed(s.admission(), now));
+    }
+
+    /** Nodes that were about to go out stay in service when they may not any more. */
+    static RolloutState keepInService(RolloutState state, Instant now) {
+        RolloutState s = state;
+        for (String node : state.nodes().keySet()) {
+            if (s.node(node) instanceof Gating g
+                    && g.purpose() == GatePurpose.TAKE_OUT
+                    && takeOutObstacle(s, node, g.step(), now).isPresent()) {
+                s = s.with(node, g.stay());
+            }
+        }
+        return s;
+    }
+
+    /** Why the rollout rests in the middle of a batch: what has begun has come to where it serves, and no other node may go out. */
+    static Optional<WaitingForCalendar> midBatchWait(RolloutState s, Instant now) {
+        if (s.admission().equals(CalendarAdmission.FREE) || !s.rollbacks().isEmpty()) {
+            return Optional.empty();
+        }
+        Optional<WaitingForCalendar> why = Optional.empty();
+        for (String node : lanes(s).toList()) {
+            if (s.node(node) instanceof Waiting) {
+                continue;
+            }
+            Optional<WaitingForCalendar> stays =
+                    s.node(node) instanceof Ready r ? takeOutObstacle(s, node, r.step(), now) : Optional.empty();
+            if (stays.isEmpty()) {
+                return Optional.empty();
+            }
+            why = why.or(() -> stays);
+        }
+        return why;
+    }
+
+    /** Why no further node goes back now, although all were to: everything is stopped. */
+    static Optional<WaitingForCalendar> allHeld(RolloutState s, Instant now) {
+        return s.admission().code().equals(CalendarAdmission.ALL_HELD)
+                ? Optional.of(closed(s.admission(), now))
+                : Optional.empty();
+    }
+
+    /** It waits; or it pauses or ends there, if a person has asked for that. */
+    static RolloutState wait(RolloutState s, WaitingForCalendar why, Instant now) {
+        if (s.status() instanceof Stopping st) {
+            return st.abort() ? StepScheduler.abort(s, st.by(), now) : s.with(new Paused(st.by(), now));
+        }
+        return s.with(why).closing("");
+    }
+
+    /** The calendar was read anew: a rollout that waits for it goes on, or waits for another reason. */
+    static RolloutState reevaluate(RolloutState s, Instant now) {
+        if (!(s.status() instanceof WaitingForCalendar b)) {
+            return s;
+        }
+        RolloutState on = BackupFreshness.resume(s.with(new Running()), now);
+        return (s.rollbacks().isEmpty() ? batchObstacle(on, false, now) : allHeld(s, now))
+                .map(why -> s.with(new WaitingForCalendar(why.code(), why.sentence(), why.next(), b.since())))
+                .orElse(on);
+    }
+
+    /** Whether the calendar has a say in the rollout, or had one where it is now. One it has nothing to do with goes on as ever. */
+    static boolean waited(RolloutState s) {
+        return s.plan().options().binding().isPresent()
+                || !s.admission().equals(CalendarAdmission.FREE)
+                || (s.status() instanceof Paused && open(s));
+    }
+
+    /** Whether the lanes of the current batch are open, though none may have begun. */
+    static boolean open(RolloutState s) {
+        return lanes(s).anyMatch(n -> s.node(n) instanceof Ready);
+    }
+
+    private static boolean unbegun(RolloutState s, int batch) {
+        return s.batch() < batch
+                || lanes(s).allMatch(
+                                n -> s.node(n) instanceof Waiting || (s.node(n) instanceof Ready r && r.step() == 0));
+    }
+
+    private static boolean allServe(RolloutState s) {
+        return out(s).isEmpty();
+    }
+
+    private static Stream<String> lanes(RolloutState s) {
+        return s.currentBatch().stream().flatMap(b -> b.lanes().stream()).map(Plan.Lane::node);
+    }
+
+    /** Rule 8: nothing begins that may not, or does not fit, and no node goes out of service then. */
+    static Optional<Violation> rule(RolloutState before, RolloutState after) {
+        CalendarAdmission a = after.admission();
+        if (a.equals(CalendarAdmission.FREE) || !after.rollbacks().isEmpty() || StepScheduler.undoing(after)) {
+            return Optional.empty();
+        }
+        SortedSet<String> out = out(after);
+        out.removeAll(out(before));
+        boolean goes = !out.isEmpty() && (after.hop().mode() == Mode.SOFT || allServe(before));
+        if (goes && !a.code().isEmpty()) {
+            return broken(out.first(), "would go out of service: " + a.sentence());
+        }
+        Optional<Instant> begun = begun(after);
+        if (begun.isEmpty() || !allServe(before) || !unbegun(before, after.batch())) {
+            return Optional.empty();
+        }
+        return refused(after.plan(), after.batch(), before.batch() < after.batch(), a, begun.get())
+                .flatMap(why -> broken(lanes(after).findFirst().orElse(""), "would begin: " + why.sentence()));
+    }
+
+    /** The nodes that are out of service, or run what nobody has proven. */
+    private static SortedSet<String> out(RolloutState s) {
+        SortedSet<String> out = new TreeSet<>(s.facts().outOfService());
+        out.addAll(ReloadRules.unproven(s));
+        return out;
+    }
+
+    private static Optional<Instant> begun(RolloutState s) {
+        return lanes(s).flatMap(n -> s.node(n) instanceof Working w
+                        ? Stream.of(w.since())
+                        : s.node(n) instanceof Gating g ? Stream.of(g.since()) : Stream.empty())
+                .min(Comparator.naturalOrder());
+    }
+
+    private static Optional<Violation> broken(String node, String what) {
+        return Optional.of(new Violation(8, node, Phase.DRAIN, "rule 8: " + node + " " + what));
+    }
+}

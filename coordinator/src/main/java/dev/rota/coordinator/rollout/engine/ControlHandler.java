@@ -1,0 +1,162 @@
+package dev.rota.coordinator.rollout.engine;
+
+import dev.rota.contract.RefusalCode;
+import dev.rota.coordinator.rollout.state.Event;
+import dev.rota.coordinator.rollout.state.NodeFacts;
+import dev.rota.coordinator.rollout.state.NodeRollback;
+import dev.rota.coordinator.rollout.state.NodeState.Stuck;
+import dev.rota.coordinator.rollout.state.RolloutState;
+import dev.rota.coordinator.rollout.state.RolloutStatus.Held;
+import dev.rota.coordinator.rollout.state.RolloutStatus.Paused;
+import dev.rota.coordinator.rollout.state.RolloutStatus.Running;
+import dev.rota.coordinator.rollout.state.RolloutStatus.Stopping;
+import dev.rota.coordinator.rollout.state.RolloutStatus.Unconfirmed;
+import dev.rota.coordinator.rollout.state.RolloutStatus.WaitingForCalendar;
+import dev.rota.coordinator.rollout.state.Transition;
+import dev.rota.coordinator.rollout.state.Transition.Accepted;
+import dev.rota.coordinator.rollout.state.Transition.Rejected;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/** Handles an operator's commands: confirm, pause, resume, abort, retry, rollback and skip. */
+final class ControlHandler {
+    private ControlHandler() {}
+
+    static Transition confirmed(RolloutState s, Event.Confirmed e) {
+        if (!(s.status() instanceof Unconfirmed u)) {
+            return new Rejected(
+                    RefusalCode.NOT_NOW,
+                    "rollout " + s.id() + " is " + s.status().label() + " and waits for no confirmation");
+        }
+        List<String> unknown =
+                e.steps().stream().filter(id -> !u.open().contains(id)).toList();
+        if (!unknown.isEmpty()) {
+            return new Rejected(
+                    RefusalCode.NO_STEP,
+                    "rollout " + s.id() + " does not wait for " + String.join(", ", unknown) + "; it waits for "
+                            + String.join(", ", u.open()));
+        }
+        NodeFacts facts = s.facts();
+        for (String id : e.steps().isEmpty() ? u.open() : e.steps()) {
+            facts = facts.confirmed(id);
+        }
+        RolloutState on = s.with(facts).with(new Running());
+        return new Accepted(CalendarGate.waited(s) ? BackupFreshness.resume(on, e.at()) : on);
+    }
+
+    static Transition controlled(RolloutState s, Event.Controlled e) {
+        return switch (e.control()) {
+            case PAUSE ->
+                s.status() instanceof Running
+                        ? new Accepted(s.with(new Stopping(false, e.by(), e.at())))
+                        : s.status() instanceof WaitingForCalendar
+                                ? new Accepted(s.with(new Paused(e.by(), e.at())))
+                                : refuse(s, "paused");
+            case RESUME -> resume(s, e.at());
+            case ABORT -> abort(s, e);
+            case RETRY -> s.status() instanceof Held h ? new Accepted(retry(s, h)) : refuse(s, "retried");
+            case ROLLBACK -> rollback(s, e, false);
+            case ROLLBACK_ALL -> rollback(s, e, true);
+            case SKIP -> skip(s, e);
+        };
+    }
+
+    private static Transition resume(RolloutState s, Instant now) {
+        if (s.status() instanceof Paused) {
+            RolloutState on = s.with(new Running());
+            return new Accepted(
+                    CalendarGate.waited(s)
+                            ? BackupFreshness.resume(CalendarGate.open(s) ? on : StepScheduler.open(on), now)
+                            : StepScheduler.open(on));
+        }
+        if (s.status() instanceof WaitingForCalendar b) {
+            return new Rejected(
+                    RefusalCode.NOT_NOW,
+                    "rollout " + s.id() + " waits for the calendar, and goes on by itself: " + b.sentence());
+        }
+        return s.status() instanceof Stopping st && !st.abort()
+                ? new Accepted(s.with(new Running()))
+                : refuse(s, "resumed");
+    }
+
+    private static Transition abort(RolloutState s, Event.Controlled e) {
+        if (s.status() instanceof Running || (s.status() instanceof Stopping st && !st.abort())) {
+            return new Accepted(s.with(new Stopping(true, e.by(), e.at())));
+        }
+        if (BudgetRules.anyContinues(s)) {
+            return new Accepted(s.with(new Stopping(true, e.by(), e.at())));
+        }
+        return s.status().waitsSince().isPresent()
+                ? new Accepted(StepScheduler.abort(s, e.by(), e.at()))
+                : new Rejected(
+                        RefusalCode.NOT_NOW,
+                        "rollout " + s.id()
+                                + " is aborting already: it ends at the next safe point; 'rota rollouts watch " + s.id()
+                                + "' follows it there");
+    }
+
+    private static Transition refuse(RolloutState s, String verb) {
+        return new Rejected(
+                RefusalCode.NOT_NOW, "rollout " + s.id() + " is " + s.status().label() + " and cannot be " + verb);
+    }
+
+    private static Transition rollback(RolloutState state, Event.Controlled e, boolean all) {
+        if (!(state.status() instanceof Held h)) {
+            return refuse(state, "rolled back");
+        }
+        if (all
+                && !state.hop().rollbackPath().obstacle().isEmpty()
+                && !state.facts().upgraded().isEmpty()) {
+            return new Rejected(
+                    RefusalCode.NO_WAY_BACK,
+                    "the upgraded nodes cannot be rolled back: "
+                            + state.hop().rollbackPath().obstacle());
+        }
+        RolloutState s = state.with(h.goesOn()).closing("");
+        for (Map.Entry<String, Stuck> stuck : WindowCloseRules.stuck(state).entrySet()) {
+            String node = stuck.getKey();
+            Optional<String> obstacle =
+                    state.rollbacks().containsKey(node) ? Optional.empty() : NodeRollbackSteps.obstacle(state, node);
+            if (obstacle.isPresent()) {
+                return new Rejected(
+                        RefusalCode.NO_WAY_BACK,
+                        node + " cannot be rolled back: " + obstacle.get() + "; rota why " + state.id()
+                                + " shows what can be done");
+            }
+            NodeRollback begun = state.rollbacks().get(node);
+            s = begun == null
+                    ? FailureHandler.startRollback(s, node, stuck.getValue(), e.by(), h.sentence(), all, e.at())
+                    : s.turned(node, all ? begun.andAll() : begun)
+                            .with(node, stuck.getValue().retry());
+        }
+        return s.nodes().equals(state.nodes()) ? refuse(state, "rolled back: no node is stuck") : new Accepted(s);
+    }
+
+    private static Transition skip(RolloutState state, Event.Controlled e) {
+        if (!(state.status() instanceof Held h)) {
+            return refuse(state, "skipped");
+        }
+        RolloutState s = state.with(h.goesOn()).closing("");
+        for (Map.Entry<String, Stuck> stuck : WindowCloseRules.stuck(state).entrySet()) {
+            Optional<String> obstacle = SkipRules.obstacle(state, stuck.getKey(), stuck.getValue());
+            if (obstacle.isPresent()) {
+                return new Rejected(
+                        RefusalCode.NOT_SAFE_TO_SKIP,
+                        "rollout " + state.id() + " cannot go on without it: " + obstacle.get() + "; rota why "
+                                + state.id() + " shows what can be done");
+            }
+            s = SkipRules.skip(s, stuck.getKey(), stuck.getValue(), e.by(), e.at());
+        }
+        return s.nodes().equals(state.nodes()) ? refuse(state, "skipped: no node is stuck") : new Accepted(s);
+    }
+
+    private static RolloutState retry(RolloutState state, Held held) {
+        RolloutState s = BudgetRules.reset(state).with(held.goesOn()).closing("");
+        for (Map.Entry<String, Stuck> stuck : WindowCloseRules.stuck(state).entrySet()) {
+            s = s.with(stuck.getKey(), stuck.getValue().retry());
+        }
+        return s;
+    }
+}

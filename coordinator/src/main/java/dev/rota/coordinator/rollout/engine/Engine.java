@@ -1,0 +1,145 @@
+package dev.rota.coordinator.rollout.engine;
+
+import dev.rota.contract.RefusalCode;
+import dev.rota.coordinator.rollout.state.Event;
+import dev.rota.coordinator.rollout.state.HoldCode;
+import dev.rota.coordinator.rollout.state.NodeState.Gating;
+import dev.rota.coordinator.rollout.state.RolloutState;
+import dev.rota.coordinator.rollout.state.RolloutStatus.Held;
+import dev.rota.coordinator.rollout.state.RolloutStatus.WaitingForCalendar;
+import dev.rota.coordinator.rollout.state.Transition;
+import dev.rota.coordinator.rollout.state.Transition.Accepted;
+import dev.rota.coordinator.rollout.state.Transition.Rejected;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * The rollout state machine: a pure function from a state and an event to a new state or a rejection.
+ *
+ * <p>Each transition first records the event, then lets {@link StepScheduler} start whatever is ready, and finally
+ * checks {@link SafetyRules}. A violation holds the rollout instead, or rejects the event if no safe hold exists. Time
+ * comes only from events. {@link PendingEffects} derives the work to dispatch from the resulting state.
+ */
+public final class Engine {
+    /** How long a gate before a step may fail until the rollout is held; the health gate has its own setting. */
+    public static final Duration PERMIT_RETRY = Duration.ofSeconds(30);
+
+    /** How long the coordinator waits for an answer beyond the step's own deadline, for an agent that must restart first. */
+    public static final Duration ANSWER_GRACE = Duration.ofSeconds(30);
+
+    private Engine() {}
+
+    /** What the event makes of the state. */
+    public static Transition next(RolloutState state, Event event) {
+        if (state.status().ended()) {
+            return new Rejected(
+                    RefusalCode.ENDED,
+                    "rollout " + state.id() + " has ended, it is "
+                            + state.status().label()
+                            + (event instanceof Event.Controlled c && c.control() == Event.Control.ROLLBACK
+                                    ? "; 'rota plan " + state.plan().cluster() + " --rollback-of " + state.id()
+                                            + "' takes it back"
+                                    : "; to go on from there, make a new plan"));
+        }
+        if (state.batch() < 0 && !(event instanceof Event.Began)) {
+            return new Rejected(RefusalCode.NOT_BEGUN, "rollout " + state.id() + " has not begun");
+        }
+        Transition handled = event.accept(new Handlers(WindowCloseRules.noticed(state, event.at())));
+        if (!(handled instanceof Accepted accepted)) {
+            return handled;
+        }
+        RolloutState recorded = accepted.state();
+        RolloutState advanced = StepScheduler.advance(recorded, event.at());
+        Optional<SafetyRules.Violation> violation = SafetyRules.check(state, advanced);
+        RolloutState after = advanced;
+        if (violation.isPresent()) {
+            Optional<RolloutState> held = Stream.of(recorded, gateStuck(state, event))
+                    .map(s -> held(s, violation.get(), event.at()))
+                    .filter(s -> SafetyRules.check(state, s).isEmpty())
+                    .findFirst();
+            if (held.isEmpty()) {
+                return new Rejected(RefusalCode.SAFETY_RULE, violation.get().sentence());
+            }
+            after = held.get();
+        }
+        return new Accepted(
+                after.equals(state) ? state : waited(state, after, event.at()).nextRevision());
+    }
+
+    /** Counts the time a person or the calendar let the rollout wait. */
+    private static RolloutState waited(RolloutState before, RolloutState state, Instant now) {
+        boolean goesOn =
+                before.status() instanceof WaitingForCalendar && !(state.status() instanceof WaitingForCalendar);
+        RolloutState after = goesOn ? BudgetRules.probedAgain(state, now) : state;
+        return before.status().waitsSince().equals(after.status().waitsSince())
+                ? after
+                : before.status()
+                        .waitsSince()
+                        .map(since -> after.waited(Duration.between(since, now)))
+                        .orElse(after);
+    }
+
+    /** Undoes the passing of a gate that led to what a safety rule forbids: the node waits for a person before it. */
+    private static RolloutState gateStuck(RolloutState s, Event event) {
+        return event instanceof Event.GateObserved e && s.nodes().get(e.node()) instanceof Gating g
+                ? s.with(e.node(), g.stuck())
+                : s;
+    }
+
+    private static RolloutState held(RolloutState s, SafetyRules.Violation v, Instant now) {
+        return FailureHandler.hold(
+                s, new Held(HoldCode.SAFETY_RULE, v.node(), v.phase(), v.sentence(), List.of(), now));
+    }
+
+    private record Handlers(RolloutState state) implements Event.Visitor<Transition> {
+        @Override
+        public Transition began(Event.Began e) {
+            return state.batch() >= 0
+                    ? new Rejected(RefusalCode.BEGUN, "rollout " + state.id() + " has begun already")
+                    : new Accepted(StepScheduler.open(state.withBatch(0)));
+        }
+
+        @Override
+        public Transition stepReported(Event.StepReported e) {
+            return StepResultHandler.reported(state, e);
+        }
+
+        @Override
+        public Transition looked(Event.GateObserved e) {
+            return GateHandler.observed(state, e);
+        }
+
+        @Override
+        public Transition probed(Event.Probed e) {
+            return new Accepted(BudgetRules.probed(state, e));
+        }
+
+        @Override
+        public Transition admitted(Event.Admitted e) {
+            if (e.admission().equals(state.admission())) {
+                return new Accepted(state);
+            }
+            RolloutState updated = WindowCloseRules.admitted(state, e.admission());
+            RolloutState closedIfExpired = WindowCloseRules.noticed(updated, e.at());
+            return new Accepted(CalendarGate.reevaluate(closedIfExpired, e.at()));
+        }
+
+        @Override
+        public Transition timePassed(Event.TimePassed e) {
+            return new Accepted(StepResultHandler.overdue(state, e.at()));
+        }
+
+        @Override
+        public Transition controlled(Event.Controlled e) {
+            return ControlHandler.controlled(state, e);
+        }
+
+        @Override
+        public Transition confirmed(Event.Confirmed e) {
+            return ControlHandler.confirmed(state, e);
+        }
+    }
+}

@@ -1,0 +1,180 @@
+package dev.rota.coordinator.rollout.engine;
+
+import dev.rota.contract.Phase;
+import dev.rota.contract.RefusalCode;
+import dev.rota.coordinator.domain.Mode;
+import dev.rota.coordinator.domain.StepReport;
+import dev.rota.coordinator.domain.inventory.NodeObservation;
+import dev.rota.coordinator.domain.plan.Plan;
+import dev.rota.coordinator.rollout.state.Event;
+import dev.rota.coordinator.rollout.state.GateProblem;
+import dev.rota.coordinator.rollout.state.GatePurpose;
+import dev.rota.coordinator.rollout.state.NodeFacts;
+import dev.rota.coordinator.rollout.state.NodeState;
+import dev.rota.coordinator.rollout.state.NodeState.Gating;
+import dev.rota.coordinator.rollout.state.RolloutState;
+import dev.rota.coordinator.rollout.state.RolloutStatus.Held;
+import dev.rota.coordinator.rollout.state.StepRecord;
+import dev.rota.coordinator.rollout.state.Transition;
+import dev.rota.coordinator.rollout.state.Transition.Accepted;
+import dev.rota.coordinator.rollout.state.Transition.Rejected;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/** Handles an observation for an open gate: the gate passes, keeps waiting, or has failed for too long. */
+public final class GateHandler {
+    private GateHandler() {}
+
+    static Transition observed(RolloutState s, Event.GateObserved e) {
+        NodeState now = s.nodes().getOrDefault(e.node(), new NodeState.Waiting());
+        if (!(now instanceof Gating g) || g.purpose() != e.purpose() || g.attempt() != e.attempt()) {
+            return new Rejected(RefusalCode.LATE, "no such gate of " + e.node() + " is open");
+        }
+        boolean health = g.purpose() == GatePurpose.VERIFY;
+        Instant from = health ? g.since().plus(s.plan().gate().initial()) : g.since();
+        if (e.at().isBefore(from)) {
+            return new Accepted(s);
+        }
+        List<GateProblem> problems = HealthGate.problems(s, g, e);
+        boolean stays = s.status() instanceof Held
+                || CalendarGate.takeOutObstacle(s, e.node(), g.step(), e.at()).isPresent();
+        if (stays && g.purpose() == GatePurpose.TAKE_OUT) {
+            return new Accepted(s.with(e.node(), problems.isEmpty() ? g.passing(e.at()) : g.failing(e.at(), problems)));
+        }
+        if (problems.isEmpty()) {
+            Gating passing = g.passing(e.at());
+            Duration held = Duration.between(passing.passingSince().orElse(e.at()), e.at());
+            Duration stable = stable(s.plan(), g.purpose());
+            return new Accepted(
+                    held.compareTo(stable) >= 0
+                            ? passed(s, e.node(), passing, e.view(), e.at())
+                            : s.with(e.node(), passing));
+        }
+        Gating failing = g.failing(e.at(), problems);
+        RolloutState t = s.with(e.node(), failing);
+        return new Accepted(
+                failsTooLong(s.plan(), failing, from, e.at()) ? gateHeld(t, e.node(), failing, problems, e.at()) : t);
+    }
+
+    private static RolloutState gateHeld(
+            RolloutState s, String node, Gating g, List<GateProblem> problems, Instant now) {
+        GateProblem first = problems.get(0);
+        String sentence = "the " + g.purpose().label() + " gate of " + node + " does not hold: " + first.sentence();
+        Held held = new Held(first.code(), node, g.phase(), sentence, g.evidence(), now);
+        RolloutState recorded = s.with(gateRecord(s, node, g, Map.of(), StepReport.Outcome.FAILED, now));
+        return g.purpose() == GatePurpose.VERIFY
+                ? FailureHandler.failed(recorded, node, g.stuck(), held, false, now)
+                : FailureHandler.hold(recorded.with(node, g.stuck()), held);
+    }
+
+    private static RolloutState passed(
+            RolloutState s, String node, Gating g, Map<String, NodeObservation> view, Instant now) {
+        RolloutState r = s.with(gateRecord(s, node, g, view, StepReport.Outcome.DONE, now));
+        Plan.PlannedStep step = PendingEffects.step(s, node, g.step()).orElseThrow();
+        return switch (g.purpose()) {
+            case TAKE_OUT -> {
+                boolean serves = r.plan().operation().keepsNodesInService();
+                RolloutState out = serves ? r : r.with(r.facts().takenOut(node));
+                yield g.phase() == Phase.LEAVE
+                        ? out.with(node, g.thenGate(GatePurpose.LEAVE, now))
+                        : StepScheduler.work(out, node, g.step(), step, now);
+            }
+            case LEAVE -> {
+                RolloutState out = r.facts().outOfService().contains(node)
+                        ? r
+                        : r.with(r.facts().takenOut(node));
+                yield StepScheduler.work(out, node, g.step(), step, now);
+            }
+            case JOIN -> StepScheduler.work(r, node, g.step(), step, now);
+            case VERIFY -> verified(r, node, g, now);
+        };
+    }
+
+    private static RolloutState verified(RolloutState s, String node, Gating g, Instant now) {
+        boolean back = PendingEffects.rollsBack(s, node, g.step());
+        NodeFacts facts = back ? s.facts().rollbackVerified(node) : s.facts().verified(node);
+        boolean undrain = s.hasAhead(node, Phase.UNDRAIN);
+        RolloutState t = Compensations.verified(s, node, undrain)
+                .with(undrain ? facts : facts.backInService(node))
+                .with(node, g.done());
+        long there = t.plan().members().stream()
+                .filter(m -> t.facts().upgraded().contains(m.node())
+                        || t.versionBefore(m.node()).equals(t.hop().to()))
+                .count();
+        boolean mixed = there > 0 && there < t.plan().members().size();
+        Optional<Instant> begins = t.hop().mode() == Mode.SOFT ? Optional.of(now) : Optional.empty();
+        return t.withMixedSince(mixed ? t.mixedSince().or(() -> begins) : Optional.empty());
+    }
+
+    private static StepRecord gateRecord(
+            RolloutState s,
+            String node,
+            Gating g,
+            Map<String, NodeObservation> view,
+            StepReport.Outcome outcome,
+            Instant now) {
+        long productMs = view.values().stream()
+                .mapToLong(NodeObservation::productMs)
+                .max()
+                .orElse(0);
+        return new StepRecord(
+                s.batch(),
+                node,
+                g.phase(),
+                Optional.of(g.purpose()),
+                g.attempt(),
+                node,
+                outcome,
+                g.since(),
+                now,
+                productMs,
+                0,
+                "",
+                g.trace().facts(),
+                PendingEffects.rollsBack(s, node, g.step()));
+    }
+
+    /** How long a gate must pass without a break. */
+    public static Duration stable(Plan plan, GatePurpose purpose) {
+        return switch (purpose) {
+            case VERIFY -> plan.gate().stable();
+            case TAKE_OUT -> plan.oversight().betweenStable();
+            case LEAVE, JOIN -> Duration.ZERO;
+        };
+    }
+
+    /** The longest it may fail without a break, whatever the reason. */
+    public static Duration longestFailure(Plan plan, GatePurpose purpose) {
+        if (purpose == GatePurpose.VERIFY) {
+            return plan.gate().retry();
+        }
+        Duration blocked = plan.oversight().blockedLimit();
+        boolean asked = purpose == GatePurpose.TAKE_OUT
+                && !plan.oversight().blockers().isEmpty()
+                && blocked.compareTo(Engine.PERMIT_RETRY) > 0;
+        return asked ? blocked : Engine.PERMIT_RETRY;
+    }
+
+    /**
+     * Whether a gate that does not hold has failed for too long. What only blockers say may last longer than what the cluster itself
+     * shows.
+     *
+     * @param from since when its failures count
+     */
+    private static boolean failsTooLong(Plan plan, Gating failing, Instant from, Instant now) {
+        Instant since = failing.failingSince().isBefore(from) ? from : failing.failingSince();
+        if (failing.purpose() != GatePurpose.TAKE_OUT
+                || plan.oversight().blockers().isEmpty()) {
+            return Duration.between(since, now).compareTo(longestFailure(plan, failing.purpose())) >= 0;
+        }
+        boolean sick = failing.trace()
+                .sickSince()
+                .map(t -> t.isBefore(since) ? since : t)
+                .filter(t -> Duration.between(t, now).compareTo(Engine.PERMIT_RETRY) >= 0)
+                .isPresent();
+        return sick || Duration.between(since, now).compareTo(plan.oversight().blockedLimit()) >= 0;
+    }
+}

@@ -1,0 +1,209 @@
+package dev.rota.coordinator.rollout.engine;
+
+import dev.rota.contract.Phase;
+import dev.rota.coordinator.domain.Mode;
+import dev.rota.coordinator.domain.StepReport;
+import dev.rota.coordinator.domain.plan.Plan;
+import dev.rota.coordinator.domain.plan.Plan.PlannedStep;
+import dev.rota.coordinator.domain.plan.PlannedHop;
+import dev.rota.coordinator.rollout.state.GatePurpose;
+import dev.rota.coordinator.rollout.state.NodeFacts;
+import dev.rota.coordinator.rollout.state.NodeRollback;
+import dev.rota.coordinator.rollout.state.NodeState;
+import dev.rota.coordinator.rollout.state.RolloutState;
+import dev.rota.coordinator.rollout.state.StepRecord;
+import java.util.ArrayList;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/**
+ * Derives the steps that reverse a node's progress in the current hop. A possibly incomplete step is finished before it
+ * is undone, and no step requires a healthy node.
+ */
+public final class NodeRollbackSteps {
+    /** Phases in which the new release may change the node's data. */
+    private static final Set<Phase> CHANGES_DATA = EnumSet.of(Phase.MIGRATE, Phase.RESTORE, Phase.START);
+    /** Phases the node does not run through: it must be started anew to be what it was. */
+    private static final Set<Phase> RESTARTS =
+            EnumSet.of(Phase.LEAVE, Phase.STOP, Phase.INSTALL, Phase.MIGRATE, Phase.RESTORE, Phase.START);
+
+    private final RolloutState state;
+    private final PlannedHop hop;
+    private final String node;
+    private final NodeFacts facts;
+
+    private NodeRollbackSteps(RolloutState state, String node) {
+        this.state = state;
+        this.hop = state.hop();
+        this.node = node;
+        this.facts = state.facts();
+    }
+
+    /** Why the node's turn cannot be taken back, if it cannot. */
+    public static Optional<String> obstacle(RolloutState state, String node) {
+        return new NodeRollbackSteps(state, node).obstacle();
+    }
+
+    /** The way back; none when nothing that takes effect was begun. */
+    public static List<PlannedStep> steps(RolloutState state, String node) {
+        return new NodeRollbackSteps(state, node).steps();
+    }
+
+    /** The node that goes back next, of those that were upgraded before and are to go back as well: the last one upgraded first. */
+    static Optional<String> next(RolloutState state) {
+        if (state.rollbacks().values().stream().noneMatch(NodeRollback::all)) {
+            return Optional.empty();
+        }
+        List<String> upgraded = new ArrayList<>();
+        for (StepRecord r : state.history()) {
+            if (r.gate().equals(Optional.of(GatePurpose.VERIFY))
+                    && r.outcome() == StepReport.Outcome.DONE
+                    && state.facts().upgraded().contains(r.node())) {
+                upgraded.remove(r.node());
+                upgraded.add(0, r.node());
+            }
+        }
+        return upgraded.stream().filter(n -> obstacle(state, n).isEmpty()).findFirst();
+    }
+
+    private Optional<String> obstacle() {
+        if (state.plan().operation().onlyCompensates()) {
+            return Optional.of("it installs nothing that could be taken back");
+        }
+        if (undoesSomething()) {
+            return Optional.of(node + " has had its turn: what is undone now was done before it");
+        }
+        if (!state.plan().evidence().statements(state.batch()).isEmpty()) {
+            return Optional.of("SQL statements are not undone by rolling back a node");
+        }
+        if (!hop.rollbackPath().obstacle().isEmpty() && begun(Phase.INSTALL)) {
+            return Optional.of(hop.from() + " cannot be installed again ("
+                    + hop.rollbackPath().obstacle() + ")");
+        }
+        if (hop.mode() != Mode.SOFT) {
+            return Optional.of("in a full stop no node goes back by itself");
+        }
+        if (state.plan().operation().keepsNodesInService() && hop.rollbackOf().isPresent()) {
+            return Optional.of("it is going back already, to what ran before rollout "
+                    + hop.rollbackOf().get().rollout());
+        }
+        if (state.plan().operation().keepsNodesInService() && !loadsBack()) {
+            return Optional.of(
+                    "the recipe does not say how " + node + " loads what it had before again (modules: rollback)");
+        }
+        if (facts.upgraded().contains(node) && !facts.outOfService().contains(node)) {
+            return state.rollbacks().values().stream().anyMatch(NodeRollback::all)
+                    ? obstacleInService()
+                    : Optional.of(node + " is upgraded and in service: its turn is over");
+        }
+        if (!begun(CHANGES_DATA) || rejoins() || hop.rollbackPath().readsNewerData()) {
+            return Optional.empty();
+        }
+        if (own(Phase.RESTORE).isEmpty()) {
+            return Optional.of("the new release may have changed the data of " + node + ", " + hop.from()
+                    + " does not run on it, and the recipe does not say how to put the backup back"
+                    + " (rollback: restore)");
+        }
+        return facts.backedUp().contains(node)
+                ? Optional.empty()
+                : Optional.of("there is no verified backup of " + node + " to put back");
+    }
+
+    /** What puts the new files in place does not put the old ones back. */
+    private boolean loadsBack() {
+        Optional<Phase> first = Stream.of(Phase.INSTALL, Phase.RELOAD)
+                .filter(p -> step(p).isPresent())
+                .findFirst();
+        return !begun(ReloadRules.CHANGES) || first.flatMap(this::own).isPresent();
+    }
+
+    private boolean undoesSomething() {
+        NodeState now = state.node(node);
+        return (now instanceof NodeState.Working w && PendingEffects.undoes(state, node, w.step()))
+                || (now instanceof NodeState.Stuck st && PendingEffects.undoes(state, node, st.step()));
+    }
+
+    /** A node that serves with the new release has taken writes that its backup does not have. */
+    private Optional<String> obstacleInService() {
+        return !begun(CHANGES_DATA) || rejoins() || hop.rollbackPath().readsNewerData()
+                ? Optional.empty()
+                : Optional.of(
+                        "what was written to " + node + " since it was upgraded would be lost with its backup, and "
+                                + hop.from() + " does not run on its data");
+    }
+
+    /** What it leaves behind when it leaves again, its peers give it back. */
+    private boolean rejoins() {
+        return begun(Phase.LEAVE) && step(Phase.JOIN).isPresent();
+    }
+
+    private List<PlannedStep> steps() {
+        if (!state.changed(node)) {
+            return List.of();
+        }
+        List<PlannedStep> way = new ArrayList<>();
+        if (state.plan().operation().keepsNodesInService()) {
+            add(way, true, step(Phase.INSTALL));
+            add(way, true, step(Phase.RELOAD));
+            add(way, true, step(Phase.VERIFY));
+            return way;
+        }
+        boolean restarts = begun(RESTARTS);
+        add(way, begun(Phase.UNDRAIN), step(Phase.DRAIN));
+        add(way, leavesAgain(), step(Phase.LEAVE));
+        add(way, restarts && (begun(Phase.START) || !facts.down().contains(node)), step(Phase.STOP));
+        add(way, begun(Phase.MIGRATE), own(Phase.MIGRATE));
+        // packages of the operating system stay as they are
+        add(way, begun(Phase.INSTALL) && !state.plan().operation().installsPermanently(), step(Phase.INSTALL));
+        add(way, begun(CHANGES_DATA) && !rejoins() && !hop.rollbackPath().readsNewerData(), own(Phase.RESTORE));
+        add(way, restarts, step(Phase.START));
+        add(way, begun(Phase.LEAVE), step(Phase.JOIN));
+        add(way, true, step(Phase.VERIFY));
+        add(way, facts.outOfService().contains(node) || begun(Phase.UNDRAIN), step(Phase.UNDRAIN));
+        return way;
+    }
+
+    /** A node that has joined, or half joined, is a member of the release it goes back from; a survivor removes it. */
+    private boolean leavesAgain() {
+        return begun(Phase.JOIN) || (begun(Phase.LEAVE) && !facts.left().contains(node));
+    }
+
+    private static void add(List<PlannedStep> way, boolean needed, Optional<PlannedStep> step) {
+        if (needed) {
+            step.ifPresent(way::add);
+        }
+    }
+
+    private boolean begun(Set<Phase> phases) {
+        return phases.stream().anyMatch(this::begun);
+    }
+
+    private boolean begun(Phase phase) {
+        return state.begun(node, phase);
+    }
+
+    private Optional<PlannedStep> step(Phase phase) {
+        return own(phase)
+                .or(() -> state
+                        .plan()
+                        .batches()
+                        .subList(hop.firstBatch(), state.plan().endOf(hop))
+                        .stream()
+                        .flatMap(b -> b.lane(node).stream())
+                        .map(Plan.Lane::steps)
+                        .flatMap(List::stream)
+                        .filter(s -> s.phase() == phase)
+                        .map(PlannedStep::forRollback)
+                        .findFirst());
+    }
+
+    /** What the recipe has for the phase when it goes back. */
+    private Optional<PlannedStep> own(Phase phase) {
+        return hop.rollbackPath().steps().stream()
+                .filter(s -> s.phase() == phase)
+                .findFirst();
+    }
+}

@@ -1,0 +1,86 @@
+package dev.rota.coordinator.rollout.engine;
+
+import dev.rota.contract.Recipe.On;
+import dev.rota.coordinator.domain.StepKey;
+import dev.rota.coordinator.domain.plan.Plan;
+import dev.rota.coordinator.rollout.state.Effect;
+import dev.rota.coordinator.rollout.state.GatePurpose;
+import dev.rota.coordinator.rollout.state.NodeState;
+import dev.rota.coordinator.rollout.state.RolloutState;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Derives the effects that a committed state requires, so restarts, leader changes and lost messages need no separate
+ * recovery path.
+ */
+public final class PendingEffects {
+    private PendingEffects() {}
+
+    /** All effects the state asks for. */
+    public static List<Effect> of(RolloutState state) {
+        if (state.status().ended()) {
+            return List.of();
+        }
+        List<Effect> effects = new ArrayList<>();
+        state.nodes().forEach((node, s) -> {
+            if (s instanceof NodeState.Working w) {
+                effects.add(step(state, node, w));
+            } else if (s instanceof NodeState.Gating g) {
+                effects.add(look(state, node, g));
+            }
+        });
+        return List.copyOf(effects);
+    }
+
+    private static Effect step(RolloutState state, String node, NodeState.Working w) {
+        StepKey key = new StepKey(state.id(), node, w.phase(), w.attempt());
+        Optional<Plan.PlannedStep> step = step(state, node, w.step());
+        return new Effect.RunStep(
+                key,
+                w.executor(),
+                w.peer(),
+                step.map(Plan.PlannedStep::within).orElse(Duration.ZERO),
+                step.filter(Plan.PlannedStep::back).isPresent(),
+                step.filter(Plan.PlannedStep::undo).isPresent());
+    }
+
+    private static Effect look(RolloutState state, String node, NodeState.Gating g) {
+        Duration initial =
+                g.purpose() == GatePurpose.VERIFY ? state.plan().gate().initial() : Duration.ZERO;
+        boolean takesOut = g.purpose() == GatePurpose.TAKE_OUT || g.purpose() == GatePurpose.LEAVE;
+        boolean replicas = takesOut && state.plan().replicasCompared();
+        return new Effect.ObserveGate(
+                state.id(), node, g.purpose(), g.attempt(), replicas, g.since().plus(initial));
+    }
+
+    /** The step of what a node does in the current batch. */
+    static Optional<Plan.PlannedStep> step(RolloutState state, String node, int step) {
+        List<Plan.PlannedStep> lane = state.lane(node);
+        return step < lane.size() ? Optional.of(lane.get(step)) : Optional.empty();
+    }
+
+    /** Whether the step goes back to the release the hop comes from. */
+    static boolean rollsBack(RolloutState state, String node, int step) {
+        return step(state, node, step).filter(Plan.PlannedStep::back).isPresent();
+    }
+
+    /** Whether the step takes back what its phase did. */
+    static boolean undoes(RolloutState state, String node, int step) {
+        return step(state, node, step).filter(Plan.PlannedStep::undo).isPresent();
+    }
+
+    /** What the step a node works on is called. */
+    public static String title(RolloutState state, String node, NodeState.Working w) {
+        return step(state, node, w.step())
+                .map(Plan.PlannedStep::title)
+                .orElse(w.phase().label());
+    }
+
+    /** Whether a peer's agent carries the step out. */
+    static boolean onPeer(Plan.PlannedStep step) {
+        return step.on() == On.PEER;
+    }
+}

@@ -1,0 +1,52 @@
+package dev.rota.coordinator.rollout.engine;
+
+import dev.rota.contract.Phase;
+import dev.rota.contract.StepCode;
+import dev.rota.coordinator.domain.StepKey;
+import dev.rota.coordinator.domain.StepReport;
+import dev.rota.coordinator.domain.plan.Reload;
+import dev.rota.coordinator.rollout.state.RolloutState;
+import java.util.List;
+
+/**
+ * Verifies that a node runs its previous modules after a reload rollback. The recipe alone would report success even if
+ * the saved files were missing.
+ */
+public final class ReloadRollbackCheck {
+
+    private ReloadRollbackCheck() {}
+
+    /** The report, or that of a failure where the agent's own words say that the way back led elsewhere. */
+    public static StepReport checked(RolloutState s, StepKey key, StepReport report) {
+        boolean proves = s.plan().reload().isPresent()
+                && s.plan().rollbackOf().isPresent()
+                && key.phase() == Phase.VERIFY
+                && report.outcome() == StepReport.Outcome.DONE;
+        List<String> wrong = proves
+                ? s.plan().reload().orElseThrow().of(key.node()).stream()
+                        .filter(c -> !c.after().isEmpty())
+                        .filter(c -> !runs(report, c).equals(c.after()))
+                        .map(c -> c.name() + " runs as " + runs(report, c) + " and ran as " + c.after())
+                        .toList()
+                : List.of();
+        return wrong.isEmpty()
+                ? report
+                : new StepReport(
+                        StepReport.Outcome.FAILED,
+                        StepCode.NOT_PROVEN.name(),
+                        String.join("; ", wrong) + ": the files that rollout "
+                                + s.plan().rollbackOf().orElseThrow() + " has replaced are not on " + key.node()
+                                + " any more",
+                        "",
+                        report.outputTail(),
+                        report.tookMs(),
+                        report.commandMs(),
+                        report.waitMs(),
+                        report.facts());
+    }
+
+    /** Not every recipe can tell. */
+    private static String runs(StepReport report, Reload.Change c) {
+        return report.facts().getOrDefault("module." + c.name() + ".after", c.after());
+    }
+}

@@ -1,0 +1,67 @@
+package dev.rota.coordinator.rollout.engine;
+
+import dev.rota.contract.Phase;
+import dev.rota.coordinator.domain.plan.Plan;
+import dev.rota.coordinator.domain.plan.Plan.PlannedStep;
+import dev.rota.coordinator.rollout.engine.SafetyRules.Violation;
+import dev.rota.coordinator.rollout.state.RolloutState;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedSet;
+import java.util.TreeSet;
+
+/**
+ * Limits reloads to one node at a time. The node stays in service but occupies the slot until it passes its health
+ * gate.
+ */
+public final class ReloadRules {
+    /** What changes a node. */
+    public static final Set<Phase> CHANGES = EnumSet.of(Phase.INSTALL, Phase.RELOAD);
+
+    private ReloadRules() {}
+
+    /** Whether the step is the first that changes the node; going back needs no leave. */
+    static boolean begins(RolloutState s, String node, int index) {
+        List<PlannedStep> lane = s.lane(node);
+        PlannedStep step = lane.get(index);
+        return s.plan().reload().isPresent()
+                && !step.back()
+                && CHANGES.contains(step.phase())
+                && lane.subList(0, index).stream().noneMatch(p -> CHANGES.contains(p.phase()));
+    }
+
+    /** The nodes whose modules were changed, or may have been, and that have not passed their health gate since. */
+    public static SortedSet<String> unproven(RolloutState s) {
+        SortedSet<String> all = new TreeSet<>();
+        if (s.plan().reload().isPresent()) {
+            s.plan().members().stream()
+                    .map(Plan.Member::node)
+                    .filter(n -> CHANGES.stream().anyMatch(p -> s.attempts(n, p) > 0)
+                            && !s.facts().verified().contains(n))
+                    .forEach(all::add);
+        }
+        return all;
+    }
+
+    /** Rule 1 where nobody is taken out. */
+    static Optional<Violation> oneAtATime(RolloutState before, RolloutState after) {
+        if (after.plan().reload().isEmpty()) {
+            return Optional.empty();
+        }
+        SortedSet<String> out = after.facts().outOfService();
+        if (!out.isEmpty()) {
+            return Optional.of(new Violation(
+                    1, out.first(), Phase.RELOAD, "rule 1: " + out + " would leave service to load modules"));
+        }
+        SortedSet<String> unproven = unproven(after);
+        return unproven.size() > 1
+                ? Optional.of(new Violation(
+                        1,
+                        unproven.last(),
+                        Phase.RELOAD,
+                        "rule 1: " + unproven + " would run what nobody has proven at the same time"))
+                : Optional.empty();
+    }
+}

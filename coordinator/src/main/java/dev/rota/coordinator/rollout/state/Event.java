@@ -1,0 +1,160 @@
+package dev.rota.coordinator.rollout.state;
+
+import dev.rota.coordinator.domain.StepKey;
+import dev.rota.coordinator.domain.StepReport;
+import dev.rota.coordinator.domain.calendar.CalendarAdmission;
+import dev.rota.coordinator.domain.inventory.NodeObservation;
+import dev.rota.coordinator.domain.monitoring.ExternalCheckResults;
+import dev.rota.coordinator.domain.monitoring.ProbeSpan;
+import java.time.Instant;
+import java.util.Collections;
+import java.util.List;
+import java.util.SortedMap;
+import java.util.TreeMap;
+
+/** An input to the rollout state machine, timestamped by the leader. */
+public sealed interface Event {
+    /** When, by the leader's clock. */
+    Instant at();
+
+    /** Calls the visitor's method for this event. */
+    <R> R accept(Visitor<R> visitor);
+
+    /** Exhaustive dispatch, returning {@code R}. */
+    interface Visitor<R> {
+        R began(Began event);
+
+        R stepReported(StepReported event);
+
+        R looked(GateObserved event);
+
+        R probed(Probed event);
+
+        R admitted(Admitted event);
+
+        R timePassed(TimePassed event);
+
+        R controlled(Controlled event);
+
+        R confirmed(Confirmed event);
+    }
+
+    /** The rollout begins. */
+    record Began(Instant at) implements Event {
+        @Override
+        public <R> R accept(Visitor<R> visitor) {
+            return visitor.began(this);
+        }
+    }
+
+    /** An agent answered a step. */
+    record StepReported(StepKey key, StepReport report, Instant at) implements Event {
+        @Override
+        public <R> R accept(Visitor<R> visitor) {
+            return visitor.stepReported(this);
+        }
+    }
+
+    /**
+     * The cluster was looked at for a node's gate.
+     *
+     * @param view by node; a node that did not answer is missing
+     * @param checkResults what was seen from outside the nodes
+     */
+    record GateObserved(
+            String node,
+            GatePurpose purpose,
+            int attempt,
+            SortedMap<String, NodeObservation> view,
+            ExternalCheckResults checkResults,
+            Instant at)
+            implements Event {
+        /** Copies the view. */
+        public GateObserved {
+            view = Collections.unmodifiableSortedMap(new TreeMap<>(view));
+        }
+
+        /** Where only the nodes were looked at. */
+        public GateObserved(
+                String node, GatePurpose purpose, int attempt, SortedMap<String, NodeObservation> view, Instant at) {
+            this(node, purpose, attempt, view, ExternalCheckResults.none(), at);
+        }
+
+        @Override
+        public <R> R accept(Visitor<R> visitor) {
+            return visitor.looked(this);
+        }
+    }
+
+    /**
+     * The service was probed from outside.
+     *
+     * @param spans since the last of these events, oldest first
+     */
+    record Probed(List<ProbeSpan> spans, Instant at) implements Event {
+        /** Copies the spans. */
+        public Probed {
+            spans = List.copyOf(spans);
+        }
+
+        @Override
+        public <R> R accept(Visitor<R> visitor) {
+            return visitor.probed(this);
+        }
+    }
+
+    /** The leader has read the calendar anew. */
+    record Admitted(CalendarAdmission admission, Instant at) implements Event {
+        @Override
+        public <R> R accept(Visitor<R> visitor) {
+            return visitor.admitted(this);
+        }
+    }
+
+    /** Time has passed; deadlines are looked at. */
+    record TimePassed(Instant at) implements Event {
+        @Override
+        public <R> R accept(Visitor<R> visitor) {
+            return visitor.timePassed(this);
+        }
+    }
+
+    /** An operator asked for something. */
+    record Controlled(Control control, String by, Instant at) implements Event {
+        @Override
+        public <R> R accept(Visitor<R> visitor) {
+            return visitor.controlled(this);
+        }
+    }
+
+    /**
+     * A person says that manual steps are done or not needed.
+     *
+     * @param steps by id; empty: all the rollout waits for
+     */
+    record Confirmed(List<String> steps, String by, Instant at) implements Event {
+        /** Copies the steps. */
+        public Confirmed {
+            steps = List.copyOf(steps);
+        }
+
+        @Override
+        public <R> R accept(Visitor<R> visitor) {
+            return visitor.confirmed(this);
+        }
+    }
+
+    /** What an operator may ask of a rollout. */
+    enum Control {
+        PAUSE,
+        RESUME,
+        ABORT,
+        RETRY,
+        /** Take the turn of the nodes the rollout is held by back, then end it. */
+        ROLLBACK,
+        /** The same, and then take back every node that was upgraded before, the last one first. */
+        ROLLBACK_ALL,
+        /** Go on without what the rollout is held by. */
+        SKIP
+    }
+}

@@ -1,0 +1,43 @@
+package dev.rota.coordinator.rollout.state;
+
+import java.util.List;
+import java.util.Map;
+import java.util.SortedMap;
+import java.util.SortedSet;
+import org.pcollections.TreePMap;
+import org.pcollections.TreePSet;
+
+/** Converts to persistent sorted collections, which successive states share without copying. */
+public final class ImmutableSorted {
+    private ImmutableSorted() {}
+
+    /** The map itself if it is persistent, else a copy. */
+    public static <K, V> TreePMap<K, V> copyOf(SortedMap<K, V> map) {
+        return map instanceof TreePMap<K, V> persistent ? persistent : TreePMap.fromSortedMap(map);
+    }
+
+    /** The set itself if it is persistent, else a copy. */
+    public static TreePSet<String> copyOf(SortedSet<String> set) {
+        return set instanceof TreePSet<String> persistent ? persistent : TreePSet.fromSortedSet(set);
+    }
+
+    public static <E> SortedMap<String, List<E>> copyOfLists(SortedMap<String, List<E>> map) {
+        TreePMap<String, List<E>> copy = copyOf(map);
+        for (Map.Entry<String, List<E>> e : map.entrySet()) {
+            copy = copy.plus(e.getKey(), List.copyOf(e.getValue()));
+        }
+        return copy;
+    }
+
+    public static <V> SortedMap<String, V> with(SortedMap<String, V> map, String key, V value) {
+        return copyOf(map).plus(key, value);
+    }
+
+    static SortedSet<String> with(SortedSet<String> set, String element) {
+        return copyOf(set).plus(element);
+    }
+
+    static SortedSet<String> without(SortedSet<String> set, String element) {
+        return copyOf(set).minus(element);
+    }
+}

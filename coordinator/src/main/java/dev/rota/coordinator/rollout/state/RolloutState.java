@@ -1,0 +1,402 @@
+package dev.rota.coordinator.rollout.state;
+
+import dev.rota.contract.Phase;
+import dev.rota.contract.Version;
+import dev.rota.coordinator.domain.Compensation;
+import dev.rota.coordinator.domain.calendar.CalendarAdmission;
+import dev.rota.coordinator.domain.monitoring.BaselineProblem;
+import dev.rota.coordinator.domain.plan.ManualStep;
+import dev.rota.coordinator.domain.plan.Plan;
+import dev.rota.coordinator.domain.plan.PlannedHop;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+
+/**
+ * The immutable state of one execution of a plan.
+ *
+ * @param revision number of events applied; a proposal for another revision is rejected
+ * @param batch index of the current batch; the number of batches when all are done
+ * @param nodes state of every node of the cluster
+ * @param attempts how often each phase of each node was started, by {@code node/phase}
+ * @param history ended steps and gates, oldest first
+ * @param mixedSince since when two versions run side by side
+ * @param waited how long persons let it wait, until the wait that has not ended
+ * @param added manual steps that came up after it was planned
+ * @param rollbacks current and past rollbacks, by node
+ * @param skipped what was left out, oldest first
+ * @param compensations side effects to undo, including those inherited from earlier rollouts
+ * @param monitoring external monitoring results
+ * @param admission what the calendar lets it do, as the leader read it last
+ * @param closing the reason turns must end after their current step; empty if they continue
+ */
+public record RolloutState(
+        String id,
+        Plan plan,
+        String startedBy,
+        Instant startedAt,
+        long revision,
+        RolloutStatus status,
+        int batch,
+        SortedMap<String, NodeState> nodes,
+        NodeFacts facts,
+        SortedMap<String, Integer> attempts,
+        List<StepRecord> history,
+        Optional<Instant> mixedSince,
+        Duration waited,
+        List<ManualStep> added,
+        SortedMap<String, NodeRollback> rollbacks,
+        List<Skip> skipped,
+        List<Compensation> compensations,
+        MonitoringState monitoring,
+        CalendarAdmission admission,
+        String closing) {
+    /** Phases after which a node is not what it was before its turn. */
+    private static final Set<Phase> EFFECTS = EnumSet.of(
+            Phase.DRAIN,
+            Phase.LEAVE,
+            Phase.STOP,
+            Phase.INSTALL,
+            Phase.MIGRATE,
+            Phase.RESTORE,
+            Phase.RELOAD,
+            Phase.START,
+            Phase.JOIN,
+            Phase.VERIFY,
+            Phase.UNDRAIN);
+
+    /** Copies the collections. */
+    public RolloutState {
+        nodes = ImmutableSorted.copyOf(nodes);
+        attempts = ImmutableSorted.copyOf(attempts);
+        history = List.copyOf(history);
+        added = List.copyOf(added);
+        rollbacks = ImmutableSorted.copyOf(rollbacks);
+        skipped = List.copyOf(skipped);
+        compensations = List.copyOf(compensations);
+    }
+
+    /** A rollout before its first event. */
+    public static RolloutState start(String id, Plan plan, String by, Instant at) {
+        return start(id, plan, by, at, List.of());
+    }
+
+    /**
+     * A rollout before its first event.
+     *
+     * @param known what is broken already
+     */
+    public static RolloutState start(String id, Plan plan, String by, Instant at, List<BaselineProblem> known) {
+        SortedMap<String, NodeState> nodes = new TreeMap<>();
+        plan.members().forEach(m -> nodes.put(m.node(), new NodeState.Waiting()));
+        return new RolloutState(
+                id,
+                plan,
+                by,
+                at,
+                0,
+                new RolloutStatus.Running(),
+                -1,
+                nodes,
+                NodeFacts.none(),
+                new TreeMap<>(),
+                List.of(),
+                Optional.empty(),
+                Duration.ZERO,
+                List.of(),
+                new TreeMap<>(),
+                List.of(),
+                List.of(),
+                MonitoringState.begin(at, known),
+                CalendarAdmission.FREE,
+                "");
+    }
+
+    /** The hop the current batch belongs to; the last one after the last batch. */
+    public PlannedHop hop() {
+        return plan.hopOf(batch);
+    }
+
+    /** The version a node ran when the current hop began. */
+    public Version versionBefore(String node) {
+        return hop().firstBatch() == 0 ? plan.member(node).version() : hop().from();
+    }
+
+    /** The digest of what a node ran from when the current hop began; empty when it is not known. */
+    public String artifactBefore(String node) {
+        int index = plan.hops().indexOf(hop());
+        return index == 0
+                ? plan.member(node).artifactSha256()
+                : plan.hops().get(index - 1).artifact().sha256();
+    }
+
+    /** The state of a node of the cluster. */
+    public NodeState node(String name) {
+        return Objects.requireNonNull(nodes.get(name), () -> "no node " + name);
+    }
+
+    /** The current batch, if there is one. */
+    public Optional<Plan.Batch> currentBatch() {
+        return batch >= 0 && batch < plan.batches().size()
+                ? Optional.of(plan.batches().get(batch))
+                : Optional.empty();
+    }
+
+    /** The manual steps that must be confirmed before the current batch begins. */
+    public List<ManualStep> unconfirmed() {
+        return Stream.concat(plan.evidence().manual().stream(), added.stream())
+                .filter(m -> m.beforeBatch() <= batch && !facts.confirmed().contains(m.id()))
+                .toList();
+    }
+
+    /** What the node does in the current batch: its lane, or the way back, or nothing if its turn was skipped. */
+    public List<Plan.PlannedStep> lane(String node) {
+        boolean undoes = currentBatch().filter(Plan.Batch::undoes).isPresent();
+        NodeRollback turnback = rollbacks.get(node);
+        if (turnback != null && !undoes) {
+            return turnback.steps();
+        }
+        return leftOut(node) && !undoes
+                ? List.of()
+                : currentBatch()
+                        .flatMap(b -> b.lane(node))
+                        .map(Plan.Lane::steps)
+                        .orElse(List.of());
+    }
+
+    /** Whether a person had the node stay as it was. */
+    public boolean leftOut(String node) {
+        return skipped.stream().anyMatch(s -> s.turn() && s.node().equals(node));
+    }
+
+    /** Whether every node is still what it was before the rollout. */
+    public boolean untouched() {
+        return hop().firstBatch() == 0 && nodes.keySet().stream().noneMatch(this::changed);
+    }
+
+    /** Whether the node may differ from what it was before its turn in this hop. */
+    public boolean changed(String node) {
+        return facts.outOfService().contains(node) || EFFECTS.stream().anyMatch(phase -> begun(node, phase));
+    }
+
+    /** How often the phase of the node was started. */
+    public int attempts(String node, Phase phase) {
+        return attempts.getOrDefault(node + "/" + phase.label(), 0);
+    }
+
+    /** How often the phase of the node was started before that batch, as far as it was ever done since. */
+    public int attemptsBefore(int firstBatch, String node, Phase phase) {
+        return history.stream()
+                .filter(r -> r.batch() < firstBatch
+                        && r.node().equals(node)
+                        && r.phase() == phase
+                        && r.gate().isEmpty())
+                .mapToInt(StepRecord::attempt)
+                .max()
+                .orElse(0);
+    }
+
+    /** Which try an attempt is for people: attempts are numbered through all hops, and the first one of a later hop is no retry. */
+    public int tryOf(String node, Phase phase, int attempt) {
+        return attempt
+                - plan.hops().stream()
+                        .filter(hop -> hop.firstBatch() > 0 && hop.firstBatch() <= batch)
+                        .mapToInt(hop -> attemptsBefore(hop.firstBatch(), node, phase))
+                        .filter(before -> before < attempt)
+                        .max()
+                        .orElse(0);
+    }
+
+    public RolloutState with(RolloutStatus s) {
+        Draft d = new Draft(this);
+        d.status = s;
+        return d.state();
+    }
+
+    public RolloutState with(String node, NodeState s) {
+        Draft d = new Draft(this);
+        d.nodes = ImmutableSorted.with(nodes, node, s);
+        return d.state();
+    }
+
+    public RolloutState with(NodeFacts f) {
+        Draft d = new Draft(this);
+        d.facts = f;
+        return d.state();
+    }
+
+    public RolloutState withBatch(int b) {
+        Draft d = new Draft(this);
+        d.batch = b;
+        return d.state();
+    }
+
+    public RolloutState with(StepRecord r) {
+        Draft d = new Draft(this);
+        d.history = new ArrayList<>(history);
+        d.history.add(r);
+        return d.state();
+    }
+
+    public RolloutState withAttempt(String node, Phase phase) {
+        Draft d = new Draft(this);
+        d.attempts = ImmutableSorted.with(attempts, node + "/" + phase.label(), attempts(node, phase) + 1);
+        return d.state();
+    }
+
+    public RolloutState withMixedSince(Optional<Instant> since) {
+        Draft d = new Draft(this);
+        d.mixedSince = since;
+        return d.state();
+    }
+
+    public RolloutState withCompensations(List<Compensation> all) {
+        Draft d = new Draft(this);
+        d.compensations = all;
+        return d.state();
+    }
+
+    public RolloutState nextRevision() {
+        Draft d = new Draft(this);
+        d.revision = revision + 1;
+        return d.state();
+    }
+
+    /** Longer waited for a person; a clock that went back adds nothing. */
+    public RolloutState waited(Duration more) {
+        Draft d = new Draft(this);
+        d.waited = more.isNegative() ? waited : waited.plus(more);
+        return d.state();
+    }
+
+    public RolloutState with(MonitoringState o) {
+        Draft d = new Draft(this);
+        d.overseen = o;
+        return d.state();
+    }
+
+    public RolloutState with(CalendarAdmission a) {
+        Draft d = new Draft(this);
+        d.admission = a;
+        return d.state();
+    }
+
+    public RolloutState closing(String why) {
+        Draft d = new Draft(this);
+        d.closing = why;
+        return d.state();
+    }
+
+    /** One more manual step, unless there is one with its id. */
+    public RolloutState adding(ManualStep step) {
+        if (added.stream().anyMatch(m -> m.id().equals(step.id()))) {
+            return this;
+        }
+        Draft d = new Draft(this);
+        d.added = new ArrayList<>(added);
+        d.added.add(step);
+        return d.state();
+    }
+
+    public RolloutState turned(String node, NodeRollback turnback) {
+        Draft d = new Draft(this);
+        d.back = ImmutableSorted.with(rollbacks, node, turnback);
+        return d.state();
+    }
+
+    public RolloutState with(Skip skip) {
+        Draft d = new Draft(this);
+        d.skipped = new ArrayList<>(skipped);
+        d.skipped.add(skip);
+        return d.state();
+    }
+
+    /** A state with some parts changed; what never changes comes from the state before. */
+    private static final class Draft {
+        private final RolloutState before;
+        private long revision;
+        private RolloutStatus status;
+        private int batch;
+        private SortedMap<String, NodeState> nodes;
+        private NodeFacts facts;
+        private SortedMap<String, Integer> attempts;
+        private List<StepRecord> history;
+        private Optional<Instant> mixedSince;
+        private Duration waited;
+        private List<ManualStep> added;
+        private MonitoringState overseen;
+        private CalendarAdmission admission;
+        private String closing;
+        private SortedMap<String, NodeRollback> back;
+        private List<Skip> skipped;
+        private List<Compensation> compensations;
+
+        Draft(RolloutState before) {
+            this.before = before;
+            this.revision = before.revision;
+            this.status = before.status;
+            this.batch = before.batch;
+            this.nodes = before.nodes;
+            this.facts = before.facts;
+            this.attempts = before.attempts;
+            this.history = before.history;
+            this.mixedSince = before.mixedSince;
+            this.waited = before.waited;
+            this.added = before.added;
+            this.overseen = before.monitoring;
+            this.admission = before.admission;
+            this.closing = before.closing;
+            this.back = before.rollbacks;
+            this.skipped = before.skipped;
+            this.compensations = before.compensations;
+        }
+
+        RolloutState state() {
+            return new RolloutState(
+                    before.id,
+                    before.plan,
+                    before.startedBy,
+                    before.startedAt,
+                    revision,
+                    status,
+                    batch,
+                    nodes,
+                    facts,
+                    attempts,
+                    history,
+                    mixedSince,
+                    waited,
+                    added,
+                    back,
+                    skipped,
+                    compensations,
+                    overseen,
+                    admission,
+                    closing);
+        }
+    }
+
+    /** Whether the node has that phase still before it in this hop. */
+    public boolean hasAhead(String node, Phase phase) {
+        return Stream.concat(
+                        lane(node).stream(),
+                        plan.batches().subList(batch + 1, plan.endOf(hop())).stream()
+                                .filter(b -> !rollbacks.containsKey(node))
+                                .flatMap(b -> b.lane(node).stream())
+                                .flatMap(l -> l.steps().stream()))
+                .anyMatch(p -> p.phase() == phase);
+    }
+
+    /** Started in this hop: attempts of earlier hops are all in the history. */
+    public boolean begun(String node, Phase phase) {
+        return attempts(node, phase) > attemptsBefore(hop().firstBatch(), node, phase);
+    }
+}

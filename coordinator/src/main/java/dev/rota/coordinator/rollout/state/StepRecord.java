@@ -1,0 +1,90 @@
+package dev.rota.coordinator.rollout.state;
+
+import dev.rota.contract.BackupResult;
+import dev.rota.contract.Phase;
+import dev.rota.coordinator.domain.StepReport;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Collections;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+
+/**
+ * A step or gate that has ended, for reports.
+ *
+ * @param batch index of the batch it belonged to
+ * @param gate what it guarded, if it was a gate
+ * @param back whether it was part of a rollback
+ * @param undo whether it undid its phase
+ */
+public record StepRecord(
+        int batch,
+        String node,
+        Phase phase,
+        Optional<GatePurpose> gate,
+        int attempt,
+        String executor,
+        StepReport.Outcome outcome,
+        Instant startedAt,
+        Instant finishedAt,
+        long commandMs,
+        long waitMs,
+        String message,
+        SortedMap<String, String> facts,
+        boolean back,
+        boolean undo) {
+    /** Copies the facts. */
+    public StepRecord {
+        facts = Collections.unmodifiableSortedMap(new TreeMap<>(facts));
+    }
+
+    /** A step that carried its phase out, or a gate. */
+    public StepRecord(
+            int batch,
+            String node,
+            Phase phase,
+            Optional<GatePurpose> gate,
+            int attempt,
+            String executor,
+            StepReport.Outcome outcome,
+            Instant startedAt,
+            Instant finishedAt,
+            long commandMs,
+            long waitMs,
+            String message,
+            SortedMap<String, String> facts,
+            boolean back) {
+        this(
+                batch,
+                node,
+                phase,
+                gate,
+                attempt,
+                executor,
+                outcome,
+                startedAt,
+                finishedAt,
+                commandMs,
+                waitMs,
+                message,
+                facts,
+                back,
+                false);
+    }
+
+    /** Milliseconds from its start to its end as the coordinator saw it. */
+    public long tookMs() {
+        return Duration.between(startedAt, finishedAt).toMillis();
+    }
+
+    /** Milliseconds inside the product's own commands or waiting for the product, never more than it took. */
+    public long productMs() {
+        return Math.min(tookMs(), commandMs + waitMs);
+    }
+
+    /** The verified backup that the step made. */
+    public Optional<BackupResult> backup() {
+        return BackupResult.of(facts);
+    }
+}

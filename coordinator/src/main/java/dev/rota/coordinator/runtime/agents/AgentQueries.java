@@ -1,0 +1,102 @@
+package dev.rota.coordinator.runtime.agents;
+
+import dev.rota.contract.Recipe;
+import dev.rota.coordinator.port.AgentLinks;
+import dev.rota.wire.agent.v1.Artifact;
+import dev.rota.wire.agent.v1.BackupList;
+import dev.rota.wire.agent.v1.CoordinatorMessage;
+import dev.rota.wire.agent.v1.ListBackups;
+import dev.rota.wire.agent.v1.ListModules;
+import dev.rota.wire.agent.v1.ModuleList;
+import java.time.Duration;
+import java.util.Collection;
+import java.util.List;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.function.LongSupplier;
+
+/** Queries agents for their backups, modules and packages. Thread-safe. */
+public final class AgentQueries {
+    /** An agent that has not answered by then, perhaps because it is of a version before, counts as silent. */
+    private static final Duration FOR_BACKUPS = Duration.ofSeconds(5);
+
+    /** Modules are compared by the product's own tools, and what is offered is fetched first. Less than an operator's command waits. */
+    private static final Duration FOR_MODULES = Duration.ofSeconds(25);
+
+    private final QueryRound.Table<BackupList> backups;
+    private final QueryRound.Table<ModuleList> modules;
+    private final LongSupplier term;
+
+    /**
+     * Asks over these links.
+     *
+     * @param timers ends rounds in which an agent does not answer
+     * @param term of the leader that asks
+     */
+    public AgentQueries(AgentLinks links, ScheduledExecutorService timers, LongSupplier term) {
+        this.backups = new QueryRound.Table<>(links, timers, FOR_BACKUPS);
+        this.modules = new QueryRound.Table<>(links, timers, FOR_MODULES);
+        this.term = term;
+    }
+
+    /** What the agents have saved: the lists of those that answer in time, by node. */
+    public CompletableFuture<SortedMap<String, BackupList>> backups(Collection<String> nodes) {
+        return backups.ask(
+                nodes,
+                id -> CoordinatorMessage.newBuilder()
+                        .setListBackups(ListBackups.newBuilder().setRequestId(id))
+                        .build());
+    }
+
+    /**
+     * Which modules the products have: the lists of those agents that answer in time, by node.
+     *
+     * @param names only these; none: all
+     * @param offered compared with the modules in this archive instead of the installed files
+     */
+    public CompletableFuture<SortedMap<String, ModuleList>> modules(
+            Collection<String> nodes, List<String> names, Optional<Artifact> offered) {
+        return modules.ask(nodes, id -> {
+            ListModules.Builder q = ListModules.newBuilder()
+                    .setRequestId(id)
+                    .setTerm(term.getAsLong())
+                    .addAllNames(names);
+            offered.ifPresent(q::setOffered);
+            return CoordinatorMessage.newBuilder().setListModules(q).build();
+        });
+    }
+
+    /** Which packages of the operating systems could be updated, by node; asked in the terms of that recipe. */
+    public CompletableFuture<SortedMap<String, ModuleList>> packages(Collection<String> nodes, Recipe system) {
+        return modules.ask(
+                        nodes,
+                        id -> CoordinatorMessage.newBuilder()
+                                .setListModules(ListModules.newBuilder()
+                                        .setRequestId(id)
+                                        .setTerm(term.getAsLong())
+                                        .setRecipe(system.name())
+                                        .setRecipeDigest(system.digest()))
+                                .build())
+                .thenApply(lists -> {
+                    // An agent of a version before has answered with the modules of its product.
+                    lists.values().removeIf(list -> !list.getRecipe().equals(system.name()));
+                    return lists;
+                });
+    }
+
+    public void answered(String node, BackupList list) {
+        backups.answered(node, list.getRequestId(), list);
+    }
+
+    public void answered(String node, ModuleList list) {
+        modules.answered(node, list.getRequestId(), list);
+    }
+
+    /** The agent has gone; it will not answer. */
+    public void gone(String node) {
+        backups.gone(node);
+        modules.gone(node);
+    }
+}

@@ -1,0 +1,56 @@
+package dev.rota.coordinator.runtime.agents;
+
+import dev.rota.coordinator.domain.inventory.Inventory;
+import dev.rota.coordinator.domain.inventory.NodeObservation;
+import dev.rota.coordinator.runtime.loop.ClusterConfig;
+import dev.rota.coordinator.runtime.monitoring.LoopChecks;
+import java.util.List;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import java.util.function.Consumer;
+
+/** Takes fresh observations for operator requests. Thread-safe; the futures complete on the loop. */
+public final class ClusterObserver {
+    private final ClusterConfig config;
+    private final ObservationRounds looks;
+    private final LoopChecks checks;
+    private final Executor loop;
+
+    public ClusterObserver(ClusterConfig config, ObservationRounds looks, LoopChecks checks, Executor loop) {
+        this.config = config;
+        this.looks = looks;
+        this.checks = checks;
+        this.loop = loop;
+    }
+
+    /** What the nodes report, and the error of the external probe if it fails. */
+    public record Report(SortedMap<String, NodeObservation> nodes, Optional<String> probeFailure) {}
+
+    /** Observes nodes; those that do not answer in time are absent. */
+    public CompletableFuture<SortedMap<String, NodeObservation>> observe(List<String> nodes) {
+        CompletableFuture<SortedMap<String, NodeObservation>> result = new CompletableFuture<>();
+        return CompletableFuture.runAsync(() -> looks.start(nodes, false, result::complete), loop)
+                .thenCompose(started -> result);
+    }
+
+    /** Probes the cluster's service, then surveys its nodes as planning requires. */
+    public CompletableFuture<Report> survey(Inventory.Cluster cluster) {
+        CompletableFuture<Report> result = new CompletableFuture<>();
+        Consumer<Optional<String>> survey =
+                failure -> looks.survey(cluster.nodeNames(), nodes -> result.complete(new Report(nodes, failure)));
+        return CompletableFuture.runAsync(() -> probe(cluster, survey), loop).thenCompose(started -> result);
+    }
+
+    private void probe(Inventory.Cluster cluster, Consumer<Optional<String>> failure) {
+        config.checks(cluster.name())
+                .probe()
+                .ifPresentOrElse(
+                        p -> checks.ask(
+                                p.check(),
+                                p.timeout(),
+                                a -> failure.accept(a.ok() ? Optional.empty() : Optional.of(a.said()))),
+                        () -> failure.accept(Optional.empty()));
+    }
+}

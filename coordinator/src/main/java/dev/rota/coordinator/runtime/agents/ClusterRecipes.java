@@ -1,0 +1,113 @@
+package dev.rota.coordinator.runtime.agents;
+
+import dev.rota.contract.Recipe;
+import dev.rota.contract.Recipes;
+import dev.rota.coordinator.domain.inventory.Inventory.Cluster;
+import dev.rota.coordinator.domain.plan.Patch;
+import dev.rota.coordinator.domain.plan.Plan;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.stream.Stream;
+
+/** Chooses the revision of a recipe for a cluster whose agents may belong to different releases of Rota. Thread-safe. */
+public final class ClusterRecipes {
+    private final Recipes recipes;
+    private final Function<String, LiveNode> nodes;
+
+    /** {@code nodes} gives what each agent reported when it connected. */
+    public ClusterRecipes(Recipes recipes, Function<String, LiveNode> nodes) {
+        this.recipes = recipes;
+        this.nodes = nodes;
+    }
+
+    /** The newest revision of the product's recipe that all connected agents have; the newest of all if they share none. */
+    public Recipe product(Cluster cluster) {
+        return newestShared(cluster.recipe(), cluster.nodeNames());
+    }
+
+    /** The same for the operating system's recipe. */
+    public Recipe system(List<String> nodeNames) {
+        return newestShared(Recipes.SYSTEM, nodeNames);
+    }
+
+    /** The revision that a plan was made with, if this coordinator has it. */
+    public Optional<Recipe> of(Plan plan) {
+        return recipes.find(plan.product(), plan.recipeDigest());
+    }
+
+    /** The revision that undoes what a plan left behind: its own, as long as all agents have it. */
+    public Recipe forRepair(Cluster cluster, Optional<Plan> cause) {
+        return cause.flatMap(this::of)
+                .filter(r -> r.name().equals(cluster.recipe())
+                        && lacking(r, cluster.nodeNames()).isEmpty())
+                .orElseGet(() -> product(cluster));
+    }
+
+    /** The digest that all nodes are observed with, so that their observations are comparable. */
+    public String observedWith(Cluster cluster, Optional<Plan> active) {
+        return active.map(Plan::recipeDigest).orElseGet(() -> product(cluster).digest());
+    }
+
+    /** The first connected node whose agent cannot run a revision. */
+    public Optional<String> lacking(Recipe revision, List<String> nodeNames) {
+        return nodeNames.stream()
+                .filter(name -> {
+                    LiveNode node = nodes.apply(name);
+                    return node.connected() && !has(node, revision);
+                })
+                .findFirst();
+    }
+
+    /** False if a node's agent is connected and has none of this coordinator's revisions of the product's recipe. */
+    public boolean sharesRevision(Cluster cluster, String node) {
+        return lacking(newestShared(cluster.recipe(), List.of(node)), List.of(node))
+                .isEmpty();
+    }
+
+    /** One warning for each earlier revision that a plan uses. */
+    public List<String> warnings(Plan plan) {
+        Optional<Recipe> system = plan.patch().map(Patch::recipeDigest).flatMap(d -> recipes.find(Recipes.SYSTEM, d));
+        List<String> members = plan.members().stream().map(Plan.Member::node).toList();
+        return Stream.concat(of(plan).stream(), system.stream())
+                .flatMap(used -> warning(used, members).stream())
+                .distinct()
+                .toList();
+    }
+
+    private Optional<String> warning(Recipe used, List<String> nodeNames) {
+        return recipes.find(used.name())
+                .filter(newest -> !newest.digest().equals(used.digest()))
+                .map(newest -> "this plan uses an earlier revision ("
+                        + used.digest().substring(0, 12)
+                        + ") of the built-in recipe " + used.name() + ", without the checks and fixes added since"
+                        + lacking(newest, nodeNames)
+                                .map(node -> "; the agent of " + node
+                                        + " lacks the current one: upgrade the agents and plan again")
+                                .orElse(""));
+    }
+
+    private Recipe newestShared(String name, List<String> nodeNames) {
+        Recipe newest = recipes.find(name).orElseThrow(() -> new IllegalStateException("no recipe " + name));
+        if (lacking(newest, nodeNames).isEmpty()) {
+            return newest;
+        }
+        return recipes.revisions(name).stream()
+                .filter(revision -> lacking(revision, nodeNames).isEmpty())
+                .findFirst()
+                .orElse(newest);
+    }
+
+    private boolean has(LiveNode node, Recipe revision) {
+        if (!node.recipeRevisions().isEmpty()) {
+            return node.recipeRevisions().contains(revision.digest());
+        }
+        if (!revision.name().equals(Recipes.SYSTEM) || node.recipe().equals(Recipes.SYSTEM)) {
+            return node.recipeDigest().equals(revision.digest());
+        }
+        // An agent of the first release does not report its system recipe. If this guess is wrong, it refuses the
+        // request.
+        List<Recipe> all = recipes.revisions(Recipes.SYSTEM);
+        return all.get(all.size() - 1).digest().equals(revision.digest());
+    }
+}

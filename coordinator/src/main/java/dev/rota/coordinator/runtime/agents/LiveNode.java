@@ -1,0 +1,95 @@
+package dev.rota.coordinator.runtime.agents;
+
+import dev.rota.coordinator.domain.inventory.NodeObservation;
+import dev.rota.wire.agent.v1.StepHistory;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * An agent's connection status and latest report. Not replicated; each leader rebuilds it.
+ *
+ * @param lastSeen the last message of any kind
+ * @param recipeDigest of the recipe the agent would run
+ * @param recipeRevisions digests of all recipe revisions it can run; empty if it does not report them
+ * @param staleModules modules whose files were changed while the code of before may still run
+ * @param history what the agent had run when it last connected; empty if it has not connected to this process
+ */
+public record LiveNode(
+        boolean connected,
+        Optional<Instant> lastSeen,
+        String agentVersion,
+        String recipe,
+        String recipeDigest,
+        List<String> recipeRevisions,
+        Optional<NodeObservation> observation,
+        List<String> staleModules,
+        Optional<StepHistory> history) {
+    /** Copies the lists. */
+    public LiveNode {
+        recipeRevisions = List.copyOf(recipeRevisions);
+        staleModules = List.copyOf(staleModules);
+    }
+
+    public static LiveNode unknown() {
+        return new LiveNode(
+                false, Optional.empty(), "", "", "", List.of(), Optional.empty(), List.of(), Optional.empty());
+    }
+
+    public LiveNode connected(String version, String newRecipe, String digest, List<String> revisions, Instant now) {
+        return new LiveNode(
+                true, Optional.of(now), version, newRecipe, digest, revisions, observation, staleModules, history);
+    }
+
+    LiveNode reported(StepHistory steps) {
+        return new LiveNode(
+                connected,
+                lastSeen,
+                agentVersion,
+                recipe,
+                recipeDigest,
+                recipeRevisions,
+                observation,
+                staleModules,
+                Optional.of(steps));
+    }
+
+    LiveNode disconnected() {
+        return new LiveNode(
+                false,
+                lastSeen,
+                agentVersion,
+                recipe,
+                recipeDigest,
+                recipeRevisions,
+                observation,
+                staleModules,
+                history);
+    }
+
+    LiveNode seen(Instant now) {
+        return new LiveNode(
+                connected,
+                Optional.of(now),
+                agentVersion,
+                recipe,
+                recipeDigest,
+                recipeRevisions,
+                observation,
+                staleModules,
+                history);
+    }
+
+    LiveNode observed(NodeObservation o, List<String> stale) {
+        return new LiveNode(
+                connected,
+                Optional.of(o.at()),
+                agentVersion,
+                recipe,
+                recipeDigest,
+                recipeRevisions,
+                Optional.of(o),
+                stale,
+                history);
+    }
+}

@@ -1,0 +1,107 @@
+package dev.rota.coordinator.runtime.agents;
+
+import dev.rota.coordinator.codec.domain.ObservationCodec;
+import dev.rota.coordinator.codec.domain.TimeCodec;
+import dev.rota.coordinator.domain.inventory.Inventory;
+import dev.rota.coordinator.domain.inventory.NodeObservation;
+import dev.rota.coordinator.port.Clock;
+import dev.rota.wire.agent.v1.Heartbeat;
+import dev.rota.wire.agent.v1.Hello;
+import dev.rota.wire.agent.v1.Observation;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+
+/** Tracks the connection status and latest report of each configured agent. Thread-safe. */
+public final class LiveNodes {
+    private final Map<String, Inventory.Cluster> clusterOfNode = new HashMap<>();
+    private final Map<String, LiveNode> nodes = new ConcurrentHashMap<>();
+    private final Map<String, AgentClock> agentClocks = new ConcurrentHashMap<>();
+    private final MemberListInterner memberLists = new MemberListInterner();
+    private final Clock clock;
+    private final ClockSkewMonitor clocks;
+
+    /** {@code clocks} is told what time the agents say it is. */
+    public LiveNodes(Inventory inventory, Clock clock, ClockSkewMonitor clocks) {
+        inventory.clusters().forEach(c -> c.nodes().forEach(n -> clusterOfNode.put(n.name(), c)));
+        this.clock = clock;
+        this.clocks = clocks;
+    }
+
+    public LiveNode of(String name) {
+        return nodes.getOrDefault(name, LiveNode.unknown());
+    }
+
+    public AgentClock clockOf(String node) {
+        return agentClocks.computeIfAbsent(node, n -> new AgentClock());
+    }
+
+    /** Why an agent may not connect to a coordinator of that term; empty: it may. */
+    public Optional<String> admit(String node, Hello hello, long term) {
+        Optional<Inventory.Cluster> cluster = Optional.ofNullable(clusterOfNode.get(node));
+        if (cluster.isEmpty()) {
+            return Optional.of("node '" + node + "' is in no cluster of this coordinator's configuration");
+        }
+        if (!hello.getRecipe().equals(cluster.get().recipe())) {
+            return Optional.of("node '" + node + "' is configured for recipe '" + hello.getRecipe() + "', cluster '"
+                    + cluster.get().name() + "' runs '" + cluster.get().recipe() + "'");
+        }
+        return hello.getHighestTerm() > term
+                ? Optional.of("the agent has seen term " + hello.getHighestTerm() + ", this coordinator is at term "
+                        + term
+                        + "; is this the right coordinator, with its own data directory? If it was restored from a backup,"
+                        + " stop it and run 'rota-coordinator raise-term --config FILE " + hello.getHighestTerm() + "'")
+                : Optional.empty();
+    }
+
+    public void connected(String node, Hello hello) {
+        Instant now = clock.now();
+        nodes.compute(
+                node,
+                (k, old) -> (old == null ? LiveNode.unknown() : old)
+                        .reported(hello.getHistory())
+                        .connected(
+                                hello.getAgentVersion(),
+                                hello.getRecipe(),
+                                hello.getRecipeDigest(),
+                                hello.getRecipeRevisionsList(),
+                                now));
+    }
+
+    public void disconnected(String node) {
+        nodes.computeIfPresent(node, (k, old) -> old.disconnected());
+        clocks.gone(node);
+    }
+
+    /** The agent shows that it is there; one of a version before does not say what time it is. */
+    public void heartbeat(String node, Heartbeat h) {
+        if (h.hasAt()) {
+            clockOf(node).sample(TimeCodec.instant(h.getAt()), clock.now());
+            clocks.agent(
+                    node, TimeCodec.instant(h.getAt()), Duration.ofMillis(Integer.toUnsignedLong(h.getRoundTripMs())));
+        }
+    }
+
+    /** The agent has said something. */
+    public void seen(String node) {
+        nodes.computeIfPresent(node, (k, old) -> old.seen(clock.now()));
+    }
+
+    /** What the agent has seen of its node. */
+    public NodeObservation observed(String node, Observation o) {
+        if (o.hasAt()) {
+            clockOf(node).sample(TimeCodec.instant(o.getAt()), clock.now());
+            clocks.agent(node, TimeCodec.instant(o.getAt()), Duration.ZERO);
+        }
+        String cluster = Optional.ofNullable(clusterOfNode.get(node))
+                .map(Inventory.Cluster::name)
+                .orElse("");
+        NodeObservation seen = ObservationCodec.fromWire(
+                node, o, clock.now(), of(node).observation(), list -> memberLists.shared(cluster, list));
+        nodes.computeIfPresent(node, (k, old) -> old.observed(seen, o.getStaleModulesList()));
+        return seen;
+    }
+}

@@ -1,0 +1,227 @@
+package dev.rota.coordinator.runtime.calendar;
+
+import dev.rota.contract.RefusalCode;
+import dev.rota.coordinator.calendar.Openings;
+import dev.rota.coordinator.domain.calendar.Calendar;
+import dev.rota.coordinator.domain.calendar.Freeze;
+import dev.rota.coordinator.domain.calendar.GlobalPause;
+import dev.rota.coordinator.domain.calendar.Window;
+import dev.rota.coordinator.ledger.Entry;
+import dev.rota.coordinator.port.Clock;
+import dev.rota.coordinator.runtime.loop.Proposer;
+import dev.rota.coordinator.runtime.loop.Refusal;
+import dev.rota.coordinator.runtime.loop.Refusal.Kind;
+import dev.rota.coordinator.runtime.loop.StateReader;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Commits changes to windows, freezes and the global pause. A repeated request gets its original response while its
+ * subject still exists. Thread-safe.
+ */
+public final class CalendarChanges {
+    private static final Logger LOG = LoggerFactory.getLogger(CalendarChanges.class);
+
+    /** What requests that are about everything are remembered for. */
+    private static final String ALL = "all";
+
+    private final StateReader state;
+    private final Proposer proposer;
+    private final Clock clock;
+
+    public CalendarChanges(StateReader state, Proposer proposer, Clock clock) {
+        this.state = state;
+        this.proposer = proposer;
+        this.clock = clock;
+    }
+
+    /**
+     * Adds a window that opens at all.
+     *
+     * @param replace it may take the place of the one with its name, as long as rollouts that are bound to that one can go on
+     */
+    public CompletableFuture<Window> add(String requestId, Window window, boolean replace) {
+        return proposer.submit(() -> {
+            if (!repeated(requestId, window.name())) {
+                Window before = calendar().windows().get(window.name());
+                opens(window);
+                if (before != null && !replace) {
+                    throw taken("window", RefusalCode.WINDOW_EXISTS, window.name(), before.by());
+                }
+                WindowUsage.added(state.get(), window).notInUse();
+                proposer.propose(new Entry.WindowAdded(requestId, window));
+                proposer.onCommit(() ->
+                        LOG.info("{} {} window {}", window.by(), before == null ? "adds" : "replaces", window.name()));
+            }
+            return calendar().windows().getOrDefault(window.name(), window);
+        });
+    }
+
+    private void opens(Window window) throws Refusal {
+        Optional<String> problem = Openings.problem(window);
+        if (problem.isPresent()) {
+            throw broken(window, problem.get());
+        }
+        if (!Openings.after(window, clock.now()).hasNext()) {
+            throw new Refusal(
+                    Kind.USAGE,
+                    RefusalCode.WINDOW_OVER,
+                    "window " + window.name() + " would never open: all of it is over; it begins at " + window.start()
+                            + " " + window.zone()
+                            + (window.rule().isEmpty() ? " and does not recur" : " and recurs by " + window.rule()));
+        }
+    }
+
+    /** The refusal of a window that can never open. */
+    public static Refusal broken(Window window, String problem) {
+        return new Refusal(Kind.USAGE, RefusalCode.WINDOW_BROKEN, "window " + window.name() + ": " + problem);
+    }
+
+    private static Refusal taken(String what, RefusalCode code, String name, String by) {
+        return new Refusal(
+                Kind.REFUSED,
+                code,
+                "there is a " + what + " " + name + " already, of " + by
+                        + "; take another name, or --replace to have this one in its place");
+    }
+
+    /**
+     * Removes a window; answers what it was, or nothing where that was done before.
+     *
+     * @param force plans that have not been applied may lose it
+     */
+    public CompletableFuture<Optional<Window>> removeWindow(String requestId, String name, boolean force, String by) {
+        return proposer.submit(() -> {
+            Window before = calendar().windows().get(name);
+            if (!repeated(requestId, name)) {
+                if (before == null) {
+                    throw noWindow(name, calendar());
+                }
+                WindowUsage use = WindowUsage.removed(state.get(), name);
+                use.notInUse();
+                if (!force) {
+                    use.notPlanned();
+                }
+                proposer.propose(new Entry.WindowRemoved(requestId, name, by, clock.now()));
+                proposer.onCommit(() -> LOG.info("{} removes window {}", by, name));
+            }
+            return Optional.ofNullable(before);
+        });
+    }
+
+    /**
+     * Adds a freeze; one without a name gets one.
+     *
+     * @param replace it may take the place of the one with its name
+     */
+    public CompletableFuture<Freeze> add(String requestId, Freeze freeze, boolean replace) {
+        return proposer.submit(() -> {
+            String before = state.get().requests().get(requestId);
+            Freeze named = freeze.name().isEmpty() ? named(freeze, before == null ? freeName() : before) : freeze;
+            if (!repeated(requestId, named.name())) {
+                Freeze same = calendar().freezes().get(named.name());
+                if (same != null && same.to().isAfter(freeze.at()) && !replace) {
+                    throw taken("freeze", RefusalCode.FREEZE_EXISTS, named.name(), same.by());
+                }
+                proposer.propose(new Entry.FreezeAdded(requestId, named));
+                proposer.onCommit(() -> LOG.info(
+                        "{} adds freeze {}, {} to {}: {}",
+                        named.by(),
+                        named.name(),
+                        named.from(),
+                        named.to(),
+                        named.reason()));
+            }
+            return calendar().freezes().getOrDefault(named.name(), named);
+        });
+    }
+
+    private static Freeze named(Freeze f, String name) {
+        return new Freeze(name, f.from(), f.to(), f.scope(), f.reason(), f.by(), f.at());
+    }
+
+    private String freeName() {
+        int n = 1;
+        while (calendar().freezes().containsKey("freeze-" + n)) {
+            n++;
+        }
+        return "freeze-" + n;
+    }
+
+    /** Removes a freeze; answers what it was, or nothing where that was done before. */
+    public CompletableFuture<Optional<Freeze>> removeFreeze(String requestId, String name, String by) {
+        return proposer.submit(() -> {
+            Freeze before = calendar().freezes().get(name);
+            if (!repeated(requestId, name)) {
+                if (before == null) {
+                    throw unknown(
+                            "freeze",
+                            RefusalCode.NO_FREEZE,
+                            name,
+                            calendar().freezes().keySet());
+                }
+                proposer.propose(new Entry.FreezeRemoved(requestId, name, by, clock.now()));
+                proposer.onCommit(() -> LOG.info("{} removes freeze {}", by, name));
+            }
+            return Optional.ofNullable(before);
+        });
+    }
+
+    /** Has everything stop at its next safe point; again with another reason: that one counts from then on. */
+    public CompletableFuture<Calendar> holdAll(String requestId, String reason, String by) {
+        return proposer.submit(() -> {
+            if (!repeated(requestId, ALL)) {
+                GlobalPause still = new GlobalPause(reason, by, clock.now());
+                proposer.propose(new Entry.AllHeld(requestId, still));
+                proposer.onCommit(() -> LOG.warn("{} has stopped everything: {}", by, reason));
+            }
+            return calendar();
+        });
+    }
+
+    /** Lets everything go on. */
+    public CompletableFuture<Calendar> releaseAll(String requestId, String by) {
+        return proposer.submit(() -> {
+            if (!repeated(requestId, ALL)) {
+                proposer.propose(new Entry.AllReleased(requestId, by, clock.now()));
+                proposer.onCommit(() -> LOG.warn("{} lets everything go on", by));
+            }
+            return calendar();
+        });
+    }
+
+    /** The refusal of a window that is not in the calendar. */
+    public static Refusal noWindow(String name, Calendar calendar) {
+        return unknown("window", RefusalCode.NO_WINDOW, name, calendar.windows().keySet());
+    }
+
+    private static Refusal unknown(String what, RefusalCode code, String name, Iterable<String> known) {
+        String names = String.join(", ", known);
+        return new Refusal(
+                Kind.NOT_FOUND,
+                code,
+                "there is no " + what + " '" + name + "'; "
+                        + (names.isEmpty()
+                                ? "there is none at all, 'rota " + what + "s add' makes one"
+                                : "there are " + names));
+    }
+
+    /** Whether the request was carried out before. Its id must not have been used for something else. */
+    private boolean repeated(String requestId, String subject) throws Refusal {
+        Optional<String> before = Optional.ofNullable(state.get().requests().get(requestId));
+        if (before.filter(s -> !s.equals(subject)).isPresent()) {
+            throw new Refusal(
+                    Kind.USAGE,
+                    RefusalCode.REQUEST_ID,
+                    "request " + requestId + " was carried out before, for " + before.get() + "; this one, for "
+                            + subject + ", needs an id of its own");
+        }
+        return before.isPresent();
+    }
+
+    private Calendar calendar() {
+        return state.get().calendar();
+    }
+}

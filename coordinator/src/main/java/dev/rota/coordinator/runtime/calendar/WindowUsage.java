@@ -1,0 +1,103 @@
+package dev.rota.coordinator.runtime.calendar;
+
+import dev.rota.contract.RefusalCode;
+import dev.rota.coordinator.domain.calendar.Window;
+import dev.rota.coordinator.domain.plan.Plan;
+import dev.rota.coordinator.ledger.CoordinatorState;
+import dev.rota.coordinator.rollout.state.RolloutState;
+import dev.rota.coordinator.runtime.loop.Refusal;
+import dev.rota.coordinator.runtime.loop.Refusal.Kind;
+import dev.rota.coordinator.script.Run;
+import java.util.List;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+
+/** Finds the plans, rollouts and script runs that would lose their window if it were removed or changed. */
+final class WindowUsage {
+    private static final int SHORT_ID = 12;
+
+    private final CoordinatorState state;
+    private final String name;
+    private final SortedMap<String, Window> after;
+
+    /** {@code name} is the window, {@code after} are all there would be then. */
+    WindowUsage(CoordinatorState state, String name, SortedMap<String, Window> after) {
+        this.state = state;
+        this.name = name;
+        this.after = after;
+    }
+
+    /** It alone is removed. */
+    static WindowUsage removed(CoordinatorState state, String name) {
+        SortedMap<String, Window> after = new TreeMap<>(state.calendar().windows());
+        after.remove(name);
+        return new WindowUsage(state, name, after);
+    }
+
+    /** It alone is added, maybe in the place of the one with its name. */
+    static WindowUsage added(CoordinatorState state, Window window) {
+        SortedMap<String, Window> after = new TreeMap<>(state.calendar().windows());
+        after.put(window.name(), window);
+        return new WindowUsage(state, window.name(), after);
+    }
+
+    /** No rollout in progress needs it, and no run of a script. */
+    void notInUse() throws Refusal {
+        Optional<RolloutState> rollout = state.inOrder().stream()
+                .filter(r -> !r.status().ended() && loses(r.plan()))
+                .findFirst();
+        if (rollout.isPresent()) {
+            String id = rollout.get().id();
+            throw refusal("rollout " + id + " of cluster "
+                    + rollout.get().plan().cluster()
+                    + " is carried out in window " + name + "; end it first (rota rollouts abort " + id + "), or put a"
+                    + " window in its place that is about it, too (rota windows add " + name + " --replace)");
+        }
+        Optional<Run> run = state.runs().unfinished().stream()
+                .filter(r -> r.script().window().equals(name) && !after.containsKey(name))
+                .findFirst();
+        if (run.isPresent()) {
+            throw refusal("run " + run.get().id() + " of a script has steps left to do in window " + name
+                    + "; end it first, or put another window in its place (rota windows add " + name + " --replace)");
+        }
+    }
+
+    /** No plan needs it that can still be applied. */
+    void notPlanned() throws Refusal {
+        List<String> plans = state.plans().values().stream()
+                .filter(p -> loses(p) && ahead(p))
+                .map(p -> p.id().substring(0, SHORT_ID) + " (" + p.operation().label() + " of " + p.cluster() + ", by "
+                        + p.createdBy() + ")")
+                .toList();
+        if (!plans.isEmpty()) {
+            throw refusal((plans.size() == 1 ? "plan " : "plans ") + String.join(", ", plans)
+                    + " can still be applied, and would have no window any more; with --force window " + name
+                    + " goes all the same");
+        }
+    }
+
+    private boolean loses(Plan plan) {
+        return has(plan, state.calendar().windows()) && !has(plan, after);
+    }
+
+    private static boolean has(Plan plan, SortedMap<String, Window> windows) {
+        return plan.options()
+                .binding()
+                .filter(b -> windows.values().stream()
+                        .filter(w -> b.window().isEmpty() || b.window().equals(w.name()))
+                        .anyMatch(w -> w.scope().covers(plan)))
+                .isPresent();
+    }
+
+    /** No rollout has begun in its cluster since it was made. */
+    private boolean ahead(Plan plan) {
+        return state.inOrder().stream()
+                .filter(r -> r.plan().cluster().equals(plan.cluster()))
+                .noneMatch(r -> r.plan().id().equals(plan.id()) || r.startedAt().isAfter(plan.createdAt()));
+    }
+
+    private static Refusal refusal(String sentence) {
+        return new Refusal(Kind.REFUSED, RefusalCode.WINDOW_IN_USE, sentence);
+    }
+}

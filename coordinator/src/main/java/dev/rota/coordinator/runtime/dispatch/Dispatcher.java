@@ -1,0 +1,413 @@
+package dev.rota.coordinator.runtime.dispatch;
+
+import dev.rota.contract.Phase;
+import dev.rota.contract.Recipe;
+import dev.rota.contract.Recipes;
+import dev.rota.contract.Values;
+import dev.rota.coordinator.codec.domain.StepCodec;
+import dev.rota.coordinator.domain.Mode;
+import dev.rota.coordinator.domain.StepKey;
+import dev.rota.coordinator.domain.StepReport;
+import dev.rota.coordinator.domain.catalogue.Release;
+import dev.rota.coordinator.domain.inventory.NodeObservation;
+import dev.rota.coordinator.domain.monitoring.BlockerResult;
+import dev.rota.coordinator.domain.monitoring.ExternalCheckResults;
+import dev.rota.coordinator.domain.plan.Patch;
+import dev.rota.coordinator.domain.plan.Plan;
+import dev.rota.coordinator.domain.plan.PlannedHop;
+import dev.rota.coordinator.domain.plan.Reload;
+import dev.rota.coordinator.port.AgentLinks;
+import dev.rota.coordinator.port.Clock;
+import dev.rota.coordinator.rollout.engine.PendingEffects;
+import dev.rota.coordinator.rollout.state.Effect;
+import dev.rota.coordinator.rollout.state.Event;
+import dev.rota.coordinator.rollout.state.GatePurpose;
+import dev.rota.coordinator.rollout.state.RolloutState;
+import dev.rota.coordinator.runtime.agents.LiveNodes;
+import dev.rota.coordinator.runtime.agents.ObservationRounds;
+import dev.rota.coordinator.runtime.monitoring.BlockerPoller;
+import dev.rota.coordinator.runtime.monitoring.Prober;
+import dev.rota.wire.agent.v1.CoordinatorMessage;
+import dev.rota.wire.agent.v1.Prefetch;
+import dev.rota.wire.agent.v1.RunStep;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Collection;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.ScheduledFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.function.BiConsumer;
+import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Performs the effects of committed rollouts for as long as they are pending: sends steps, resends them after
+ * reconnects, and polls gates. Confined to the event loop.
+ */
+public final class Dispatcher {
+    /** First pause between two looks at a gate that does not hold; doubles up to the gate's own interval. */
+    private static final Duration FIRST_PAUSE = Duration.ofMillis(50);
+
+    /**
+     * How long a new leader waits for the agents to find it before it takes an agent's absence for an answer: a gate that held under
+     * the last leader goes on holding, and its clock does not start again for want of an answer nobody was asked for.
+     */
+    static final Duration SETTLING = Duration.ofSeconds(10);
+
+    private static final Logger LOG = LoggerFactory.getLogger(Dispatcher.class);
+
+    private final LiveNodes liveNodes;
+    private final AgentLinks links;
+    private final LeadershipBarrier assurance;
+    private final ObservationRounds looks;
+    private final Prober prober;
+    private final BlockerPoller blockers;
+    private final ScheduledExecutorService loop;
+    private final Clock clock;
+    private final BiConsumer<String, Event> propose;
+    private final Runnable goOn;
+    private final UnaryOperator<String> systemDigest;
+    private final Set<Sent> sent = new HashSet<>();
+    private final Map<Effect.ObserveGate, Gate> gates = new LinkedHashMap<>();
+    private final ObservationCache recent = new ObservationCache();
+    private long term;
+    private long settledTerm;
+    private Instant leaderSince = Instant.MIN;
+
+    /**
+     * Creates it.
+     *
+     * @param propose has an event of a rollout committed if it changes the rollout
+     * @param goOn has all rollouts reconciled: agents may be ordered to do something that were not before
+     * @param systemDigest gives the digest of the system recipe to use on a node, for plans that do not name one
+     */
+    public Dispatcher(
+            LiveNodes liveNodes,
+            AgentLinks links,
+            LeadershipBarrier assurance,
+            ObservationRounds looks,
+            Prober prober,
+            BlockerPoller blockers,
+            ScheduledExecutorService loop,
+            Clock clock,
+            BiConsumer<String, Event> propose,
+            Runnable goOn,
+            UnaryOperator<String> systemDigest) {
+        this.systemDigest = systemDigest;
+        this.liveNodes = liveNodes;
+        this.links = links;
+        this.assurance = assurance;
+        this.looks = looks;
+        this.prober = prober;
+        this.blockers = blockers;
+        this.loop = loop;
+        this.clock = clock;
+        this.propose = propose;
+        this.goOn = goOn;
+    }
+
+    private record Sent(StepKey key, String executor) {}
+
+    /** A gate that is looked at again and again; {@code pause} is the next pause. */
+    private static final class Gate {
+        private Duration pause = FIRST_PAUSE;
+        private ScheduledFuture<?> next;
+
+        Gate(ScheduledFuture<?> next) {
+            this.next = next;
+        }
+    }
+
+    /**
+     * This member leads. Commands carry this term until it is told of another one: a leader that was deposed without noticing
+     * must not lend its commands the term of its successor, although its journal may know that already.
+     */
+    public void lead(long newTerm) {
+        term = newTerm;
+        leaderSince = clock.now();
+        Runnable over = () -> settledTerm = Math.max(settledTerm, newTerm);
+        var unused = loop.schedule(over, SETTLING.toMillis(), TimeUnit.MILLISECONDS);
+        prober.lead();
+    }
+
+    /**
+     * Does what the rollout asks for and has not been done. Does nothing while this member does not lead.
+     *
+     * @param committed steps are begun only as this asks for them
+     * @param foreseen as the rollout will be when all that is in progress is committed; what it no longer asks for is not begun either
+     */
+    public void reconcile(RolloutState committed, RolloutState foreseen) {
+        if (term == 0) {
+            return;
+        }
+        prober.reconcile(committed);
+        List<Effect> wanted = PendingEffects.of(foreseen);
+        watch(foreseen, wanted);
+        boolean settled = committed.equals(foreseen);
+        Set<Effect> permitted = settled ? Set.of() : Set.copyOf(PendingEffects.of(committed));
+        Map<StepKey, Effect.RunStep> steps = new LinkedHashMap<>();
+        for (Effect e : wanted) {
+            if (e instanceof Effect.RunStep r && (settled || permitted.contains(e))) {
+                steps.put(r.key(), r);
+            }
+        }
+        sent.removeIf(s -> s.key().rolloutId().equals(committed.id()) && !steps.containsKey(s.key()));
+        steps.values().removeIf(r -> sent.contains(new Sent(r.key(), r.executor())));
+        if (!steps.isEmpty()) {
+            dispatch(committed, steps.values());
+        }
+    }
+
+    private void dispatch(RolloutState rollout, Collection<Effect.RunStep> steps) {
+        // Agents connect on other threads: those that count as heard here must be among those checked below.
+        Set<String> unheard = rollout.nodes().keySet().stream()
+                .filter(node -> liveNodes.of(node).history().isEmpty())
+                .collect(Collectors.toSet());
+        Optional<String> conflict = RestoreCheck.evidence(rollout, liveNodes::of);
+        for (Effect.RunStep step : steps) {
+            recent.done(rollout.id(), step.key().phase());
+            if (conflict.isPresent()) {
+                StepReport refusal = RestoreCheck.refusal(rollout, conflict.get());
+                LOG.warn("step {} is not dispatched: {}", step.key(), refusal.message());
+                propose.accept(rollout.id(), new Event.StepReported(step.key(), refusal, clock.now()));
+            } else if (!awaitsHistory(rollout, step, unheard)) {
+                run(rollout, step);
+            }
+        }
+    }
+
+    /**
+     * A rollout that this leader found in the journal may come from a backup, and only the agents can tell. A step always waits for the
+     * agents it involves. It waits for the others only while the leader settles, so that a dead node does not block a failover.
+     */
+    private boolean awaitsHistory(RolloutState rollout, Effect.RunStep step, Set<String> unheard) {
+        return rollout.startedAt().isBefore(leaderSince)
+                && !unheard.isEmpty()
+                && (settledTerm < term || unheard.contains(step.key().node()) || unheard.contains(step.executor()));
+    }
+
+    /**
+     * Looks at the gates of a rollout as it will be when all that is in progress is committed: looking changes nothing, and what is seen
+     * is proposed behind what is in progress.
+     */
+    public void watch(RolloutState foreseen) {
+        if (term != 0) {
+            watch(foreseen, PendingEffects.of(foreseen));
+        }
+    }
+
+    private void watch(RolloutState rollout, List<Effect> wanted) {
+        gates.entrySet().removeIf(e -> {
+            boolean over = e.getKey().rolloutId().equals(rollout.id()) && !wanted.contains(e.getKey());
+            if (over) {
+                e.getValue().next.cancel(false);
+            }
+            return over;
+        });
+        for (Effect e : wanted) {
+            if (e instanceof Effect.ObserveGate l && !gates.containsKey(l)) {
+                gates.put(l, new Gate(schedule(rollout, l, Duration.between(clock.now(), l.notBefore()))));
+            }
+        }
+    }
+
+    /** The agent has (re)connected: what was sent to it may be lost. */
+    public void connected(String node) {
+        assurance.connected(node);
+        sent.removeIf(s -> s.executor().equals(node));
+    }
+
+    /** This member no longer leads: nothing is done any more. */
+    public void stop() {
+        term = 0;
+        prober.stop();
+        sent.clear();
+        gates.values().forEach(g -> g.next.cancel(false));
+        gates.clear();
+        recent.forgetAll();
+    }
+
+    /** Lets the agents fetch what the first hop of a plan will need; what does not arrive is fetched by the rollout. */
+    public void announce(Plan plan) {
+        PlannedHop hop = plan.hops().get(0);
+        if (hop.usesLocalRelease()) {
+            return;
+        }
+        Prefetch prefetch = Prefetch.newBuilder()
+                .setTerm(term)
+                .setArtifact(StepCodec.artifact(hop.artifact()))
+                .build();
+        for (Plan.Member member : plan.members()) {
+            if (!member.version().equals(hop.to())) {
+                links.send(
+                        member.node(),
+                        CoordinatorMessage.newBuilder().setPrefetch(prefetch).build());
+            }
+        }
+    }
+
+    private void run(RolloutState rollout, Effect.RunStep step) {
+        if (!links.connected(step.executor()) || !assurance.given(step.executor(), goOn)) {
+            return;
+        }
+        CoordinatorMessage message = CoordinatorMessage.newBuilder()
+                .setRunStep(command(rollout, step))
+                .build();
+        if (links.send(step.executor(), message)) {
+            sent.add(new Sent(step.key(), step.executor()));
+            LOG.info(
+                    "dispatched step {} to {}, term {}, token {}",
+                    step.key(),
+                    step.executor(),
+                    term,
+                    message.getRunStep().getToken());
+        }
+    }
+
+    private RunStep command(RolloutState rollout, Effect.RunStep step) {
+        Plan plan = rollout.plan();
+        boolean system = plan.bySystem(step.key().phase(), step.undo());
+        RunStep.Builder b = RunStep.newBuilder()
+                .setId(StepCodec.id(step.key()))
+                .setToken(ExecutionTokens.awaited(rollout, step.key()).orElseThrow())
+                .setTerm(term)
+                .setRecipe(system ? Recipes.SYSTEM : plan.product())
+                .setRecipeDigest(
+                        system
+                                ? plan.patch()
+                                        .map(Patch::recipeDigest)
+                                        .orElseGet(() -> systemDigest.apply(step.executor()))
+                                : plan.recipeDigest())
+                .putAllValues(values(rollout, step))
+                .setTimeoutMs((int) Math.min(Integer.MAX_VALUE, step.within().toMillis()))
+                .setBack(step.back())
+                .setUndo(step.undo())
+                .addAllSql(plan.evidence().statements(rollout.batch()))
+                .setModules(plan.reload().isPresent());
+        Optional<Release.ArtifactRef> artifact = plan.reload().isPresent()
+                ? plan.reload().flatMap(Reload::artifact)
+                : step.back()
+                        ? rollout.hop().rollbackPath().artifact()
+                        : Optional.of(rollout.hop().artifact());
+        artifact.filter(a -> !system && !a.fileName().isEmpty()).ifPresent(a -> b.setArtifact(StepCodec.artifact(a)));
+        if (step.back()) {
+            b.setBackupHop(hopId(rollout));
+        }
+        RollbackStepRequests.complete(b, rollout, step);
+        return b.build();
+    }
+
+    private static SortedMap<String, String> values(RolloutState rollout, Effect.RunStep step) {
+        Plan plan = rollout.plan();
+        PlannedHop hop = rollout.hop();
+        SortedMap<String, String> v = new TreeMap<>();
+        v.put(Values.NODE_NAME, step.key().node());
+        v.put(Values.NODE_MEMBER, plan.member(step.key().node()).member());
+        step.peer().ifPresent(p -> {
+            v.put(Values.PEER_NAME, p);
+            v.put(Values.PEER_MEMBER, plan.member(p).member());
+        });
+        plan.reload()
+                .ifPresent(r -> v.put(Values.MODULE_NAMES, r.namesOf(step.key().node())));
+        plan.patch().ifPresent(patch -> {
+            v.put(Values.PATCH_PACKAGES, patch.wanted(step.key().node()));
+            v.put(Values.PATCH_REBOOT, patch.reboot().label());
+        });
+        v.put(Values.CLUSTER_NAME, plan.cluster());
+        v.put(Values.RELEASE_VERSION, (step.back() ? hop.from() : hop.to()).text());
+        v.put(Values.RELEASE_PREVIOUS, (step.back() ? hop.to() : hop.from()).text());
+        v.put(Values.HOP_MIGRATIONS, String.join(" ", hop.migrations()));
+        v.put(Values.HOP_BACKUP, backup(plan, hop));
+        v.put(
+                Values.BACKUP_SHARED,
+                plan.sharedBackupNode(hop).equals(Optional.of(step.key().node())) ? "yes" : "");
+        v.put(Values.ROLLOUT_ID, rollout.id());
+        v.put(Values.HOP_ID, hopId(rollout) + (step.back() ? ".back" : ""));
+        return v;
+    }
+
+    private static String backup(Plan plan, PlannedHop hop) {
+        OptionalInt backup = plan.first(hop, Phase.BACKUP);
+        if (backup.isEmpty()) {
+            return "";
+        }
+        OptionalInt stop = plan.first(hop, Phase.STOP);
+        boolean stopped = hop.mode() == Mode.FULL_STOP && stop.isPresent() && stop.getAsInt() < backup.getAsInt();
+        return stopped ? Values.STOPPED_BACKUP : "yes";
+    }
+
+    private static String hopId(RolloutState rollout) {
+        return rollout.id() + "." + (rollout.plan().hops().indexOf(rollout.hop()) + 1);
+    }
+
+    private ScheduledFuture<?> schedule(RolloutState rollout, Effect.ObserveGate look, Duration delay) {
+        return loop.schedule(() -> look(rollout, look), Math.max(0, delay.toMillis()), TimeUnit.MILLISECONDS);
+    }
+
+    private void look(RolloutState rollout, Effect.ObserveGate look) {
+        Gate gate = gates.get(look);
+        if (gate == null) {
+            return;
+        }
+        List<String> nodes =
+                rollout.plan().members().stream().map(Plan.Member::node).toList();
+        boolean connected = nodes.stream().allMatch(links::connected);
+        Instant now = clock.now();
+        if (settledTerm < term && !connected) {
+            gate.next = schedule(rollout, look, FIRST_PAUSE);
+        } else if (look.purpose() == GatePurpose.TAKE_OUT) {
+            blockers.ask(rollout, answers -> takeOut(rollout, look, nodes, answers));
+        } else {
+            looks.start(nodes, look.replicas(), view -> {
+                recent.seen(look, now, view);
+                looked(rollout, look, view, List.of());
+            });
+        }
+    }
+
+    /** The blockers have answered; what was seen of the nodes a moment ago still counts if it is recent now. */
+    private void takeOut(
+            RolloutState rollout, Effect.ObserveGate look, List<String> nodes, List<BlockerResult> answers) {
+        boolean connected = nodes.stream().allMatch(links::connected);
+        Optional<SortedMap<String, NodeObservation>> seen =
+                connected && gates.containsKey(look) ? recent.forGate(look, clock.now()) : Optional.empty();
+        if (seen.isPresent()) {
+            looked(rollout, look, seen.get(), answers);
+        } else {
+            looks.start(nodes, look.replicas(), view -> looked(rollout, look, view, answers));
+        }
+    }
+
+    private void looked(
+            RolloutState rollout,
+            Effect.ObserveGate look,
+            SortedMap<String, NodeObservation> view,
+            List<BlockerResult> answers) {
+        if (!gates.containsKey(look)) {
+            return;
+        }
+        Instant now = clock.now();
+        ExternalCheckResults sight = new ExternalCheckResults(prober.latestResult(rollout), answers);
+        propose.accept(
+                look.rolloutId(),
+                new Event.GateObserved(look.node(), look.purpose(), look.attempt(), view, sight, now));
+        Gate gate = gates.get(look);
+        if (gate != null) {
+            Recipe.GateSettings settings = rollout.plan().gate();
+            gate.next = schedule(rollout, look, gate.pause);
+            Duration doubled = gate.pause.multipliedBy(2);
+            gate.pause = doubled.compareTo(settings.every()) < 0 ? doubled : settings.every();
+        }
+    }
+}

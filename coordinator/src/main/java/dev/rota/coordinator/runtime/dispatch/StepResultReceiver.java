@@ -1,0 +1,172 @@
+package dev.rota.coordinator.runtime.dispatch;
+
+import dev.rota.contract.StepCode;
+import dev.rota.coordinator.codec.domain.StepCodec;
+import dev.rota.coordinator.codec.domain.TimeCodec;
+import dev.rota.coordinator.domain.StepKey;
+import dev.rota.coordinator.domain.StepReport;
+import dev.rota.coordinator.ledger.CoordinatorState;
+import dev.rota.coordinator.port.AgentLinks;
+import dev.rota.coordinator.port.Clock;
+import dev.rota.coordinator.port.StepLogs;
+import dev.rota.coordinator.rollout.engine.ReloadRollbackCheck;
+import dev.rota.coordinator.rollout.state.Event;
+import dev.rota.coordinator.rollout.state.NodeState;
+import dev.rota.coordinator.rollout.state.RolloutState;
+import dev.rota.coordinator.runtime.agents.AgentClock;
+import dev.rota.coordinator.runtime.agents.LiveNodes;
+import dev.rota.coordinator.runtime.loop.Replica;
+import dev.rota.coordinator.runtime.loop.Watchers;
+import dev.rota.wire.agent.v1.CoordinatorMessage;
+import dev.rota.wire.agent.v1.ResultAck;
+import dev.rota.wire.agent.v1.StepProgress;
+import dev.rota.wire.agent.v1.StepResult;
+import java.time.Instant;
+import java.util.Optional;
+import java.util.concurrent.CompletionStage;
+import java.util.function.Consumer;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Stores the step output that agents report and commits their step results. */
+public final class StepResultReceiver {
+    /**
+     * An agent refused the order of a former leader. That says nothing about the step: the same step may be in progress by order of
+     * this leader, and its own result is still to come.
+     */
+    private static final String STALE_TERM = StepCode.STALE_TERM.name();
+
+    private static final Logger LOG = LoggerFactory.getLogger(StepResultReceiver.class);
+
+    private final LiveNodes nodes;
+    private final Replica replica;
+    private final AgentLinks links;
+    private final StepLogs logs;
+    private final Watchers watchers;
+    private final Clock clock;
+    private final Changes changes;
+    private final Consumer<Runnable> post;
+
+    public StepResultReceiver(
+            LiveNodes nodes,
+            Replica replica,
+            AgentLinks links,
+            StepLogs logs,
+            Watchers watchers,
+            Clock clock,
+            Changes changes,
+            Consumer<Runnable> post) {
+        this.nodes = nodes;
+        this.replica = replica;
+        this.links = links;
+        this.logs = logs;
+        this.watchers = watchers;
+        this.clock = clock;
+        this.changes = changes;
+        this.post = post;
+    }
+
+    /** Changes rollouts. */
+    public interface Changes {
+        /** Has an event of a rollout committed; {@code then} follows once it is. */
+        boolean change(String rolloutId, Event event, Runnable then);
+    }
+
+    /** Keeps what a step that is in progress prints; by any thread. */
+    public void progress(String node, StepProgress p) {
+        StepKey key = StepCodec.key(p.getId());
+        boolean expected = !p.getOutput().isEmpty()
+                && replica.state()
+                        .rollout(key.rolloutId())
+                        .filter(s -> s.nodes().get(key.node()) instanceof NodeState.Working w
+                                && w.executor().equals(node))
+                        .isPresent();
+        if (expected) {
+            logs.append(key, clock.now(), p.getOutput());
+            watchers.changed(key.rolloutId());
+        }
+    }
+
+    /** Commits an agent's result, or finds that it no longer matters; either way the agent may forget it. On the loop's thread. */
+    public void report(String node, StepResult r) {
+        if (!replica.leader() || r.getCode().equals(STALE_TERM)) {
+            return;
+        }
+        StepKey key = StepCodec.key(r.getId());
+        Optional<CoordinatorState> tip = replica.tip();
+        Optional<RolloutState> waiting = tip.flatMap(t -> awaiting(t, node, key, r));
+        if (waiting.isPresent()) {
+            accept(waiting.get(), node, key, r);
+        } else if (tip.isEmpty() || awaiting(replica.state(), node, key, r).isPresent()) {
+            reportAfter(replica.quiet(), node, r);
+        } else {
+            LOG.debug("ignored result of step {} from {}, token {}: not awaited", key, node, r.getToken());
+            acknowledge(node, r);
+        }
+    }
+
+    /** The rollout that waits for exactly this result. */
+    private static Optional<RolloutState> awaiting(CoordinatorState state, String node, StepKey key, StepResult r) {
+        return state.rollout(key.rolloutId())
+                .filter(s -> s.nodes().get(key.node()) instanceof NodeState.Working w
+                        && w.executor().equals(node))
+                .filter(s -> ExecutionTokens.awaited(s, key)
+                        .filter(token -> r.getToken().isEmpty() || r.getToken().equals(token))
+                        .isPresent());
+    }
+
+    private void accept(RolloutState rollout, String node, StepKey key, StepResult r) {
+        AgentClock agentClock = nodes.clockOf(node);
+        boolean clockKnown = agentClock.sampled().isDone();
+        Instant started = TimeCodec.instant(r.getStartedAt());
+        boolean predatesStep = r.getToken().isEmpty()
+                && started.isAfter(Instant.EPOCH)
+                && rollout.node(key.node()) instanceof NodeState.Working w
+                && agentClock.isBefore(started, w.since());
+        if (predatesStep && !clockKnown) {
+            // The agent's clock may just be behind; its first observation or heartbeat will show.
+            reportAfter(agentClock.sampled(), node, r);
+        } else if (predatesStep || r.getCode().equals(RestoreCheck.CODE)) {
+            commit(
+                    node,
+                    key,
+                    r,
+                    RestoreCheck.refusal(
+                            rollout, "the agent of " + node + " has already run another step with the id " + key));
+        } else {
+            commit(node, key, r, ReloadRollbackCheck.checked(rollout, key, StepCodec.fromWire(r)));
+        }
+    }
+
+    private void commit(String node, StepKey key, StepResult r, StepReport report) {
+        Instant now = clock.now();
+        changes.change(key.rolloutId(), new Event.StepReported(key, report, now), () -> {
+            acknowledge(node, r);
+            String outcome = report.outcome().label();
+            LOG.info(
+                    "result of step {} from {}: {} after {} ms{}",
+                    key,
+                    node,
+                    outcome,
+                    report.tookMs(),
+                    report.code().isEmpty() ? "" : ", " + report.code());
+            logs.append(key, now, key.phase().label() + " " + outcome + ending(report));
+        });
+    }
+
+    private void reportAfter(CompletionStage<?> event, String node, StepResult r) {
+        var unused = event.whenComplete((outcome, failure) -> post.accept(() -> report(node, r)));
+    }
+
+    private void acknowledge(String node, StepResult r) {
+        links.send(
+                node,
+                CoordinatorMessage.newBuilder()
+                        .setResultAck(ResultAck.newBuilder().setId(r.getId()))
+                        .build());
+    }
+
+    private static String ending(StepReport report) {
+        return report.message().isEmpty() ? "\n" : ": " + report.message() + "\n";
+    }
+}

@@ -1,0 +1,183 @@
+package dev.rota.coordinator.runtime.doctor;
+
+import dev.rota.contract.RefusalCode;
+import dev.rota.coordinator.calendar.Openings;
+import dev.rota.coordinator.domain.DiagnosticCode;
+import dev.rota.coordinator.domain.DurationText;
+import dev.rota.coordinator.domain.calendar.Calendar;
+import dev.rota.coordinator.domain.calendar.CalendarAdmission;
+import dev.rota.coordinator.domain.calendar.Window;
+import dev.rota.coordinator.domain.inventory.Inventory;
+import dev.rota.coordinator.port.Clock;
+import dev.rota.coordinator.rollout.state.RolloutState;
+import dev.rota.coordinator.rollout.state.RolloutStatus;
+import dev.rota.coordinator.runtime.agents.ClockSkewMonitor;
+import dev.rota.coordinator.runtime.calendar.Forecasts;
+import dev.rota.coordinator.runtime.doctor.Doctor.Finding;
+import dev.rota.coordinator.runtime.loop.CoordinatorMembers;
+import dev.rota.coordinator.runtime.loop.StateReader;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+
+/** Diagnoses calendar problems and clock skew. */
+public final class CalendarDoctor {
+    /** Somebody who stops everything for longer has probably forgotten it. */
+    private static final Duration FORGOTTEN = Duration.ofDays(1);
+
+    /** Why a rollout may wait without an end of its own. */
+    private static final Set<String> FOR_A_PERSON = Set.of(CalendarAdmission.STALE_PLAN, CalendarAdmission.NO_WINDOW);
+
+    private final StateReader state;
+    private final CoordinatorMembers members;
+    private final Forecasts forecasts;
+    private final Clock clock;
+    private final ClockSkewMonitor clocks;
+
+    public CalendarDoctor(
+            StateReader state, CoordinatorMembers members, Forecasts forecasts, Clock clock, ClockSkewMonitor clocks) {
+        this.state = state;
+        this.members = members;
+        this.forecasts = forecasts;
+        this.clock = clock;
+        this.clocks = clocks;
+    }
+
+    /** What is about no cluster in particular. */
+    public List<Finding> general() {
+        Calendar calendar = state.get().calendar();
+        Instant now = clock.now();
+        List<Finding> all = new ArrayList<>();
+        calendar.globalPause()
+                .filter(s -> s.at().plus(FORGOTTEN).isBefore(now))
+                .ifPresent(s -> all.add(finding(
+                        "",
+                        "",
+                        CalendarAdmission.ALL_HELD,
+                        s.by() + " has stopped everything, and nobody has let it go on since: " + s.reason(),
+                        Optional.of(s.at()),
+                        "",
+                        "rota hold --release")));
+        calendar.windows().values().forEach(w -> window(w, now).ifPresent(all::add));
+        ClockSkewMonitor.Verdict verdict = clocks.verdict();
+        verdict.own()
+                .ifPresent(ahead -> all.add(clock(
+                        "",
+                        "",
+                        "the clock of coordinator " + members.own(),
+                        ahead,
+                        "nothing bound to a window begins")));
+        verdict.jump().ifPresent(j -> all.add(jumped(j)));
+        verdict.others().stream()
+                .filter(o -> !o.agent())
+                .forEach(o -> all.add(clock(
+                        "",
+                        "",
+                        "the clock of coordinator " + o.name(),
+                        o.ahead(),
+                        "it could not lead while that is so")));
+        return List.copyOf(all);
+    }
+
+    private Finding jumped(ClockSkewMonitor.Jump jump) {
+        return finding(
+                "",
+                "",
+                DiagnosticCode.CLOCK_JUMPED.name(),
+                "the clock of coordinator " + members.own() + " went "
+                        + (jump.by().isNegative() ? "back" : "forward") + " by "
+                        + DurationText.text(jump.by().abs())
+                        + " at once; what opened or closed in that time did so unseen",
+                Optional.of(jump.at()),
+                "",
+                "see in 'rota windows preview' when the next openings are, and that the host's time service runs"
+                        + " (timedatectl)");
+    }
+
+    private static Optional<Finding> window(Window w, Instant now) {
+        Optional<String> problem = Openings.problem(w);
+        if (problem.isPresent()) {
+            return Optional.of(finding(
+                    "",
+                    "",
+                    RefusalCode.WINDOW_BROKEN.name(),
+                    "window " + w.name() + " never opens: " + problem.get(),
+                    Optional.empty(),
+                    "",
+                    "put it right: rota windows add " + w.name() + " --replace ..."));
+        }
+        return Openings.after(w, now).hasNext()
+                ? Optional.empty()
+                : Optional.of(finding(
+                        "",
+                        "",
+                        RefusalCode.WINDOW_OVER.name(),
+                        "window " + w.name() + " does not open any more",
+                        Optional.empty(),
+                        "",
+                        "rota windows remove " + w.name()));
+    }
+
+    /** What is about a cluster and its nodes. */
+    public List<Finding> cluster(Inventory.Cluster cluster) {
+        List<Finding> all = new ArrayList<>();
+        Optional<RolloutState> active = state.get().active(cluster.name());
+        active.flatMap(CalendarDoctor::stuck).ifPresent(all::add);
+        active.filter(r -> all.isEmpty() && !forecasts.of(r).alarm().isEmpty())
+                .ifPresent(r -> all.add(finding(
+                        cluster.name(),
+                        "",
+                        RefusalCode.NEVER_FITS.name(),
+                        "rollout " + r.id() + " cannot be finished in the openings that come: "
+                                + forecasts.of(r).alarm(),
+                        Optional.empty(),
+                        r.id(),
+                        "make the window longer (rota windows add NAME --replace), or end it: rota rollouts abort "
+                                + r.id())));
+        clocks.verdict().others().stream()
+                .filter(o -> o.agent() && cluster.nodeNames().contains(o.name()))
+                .forEach(o -> all.add(clock(
+                        cluster.name(), o.name(), "the clock of node " + o.name(), o.ahead(), "this stops nothing")));
+        return List.copyOf(all);
+    }
+
+    /** A rollout that waits for the calendar, and will not go on until a person does something. */
+    private static Optional<Finding> stuck(RolloutState r) {
+        return r.status() instanceof RolloutStatus.WaitingForCalendar b && FOR_A_PERSON.contains(b.code())
+                ? Optional.of(finding(
+                        r.plan().cluster(),
+                        "",
+                        b.code(),
+                        "rollout " + r.id() + " does not go on: " + b.sentence(),
+                        Optional.of(b.since()),
+                        r.id(),
+                        "rota why " + r.id()))
+                : Optional.empty();
+    }
+
+    private static Finding clock(String cluster, String node, String whose, Duration ahead, String therefore) {
+        return finding(
+                cluster,
+                node,
+                CalendarAdmission.CLOCK_SKEW,
+                whose + " is " + DurationText.text(ahead.abs()) + " " + (ahead.isNegative() ? "behind" : "ahead of")
+                        + " the others; " + therefore,
+                Optional.empty(),
+                "",
+                "set it right on that host, and see that its time service runs (timedatectl)");
+    }
+
+    private static Finding finding(
+            String cluster,
+            String node,
+            String code,
+            String sentence,
+            Optional<Instant> since,
+            String rollout,
+            String advice) {
+        return new Finding("", cluster, node, code, sentence, since, rollout, false, advice);
+    }
+}

@@ -1,0 +1,261 @@
+package dev.rota.coordinator.runtime.doctor;
+
+import dev.rota.contract.RefusalCode;
+import dev.rota.coordinator.domain.Compensation;
+import dev.rota.coordinator.domain.DiagnosticCode;
+import dev.rota.coordinator.domain.inventory.Inventory;
+import dev.rota.coordinator.domain.inventory.NodeObservation;
+import dev.rota.coordinator.explain.ReloadAnswers;
+import dev.rota.coordinator.explain.WaitExplanation;
+import dev.rota.coordinator.plan.rollback.RepairPlanner;
+import dev.rota.coordinator.port.Clock;
+import dev.rota.coordinator.rollout.state.HoldCode;
+import dev.rota.coordinator.rollout.state.RolloutState;
+import dev.rota.coordinator.rollout.state.RolloutStatus;
+import dev.rota.coordinator.runtime.agents.AgentRegistry;
+import dev.rota.coordinator.runtime.agents.LiveNode;
+import dev.rota.coordinator.runtime.dispatch.SilentAgentMonitor;
+import dev.rota.coordinator.runtime.drift.ModuleMonitor;
+import dev.rota.coordinator.runtime.loop.ClusterConfig;
+import dev.rota.coordinator.runtime.loop.StateReader;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+
+/** Diagnoses problems that need an operator, from the committed state and the latest agent reports. */
+public final class Doctor {
+
+    private final StateReader state;
+    private final ClusterConfig config;
+    private final AgentRegistry agents;
+    private final SilentAgentMonitor silentAgents;
+    private final ModuleMonitor moduleWatch;
+    private final Repairs repairs;
+    private final Clock clock;
+
+    public Doctor(
+            StateReader state,
+            ClusterConfig config,
+            AgentRegistry agents,
+            SilentAgentMonitor silentAgents,
+            ModuleMonitor moduleWatch,
+            Repairs repairs,
+            Clock clock) {
+        this.state = state;
+        this.config = config;
+        this.agents = agents;
+        this.silentAgents = silentAgents;
+        this.moduleWatch = moduleWatch;
+        this.repairs = repairs;
+        this.clock = clock;
+    }
+
+    /**
+     * Something to look at.
+     *
+     * @param id names it for a repair; empty when Rota cannot repair it
+     * @param node empty when it is about no node
+     * @param code stable word
+     * @param rollout where it comes from; empty: from none
+     * @param repairable a repair would undo it now
+     * @param advice the command, or why Rota does not do it
+     */
+    public record Finding(
+            String id,
+            String cluster,
+            String node,
+            String code,
+            String sentence,
+            Optional<Instant> since,
+            String rollout,
+            boolean repairable,
+            String advice) {}
+
+    /** What is wrong with a cluster. */
+    public List<Finding> cluster(Inventory.Cluster cluster) {
+        List<Finding> all = new ArrayList<>(
+                leftOver(cluster.name(), state.get().clusterFacts().leftOver(cluster.name())));
+        for (String n : cluster.nodeNames()) {
+            Optional.ofNullable(state.get().clusterFacts().recorded().get(n))
+                    .filter(r -> !r.drift().isEmpty())
+                    .ifPresent(r -> all.add(new Finding(
+                            "",
+                            cluster.name(),
+                            n,
+                            RefusalCode.DRIFT.name(),
+                            n + " " + String.join("; ", r.drift()),
+                            r.driftSince(),
+                            "",
+                            false,
+                            "put it right, or if it is as it should be: rota nodes accept " + n + " --reason TEXT")));
+        }
+        Optional<RolloutState> active = state.get().active(cluster.name());
+        active.flatMap(this::waits).ifPresent(all::add);
+        if (active.isEmpty()) {
+            all.addAll(modules(cluster));
+            cluster.nodeNames().stream()
+                    .filter(n -> all.stream().noneMatch(f -> f.node().equals(n)))
+                    .flatMap(n -> down(cluster.name(), n).stream())
+                    .forEach(all::add);
+        }
+        return List.copyOf(all);
+    }
+
+    /** A rollout that goes on only when somebody does something. What the calendar has to do with it is found with that. */
+    private Optional<Finding> waits(RolloutState r) {
+        WaitExplanation why = WaitExplanation.explain(r, n -> agents.node(n).connected(), clock.now());
+        List<String> silent = silentAgents.of(r.id());
+        boolean forAPerson =
+                r.status().waitsSince().isPresent() && !(r.status() instanceof RolloutStatus.WaitingForCalendar);
+        if (!forAPerson && silent.isEmpty() && !why.code().equals(DiagnosticCode.STALLED.name())) {
+            return Optional.empty();
+        }
+        return Optional.of(new Finding(
+                "",
+                r.plan().cluster(),
+                why.node().orElse(""),
+                why.code().isEmpty() ? r.status().label().toUpperCase(Locale.ROOT) : why.code(),
+                "rollout " + r.id() + " is " + r.status().label() + " and waits for " + why.waitingFor(),
+                why.since(),
+                r.id(),
+                false,
+                "rota why " + r.id() + " says more, and what you may answer"));
+    }
+
+    /** Modules of which nodes run different versions, and those whose files a reload has changed and nobody has proven to run since. */
+    private List<Finding> modules(Inventory.Cluster cluster) {
+        List<Finding> all = new ArrayList<>();
+        ModuleMonitor.Findings found = moduleWatch.of(cluster);
+        found.apart()
+                .forEach(a -> all.add(module(
+                        cluster,
+                        "",
+                        DiagnosticCode.MODULES_DIFFER.name(),
+                        a.sentence(),
+                        a.reload(),
+                        advice(a.reload()))));
+        found.stale().forEach((node, s) -> {
+            String advice = advice(s.reload());
+            all.add(module(
+                    cluster,
+                    node,
+                    DiagnosticCode.STALE_MODULES.name(),
+                    s.sentence(node),
+                    s.reload(),
+                    advice.isEmpty()
+                            ? "have every node load what is installed on it: 'rota reload " + cluster.name()
+                                    + " --modules " + String.join(",", s.modules()) + "'"
+                            : advice));
+        });
+        return all;
+    }
+
+    private String advice(String reload) {
+        return ReloadAnswers.advice(state.get(), reload);
+    }
+
+    private static Finding module(
+            Inventory.Cluster cluster, String node, String code, String sentence, String reload, String advice) {
+        return new Finding("", cluster.name(), node, code, sentence, Optional.empty(), reload, false, advice);
+    }
+
+    /** A node that is not well, of which nothing else is known. */
+    private Optional<Finding> down(String cluster, String node) {
+        LiveNode live = agents.node(node);
+        String code = live.connected() ? HoldCode.NODE_UNHEALTHY.name() : HoldCode.AGENT_SILENT.name();
+        String sentence = live.connected()
+                ? live.observation()
+                        .filter(o -> !o.healthy())
+                        .map(o -> node + " does not serve"
+                                + o.unhealthyReason()
+                                        .lines()
+                                        .findFirst()
+                                        .map(why -> ": " + why)
+                                        .orElse(""))
+                        .orElse("")
+                : "the agent of " + node + " is not connected";
+        return sentence.isEmpty()
+                ? Optional.empty()
+                : Optional.of(new Finding(
+                        "",
+                        cluster,
+                        node,
+                        code,
+                        sentence,
+                        live.connected() ? Optional.empty() : live.lastSeen(),
+                        "",
+                        false,
+                        "repair it by its own commands; rota why " + node + " says more"));
+    }
+
+    /** What was left over in clusters that are not there any more. */
+    public List<Finding> gone() {
+        return state.get().clusterFacts().leftOver().entrySet().stream()
+                .filter(e -> config.inventory().cluster(e.getKey()).isEmpty())
+                .flatMap(e -> leftOver(e.getKey(), e.getValue()).stream())
+                .toList();
+    }
+
+    /** What is to be said about each of these. */
+    public List<Finding> leftOver(String name, List<Compensation> open) {
+        Optional<Inventory.Cluster> found = config.inventory().cluster(name);
+        if (open.isEmpty() || found.isEmpty()) {
+            return open.stream()
+                    .map(c -> finding(
+                            name, c, Optional.of("cluster " + name + " is not there any more" + byHand(name, c))))
+                    .toList();
+        }
+        Inventory.Cluster cluster = found.get();
+        Optional<RolloutState> active = state.get().active(name);
+        RepairPlanner.Result plan = repairs.plan(cluster, open, view(cluster), "");
+        return open.stream()
+                .map(c -> {
+                    Optional<String> why = active.map(r -> "rollout " + r.id() + " is under way: when it has ended")
+                            .or(() -> plan.kept().stream()
+                                    .filter(k -> k.compensation().equals(c))
+                                    .map(RepairPlanner.Kept::why)
+                                    .findFirst());
+                    return finding(name, c, why);
+                })
+                .toList();
+    }
+
+    private static String byHand(String cluster, Compensation c) {
+        return ": if it is undone, 'rota doctor " + cluster + " " + c.id() + " --by-hand TEXT' says so";
+    }
+
+    /** What is left over, with what keeps it from being undone. */
+    public static Finding finding(String cluster, Compensation c, Optional<String> why) {
+        String code = switch (c.phase()) {
+            case DRAIN -> DiagnosticCode.DRAINED.name();
+            case LEAVE -> DiagnosticCode.OUTSIDE.name();
+            case STOP -> DiagnosticCode.STOPPED.name();
+            default -> DiagnosticCode.NOT_TAKEN_BACK.name();
+        };
+        return new Finding(
+                c.id(),
+                cluster,
+                c.node(),
+                code,
+                c.sentence(),
+                Optional.of(c.since()),
+                c.rollout(),
+                why.isEmpty(),
+                why.orElse("rota doctor " + cluster + " --fix"));
+    }
+
+    private SortedMap<String, NodeObservation> view(Inventory.Cluster cluster) {
+        SortedMap<String, NodeObservation> view = new TreeMap<>();
+        for (String n : cluster.nodeNames()) {
+            LiveNode live = agents.node(n);
+            if (live.connected()) {
+                live.observation().ifPresent(o -> view.put(n, o));
+            }
+        }
+        return view;
+    }
+}

@@ -1,0 +1,105 @@
+package dev.rota.coordinator.runtime.doctor;
+
+import dev.rota.contract.RefusalCode;
+import dev.rota.coordinator.domain.inventory.Inventory;
+import dev.rota.coordinator.domain.inventory.NodeObservation;
+import dev.rota.coordinator.domain.inventory.RecordedNode;
+import dev.rota.coordinator.ledger.Drift;
+import dev.rota.coordinator.ledger.Entry;
+import dev.rota.coordinator.port.Clock;
+import dev.rota.coordinator.runtime.agents.AgentRegistry;
+import dev.rota.coordinator.runtime.agents.ClusterObserver;
+import dev.rota.coordinator.runtime.loop.ClusterConfig;
+import dev.rota.coordinator.runtime.loop.Proposer;
+import dev.rota.coordinator.runtime.loop.Refusal;
+import dev.rota.coordinator.runtime.loop.Refusal.Kind;
+import dev.rota.coordinator.runtime.loop.StateReader;
+import dev.rota.coordinator.runtime.planning.PlanPreconditions;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Records the observed state of nodes as expected, at an operator's request. */
+public final class DriftAcceptance {
+    private static final Logger LOG = LoggerFactory.getLogger(DriftAcceptance.class);
+
+    private final StateReader state;
+    private final ClusterConfig config;
+    private final AgentRegistry agents;
+    private final Proposer proposer;
+    private final ClusterObserver observer;
+    private final PlanPreconditions hindrances;
+    private final Clock clock;
+
+    public DriftAcceptance(
+            StateReader state,
+            ClusterConfig config,
+            AgentRegistry agents,
+            Proposer proposer,
+            ClusterObserver observer,
+            PlanPreconditions hindrances,
+            Clock clock) {
+        this.state = state;
+        this.config = config;
+        this.agents = agents;
+        this.proposer = proposer;
+        this.observer = observer;
+        this.hindrances = hindrances;
+        this.clock = clock;
+    }
+
+    /**
+     * Records what the nodes run now. Asked again it records again what is there then.
+     *
+     * @param subject a node, or a cluster for all its nodes
+     */
+    public CompletableFuture<Inventory.Cluster> accept(String subject, String reason, String by) {
+        return proposer.prepare(Optional::empty, () -> {
+            Optional<Inventory.Cluster> ofNode = config.inventory().clusterOf(subject);
+            Inventory.Cluster cluster = ofNode.isPresent() ? ofNode.get() : cluster(subject);
+            hindrances.notBusy(cluster.name());
+            List<String> nodes = ofNode.isPresent() ? List.of(subject) : cluster.nodeNames();
+            return () -> observer.observe(nodes)
+                    .thenCompose(view -> proposer.submit(() -> {
+                        hindrances.notBusy(cluster.name());
+                        record(nodes, view, reason, by);
+                        return cluster;
+                    }));
+        });
+    }
+
+    private Inventory.Cluster cluster(String subject) throws Refusal {
+        return config.inventory()
+                .cluster(subject)
+                .orElseThrow(() -> new Refusal(
+                        Kind.NOT_FOUND,
+                        RefusalCode.NO_NODE,
+                        "there is no node or cluster '" + subject + "'; 'rota nodes' shows them"));
+    }
+
+    private void record(List<String> nodes, Map<String, NodeObservation> view, String reason, String by)
+            throws Refusal {
+        Instant now = clock.now();
+        SortedMap<String, RecordedNode> recorded = new TreeMap<>();
+        for (String n : nodes) {
+            NodeObservation o = view.get(n);
+            if (o == null || o.version().isEmpty()) {
+                throw new Refusal(
+                        Kind.REFUSED,
+                        o == null ? RefusalCode.NODE_SILENT : RefusalCode.VERSION_UNKNOWN,
+                        "what " + n + " runs is not known: "
+                                + (o == null ? "its agent does not answer" : "the product does not say its version")
+                                + "; start it, then again");
+            }
+            recorded.put(n, Drift.record(o, agents.node(n).recipeDigest(), now, by, reason));
+        }
+        proposer.propose(new Entry.NodesRecorded(state.get().inventory(), recorded));
+        proposer.onCommit(() -> LOG.info("{} accepts what {} run: {}", by, nodes, reason));
+    }
+}

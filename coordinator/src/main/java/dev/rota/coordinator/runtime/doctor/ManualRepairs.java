@@ -1,0 +1,75 @@
+package dev.rota.coordinator.runtime.doctor;
+
+import dev.rota.contract.RefusalCode;
+import dev.rota.coordinator.domain.Compensation;
+import dev.rota.coordinator.domain.inventory.Inventory;
+import dev.rota.coordinator.ledger.CoordinatorState;
+import dev.rota.coordinator.ledger.Entry;
+import dev.rota.coordinator.runtime.loop.Proposer;
+import dev.rota.coordinator.runtime.loop.Refusal;
+import dev.rota.coordinator.runtime.loop.Refusal.Kind;
+import dev.rota.coordinator.runtime.loop.StateReader;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Records an operator's confirmation that pending compensations were undone manually, where Rota cannot verify it. */
+public final class ManualRepairs {
+    private static final Logger LOG = LoggerFactory.getLogger(ManualRepairs.class);
+
+    private final StateReader state;
+    private final Proposer proposer;
+
+    public ManualRepairs(StateReader state, Proposer proposer) {
+        this.state = state;
+        this.proposer = proposer;
+    }
+
+    /**
+     * Takes them off the record; answers what is still on it. The cluster and its nodes need not be there any more.
+     *
+     * @param ids of compensations
+     */
+    public CompletableFuture<List<Compensation>> undone(
+            String requestId, String cluster, List<String> ids, String reason, String by) {
+        return proposer.submit(() -> {
+            CoordinatorState s = state.get();
+            if (!s.requests().containsKey(requestId)) {
+                check(s, cluster, ids);
+                commit(new Entry.ManuallyUndone(requestId, cluster, ids, by, reason));
+            }
+            return state.get().clusterFacts().leftOver(cluster);
+        });
+    }
+
+    private void commit(Entry.ManuallyUndone entry) throws Refusal {
+        proposer.propose(entry);
+        proposer.onCommit(() -> LOG.info(
+                "{} says that {} of {} are undone: {}", entry.by(), entry.ids(), entry.cluster(), entry.reason()));
+    }
+
+    private static void check(CoordinatorState s, String cluster, List<String> ids) throws Refusal {
+        List<Compensation> left = s.clusterFacts().leftOver(cluster);
+        Optional<Inventory.Cluster> there = s.inventory().cluster(cluster);
+        for (String id : ids) {
+            Compensation c = left.stream()
+                    .filter(x -> x.id().equals(id))
+                    .findFirst()
+                    .orElseThrow(() -> new Refusal(
+                            Kind.NOT_FOUND,
+                            RefusalCode.NO_PROBLEM,
+                            "nothing called " + id + " is left over in cluster " + cluster
+                                    + "; 'rota doctor' shows what is"));
+            if (Compensation.TAKES_OUT.contains(c.phase())
+                    && there.filter(k -> k.nodeNames().contains(c.node())).isPresent()) {
+                throw new Refusal(
+                        Kind.REFUSED,
+                        RefusalCode.TO_BE_PROVEN,
+                        "that " + c.node() + " serves again is proven, not said: 'rota doctor " + cluster
+                                + " --fix' looks at it");
+            }
+        }
+    }
+}

@@ -1,0 +1,163 @@
+package dev.rota.coordinator.runtime.doctor;
+
+import dev.rota.contract.Recipe;
+import dev.rota.contract.RefusalCode;
+import dev.rota.coordinator.codec.domain.PlanCodec;
+import dev.rota.coordinator.domain.Compensation;
+import dev.rota.coordinator.domain.inventory.Inventory;
+import dev.rota.coordinator.domain.inventory.NodeObservation;
+import dev.rota.coordinator.domain.monitoring.BaselineProblem;
+import dev.rota.coordinator.domain.plan.Plan;
+import dev.rota.coordinator.history.RolloutHistory;
+import dev.rota.coordinator.ledger.CoordinatorState;
+import dev.rota.coordinator.ledger.Entry;
+import dev.rota.coordinator.plan.maintenance.PatchPlanner;
+import dev.rota.coordinator.plan.rollback.RepairPlanner;
+import dev.rota.coordinator.port.Clock;
+import dev.rota.coordinator.rollout.state.RolloutState;
+import dev.rota.coordinator.runtime.agents.ClusterObserver;
+import dev.rota.coordinator.runtime.agents.ClusterRecipes;
+import dev.rota.coordinator.runtime.loop.ClusterConfig;
+import dev.rota.coordinator.runtime.loop.Proposer;
+import dev.rota.coordinator.runtime.loop.Refusal;
+import dev.rota.coordinator.runtime.loop.Refusal.Kind;
+import dev.rota.coordinator.runtime.loop.StateReader;
+import dev.rota.coordinator.runtime.planning.PlanPreconditions;
+import dev.rota.coordinator.runtime.planning.RolloutCommands;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
+
+/** Starts repair rollouts that undo side effects left by earlier rollouts. */
+public final class Repairs {
+
+    private final StateReader state;
+    private final ClusterConfig config;
+    private final ClusterRecipes revisions;
+    private final Proposer proposer;
+    private final ClusterObserver observer;
+    private final PlanPreconditions hindrances;
+    private final RolloutCommands rollouts;
+    private final Clock clock;
+
+    public Repairs(
+            StateReader state,
+            ClusterConfig config,
+            ClusterRecipes revisions,
+            Proposer proposer,
+            ClusterObserver observer,
+            PlanPreconditions hindrances,
+            RolloutCommands rollouts,
+            Clock clock) {
+        this.state = state;
+        this.config = config;
+        this.revisions = revisions;
+        this.proposer = proposer;
+        this.observer = observer;
+        this.hindrances = hindrances;
+        this.rollouts = rollouts;
+        this.clock = clock;
+    }
+
+    /** What is undone by which rollout, and what is not, and why. */
+    public record Outcome(Optional<RolloutState> rollout, List<RepairPlanner.Kept> kept) {
+        /** Copies the list. */
+        public Outcome {
+            kept = List.copyOf(kept);
+        }
+    }
+
+    /**
+     * Undoes what may be undone.
+     *
+     * @param ids of compensations; empty: all of the cluster
+     */
+    public CompletableFuture<Outcome> repair(String requestId, String clusterName, List<String> ids, String by) {
+        Supplier<Optional<Outcome>> earlier =
+                () -> rollouts.repeated(requestId).map(r -> new Outcome(Optional.of(r), List.of()));
+        return proposer.prepare(earlier, () -> {
+            Inventory.Cluster cluster = config.cluster(clusterName);
+            hindrances.notBusy(cluster.name());
+            chosen(cluster, ids);
+            return () -> observer.observe(cluster.nodeNames())
+                    .thenCompose(view -> proposer.submit(earlier, () -> {
+                        hindrances.notBusy(cluster.name());
+                        hindrances.recipesMatch(
+                                cluster, revisions.product(cluster).digest());
+                        return begin(requestId, cluster, chosen(cluster, ids), view, by);
+                    }));
+        });
+    }
+
+    private Outcome begin(
+            String requestId,
+            Inventory.Cluster cluster,
+            List<Compensation> chosen,
+            Map<String, NodeObservation> view,
+            String by)
+            throws Refusal {
+        RepairPlanner.Result result = plan(cluster, chosen, view, by);
+        if (result.plan().isEmpty()) {
+            return new Outcome(Optional.empty(), result.kept());
+        }
+        Plan plan = PlanCodec.address(result.plan().get());
+        proposer.propose(new Entry.PlanMade("", plan));
+
+        List<BaselineProblem> known = BaselineProblem.of(cluster.nodeNames(), view, Optional.empty());
+        return new Outcome(Optional.of(rollouts.start(requestId, plan, known, by)), result.kept());
+    }
+
+    /** What would be undone and what not, from what is known of the nodes. */
+    RepairPlanner.Result plan(
+            Inventory.Cluster cluster, List<Compensation> chosen, Map<String, NodeObservation> view, String by) {
+        Optional<Plan> cause = chosen.stream()
+                .max(Comparator.comparing(Compensation::since))
+                .flatMap(latest -> state.get().rollout(latest.rollout()))
+                .map(RolloutState::plan);
+
+        Recipe recipe = PatchPlanner.merged(revisions.forRepair(cluster, cause), revisions.system(cluster.nodeNames()));
+        return RepairPlanner.plan(new RepairPlanner.Inputs(
+                cluster,
+                recipe,
+                state.get().releasesOf(cluster.recipe()),
+                chosen,
+                RolloutHistory.untouched(state.get(), chosen),
+                RolloutHistory.installed(state.get(), cluster.name()),
+                view,
+                clock.now(),
+                by));
+    }
+
+    /** All compensations of a node go together: it is not put back while it is outside the cluster. */
+    private List<Compensation> chosen(Inventory.Cluster cluster, List<String> ids) throws Refusal {
+        CoordinatorState s = state.get();
+        List<Compensation> all = s.clusterFacts().leftOver(cluster.name());
+        Set<String> unknown = new HashSet<>(ids);
+        all.forEach(c -> unknown.remove(c.id()));
+        if (!unknown.isEmpty()) {
+            throw new Refusal(
+                    Kind.NOT_FOUND,
+                    RefusalCode.NO_PROBLEM,
+                    "nothing called " + String.join(", ", unknown) + " is left over in cluster " + cluster.name()
+                            + "; 'rota doctor " + cluster.name() + "' shows what is");
+        }
+        Set<String> nodes = new HashSet<>();
+        all.stream()
+                .filter(c -> ids.contains(c.id()) && Compensation.TAKES_OUT.contains(c.phase()))
+                .forEach(c -> nodes.add(c.node()));
+        List<Compensation> chosen = new ArrayList<>();
+        for (Compensation c : all) {
+            boolean together = Compensation.TAKES_OUT.contains(c.phase()) && nodes.contains(c.node());
+            if (ids.isEmpty() || ids.contains(c.id()) || together) {
+                chosen.add(c);
+            }
+        }
+        return chosen;
+    }
+}

@@ -1,0 +1,155 @@
+package dev.rota.coordinator.runtime.loop;
+
+import dev.rota.contract.RefusalCode;
+import dev.rota.coordinator.codec.FeatureLevel;
+import dev.rota.coordinator.ledger.CoordinatorState;
+import dev.rota.coordinator.ledger.Entry;
+import dev.rota.coordinator.port.Journal;
+import dev.rota.coordinator.port.Leadership;
+import dev.rota.coordinator.port.NotLeaderException;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.IntSupplier;
+import java.util.function.Supplier;
+
+/** The local view of the coordinators and their leader. Thread-safe. */
+public final class CoordinatorMembers implements Leadership {
+    private final Journal journal;
+    private final Supplier<CoordinatorState> state;
+    private final IntSupplier featureLevel;
+    private final Map<String, Integer> supportedLevels = new ConcurrentHashMap<>();
+    private final CoordinatorAddresses addresses;
+    private final Map<String, String> inventories = new ConcurrentHashMap<>();
+
+    public CoordinatorMembers(
+            Journal journal,
+            Supplier<CoordinatorState> state,
+            IntSupplier featureLevel,
+            CoordinatorAddresses addresses) {
+        this.featureLevel = featureLevel;
+        this.journal = journal;
+        this.state = state;
+        this.addresses = addresses;
+    }
+
+    @Override
+    public boolean leads() {
+        return journal.leader();
+    }
+
+    @Override
+    public String leaderName() {
+        return journal.leaderName();
+    }
+
+    @Override
+    public String leaderAddress() {
+        String name = journal.leaderName();
+        return name.isEmpty() ? "" : address(name);
+    }
+
+    /** This coordinator's name. */
+    public String own() {
+        return addresses.own();
+    }
+
+    /** Whether the configuration knows no other coordinator. */
+    public boolean alone() {
+        return addresses.configured().size() <= 1;
+    }
+
+    /** Where agents and operators reach a coordinator: as it has declared, else as this one's configuration says; empty when unknown. */
+    public String address(String name) {
+        String declared = state.get().coordinators().get(name);
+        return declared == null ? addresses.configured().getOrDefault(name, "") : declared;
+    }
+
+    /** All of them, see {@link Journal#members()}. */
+    public List<Journal.Member> all() {
+        return journal.members();
+    }
+
+    /** Whether a coordinator's configuration has the clusters that are in force; empty when that is not known. */
+    public Optional<Boolean> clustersAgree(String name) {
+        return Optional.ofNullable(inventories.get(name))
+                .map(digest -> digest.equals(InventoryDigest.of(state.get().inventory())));
+    }
+
+    /** A coordinator has said which clusters its configuration has. */
+    public void inventory(String name, String digest) {
+        inventories.put(name, digest);
+    }
+
+    /** The committed feature level. */
+    public int featureLevel() {
+        return featureLevel.getAsInt();
+    }
+
+    /** The highest feature level that a coordinator supports; empty until it has reported one. */
+    public Optional<Integer> supportedLevel(String name) {
+        return name.equals(own())
+                ? Optional.of(FeatureLevel.SUPPORTED)
+                : Optional.ofNullable(supportedLevels.get(name));
+    }
+
+    /** Records the level that a coordinator reports. */
+    public void supports(String name, int level) {
+        supportedLevels.put(name, Math.max(level, FeatureLevel.INITIAL));
+    }
+
+    /** Forgets the level of an unreachable coordinator, which may return as another version. */
+    public void unreachable(String name) {
+        supportedLevels.remove(name);
+    }
+
+    /** Whether every member, learners included, is connected and supports a level. */
+    boolean allSupport(int level) {
+        List<Journal.Member> all = all();
+        return !all.isEmpty()
+                && all.stream()
+                        .allMatch(m -> m.connected() && supportedLevel(m.name()).orElse(0) >= level);
+    }
+
+    /** Why a coordinator may not become a voter: it cannot read the journal. */
+    public Optional<Refusal> incompatibility(String name) {
+        return supportedLevel(name)
+                .filter(level -> level < featureLevel())
+                .map(level -> new Refusal(
+                        Refusal.Kind.REFUSED,
+                        RefusalCode.FEATURE_LEVEL,
+                        "coordinator " + name + " supports feature level " + level + ", and the journal is at level "
+                                + featureLevel() + "; upgrade it first"));
+    }
+
+    Journal journal() {
+        return journal;
+    }
+
+    /** What is to be committed so that all know this coordinator's address; empty when they do. */
+    public Optional<Entry> undeclared() {
+        String own = addresses.own();
+        return Optional.ofNullable(addresses.configured().get(own))
+                .filter(address -> !address.equals(state.get().coordinators().get(own)))
+                .map(address -> new Entry.CoordinatorDeclared("", own, address));
+    }
+
+    /** The refusal of what only the leader does; it says where the leader is. */
+    public Refusal notLeader() {
+        return notLeader(journal.leaderName());
+    }
+
+    public Refusal notLeader(NotLeaderException e) {
+        return notLeader(e.leader().isEmpty() ? journal.leaderName() : e.leader());
+    }
+
+    private Refusal notLeader(String leader) {
+        // A leader that was only just deposed may still name itself; whoever asks must not be sent in a circle.
+        if (leader.isEmpty() || leader.equals(addresses.own())) {
+            return Refusal.notLeader("there is no leader at the moment; try again", "");
+        }
+        String address = address(leader);
+        return Refusal.notLeader(leader + " leads; ask there" + (address.isEmpty() ? "" : ": " + address), address);
+    }
+}

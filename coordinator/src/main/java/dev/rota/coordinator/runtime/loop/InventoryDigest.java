@@ -1,0 +1,16 @@
+package dev.rota.coordinator.runtime.loop;
+
+import dev.rota.contract.Digest;
+import dev.rota.coordinator.codec.EntryCodec;
+import dev.rota.coordinator.domain.inventory.Inventory;
+import dev.rota.coordinator.ledger.Entry;
+
+/** Hashes an inventory so that coordinators can compare their configurations. */
+public final class InventoryDigest {
+    private InventoryDigest() {}
+
+    /** The SHA-256 of the clusters as the journal would hold them. */
+    public static String of(Inventory inventory) {
+        return Digest.sha256(EntryCodec.encode(new Entry.InventoryDeclared(inventory)));
+    }
+}

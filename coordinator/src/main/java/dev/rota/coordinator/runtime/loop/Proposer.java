@@ -1,0 +1,324 @@
+package dev.rota.coordinator.runtime.loop;
+
+import dev.rota.contract.RefusalCode;
+import dev.rota.coordinator.ledger.CoordinatorState;
+import dev.rota.coordinator.ledger.CoordinatorStateMachine.Outcome;
+import dev.rota.coordinator.ledger.Entry;
+import dev.rota.coordinator.port.JournalException;
+import dev.rota.coordinator.port.JournalFullException;
+import dev.rota.coordinator.port.NotLeaderException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.ScheduledFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Writes to the journal without blocking the event loop.
+ *
+ * <ol>
+ *   <li>A transaction runs on the loop and reads the state that all pending entries will produce, its own included. Nothing can come
+ *       between its checks and its writes.
+ *   <li>Its reply, a result or a refusal, is parked until everything it read or wrote is committed exactly as predicted.
+ *   <li>If that fails, a transaction that wrote is refused with the journal's error. One that only read runs again.
+ * </ol>
+ *
+ * <p>A transaction must therefore leave side effects to {@link #onCommit}. {@link #submit}, {@link #prepare} and {@link #visibleState} are thread-safe;
+ * everything else belongs to the loop.
+ */
+public final class Proposer {
+    /** Longest wait for a reply; after it the outcome is unknown and the caller asks again. */
+    public static final Duration COMMIT_TIMEOUT = Duration.ofSeconds(15);
+
+    private final List<Listener> listeners = new CopyOnWriteArrayList<>();
+    /** The states that pending entries will produce, oldest first. */
+    private final List<CoordinatorState> pending = new ArrayList<>();
+    /** Lets entries of one rollout that commit together be settled once. */
+    private final Set<String> unsettled = ConcurrentHashMap.newKeySet();
+
+    private CompletableFuture<Void> newest = CompletableFuture.completedFuture(null);
+    private volatile @Nullable Transaction current;
+
+    private final Replica replica;
+    private final Supplier<CompletionStage<Void>> barrier;
+    private final ScheduledExecutorService loop;
+    private final Function<NotLeaderException, Refusal> redirect;
+
+    public Proposer(
+            Replica replica,
+            Supplier<CompletionStage<Void>> barrier,
+            ScheduledExecutorService loop,
+            Function<NotLeaderException, Refusal> redirect) {
+        this.replica = replica;
+        this.barrier = barrier;
+        this.loop = loop;
+        this.redirect = redirect;
+    }
+
+    /** Follows the proposals of this member, on the loop. */
+    public interface Listener {
+        /** An entry for the rollout is pending. */
+        void rolloutProposed(String id);
+
+        /** An entry for the rollout was committed or has failed. */
+        void rolloutSettled(String id);
+
+        /** A transaction has written, and no other entry has followed yet. */
+        void transactionProposed();
+
+        /** All entries of a transaction are committed. */
+        void transactionCommitted(CoordinatorState before, CoordinatorState after);
+    }
+
+    private static final class Transaction {
+        private final Thread thread = Thread.currentThread();
+        private final List<Runnable> effects = new ArrayList<>();
+        private final CoordinatorState before;
+        private CoordinatorState state;
+        private CompletableFuture<Void> committed;
+        private boolean wrote;
+        private boolean rejected;
+
+        Transaction(CoordinatorState before, CompletableFuture<Void> committed) {
+            this.before = before;
+            this.state = before;
+            this.committed = committed;
+        }
+
+        void add(CoordinatorState after, CompletableFuture<Void> commit) {
+            // An entry that produces the predicted state also confirms the pending entries that it was based on.
+            committed = wrote ? committed.thenCompose(done -> commit) : commit;
+            state = after;
+            wrote = true;
+        }
+    }
+
+    public void subscribe(Listener listener) {
+        listeners.add(listener);
+    }
+
+    /** The state of the calling thread's transaction; without one, the committed state. */
+    public CoordinatorState visibleState() {
+        Transaction t = current;
+        return t != null && t.thread.equals(Thread.currentThread()) ? t.state : replica.state();
+    }
+
+    /** The state after all pending entries; empty on a follower, and from a failed entry until those behind it have ended. */
+    public Optional<CoordinatorState> tip() {
+        Transaction t = current;
+        if (t != null) {
+            return Optional.of(t.state);
+        }
+        return replica.leader() ? replica.tip() : Optional.empty();
+    }
+
+    /** The committed state and each state that a pending entry may turn it into. */
+    public List<CoordinatorState> possibleStates() {
+        return Stream.concat(Stream.of(replica.state()), pending.stream()).toList();
+    }
+
+    /** Queues a transaction. The reply completes on the loop, so attach slow work with an executor. */
+    public <T> CompletableFuture<T> submit(Futures.Refusable<T> body) {
+        CompletableFuture<T> reply = new CompletableFuture<>();
+        EventLoops.execute(loop, () -> start(body, reply));
+        return reply;
+    }
+
+    /** Queues a transaction that skips its body if the request has an {@code earlier} result. */
+    public <T> CompletableFuture<T> submit(Supplier<Optional<T>> earlier, Futures.Refusable<T> body) {
+        return submit(() -> {
+            Optional<T> result = earlier.get();
+            return result.isPresent() ? result.get() : body.get();
+        });
+    }
+
+    /**
+     * Begins a request that needs slow work, unless it has an {@code earlier} result. The transaction {@code check} returns that work,
+     * which starts once the checked state is committed. The work's final transaction must check again: the state moves on meanwhile.
+     */
+    public <T> CompletableFuture<T> prepare(
+            Supplier<Optional<T>> earlier, Futures.Refusable<Supplier<CompletableFuture<T>>> check) {
+        return this.<Supplier<CompletableFuture<T>>>submit(
+                        () -> earlier.get().map(result -> () -> CompletableFuture.completedFuture(result)), check)
+                .thenCompose(Supplier::get);
+    }
+
+    /** Runs a transaction ahead of the queued ones. Transactions do not nest. */
+    public <T> CompletableFuture<T> runNow(Futures.Refusable<T> body) {
+        if (current != null) {
+            throw new IllegalStateException("a transaction is already running");
+        }
+        CompletableFuture<T> reply = new CompletableFuture<>();
+        start(body, reply);
+        return reply;
+    }
+
+    /**
+     * Adds an entry to the running transaction. A later refusal does not withdraw it.
+     *
+     * @return the id of what it creates or changes
+     */
+    public String propose(Entry entry) throws Refusal {
+        Transaction t = transaction();
+        Replica.SpeculativeResult foreseen = replica.speculate(t.state, entry);
+        if (foreseen.outcome() instanceof Outcome.Rejected r) {
+            t.rejected = true;
+            throw new Refusal(Refusal.Kind.REFUSED, r.code(), r.reason());
+        }
+        var unused = offer(entry, foreseen);
+        return ((Outcome.Accepted) foreseen.outcome()).subject();
+    }
+
+    /** Defers an effect until what the running transaction read and wrote is committed, even if its reply has timed out by then. */
+    public void onCommit(Runnable effect) {
+        transaction().effects.add(effect);
+    }
+
+    private Transaction transaction() {
+        return Objects.requireNonNull(current, "no transaction is running");
+    }
+
+    /** Appends an entry accepted on the {@link #tip}. Completes on the loop; fails unless it is committed with the predicted outcome. */
+    CompletableFuture<Void> offer(Entry entry, Replica.SpeculativeResult foreseen) {
+        Outcome.Accepted predicted = (Outcome.Accepted) foreseen.outcome();
+        Optional<String> rollout = Optional.of(predicted.subject())
+                .filter(id -> entry instanceof Entry.RolloutStarted || entry instanceof Entry.RolloutChanged);
+        CompletableFuture<Void> commit = new CompletableFuture<>();
+        var unused = replica.offer(foreseen).whenComplete((outcome, failure) -> {
+            rollout.ifPresent(unsettled::add);
+            EventLoops.execute(loop, () -> {
+                pending.remove(predicted.state());
+                EventLoops.guarded(
+                                loop,
+                                () -> rollout.filter(unsettled::remove)
+                                        .ifPresent(id -> listeners.forEach(l -> l.rolloutSettled(id))))
+                        .run();
+                if (failure == null) {
+                    commit.complete(null);
+                } else {
+                    commit.completeExceptionally(failure);
+                }
+            });
+        });
+        pending.add(predicted.state());
+        newest = commit;
+        Transaction t = current;
+        if (t != null) {
+            t.add(predicted.state(), commit);
+        }
+        rollout.ifPresent(id -> listeners.forEach(l -> l.rolloutProposed(id)));
+        return commit;
+    }
+
+    /** Continues on the loop after {@link #offer} or {@link #runNow}. Exceptions of the continuations are logged. */
+    public void after(CompletableFuture<?> commit, Runnable committed, Consumer<Throwable> failed) {
+        var unused = commit.whenComplete(
+                (done, failure) -> EventLoops.guarded(loop, failure == null ? committed : () -> failed.accept(failure))
+                        .run());
+    }
+
+    private <T> void start(Futures.Refusable<T> body, CompletableFuture<T> reply) {
+        attempt(body, reply);
+        if (!reply.isDone()) {
+            ScheduledFuture<?> timer = loop.schedule(
+                    () -> refuse(
+                            reply,
+                            JournalException.unknownOutcome(
+                                    "no commit within " + COMMIT_TIMEOUT.toSeconds() + " s; it may still come", null)),
+                    COMMIT_TIMEOUT.toMillis(),
+                    TimeUnit.MILLISECONDS);
+            var unused = reply.whenComplete((result, failure) -> timer.cancel(false));
+        }
+    }
+
+    private <T> void attempt(Futures.Refusable<T> body, CompletableFuture<T> reply) {
+        if (reply.isDone()) {
+            return;
+        }
+        if (!replica.leader()) {
+            refuse(reply, new NotLeaderException(""));
+            return;
+        }
+        Runnable retry = () -> EventLoops.execute(loop, () -> attempt(body, reply));
+        Optional<CoordinatorState> tip = replica.tip();
+        if (tip.isEmpty()) {
+            var unused = replica.quiet().whenComplete((done, failure) -> retry.run());
+            return;
+        }
+        Transaction t = new Transaction(tip.get(), newest.isDone() ? CompletableFuture.completedFuture(null) : newest);
+        Runnable send = decide(t, body, reply);
+        after(
+                t.committed,
+                () -> committed(t, send),
+                t.wrote ? failure -> refuse(reply, failure) : failure -> retry.run());
+        if (t.wrote) {
+            listeners.forEach(
+                    l -> EventLoops.guarded(loop, l::transactionProposed).run());
+        }
+    }
+
+    /** Runs the body and returns the action that sends its reply. */
+    private <T> Runnable decide(Transaction t, Futures.Refusable<T> body, CompletableFuture<T> reply) {
+        current = t;
+        try {
+            T result = body.get();
+            return () -> reply.complete(result);
+        } catch (Refusal e) {
+            return t.rejected ? () -> rejectAsLeader(reply, e) : () -> reply.completeExceptionally(e);
+        } catch (RuntimeException | AssertionError e) {
+            EventLoops.execute(loop, () -> reply.completeExceptionally(e));
+            throw e;
+        } finally {
+            current = null;
+        }
+    }
+
+    private void committed(Transaction t, Runnable send) {
+        try {
+            if (t.wrote) {
+                listeners.forEach(l -> l.transactionCommitted(t.before, t.state));
+            }
+            t.effects.forEach(Runnable::run);
+        } finally {
+            send.run();
+        }
+    }
+
+    /** A rejected entry is not appended, so only a barrier shows that a deposed leader did not judge it on an outdated state. */
+    private void rejectAsLeader(CompletableFuture<?> reply, Refusal rejection) {
+        var unused = barrier.get()
+                .whenComplete((done, failure) -> EventLoops.execute(loop, () -> {
+                    if (failure == null) {
+                        reply.completeExceptionally(rejection);
+                    } else {
+                        refuse(reply, failure);
+                    }
+                }));
+    }
+
+    private void refuse(CompletableFuture<?> reply, Throwable failure) {
+        Throwable cause = Futures.cause(failure);
+        reply.completeExceptionally(
+                cause instanceof NotLeaderException e
+                        ? redirect.apply(e)
+                        : new Refusal(
+                                cause instanceof JournalFullException ? Refusal.Kind.REFUSED : Refusal.Kind.UNAVAILABLE,
+                                RefusalCode.JOURNAL,
+                                cause instanceof JournalException
+                                        ? Futures.reason(cause)
+                                        : "the journal failed: " + cause));
+    }
+}

@@ -1,0 +1,266 @@
+package dev.rota.coordinator.runtime.loop;
+
+import dev.rota.contract.RefusalCode;
+import dev.rota.coordinator.codec.FeatureLevel;
+import dev.rota.coordinator.codec.JournalState;
+import dev.rota.coordinator.ledger.CoordinatorState;
+import dev.rota.coordinator.ledger.CoordinatorStateMachine.Outcome;
+import dev.rota.coordinator.ledger.Entry;
+import dev.rota.coordinator.port.Journal;
+import dev.rota.coordinator.port.JournalException;
+import java.util.ArrayDeque;
+import java.util.Arrays;
+import java.util.Deque;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.function.BiFunction;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * This member's copy of the replicated state. It applies committed records in order and, on the leader, proposes new ones. Proposals are
+ * pipelined: each is decided on the speculative state after the pending ones, and fails if one of those does.
+ */
+public final class Replica implements Journal.Listener {
+
+    private static final Logger LOG = LoggerFactory.getLogger(Replica.class);
+
+    private final Journal journal;
+    private final Consumer<Throwable> fatal;
+    private final Consumer<Boolean> leadershipChanged;
+    private final BiFunction<CoordinatorState, Entry, Outcome> ledger;
+    private final CommitListener changes;
+    /** Oldest first; guarded by itself. */
+    private final Deque<Proposal> pending = new ArrayDeque<>();
+    /** A pending proposal failed, so later speculative states are invalid; guarded by {@code pending}. */
+    private boolean speculationInvalid;
+
+    /** The append that raises the feature level; guarded by {@code pending}. */
+    private CompletableFuture<?> activation = CompletableFuture.completedFuture(null);
+
+    private volatile JournalState committed = JournalState.empty();
+    private volatile long leadsTerm;
+
+    /** {@code ledger} is what makes entries of the journal states; {@code changes} hears of them. */
+    public Replica(
+            Journal journal,
+            Consumer<Boolean> leadershipChanged,
+            Consumer<Throwable> fatal,
+            BiFunction<CoordinatorState, Entry, Outcome> ledger,
+            CommitListener changes) {
+        this.journal = journal;
+        this.leadershipChanged = leadershipChanged;
+        this.fatal = fatal;
+        this.ledger = ledger;
+        this.changes = changes;
+    }
+
+    /** A record that is being committed. */
+    private static final class Proposal {
+        private final byte[] bytes;
+        private final SpeculativeResult foreseen;
+        private boolean applied;
+        private CompletableFuture<?> ended = CompletableFuture.completedFuture(null);
+
+        Proposal(SpeculativeResult foreseen) {
+            this.bytes = foreseen.decision.bytes().toByteArray();
+            this.foreseen = foreseen;
+        }
+    }
+
+    /** A decision that is not committed yet, and the state it was made on. */
+    record SpeculativeResult(Entry entry, JournalState before, JournalState.Decision decision) {
+        Outcome outcome() {
+            return decision.outcome();
+        }
+    }
+
+    public CoordinatorState state() {
+        return committed.state();
+    }
+
+    public int featureLevel() {
+        return committed.featureLevel();
+    }
+
+    public boolean leader() {
+        return journal.leader();
+    }
+
+    public long term() {
+        return journal.term();
+    }
+
+    /** The term in which this member leads, as far as it was told; 0 when it does not. */
+    public long leadsTerm() {
+        return leadsTerm;
+    }
+
+    String leaderName() {
+        return journal.leaderName();
+    }
+
+    long committedIndex() {
+        return journal.committedIndex();
+    }
+
+    // Proposing: by one thread at a time.
+
+    /** The state once all pending records are committed. Empty while that is unknown: ask again after {@link #quiet()}. */
+    public Optional<CoordinatorState> tip() {
+        synchronized (pending) {
+            return speculationInvalid || !activation.isDone() ? Optional.empty() : Optional.of(newest().state());
+        }
+    }
+
+    private JournalState newest() {
+        synchronized (pending) {
+            Proposal last = pending.peekLast();
+            return last == null ? committed : last.foreseen.decision.next();
+        }
+    }
+
+    /** Decides an entry on a {@link #tip()}. It is rejected as stale if the tip has been replaced since. */
+    SpeculativeResult speculate(CoordinatorState tip, Entry entry) {
+        JournalState before = newest();
+        return new SpeculativeResult(
+                entry,
+                before,
+                before.state().equals(tip)
+                        ? before.decide(entry, ledger)
+                        : before.rejected(
+                                RefusalCode.STALE, "the state changed while the request was being decided; try again"));
+    }
+
+    /** Raises the feature level if every coordinator supports a higher one. Nothing is decided until that append has ended. */
+    public void raiseFeatureLevel(CoordinatorMembers members) {
+        if (featureLevel() < FeatureLevel.SUPPORTED
+                && tip().isPresent()
+                && members.allSupport(FeatureLevel.SUPPORTED)) {
+            CompletableFuture<?> appended = journal.append(JournalState.activation())
+                    .toCompletableFuture()
+                    .whenComplete((index, failure) -> {
+                        if (failure == null) {
+                            LOG.info(
+                                    "feature level {} is committed: older coordinators can no longer open the journal",
+                                    featureLevel());
+                        } else {
+                            LOG.warn("the feature level was not raised: {}", failure.getMessage());
+                        }
+                    });
+            synchronized (pending) {
+                activation = appended;
+            }
+        }
+    }
+
+    /**
+     * Appends a decision, unless it is a rejection.
+     *
+     * @return completes with its outcome once it is committed and applied; fails with a {@link JournalException} if it was not, or if
+     *     that is unknown
+     */
+    CompletableFuture<Outcome> offer(SpeculativeResult foreseen) {
+        if (foreseen.outcome() instanceof Outcome.Rejected) {
+            return CompletableFuture.completedFuture(foreseen.outcome());
+        }
+        Proposal p = new Proposal(foreseen);
+        synchronized (pending) {
+            pending.add(p);
+        }
+        CompletableFuture<Outcome> result =
+                journal.append(p.bytes).toCompletableFuture().handle((index, failure) -> ended(p, failure));
+        p.ended = result;
+        return result;
+    }
+
+    private Outcome ended(Proposal p, @Nullable Throwable failure) {
+        boolean applied;
+        synchronized (pending) {
+            applied = p.applied;
+            pending.remove(p);
+            speculationInvalid = !pending.isEmpty() && (speculationInvalid || failure != null || !applied);
+        }
+        if (failure != null) {
+            throw failure instanceof CompletionException c ? c : new CompletionException(failure);
+        }
+        if (!applied) {
+            throw new CompletionException(JournalException.unknownOutcome(
+                    "the state changed while the request was being committed; try again", null));
+        }
+        return p.foreseen.outcome();
+    }
+
+    /** Completes, normally or not, when all appends that are pending now have ended. */
+    public CompletableFuture<?> quiet() {
+        synchronized (pending) {
+            Proposal last = pending.peekLast();
+            if (!activation.isDone()) {
+                return activation;
+            }
+            return last == null ? CompletableFuture.completedFuture(null) : last.ended;
+        }
+    }
+
+    @Override
+    public void committed(long index, byte[] bytes) {
+        JournalState before = committed;
+        Optional<SpeculativeResult> own = claim(before, bytes);
+        JournalState.Applied applied = own.map(
+                        f -> new JournalState.Applied(f.decision.next(), Optional.of(f.entry), Optional.empty()))
+                .orElseGet(() -> apply(before, index, bytes));
+        committed = applied.next();
+        applied.skipped().ifPresent(why -> LOG.warn("journal record {} has no effect: {}", index, why));
+        applied.cause().ifPresent(entry -> changes.applied(index, entry, before.state(), state()));
+    }
+
+    private static JournalState.Applied apply(JournalState before, long index, byte[] bytes) {
+        try {
+            return before.apply(bytes);
+        } catch (RuntimeException e) {
+            // The journal reports only the innermost cause, which would lack the index.
+            IllegalArgumentException failure =
+                    new IllegalArgumentException("record " + index + " cannot be applied: " + e.getMessage());
+            failure.addSuppressed(e);
+            throw failure;
+        }
+    }
+
+    /** This member's own decision for a record, if it was made on the state that the record meets. */
+    private Optional<SpeculativeResult> claim(JournalState before, byte[] bytes) {
+        synchronized (pending) {
+            for (Proposal p : pending) {
+                if (p.foreseen.before.equals(before) && Arrays.equals(p.bytes, bytes)) {
+                    p.applied = true;
+                    return Optional.of(p.foreseen);
+                }
+            }
+            return Optional.empty();
+        }
+    }
+
+    @Override
+    public byte[] snapshot() {
+        return committed.snapshot();
+    }
+
+    @Override
+    public void restore(byte[] snapshot) {
+        committed = JournalState.restore(snapshot);
+    }
+
+    @Override
+    public void leadership(boolean leader, long term) {
+        LOG.info(leader ? "this member leads term {}" : "this member does not lead; term is {}", term);
+        leadsTerm = leader ? term : 0;
+        leadershipChanged.accept(leader);
+    }
+
+    @Override
+    public void halted(Throwable cause) {
+        fatal.accept(cause);
+    }
+}

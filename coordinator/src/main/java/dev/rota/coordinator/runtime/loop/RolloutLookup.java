@@ -1,0 +1,39 @@
+package dev.rota.coordinator.runtime.loop;
+
+import dev.rota.contract.RefusalCode;
+import dev.rota.coordinator.ledger.CoordinatorState;
+import dev.rota.coordinator.rollout.state.RolloutState;
+import dev.rota.coordinator.runtime.loop.Refusal.Kind;
+import java.util.Optional;
+
+/** Resolves the ways in which operators name a rollout. */
+public final class RolloutLookup {
+    private RolloutLookup() {}
+
+    /** The rollout of that id, that beginning of an id, or of that cluster (the active or else the newest). */
+    public static RolloutState find(CoordinatorState s, String ref) throws Refusal {
+        Optional<RolloutState> exact = s.rollout(ref);
+        if (exact.isPresent()) {
+            return exact.get();
+        }
+        Optional<RolloutState> ofCluster = s.active(ref)
+                .or(() -> s.inOrder().stream()
+                        .filter(r -> r.plan().cluster().equals(ref))
+                        .reduce((a, b) -> b));
+        if (ofCluster.isPresent()) {
+            return ofCluster.get();
+        }
+        var begins = s.rollouts().values().stream()
+                .filter(r -> !ref.isEmpty() && r.id().startsWith(ref))
+                .toList();
+        if (begins.size() == 1) {
+            return begins.get(0);
+        }
+        throw new Refusal(
+                Kind.NOT_FOUND,
+                RefusalCode.NO_ROLLOUT,
+                begins.isEmpty()
+                        ? "there is no rollout '" + ref + "'; rota rollouts list shows them"
+                        : "'" + ref + "' is the beginning of " + begins.size() + " rollouts");
+    }
+}

@@ -1,0 +1,49 @@
+package dev.rota.coordinator.runtime.loop;
+
+import dev.rota.contract.RefusalCode;
+import dev.rota.coordinator.domain.plan.Plan;
+import dev.rota.coordinator.ledger.CoordinatorState;
+import dev.rota.coordinator.rollout.state.RolloutState;
+import dev.rota.coordinator.runtime.loop.Refusal.Kind;
+import java.util.Objects;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.function.Supplier;
+
+/**
+ * Reads the replicated state and resolves the references that operators type. Inside a transaction of the {@link Proposer} it includes
+ * pending entries; everywhere else it is the committed state. Thread-safe.
+ */
+public final class StateReader {
+
+    private final Supplier<CoordinatorState> source;
+
+    public StateReader(Supplier<CoordinatorState> source) {
+        this.source = source;
+    }
+
+    /** The whole state. */
+    public CoordinatorState get() {
+        return source.get();
+    }
+
+    /** The rollout of that id, that beginning of an id, or of that cluster (the active or else the newest). */
+    public RolloutState rollout(String ref) throws Refusal {
+        return RolloutLookup.find(get(), ref);
+    }
+
+    /** The plan of that id or unambiguous beginning of at least 6 characters. */
+    public Plan plan(String ref) throws Refusal {
+        SortedMap<String, Plan> plans = new TreeMap<>(get().plans());
+        plans.keySet().removeIf(id -> !id.startsWith(ref));
+        if (ref.length() < 6 || plans.size() != 1) {
+            String why = ref.length() < 6
+                    ? "'" + ref + "' is too short for a plan; give at least 6 characters"
+                    : plans.isEmpty()
+                            ? "there is no plan '" + ref + "'"
+                            : "'" + ref + "' is the beginning of several plans";
+            throw new Refusal(Kind.NOT_FOUND, RefusalCode.NO_PLAN, why);
+        }
+        return Objects.requireNonNull(plans.get(plans.firstKey()));
+    }
+}

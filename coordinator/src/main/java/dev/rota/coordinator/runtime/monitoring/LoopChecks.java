@@ -1,0 +1,56 @@
+package dev.rota.coordinator.runtime.monitoring;
+
+import dev.rota.coordinator.port.check.Check;
+import dev.rota.coordinator.port.check.CheckResult;
+import dev.rota.coordinator.port.check.ExternalChecks;
+import java.time.Duration;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.ScheduledFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Consumer;
+
+/** Runs external checks and delivers each result once on the event loop, discarding late ones. */
+public final class LoopChecks {
+    /** What an adapter that keeps its promise never needs. */
+    private static final Duration GRACE = Duration.ofSeconds(1);
+
+    private final ExternalChecks outside;
+    private final ScheduledExecutorService loop;
+
+    public LoopChecks(ExternalChecks outside, ScheduledExecutorService loop) {
+        this.outside = outside;
+        this.loop = loop;
+    }
+
+    public void ask(Check check, Duration timeout, Consumer<CheckResult> answer) {
+        AtomicBoolean answered = new AtomicBoolean();
+        ScheduledFuture<?> late = loop.schedule(
+                () -> {
+                    if (answered.compareAndSet(false, true)) {
+                        answer.accept(new CheckResult(false, "no answer within " + timeout.toMillis() + " ms"));
+                    }
+                },
+                timeout.plus(GRACE).toMillis(),
+                TimeUnit.MILLISECONDS);
+        outside.ask(
+                check,
+                timeout,
+                a -> onLoop(() -> {
+                    if (answered.compareAndSet(false, true)) {
+                        late.cancel(false);
+                        answer.accept(a);
+                    }
+                }));
+    }
+
+    private void onLoop(Runnable task) {
+        try {
+            loop.execute(task);
+        } catch (RejectedExecutionException closed) {
+            // nobody waits for the answer any more
+            return;
+        }
+    }
+}

@@ -1,0 +1,195 @@
+package dev.rota.coordinator.runtime.notification;
+
+import dev.rota.coordinator.domain.notification.Notification;
+import dev.rota.coordinator.domain.notification.NotificationBacklog;
+import dev.rota.coordinator.domain.notification.NotificationBacklog.Waiting;
+import dev.rota.coordinator.domain.notification.NotificationId;
+import dev.rota.coordinator.port.Clock;
+import dev.rota.coordinator.port.notification.NotificationStore;
+import dev.rota.coordinator.port.notification.NotificationStore.Delivery;
+import dev.rota.coordinator.port.notification.NotificationStore.Result;
+import dev.rota.coordinator.port.notification.NotificationTarget;
+import dev.rota.coordinator.port.notification.NotificationTransport;
+import dev.rota.coordinator.runtime.loop.EventLoops;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.SortedSet;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Runs all notification senders on a dedicated thread and persists the backlog shortly after each change. After a
+ * crash, recent notifications may be sent again with the same id.
+ */
+final class NotificationSenders implements AutoCloseable {
+    /** How much later than it changes the backlog is kept. */
+    static final Duration KEPT_AFTER = Duration.ofSeconds(1);
+
+    private static final Logger LOG = LoggerFactory.getLogger(NotificationSenders.class);
+
+    private final ScheduledExecutorService loop;
+    private final NotificationTransport messenger;
+    private final NotificationStore store;
+    private final Clock clock;
+    private final List<NotificationSender> all;
+
+    private NotificationId upTo;
+    private Instant latest;
+    /** Without a backlog, what the journal has from before this start is not told. */
+    private boolean telling;
+
+    private boolean leads;
+    private boolean keeping;
+
+    private volatile NotificationBacklog backlog;
+    private volatile List<TargetHealth> health = List.of();
+
+    NotificationSenders(
+            List<NotificationTarget> targets,
+            NotificationTransport messenger,
+            NotificationStore store,
+            Clock clock,
+            ScheduledExecutorService loop) {
+        this.loop = loop;
+        this.messenger = messenger;
+        this.store = store;
+        this.clock = clock;
+        this.all = targets.stream()
+                .map(t -> new NotificationSender(t, messenger, loop, clock, store::add, this::changed))
+                .toList();
+        Optional<NotificationBacklog> kept = store.load();
+        this.telling = kept.isPresent();
+        this.backlog = kept.orElse(NotificationBacklog.NONE);
+        this.upTo = backlog.upTo();
+        this.latest = backlog.latest();
+        kept.ifPresent(k -> EventLoops.execute(loop, () -> replace(k)));
+    }
+
+    /** What the journal had from before this start has been told to {@link #enqueue}. */
+    void replayed() {
+        EventLoops.execute(loop, () -> {
+            telling = true;
+            changed();
+            keep();
+        });
+    }
+
+    /** Tells whom it concerns; what was there before is passed over. */
+    void enqueue(List<Notification> notices) {
+        EventLoops.execute(
+                loop,
+                () -> notices.stream().filter(this::fresh).forEach(n -> {
+                    upTo = n.id();
+                    latest = latest.isAfter(n.at()) ? latest : n.at();
+                    if (telling) {
+                        all.forEach(c -> c.offer(n));
+                    }
+                }));
+    }
+
+    /** A low id with a time later than any so far is of a journal that was begun anew. */
+    private boolean fresh(Notification n) {
+        return n.id().compareTo(upTo) > 0 || n.at().isAfter(latest);
+    }
+
+    /** From now on this coordinator leads, or does not. */
+    void leads(boolean now) {
+        EventLoops.execute(loop, () -> {
+            leads = now;
+            all.forEach(c -> c.leads(now));
+        });
+    }
+
+    /** The leader knows what is still to be told. */
+    void shared(NotificationBacklog by) {
+        EventLoops.execute(loop, () -> {
+            if (!leads) {
+                replace(by);
+            }
+        });
+    }
+
+    private void replace(NotificationBacklog by) {
+        upTo = upTo.compareTo(by.upTo()) > 0 ? upTo : by.upTo();
+        latest = latest.isAfter(by.latest()) ? latest : by.latest();
+        for (NotificationSender c : all) {
+            String name = c.target().name();
+            c.replace(
+                    by.upTo(),
+                    by.waiting().stream()
+                            .filter(w -> w.targets().contains(name))
+                            .map(Waiting::notice)
+                            .toList());
+        }
+    }
+
+    /** Tells one target something at once, and once. */
+    void send(NotificationTarget target, Notification n, CompletableFuture<Delivery> answer) {
+        EventLoops.execute(
+                loop,
+                () -> messenger.send(target, n, r -> {
+                    Result result = r.taken() ? Result.DELIVERED : Result.FAILED;
+                    Delivery d = new Delivery(target.name(), n, result, 1, clock.now(), r.said());
+                    store.add(d);
+                    answer.complete(d);
+                }));
+    }
+
+    /** What is still to be told. May be asked by any thread. */
+    NotificationBacklog backlog() {
+        return backlog;
+    }
+
+    /** How the targets fare, in the order of the configuration. May be asked by any thread. */
+    List<TargetHealth> health() {
+        return health;
+    }
+
+    /** What became of the newest notices. May be asked by any thread. */
+    List<Delivery> deliveries() {
+        return store.deliveries();
+    }
+
+    private void changed() {
+        SortedMap<NotificationId, Waiting> waiting = new TreeMap<>();
+        for (NotificationSender c : all) {
+            SortedSet<String> name = new TreeSet<>(List.of(c.target().name()));
+            c.waiting().forEach(n -> waiting.merge(n.id(), new Waiting(n, name), Waiting::and));
+        }
+        backlog = new NotificationBacklog(upTo, latest, List.copyOf(waiting.values()));
+        health = all.stream().map(NotificationSender::health).toList();
+        if (!keeping) {
+            keeping = true;
+            var unused =
+                    loop.schedule(EventLoops.guarded(loop, this::keep), KEPT_AFTER.toMillis(), TimeUnit.MILLISECONDS);
+        }
+    }
+
+    private void keep() {
+        keeping = false;
+        store.keep(backlog);
+    }
+
+    /** Stops, and keeps what is left to tell. */
+    @Override
+    public void close() {
+        loop.shutdownNow();
+        try {
+            if (loop.awaitTermination(2, TimeUnit.SECONDS)) {
+                keep();
+            } else {
+                LOG.warn("what is still to be told may be told again");
+            }
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+    }
+}

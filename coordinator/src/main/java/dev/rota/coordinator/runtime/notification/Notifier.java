@@ -1,0 +1,125 @@
+package dev.rota.coordinator.runtime.notification;
+
+import dev.rota.contract.RefusalCode;
+import dev.rota.coordinator.domain.notification.Notification;
+import dev.rota.coordinator.domain.notification.NotificationBacklog;
+import dev.rota.coordinator.ledger.CoordinatorState;
+import dev.rota.coordinator.ledger.Entry;
+import dev.rota.coordinator.notification.NotificationRules;
+import dev.rota.coordinator.port.Clock;
+import dev.rota.coordinator.port.notification.NotificationStore;
+import dev.rota.coordinator.port.notification.NotificationStore.Delivery;
+import dev.rota.coordinator.port.notification.NotificationTarget;
+import dev.rota.coordinator.port.notification.NotificationTransport;
+import dev.rota.coordinator.runtime.loop.EventLoops;
+import dev.rota.coordinator.runtime.loop.Refusal;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ScheduledExecutorService;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Sends notifications for committed changes without blocking the engine. Every coordinator derives them; only the
+ * leader delivers them. Thread-safe.
+ */
+public final class Notifier implements AutoCloseable {
+    private static final Logger LOG = LoggerFactory.getLogger(Notifier.class);
+
+    /** Empty: nobody is to be told. */
+    private volatile Optional<NotificationSenders> couriers = Optional.empty();
+
+    private final Clock clock;
+
+    public Notifier(Clock clock) {
+        this.clock = clock;
+    }
+
+    /** Has these told from now on. To be called before the coordinator starts. */
+    public void deliver(List<NotificationTarget> targets, NotificationTransport messenger, NotificationStore store) {
+        if (!targets.isEmpty()) {
+            deliver(targets, messenger, store, EventLoops.named("rota-notifications"));
+        }
+    }
+
+    void deliver(
+            List<NotificationTarget> targets,
+            NotificationTransport messenger,
+            NotificationStore store,
+            ScheduledExecutorService loop) {
+        couriers = Optional.of(new NotificationSenders(targets, messenger, store, clock, loop));
+    }
+
+    /** Hears of an entry, as {@code CommitListener} says. */
+    public void applied(long index, Entry entry, CoordinatorState before, CoordinatorState after) {
+        if (couriers.isEmpty()) {
+            return;
+        }
+        try {
+            List<Notification> notices = NotificationRules.of(index, entry, before, after);
+            if (!notices.isEmpty()) {
+                couriers.get().enqueue(notices);
+            }
+        } catch (RuntimeException e) {
+            LOG.error("nobody is told of entry {}", index, e);
+        }
+    }
+
+    /** The journal has handed over what there was before this start. */
+    public void replayed() {
+        couriers.ifPresent(NotificationSenders::replayed);
+    }
+
+    /** From now on this coordinator leads, or does not. */
+    public void leads(boolean now) {
+        couriers.ifPresent(c -> c.leads(now));
+    }
+
+    /** What is still to be told, as far as this coordinator knows; empty when nobody is to be told anything. */
+    Optional<NotificationBacklog> backlog() {
+        return couriers.map(NotificationSenders::backlog);
+    }
+
+    /** The leader has said what is still to be told. */
+    public void shared(NotificationBacklog backlog) {
+        couriers.ifPresent(c -> c.shared(backlog));
+    }
+
+    /** Sends one test notification now. Completes with its result, soon after the target's timeout at the latest. */
+    public CompletableFuture<Delivery> test(String name, String by) throws Refusal {
+        NotificationTarget target = target(name).target();
+        CompletableFuture<Delivery> result = new CompletableFuture<>();
+        couriers.orElseThrow()
+                .send(target, Notification.test(by + " tries whether notifications arrive", clock.now()), result);
+        return result;
+    }
+
+    /** How the one fares who has that name in the configuration. */
+    public TargetHealth target(String name) throws Refusal {
+        List<String> names = targets().stream().map(t -> t.target().name()).toList();
+        return targets().stream()
+                .filter(t -> t.target().name().equals(name))
+                .findFirst()
+                .orElseThrow(() -> new Refusal(
+                        Refusal.Kind.NOT_FOUND,
+                        RefusalCode.NO_TARGET,
+                        "the leader's configuration has no notifications to '" + name + "'"
+                                + (names.isEmpty() ? " nor to anybody else" : "; it has " + String.join(", ", names))));
+    }
+
+    /** How those fare who are told, in the order of the configuration. */
+    public List<TargetHealth> targets() {
+        return couriers.map(NotificationSenders::health).orElse(List.of());
+    }
+
+    /** What became of the newest notices this coordinator has told, the newest last. */
+    public List<Delivery> deliveries() {
+        return couriers.map(NotificationSenders::deliveries).orElse(List.of());
+    }
+
+    @Override
+    public void close() {
+        couriers.ifPresent(NotificationSenders::close);
+    }
+}

@@ -1,0 +1,165 @@
+package dev.rota.coordinator.runtime.planning;
+
+import dev.rota.contract.Recipe;
+import dev.rota.coordinator.codec.domain.PlanCodec;
+import dev.rota.coordinator.domain.inventory.Inventory;
+import dev.rota.coordinator.domain.plan.Plan;
+import dev.rota.coordinator.history.MeasuredDurations;
+import dev.rota.coordinator.ledger.CoordinatorState;
+import dev.rota.coordinator.ledger.Entry;
+import dev.rota.coordinator.ledger.FailedVersions;
+import dev.rota.coordinator.notes.text.Note;
+import dev.rota.coordinator.plan.MonitoringInputs;
+import dev.rota.coordinator.plan.PlanBasis;
+import dev.rota.coordinator.plan.PlanInputs;
+import dev.rota.coordinator.plan.PlanRequest;
+import dev.rota.coordinator.plan.PlanResult;
+import dev.rota.coordinator.port.Clock;
+import dev.rota.coordinator.port.check.ClusterChecks;
+import dev.rota.coordinator.runtime.agents.ClusterObserver;
+import dev.rota.coordinator.runtime.agents.ClusterRecipes;
+import dev.rota.coordinator.runtime.calendar.Forecasts;
+import dev.rota.coordinator.runtime.calendar.WindowBindings;
+import dev.rota.coordinator.runtime.loop.ClusterConfig;
+import dev.rota.coordinator.runtime.loop.Futures;
+import dev.rota.coordinator.runtime.loop.Proposer;
+import dev.rota.coordinator.runtime.loop.Refusal;
+import dev.rota.coordinator.runtime.loop.StateReader;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import java.util.function.Consumer;
+import java.util.function.Function;
+
+/** Creates plans: observes the cluster, runs the planner off the event loop and stores the result. Thread-safe. */
+public final class PlanCreation {
+
+    private final StateReader state;
+    private final ClusterConfig config;
+    private final ClusterRecipes revisions;
+    private final Proposer proposer;
+    private final ClusterObserver observer;
+    private final Function<Recipe, PlannerFactory> planners;
+    private final PlanPreconditions hindrances;
+    private final WindowBindings bindings;
+    private final Forecasts forecasts;
+    private final Consumer<Plan> prefetch;
+    private final Clock clock;
+    private final Function<String, List<Note>> notes;
+    private final Executor planning;
+
+    public PlanCreation(
+            StateReader state,
+            ClusterConfig config,
+            ClusterRecipes revisions,
+            Proposer proposer,
+            ClusterObserver observer,
+            Function<Recipe, PlannerFactory> planners,
+            PlanPreconditions hindrances,
+            WindowBindings bindings,
+            Forecasts forecasts,
+            Consumer<Plan> prefetch,
+            Clock clock,
+            Function<String, List<Note>> notes,
+            Executor planning) {
+        this.state = state;
+        this.config = config;
+        this.revisions = revisions;
+        this.proposer = proposer;
+        this.observer = observer;
+        this.planners = planners;
+        this.hindrances = hindrances;
+        this.bindings = bindings;
+        this.forecasts = forecasts;
+        this.prefetch = prefetch;
+        this.clock = clock;
+        this.notes = notes;
+        this.planning = planning;
+    }
+
+    /** Makes a plan from fresh observations. A dry run is not stored, and is allowed during a rollout. */
+    public CompletableFuture<Plan> plan(String requestId, PlanRequest request, String by) {
+        return proposer.prepare(() -> repeated(requestId), () -> {
+            Inventory.Cluster cluster = config.cluster(request.cluster());
+            WindowBindings.known(state.get().calendar(), request.options().binding());
+            if (!request.dryRun()) {
+                hindrances.notBusy(cluster.name());
+            }
+            return () -> prepare(cluster, request)
+                    .thenCompose(kind -> observer.survey(cluster)
+                            .thenComposeAsync(
+                                    seen -> {
+                                        Plan plan = Futures.unchecked(() -> compute(cluster, request, kind, seen, by));
+                                        return proposer.submit(
+                                                () -> repeated(requestId), () -> store(requestId, request, plan, seen));
+                                    },
+                                    planning));
+        });
+    }
+
+    private CompletableFuture<PlannerFactory.Prepared> prepare(Inventory.Cluster cluster, PlanRequest request) {
+        try {
+            return planners.apply(revisions.system(cluster.nodeNames()))
+                    .prepare(state.get(), cluster, revisions.product(cluster), request.operation());
+        } catch (Refusal e) {
+            return CompletableFuture.failedFuture(e);
+        }
+    }
+
+    /** Runs off the loop, on committed state. */
+    private Plan compute(
+            Inventory.Cluster cluster,
+            PlanRequest request,
+            PlannerFactory.Prepared kind,
+            ClusterObserver.Report seen,
+            String by)
+            throws Refusal {
+        CoordinatorState s = state.get();
+        Recipe recipe = revisions.product(cluster);
+        hindrances.recipesMatch(cluster, recipe.digest());
+        ClusterChecks checks = config.checks(cluster.name());
+        Instant now = clock.now();
+        PlanResult result = kind.planner(s)
+                .plan(
+                        new PlanInputs(
+                                cluster,
+                                recipe,
+                                s.releasesOf(cluster.recipe()),
+                                kind.readsNotes() ? notes.apply(cluster.recipe()) : List.of(),
+                                PlanBasis.notes(s.notes(cluster.recipe())),
+                                seen.nodes(),
+                                MeasuredDurations.phases(s, cluster, kind.measured()),
+                                FailedVersions.of(s, cluster.name(), cluster.recipe()),
+                                now,
+                                by,
+                                new MonitoringInputs(checks.probePlan(), checks.blockerPlans(), seen.probeFailure())),
+                        request);
+        if (result instanceof PlanResult.Refused no) {
+            throw Refusal.of(no);
+        }
+        Plan plan = PlanCodec.address(bindings.bound(((PlanResult.Planned) result).plan(), cluster));
+        // Fills the cache, so that the check on the loop need not expand recurrence rules.
+        plan.options().binding().ifPresent(binding -> forecasts.of(plan));
+        return plan;
+    }
+
+    private Plan store(String requestId, PlanRequest request, Plan plan, ClusterObserver.Report seen) throws Refusal {
+        WindowBindings.usable(state.get().calendar(), plan);
+        hindrances.noDrift(config.cluster(plan.cluster()), seen.nodes());
+        if (!request.dryRun()) {
+            forecasts.fits(plan);
+            hindrances.notBusy(plan.cluster());
+            hindrances.nothingLeftOver(plan);
+            proposer.propose(new Entry.PlanMade(requestId, plan));
+            proposer.onCommit(() -> prefetch.accept(plan));
+        }
+        return plan;
+    }
+
+    private Optional<Plan> repeated(String requestId) {
+        return Optional.ofNullable(state.get().requests().get(requestId))
+                .map(state.get().plans()::get);
+    }
+}

@@ -1,0 +1,222 @@
+package dev.rota.coordinator.runtime.planning;
+
+import dev.rota.contract.Recipe;
+import dev.rota.contract.Recipes;
+import dev.rota.contract.RefusalCode;
+import dev.rota.coordinator.domain.catalogue.Release;
+import dev.rota.coordinator.domain.inventory.Inventory;
+import dev.rota.coordinator.domain.inventory.NodeObservation;
+import dev.rota.coordinator.domain.plan.Plan;
+import dev.rota.coordinator.domain.plan.PlannedHop;
+import dev.rota.coordinator.ledger.PendingCompensations;
+import dev.rota.coordinator.rollout.state.RolloutState;
+import dev.rota.coordinator.runtime.agents.AgentRegistry;
+import dev.rota.coordinator.runtime.agents.ClusterRecipes;
+import dev.rota.coordinator.runtime.agents.LiveNode;
+import dev.rota.coordinator.runtime.calendar.Forecasts;
+import dev.rota.coordinator.runtime.calendar.WindowBindings;
+import dev.rota.coordinator.runtime.drift.DriftMonitor;
+import dev.rota.coordinator.runtime.loop.ClusterConfig;
+import dev.rota.coordinator.runtime.loop.Refusal;
+import dev.rota.coordinator.runtime.loop.Refusal.Kind;
+import dev.rota.coordinator.runtime.loop.StateReader;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+
+/** Checks the preconditions for creating and applying plans. */
+public final class PlanPreconditions {
+
+    private final StateReader state;
+    private final ClusterConfig config;
+    private final ClusterRecipes revisions;
+    private final AgentRegistry agents;
+    private final PlanStaleness staleness;
+    private final Forecasts forecasts;
+
+    public PlanPreconditions(
+            StateReader state,
+            ClusterConfig config,
+            ClusterRecipes revisions,
+            AgentRegistry agents,
+            PlanStaleness staleness,
+            Forecasts forecasts) {
+        this.state = state;
+        this.config = config;
+        this.revisions = revisions;
+        this.agents = agents;
+        this.staleness = staleness;
+        this.forecasts = forecasts;
+    }
+
+    /** What would keep a plan from being applied now, as far as the nodes were seen last; empty when nothing would. */
+    public List<Refusal> of(Plan plan) {
+        SortedMap<String, NodeObservation> view = new TreeMap<>();
+        for (Plan.Member m : plan.members()) {
+            LiveNode live = agents.node(m.node());
+            live.observation().filter(o -> live.connected()).ifPresent(o -> view.put(m.node(), o));
+        }
+        List<Refusal> hindrances = new ArrayList<>();
+        for (Check check : checks(plan, view, unasked(plan))) {
+            try {
+                check.run();
+            } catch (Refusal e) {
+                hindrances.add(e);
+            }
+        }
+        return List.copyOf(hindrances);
+    }
+
+    /** What the agents would be asked for; it counts as it was until they are. */
+    private static SortedMap<String, String> unasked(Plan plan) {
+        return plan.reload().isPresent() ? plan.basis() : new TreeMap<>();
+    }
+
+    /**
+     * The plan may be applied to what was just seen.
+     *
+     * @param modules what the agents say now of modules it has loaded again, as its basis has it
+     */
+    void none(Plan plan, Map<String, NodeObservation> view, SortedMap<String, String> modules) throws Refusal {
+        for (Check check : checks(plan, view, modules)) {
+            check.run();
+        }
+    }
+
+    private interface Check {
+        void run() throws Refusal;
+    }
+
+    private List<Check> checks(Plan plan, Map<String, NodeObservation> view, SortedMap<String, String> modules) {
+        return List.of(
+                () -> notApplied(plan),
+                () -> available(plan),
+                () -> nothingLeftOver(plan),
+                () -> WindowBindings.usable(state.get().calendar(), plan),
+                () -> fresh(plan, view, modules),
+                () -> noDrift(cluster(plan), view),
+                () -> forecasts.fits(plan));
+    }
+
+    private Inventory.Cluster cluster(Plan plan) throws Refusal {
+        return config.inventory()
+                .cluster(plan.cluster())
+                .orElseThrow(() -> stale(plan, "there is no cluster " + plan.cluster() + " any more"));
+    }
+
+    /** No rollout has come of the plan, and none is in progress in its cluster. */
+    void notApplied(Plan plan) throws Refusal {
+        for (RolloutState r : state.get().rollouts().values()) {
+            if (r.plan().id().equals(plan.id())) {
+                throw new Refusal(
+                        Kind.REFUSED,
+                        RefusalCode.PLAN_APPLIED,
+                        "plan " + plan.id().substring(0, 12) + " was applied already, as rollout " + r.id() + " ("
+                                + r.status().label() + "); "
+                                + (r.status().ended()
+                                        ? "make a new plan"
+                                        : "rota rollouts watch " + r.id() + " follows it"));
+            }
+        }
+        notBusy(plan.cluster());
+    }
+
+    /** The nodes are what was recorded. */
+    void noDrift(Inventory.Cluster cluster, Map<String, NodeObservation> view) throws Refusal {
+        Optional<String> why = DriftMonitor.refusal(state.get(), cluster, view, agents::node, config.recipes());
+        if (why.isPresent()) {
+            throw new Refusal(Kind.REFUSED, RefusalCode.DRIFT, why.get());
+        }
+    }
+
+    /** Nothing that earlier rollouts left over is in the way. */
+    void nothingLeftOver(Plan plan) throws Refusal {
+        Optional<String> why = PendingCompensations.refusal(state.get(), plan);
+        if (why.isPresent()) {
+            throw new Refusal(Kind.REFUSED, RefusalCode.LEFT_OVER, why.get());
+        }
+    }
+
+    /** While a rollout changes a cluster, nothing can be planned on what it looks like. */
+    public void notBusy(String cluster) throws Refusal {
+        Optional<RolloutState> active = state.get().active(cluster);
+        if (active.isPresent()) {
+            throw new Refusal(
+                    Kind.REFUSED,
+                    RefusalCode.CLUSTER_BUSY,
+                    "rollout " + active.get().id() + " of cluster " + cluster + " is "
+                            + active.get().status().label() + "; rota why "
+                            + active.get().id()
+                            + " says what it waits for, rota rollouts abort "
+                            + active.get().id() + " ends it");
+        }
+    }
+
+    /** What the plan was made from is as it was. */
+    private void fresh(Plan plan, Map<String, NodeObservation> view, SortedMap<String, String> modules) throws Refusal {
+        recipesMatch(cluster(plan), plan.recipeDigest());
+        Optional<String> changed = staleness
+                .basis(plan, view, modules)
+                .or(() -> staleness.configured(plan))
+                .or(() -> staleness.nodes(plan, view));
+        if (changed.isPresent()) {
+            throw stale(plan, changed.get());
+        }
+    }
+
+    private static Refusal stale(Plan plan, String what) {
+        return new Refusal(
+                Kind.REFUSED,
+                RefusalCode.STALE_PLAN,
+                "plan " + plan.id().substring(0, 12) + " is stale: " + what + "; make a new plan");
+    }
+
+    /** The coordinator and the agents have the recipe with that digest. */
+    public void recipesMatch(Inventory.Cluster cluster, String digest) throws Refusal {
+        Optional<Recipe> revision = config.recipes().find(cluster.recipe(), digest);
+        if (revision.isEmpty()) {
+            throw new Refusal(
+                    Kind.REFUSED,
+                    RefusalCode.STALE_PLAN,
+                    "the coordinator's recipe " + cluster.recipe() + " has changed since; make a new plan");
+        }
+        Optional<String> node = revisions.lacking(revision.get(), cluster.nodeNames());
+        if (node.isPresent()) {
+            throw new Refusal(
+                    Kind.REFUSED,
+                    RefusalCode.RECIPE_DIFFERS,
+                    "the agent of " + node.get() + " has another recipe " + cluster.recipe()
+                            + " than the coordinator; install the same file on both"
+                            + (Recipes.isBuiltIn(revision.get()) ? ", or the same release of Rota" : ""));
+        }
+    }
+
+    /** The release may be planned for. */
+    public static void notWithdrawn(Release release) throws Refusal {
+        if (release.withdrawn().isPresent()) {
+            Release.Withdrawal w = release.withdrawn().get();
+            throw new Refusal(
+                    Kind.REFUSED,
+                    RefusalCode.RELEASE_WITHDRAWN,
+                    release.product() + " " + release.version() + " was withdrawn by " + w.by() + ": " + w.reason());
+        }
+    }
+
+    /** The releases a plan leads to are in the catalogue as they were. */
+    private void available(Plan plan) throws Refusal {
+        Optional<String> changed = staleness.releases(plan, plan.hops());
+        if (changed.isPresent()) {
+            throw stale(plan, changed.get());
+        }
+        if (!plan.operation().keepsReleaseAndData()) {
+            for (PlannedHop hop : plan.hops()) {
+                if (!hop.usesLocalRelease()) {
+                    notWithdrawn(state.get().release(plan.product(), hop.to()).orElseThrow());
+                }
+            }
+        }
+    }
+}

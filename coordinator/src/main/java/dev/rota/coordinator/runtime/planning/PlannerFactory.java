@@ -1,0 +1,267 @@
+package dev.rota.coordinator.runtime.planning;
+
+import dev.rota.contract.OperationKind;
+import dev.rota.contract.Recipe;
+import dev.rota.contract.RefusalCode;
+import dev.rota.contract.Version;
+import dev.rota.coordinator.codec.domain.ReloadCodec;
+import dev.rota.coordinator.codec.domain.StepCodec;
+import dev.rota.coordinator.domain.catalogue.Release;
+import dev.rota.coordinator.domain.catalogue.Release.ArtifactRef;
+import dev.rota.coordinator.domain.inventory.Inventory;
+import dev.rota.coordinator.domain.inventory.ObservedModules;
+import dev.rota.coordinator.domain.plan.Reload;
+import dev.rota.coordinator.history.MeasuredDurations;
+import dev.rota.coordinator.history.RolloutHistory;
+import dev.rota.coordinator.ledger.CoordinatorState;
+import dev.rota.coordinator.plan.DataLossPolicy;
+import dev.rota.coordinator.plan.OperationRequest;
+import dev.rota.coordinator.plan.PlanResult;
+import dev.rota.coordinator.plan.Planner;
+import dev.rota.coordinator.plan.maintenance.PatchPlanner;
+import dev.rota.coordinator.plan.maintenance.ReloadPlanner;
+import dev.rota.coordinator.plan.maintenance.ReloadRollbackPlanner;
+import dev.rota.coordinator.plan.maintenance.RestartPlanner;
+import dev.rota.coordinator.plan.rollback.RestorePlanner;
+import dev.rota.coordinator.plan.rollback.RestorePlanner.Restoring;
+import dev.rota.coordinator.plan.rollback.RollbackPlanner;
+import dev.rota.coordinator.plan.rollback.RolloutSummary;
+import dev.rota.coordinator.plan.upgrade.UpgradePlanner;
+import dev.rota.coordinator.port.ArtifactStore.StoredArtifact;
+import dev.rota.coordinator.rollout.state.RolloutState;
+import dev.rota.coordinator.runtime.agents.AgentQueries;
+import dev.rota.coordinator.runtime.catalogue.Catalogue;
+import dev.rota.coordinator.runtime.loop.Refusal;
+import dev.rota.coordinator.runtime.loop.Refusal.Kind;
+import dev.rota.coordinator.runtime.loop.RolloutLookup;
+import java.util.List;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
+
+/** Selects the planner for a request and gathers the input specific to its operation, from the state and from the agents. */
+public final class PlannerFactory {
+    /** The file name of a module archive on the nodes. */
+    private static final String ARCHIVE = "modules.tar.gz";
+
+    private final AgentQueries inquiries;
+    private final Recipe system;
+    private final Function<String, Optional<StoredArtifact>> artifacts;
+
+    /** {@code system} is the operating system's recipe; {@code artifacts} finds stored files by digest. */
+    public PlannerFactory(AgentQueries inquiries, Recipe system, Function<String, Optional<StoredArtifact>> artifacts) {
+        this.inquiries = inquiries;
+        this.system = system;
+        this.artifacts = artifacts;
+    }
+
+    /** Creates a planner from the rollout history. */
+    public interface PlannerSource {
+        /** Called on the event loop. */
+        Planner from(CoordinatorState state) throws Refusal;
+    }
+
+    /** A validated request that will be planned as an operation of that kind. */
+    public record Prepared(OperationKind kind, PlannerSource source) {
+        /** The planner, given the state after the nodes were observed. */
+        public Planner planner(CoordinatorState state) throws Refusal {
+            return source.from(state);
+        }
+
+        /** The measurements on which to base estimates. */
+        public MeasuredDurations.What measured() {
+            return MeasuredDurations.What.of(kind);
+        }
+
+        /** Whether the planner needs the text of the release notes. */
+        public boolean readsNotes() {
+            return switch (kind) {
+                case UPGRADE, ROLLBACK, RESTORE -> true;
+                case RESTART, RELOAD, PATCH, REPAIR -> false;
+            };
+        }
+    }
+
+    /**
+     * Prepares a request. The result may complete on any thread.
+     *
+     * @throws Refusal if the request names a release, rollout, backup or archive that cannot be used
+     */
+    public CompletableFuture<Prepared> prepare(
+            CoordinatorState state, Inventory.Cluster cluster, Recipe recipe, OperationRequest request) throws Refusal {
+        return request.accept(new Preparation(state, cluster, recipe));
+    }
+
+    private static CompletableFuture<Prepared> ready(OperationRequest request, PlannerSource source) {
+        return CompletableFuture.completedFuture(new Prepared(request.kind(), source));
+    }
+
+    /** Clients get "not found" when the release to return to was never added, and a plain refusal when it was withdrawn. */
+    private static Planner rollbackPlanner(CoordinatorState state, String id, DataLossPolicy loss) throws Refusal {
+        RolloutSummary past = RolloutHistory.of(state, RolloutLookup.find(state, id));
+        boolean unknown =
+                state.release(past.plan().product(), past.plan().from()).isEmpty();
+        return (in, request) -> {
+            PlanResult result = RollbackPlanner.plan(in, request, past, loss);
+            return unknown && result instanceof PlanResult.Refused no && RefusalCode.RELEASE_MISSING.matches(no.code())
+                    ? new PlanResult.Refused(RefusalCode.NO_RELEASE, no.sentence())
+                    : result;
+        };
+    }
+
+    private final class Preparation implements OperationRequest.Visitor<CompletableFuture<Prepared>, Refusal> {
+        private final CoordinatorState state;
+        private final Inventory.Cluster cluster;
+        private final Recipe recipe;
+
+        Preparation(CoordinatorState state, Inventory.Cluster cluster, Recipe recipe) {
+            this.state = state;
+            this.cluster = cluster;
+            this.recipe = recipe;
+        }
+
+        @Override
+        public CompletableFuture<Prepared> upgrade(OperationRequest.Upgrade upgrade) throws Refusal {
+            usableRelease(upgrade.to());
+            return ready(upgrade, now -> (in, request) -> UpgradePlanner.plan(in, request, upgrade));
+        }
+
+        @Override
+        public CompletableFuture<Prepared> rollback(OperationRequest.Rollback rollback) throws Refusal {
+            RolloutState past = RolloutLookup.find(state, rollback.rollout());
+            if (!past.plan().cluster().equals(cluster.name())) {
+                throw new Refusal(
+                        Kind.NOT_FOUND,
+                        RefusalCode.NO_ROLLOUT,
+                        "rollout " + past.id() + " is one of cluster "
+                                + past.plan().cluster() + ", not of " + cluster.name());
+            }
+            return past.plan().operation() instanceof Reload reload
+                    ? reloadRollback(past.id(), reload)
+                    : ready(rollback, now -> rollbackPlanner(now, past.id(), rollback.loss()));
+        }
+
+        private CompletableFuture<Prepared> reloadRollback(String id, Reload reload) throws Refusal {
+            requireModules();
+            return modules(reload.names(), Optional.empty())
+                    .thenApply(seen -> new Prepared(reload.kind(), now -> {
+                        RolloutState rollout = RolloutLookup.find(now, id);
+                        var past = new ReloadRollbackPlanner.Past(
+                                RolloutHistory.of(now, rollout), RolloutHistory.loaded(rollout), seen);
+                        return (in, request) -> ReloadRollbackPlanner.plan(in, request, past);
+                    }));
+        }
+
+        @Override
+        public CompletableFuture<Prepared> restore(OperationRequest.Restore restore) throws Refusal {
+            Restoring known = backups(state, restore);
+            if (known.saved().stream()
+                    .noneMatch(s -> restore.backup().isEmpty() || s.hop().equals(restore.backup()))) {
+                throw new Refusal(Kind.REFUSED, RefusalCode.NO_BACKUP, RestorePlanner.none(known));
+            }
+            return ready(restore, now -> {
+                Restoring backups = backups(now, restore);
+                return (in, request) -> RestorePlanner.plan(in, request, backups, restore.loss());
+            });
+        }
+
+        private Restoring backups(CoordinatorState now, OperationRequest.Restore restore) {
+            var installed = now.inOrder().stream()
+                    .filter(r -> r.plan().cluster().equals(cluster.name()))
+                    .reduce((a, b) -> b)
+                    .map(RolloutHistory::left)
+                    .orElseGet(TreeMap::new);
+            return new Restoring(
+                    restore.node(),
+                    restore.backup(),
+                    RolloutHistory.saved(now, cluster.name(), restore.node()),
+                    installed);
+        }
+
+        @Override
+        public CompletableFuture<Prepared> restart(OperationRequest.Restart restart) {
+            return ready(restart, now -> RestartPlanner::plan);
+        }
+
+        @Override
+        public CompletableFuture<Prepared> patch(OperationRequest.Patch patch) {
+            return inquiries.packages(cluster.nodeNames(), system).thenApply(lists -> {
+                Planner planner =
+                        (in, request) -> PatchPlanner.plan(in, request, system, patch, ReloadCodec.fromWire(lists));
+                return new Prepared(patch.kind(), now -> planner);
+            });
+        }
+
+        @Override
+        public CompletableFuture<Prepared> reload(OperationRequest.Reload reload) throws Refusal {
+            requireModules();
+            Optional<Reload> earlier =
+                    reload.rollout().isEmpty() ? Optional.empty() : Optional.of(repeatable(reload.rollout()));
+            List<String> names =
+                    reload.names().isEmpty() ? earlier.map(Reload::names).orElse(List.of()) : reload.names();
+            Optional<ArtifactRef> offered = earlier.isPresent() ? earlier.get().artifact() : offered(reload);
+            return modules(names, offered).thenApply(seen -> {
+                ReloadPlanner.Choice choice = new ReloadPlanner.Choice(names, offered, seen);
+                return new Prepared(reload.kind(), now -> (in, request) -> ReloadPlanner.plan(in, request, choice));
+            });
+        }
+
+        /** An earlier reload of this cluster whose files are still available. */
+        private Reload repeatable(String rollout) throws Refusal {
+            RolloutState r = RolloutLookup.find(state, rollout);
+            if (!r.plan().cluster().equals(cluster.name()) || !(r.plan().operation() instanceof Reload reload)) {
+                throw new Refusal(
+                        Kind.NOT_FOUND,
+                        RefusalCode.NO_ROLLOUT,
+                        "rollout " + r.id() + " has loaded no modules of cluster " + cluster.name()
+                                + "; 'rota rollouts list' shows what each has done");
+            }
+            if (reload.artifact().isPresent()) {
+                stored(reload.artifact().get().sha256());
+            }
+            return reload;
+        }
+
+        private Optional<ArtifactRef> offered(OperationRequest.Reload reload) throws Refusal {
+            if (reload.release().isPresent()) {
+                return Optional.of(usableRelease(reload.release().get()).artifact());
+            }
+            return reload.archive().isEmpty()
+                    ? Optional.empty()
+                    : Optional.of(new ArtifactRef(
+                            reload.archive(), stored(reload.archive()).sizeBytes(), ARCHIVE));
+        }
+
+        private StoredArtifact stored(String sha256) throws Refusal {
+            return artifacts
+                    .apply(sha256)
+                    .orElseThrow(() -> new Refusal(
+                            Kind.NOT_FOUND,
+                            RefusalCode.FILES_GONE,
+                            "the coordinator does not have the files " + sha256
+                                    + " (any more): send them again, 'rota reload " + cluster.name()
+                                    + " --from FILE'"));
+        }
+
+        private Release usableRelease(Version version) throws Refusal {
+            Release release = Catalogue.release(state, cluster.recipe(), version);
+            PlanPreconditions.notWithdrawn(release);
+            return release;
+        }
+
+        private void requireModules() throws Refusal {
+            if (recipe.modules().isEmpty()) {
+                throw Refusal.of(ReloadPlanner.noModules(cluster));
+            }
+        }
+
+        private CompletableFuture<SortedMap<String, ObservedModules>> modules(
+                List<String> names, Optional<ArtifactRef> offered) {
+            return inquiries
+                    .modules(cluster.nodeNames(), names, offered.map(StepCodec::artifact))
+                    .thenApply(ReloadCodec::fromWire);
+        }
+    }
+}

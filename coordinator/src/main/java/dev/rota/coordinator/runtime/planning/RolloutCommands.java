@@ -1,0 +1,143 @@
+package dev.rota.coordinator.runtime.planning;
+
+import dev.rota.coordinator.codec.domain.ReloadCodec;
+import dev.rota.coordinator.codec.domain.StepCodec;
+import dev.rota.coordinator.domain.inventory.Inventory;
+import dev.rota.coordinator.domain.monitoring.BaselineProblem;
+import dev.rota.coordinator.domain.plan.Plan;
+import dev.rota.coordinator.domain.plan.Reload;
+import dev.rota.coordinator.ledger.Entry;
+import dev.rota.coordinator.plan.PlanBasis;
+import dev.rota.coordinator.port.Clock;
+import dev.rota.coordinator.rollout.state.Event;
+import dev.rota.coordinator.rollout.state.RolloutState;
+import dev.rota.coordinator.runtime.agents.AgentQueries;
+import dev.rota.coordinator.runtime.agents.AgentRegistry;
+import dev.rota.coordinator.runtime.agents.ClusterObserver;
+import dev.rota.coordinator.runtime.calendar.AdmissionScheduler;
+import dev.rota.coordinator.runtime.calendar.WindowBindings;
+import dev.rota.coordinator.runtime.loop.ClusterConfig;
+import dev.rota.coordinator.runtime.loop.Proposer;
+import dev.rota.coordinator.runtime.loop.Refusal;
+import dev.rota.coordinator.runtime.loop.StateReader;
+import dev.rota.coordinator.runtime.monitoring.Prober;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
+
+/** Starts and controls rollouts. A request id that was granted before gets its rollout again. Thread-safe. */
+public final class RolloutCommands {
+    private final StateReader state;
+    private final ClusterConfig config;
+    private final AgentRegistry agents;
+    private final Proposer proposer;
+    private final ClusterObserver observer;
+    private final AgentQueries inquiries;
+    private final Prober prober;
+    private final PlanPreconditions hindrances;
+    private final AdmissionScheduler admissions;
+    private final Clock clock;
+
+    public RolloutCommands(
+            StateReader state,
+            ClusterConfig config,
+            AgentRegistry agents,
+            Proposer proposer,
+            ClusterObserver observer,
+            AgentQueries inquiries,
+            Prober prober,
+            PlanPreconditions hindrances,
+            AdmissionScheduler admissions,
+            Clock clock) {
+        this.state = state;
+        this.config = config;
+        this.agents = agents;
+        this.proposer = proposer;
+        this.observer = observer;
+        this.inquiries = inquiries;
+        this.prober = prober;
+        this.hindrances = hindrances;
+        this.admissions = admissions;
+        this.clock = clock;
+    }
+
+    /** Carries a plan out, if nothing it was made from has changed; it waits for the calendar where it must. */
+    public CompletableFuture<RolloutState> apply(String requestId, String planRef, String by) {
+        return apply(requestId, planRef, by, true);
+    }
+
+    /** The same; refused where it would wait for the calendar, unless it {@code mayWait}. */
+    public CompletableFuture<RolloutState> apply(String requestId, String planRef, String by, boolean mayWait) {
+        return proposer.prepare(() -> repeated(requestId), () -> {
+            Plan plan = state.plan(planRef);
+            hindrances.notApplied(plan);
+            Inventory.Cluster cluster = config.cluster(plan.cluster());
+            return () -> observer.survey(cluster)
+                    .thenCompose(seen -> modules(plan)
+                            .thenCompose(modules -> proposer.submit(() -> repeated(requestId), () -> {
+                                hindrances.none(plan, seen.nodes(), modules);
+                                if (!mayWait) {
+                                    WindowBindings.atOnce(plan, admissions.of(plan), clock.now());
+                                }
+                                return start(
+                                        requestId,
+                                        plan,
+                                        BaselineProblem.of(cluster.nodeNames(), seen.nodes(), seen.probeFailure()),
+                                        by);
+                            })));
+        });
+    }
+
+    /** Starts the rollout of a stored plan, inside the transaction that checked it. */
+    public RolloutState start(String requestId, Plan plan, List<BaselineProblem> known, String by) throws Refusal {
+        String id = RolloutIds.next(state.get(), plan.cluster(), agents::node);
+        proposer.propose(
+                new Entry.RolloutStarted(requestId, id, plan.id(), by, clock.now(), known, admissions.of(plan)));
+        return state.rollout(id);
+    }
+
+    /** What the agents report now about the modules that a plan reloads. */
+    private CompletableFuture<SortedMap<String, String>> modules(Plan plan) {
+        if (plan.reload().isEmpty()) {
+            return CompletableFuture.completedFuture(new TreeMap<>());
+        }
+        Reload reload = plan.reload().get();
+        return inquiries
+                .modules(
+                        reload.changes().keySet(),
+                        reload.names(),
+                        reload.artifact().map(StepCodec::artifact))
+                .thenApply(lists -> PlanBasis.modules(reload, ReloadCodec.fromWire(lists)));
+    }
+
+    /** Pauses, resumes, aborts or retries. */
+    public CompletableFuture<RolloutState> control(
+            String requestId, String rolloutRef, Event.Control control, String by) {
+        return change(requestId, rolloutRef, now -> new Event.Controlled(control, by, now));
+    }
+
+    /** Confirms manual steps; none: all the rollout waits for. */
+    public CompletableFuture<RolloutState> confirm(String requestId, String rolloutRef, List<String> steps, String by) {
+        return change(requestId, rolloutRef, now -> new Event.Confirmed(steps, by, now));
+    }
+
+    private CompletableFuture<RolloutState> change(
+            String requestId, String rolloutRef, Function<Instant, Event> event) {
+        return proposer.submit(() -> repeated(requestId), () -> {
+            String id = state.rollout(rolloutRef).id();
+            prober.flush(id);
+            proposer.propose(
+                    new Entry.RolloutChanged(requestId, id, state.rollout(id).revision(), event.apply(clock.now())));
+            return state.rollout(id);
+        });
+    }
+
+    public Optional<RolloutState> repeated(String requestId) {
+        return Optional.ofNullable(state.get().requests().get(requestId))
+                .map(id -> state.get().rollouts().get(id));
+    }
+}

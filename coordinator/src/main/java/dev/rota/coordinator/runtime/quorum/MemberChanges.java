@@ -1,0 +1,163 @@
+package dev.rota.coordinator.runtime.quorum;
+
+import dev.rota.contract.RefusalCode;
+import dev.rota.coordinator.ledger.Entry;
+import dev.rota.coordinator.port.Journal;
+import dev.rota.coordinator.port.Journal.Member;
+import dev.rota.coordinator.port.Journal.Role;
+import dev.rota.coordinator.port.JournalException;
+import dev.rota.coordinator.port.NotLeaderException;
+import dev.rota.coordinator.runtime.loop.CoordinatorMembers;
+import dev.rota.coordinator.runtime.loop.Futures;
+import dev.rota.coordinator.runtime.loop.Proposer;
+import dev.rota.coordinator.runtime.loop.Refusal;
+import dev.rota.coordinator.runtime.loop.Refusal.Kind;
+import dev.rota.coordinator.runtime.loop.StateReader;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
+
+/** Adds and removes coordinators, and makes the leader step down. Thread-safe. */
+public final class MemberChanges {
+    /** Longest wait for a change to be committed; beyond it the outcome is unknown. */
+    private static final long LIMIT_SECONDS = 15;
+
+    private final StateReader state;
+    private final Proposer proposer;
+    private final CoordinatorMembers members;
+    private final Journal journal;
+
+    public MemberChanges(StateReader state, Proposer proposer, CoordinatorMembers members, Journal journal) {
+        this.state = state;
+        this.proposer = proposer;
+        this.members = members;
+        this.journal = journal;
+    }
+
+    /** Lets a coordinator that is connected vote; nothing happens when it does. */
+    public CompletableFuture<Boolean> add(String name) {
+        return proposer.prepare(Optional::empty, () -> {
+            Optional<Refusal> incompatible = members.incompatibility(name);
+            if (incompatible.isPresent()) {
+                throw incompatible.get();
+            }
+            Optional<Member> member = find(name);
+            if (member.isEmpty() || !member.get().connected()) {
+                throw new Refusal(
+                        member.isEmpty() ? Kind.NOT_FOUND : Kind.REFUSED,
+                        RefusalCode.NOT_CONNECTED,
+                        "coordinator '" + name + "' is not connected; start it with a configuration that lists all"
+                                + " coordinators, then add it; connected are " + names(connected()));
+            }
+            return () -> bounded(journal.addMember(name));
+        });
+    }
+
+    /** Takes a coordinator's vote away, if the others can do without. */
+    public CompletableFuture<Boolean> remove(String requestId, String name) {
+        return proposer.prepare(
+                () -> Optional.ofNullable(state.get().requests().get(requestId)).map(subject -> true), () -> {
+                    if (find(name).isEmpty()) {
+                        throw new Refusal(
+                                Kind.NOT_FOUND,
+                                RefusalCode.NO_COORDINATOR,
+                                "there is no coordinator '" + name + "'; there are " + names(journal.members()));
+                    }
+                    dispensable(name);
+                    return () -> bounded(journal.removeMember(name))
+                            .thenCompose(done -> proposer.submit(() -> {
+                                // Remembers the request and forgets the address.
+                                proposer.propose(new Entry.CoordinatorDeclared(requestId, name, ""));
+                                return true;
+                            }));
+                });
+    }
+
+    /** Gives the leadership of that term away. Answers whether the term was not over already. */
+    public CompletableFuture<Boolean> stepDown(long term) {
+        return proposer.prepare(() -> journal.term() == term ? Optional.empty() : Optional.of(false), () -> {
+            List<Member> others = voters().stream()
+                    .filter(m -> m.connected() && !m.name().equals(members.own()))
+                    .toList();
+            if (others.isEmpty()) {
+                throw new Refusal(
+                        Kind.REFUSED,
+                        RefusalCode.NO_SUCCESSOR,
+                        "no other coordinator that votes is connected; nobody could take over from " + members.own());
+            }
+            return () -> bounded(journal.stepDown()).thenApply(done -> false);
+        });
+    }
+
+    private void dispensable(String name) throws Refusal {
+        List<Member> left =
+                voters().stream().filter(m -> !m.name().equals(name)).toList();
+        if (left.isEmpty()) {
+            throw new Refusal(
+                    Kind.REFUSED,
+                    RefusalCode.LAST_COORDINATOR,
+                    name + " is the last coordinator; nothing would be left");
+        }
+        if (name.equals(members.own())) {
+            throw new Refusal(
+                    Kind.REFUSED,
+                    RefusalCode.LEADS,
+                    name + " leads; give the leadership away first: rota coordinators step-down");
+        }
+        List<Member> reachable = left.stream().filter(Member::connected).toList();
+        int needed = left.size() / 2 + 1;
+        if (reachable.size() < needed) {
+            throw new Refusal(
+                    Kind.REFUSED,
+                    RefusalCode.NO_MAJORITY_LEFT,
+                    "without " + name + " there would be " + left.size() + " coordinators, of which " + needed
+                            + " must be reachable and " + reachable.size()
+                            + (reachable.size() == 1 ? " is" : " are") + " (" + names(reachable)
+                            + "); bring another one back first");
+        }
+    }
+
+    private CompletableFuture<Boolean> bounded(CompletionStage<Void> change) {
+        return change.thenApply(done -> true)
+                .toCompletableFuture()
+                .orTimeout(LIMIT_SECONDS, TimeUnit.SECONDS)
+                .exceptionallyCompose(failure -> CompletableFuture.failedFuture(refusal(failure)));
+    }
+
+    private Refusal refusal(Throwable failure) {
+        Throwable cause = Futures.cause(failure);
+        if (cause instanceof NotLeaderException e) {
+            return members.notLeader(e);
+        }
+        if (cause instanceof JournalException e) {
+            return new Refusal(
+                    e.outcomeUnknown() ? Kind.UNAVAILABLE : Kind.REFUSED,
+                    RefusalCode.JOURNAL,
+                    String.valueOf(e.getMessage()));
+        }
+        return new Refusal(
+                Kind.UNAVAILABLE,
+                RefusalCode.JOURNAL,
+                "the change was not confirmed within " + LIMIT_SECONDS
+                        + " s and may still come; rota coordinators list shows it");
+    }
+
+    private Optional<Member> find(String name) {
+        return journal.members().stream().filter(m -> m.name().equals(name)).findFirst();
+    }
+
+    private List<Member> connected() {
+        return journal.members().stream().filter(Member::connected).toList();
+    }
+
+    private List<Member> voters() {
+        return journal.members().stream().filter(m -> m.role() != Role.LEARNER).toList();
+    }
+
+    private static String names(List<Member> members) {
+        return members.stream().map(Member::name).collect(Collectors.joining(", "));
+    }
+}

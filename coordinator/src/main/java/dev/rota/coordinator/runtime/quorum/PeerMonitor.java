@@ -1,0 +1,78 @@
+package dev.rota.coordinator.runtime.quorum;
+
+import dev.rota.coordinator.codec.FeatureLevel;
+import dev.rota.coordinator.port.ArtifactPeers;
+import dev.rota.coordinator.port.Journal.Member;
+import dev.rota.coordinator.runtime.agents.ClockSkewMonitor;
+import dev.rota.coordinator.runtime.loop.CoordinatorMembers;
+import java.time.Duration;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Polls other coordinators for their inventory digest and time. The leader's inventory applies, so differing
+ * inventories would change at every failover.
+ */
+public final class PeerMonitor {
+    private static final Logger LOG = LoggerFactory.getLogger(PeerMonitor.class);
+
+    private final CoordinatorMembers members;
+    private final ArtifactPeers peers;
+    private final ClockSkewMonitor clocks;
+    private final Map<String, Boolean> told = new ConcurrentHashMap<>();
+
+    /** Creates it for the coordinators as {@code members} knows them; {@code clocks} is told their time. */
+    public PeerMonitor(CoordinatorMembers members, ArtifactPeers peers, ClockSkewMonitor clocks) {
+        this.members = members;
+        this.peers = peers;
+        this.clocks = clocks;
+    }
+
+    /** Asks the others while a feature level is still to be raised, or is unknown for one of them. */
+    public void pollFeatureLevels() {
+        if (members.featureLevel() < FeatureLevel.SUPPORTED
+                || members.all().stream()
+                        .anyMatch(m -> m.connected()
+                                && members.supportedLevel(m.name()).isEmpty())) {
+            poll();
+        }
+    }
+
+    /** Asks all others; does not wait for their answers. */
+    public void poll() {
+        tell(members.own());
+        for (Member other : members.all()) {
+            if (!other.connected()) {
+                members.unreachable(other.name());
+            } else if (!other.name().equals(members.own())) {
+                long askedNanos = System.nanoTime();
+                var unused = peers.describe(other.name()).whenComplete((described, failure) -> {
+                    if (failure == null) {
+                        Duration took = Duration.ofNanos(System.nanoTime() - askedNanos);
+                        described.at().ifPresent(t -> clocks.coordinator(other.name(), t, took));
+                        members.inventory(other.name(), described.inventorySha256());
+                        members.supports(other.name(), described.featureLevel());
+                        tell(other.name());
+                    } else {
+                        members.unreachable(other.name());
+                        LOG.debug("coordinator {} does not say which clusters it has: {}", other.name(), failure);
+                    }
+                });
+            }
+        }
+    }
+
+    private void tell(String name) {
+        Optional<Boolean> agrees = members.clustersAgree(name);
+        Boolean before = agrees.isEmpty() ? null : told.put(name, agrees.get());
+        if (agrees.isPresent() && !agrees.get() && !Boolean.FALSE.equals(before)) {
+            LOG.warn(
+                    "the configuration of coordinator {} has other clusters than are in force; they would change if it"
+                            + " led: make the files the same",
+                    name);
+        }
+    }
+}

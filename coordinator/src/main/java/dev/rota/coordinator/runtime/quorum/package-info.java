@@ -1,0 +1,5 @@
+/** Coordinator membership and linearizable reads. */
+@NullMarked
+package dev.rota.coordinator.runtime.quorum;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,96 @@
+package dev.rota.coordinator.runtime.script;
+
+import dev.rota.coordinator.calendar.Opening;
+import dev.rota.coordinator.calendar.Openings;
+import dev.rota.coordinator.domain.Mode;
+import dev.rota.coordinator.domain.calendar.Calendar;
+import dev.rota.coordinator.domain.calendar.CalendarAdmission;
+import dev.rota.coordinator.domain.calendar.Freeze;
+import dev.rota.coordinator.domain.calendar.Scope;
+import dev.rota.coordinator.domain.calendar.Window;
+import dev.rota.coordinator.script.Script;
+import dev.rota.coordinator.script.Task;
+import java.time.Instant;
+import java.util.Comparator;
+import java.util.Iterator;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
+
+/**
+ * Decides when a window-bound script run may start. From its first operation onwards, each plan enforces the calendar
+ * itself.
+ */
+public final class RunAdmission {
+    private RunAdmission() {}
+
+    /** What the calendar lets it do now. */
+    public static CalendarAdmission admission(Calendar calendar, Script script, Instant now) {
+        if (calendar.globalPause().isPresent()) {
+            return CalendarAdmission.closed(
+                    CalendarAdmission.ALL_HELD, calendar.globalPause().get().sentence(), Optional.empty());
+        }
+        List<Window> windows = windows(calendar, script);
+        if (windows.isEmpty()) {
+            return CalendarAdmission.closed(CalendarAdmission.NO_WINDOW, missing(script), Optional.empty());
+        }
+        Optional<Freeze> freeze = calendar.freezes().values().stream()
+                .filter(f -> f.covers(now) && about(f.scope(), script))
+                .max(Comparator.comparing(Freeze::to));
+        if (freeze.isPresent()) {
+            Instant over = freeze.get().to();
+            return CalendarAdmission.closed(
+                    CalendarAdmission.FROZEN,
+                    freeze.get().sentence(),
+                    next(windows, over).map(o -> o.covers(over) ? over : o.from()));
+        }
+        String names = windows.stream().map(Window::name).collect(Collectors.joining(", "));
+        Optional<Opening> next = next(windows, now);
+        if (next.isEmpty()) {
+            return CalendarAdmission.closed(
+                    CalendarAdmission.NO_WINDOW,
+                    (windows.size() == 1 ? "window " : "windows ") + names + " will not open again",
+                    Optional.empty());
+        }
+        return next.get().covers(now)
+                ? CalendarAdmission.until(next.get().to(), Optional.empty())
+                : CalendarAdmission.closed(
+                        CalendarAdmission.OUTSIDE_WINDOW,
+                        windows.size() == 1
+                                ? "window " + names + " is closed"
+                                : "none of the windows " + names + " is open",
+                        Optional.of(next.get().from()));
+    }
+
+    private static List<Window> windows(Calendar calendar, Script script) {
+        return calendar.windows().values().stream()
+                .filter(w -> script.window().equals(Script.ANY_WINDOW)
+                        ? about(w.scope(), script)
+                        : w.name().equals(script.window()))
+                .toList();
+    }
+
+    private static String missing(Script script) {
+        return script.window().equals(Script.ANY_WINDOW)
+                ? "no window is about what the script does first; 'rota windows' shows what they are about"
+                : "there is no window " + script.window() + " any more; 'rota windows add' makes it again";
+    }
+
+    /** The next opening that is not over then. */
+    private static Optional<Opening> next(List<Window> windows, Instant from) {
+        return windows.stream()
+                .map(w -> Openings.after(w, from))
+                .filter(Iterator::hasNext)
+                .map(Iterator::next)
+                .min(Comparator.comparing(Opening::from));
+    }
+
+    /** Whether a plan of the first operation could be in the scope; without one, only a scope that leaves nothing out counts. */
+    private static boolean about(Scope scope, Script script) {
+        Optional<Task.Operation> first = script.firstOperation();
+        return first.isEmpty()
+                ? scope.equals(Scope.ALL)
+                : scope.covers(first.get().cluster(), first.get().label(), Mode.SOFT)
+                        || scope.covers(first.get().cluster(), first.get().label(), Mode.FULL_STOP);
+    }
+}

@@ -1,0 +1,391 @@
+package dev.rota.coordinator.runtime.script;
+
+import dev.rota.contract.RefusalCode;
+import dev.rota.coordinator.domain.DiagnosticCode;
+import dev.rota.coordinator.domain.calendar.CalendarAdmission;
+import dev.rota.coordinator.ledger.CoordinatorState;
+import dev.rota.coordinator.ledger.Entry;
+import dev.rota.coordinator.port.Clock;
+import dev.rota.coordinator.port.check.CheckResult;
+import dev.rota.coordinator.rollout.state.Event;
+import dev.rota.coordinator.rollout.state.RolloutState;
+import dev.rota.coordinator.rollout.state.RolloutStatus;
+import dev.rota.coordinator.runtime.agents.ClockSkewMonitor;
+import dev.rota.coordinator.runtime.loop.Futures;
+import dev.rota.coordinator.runtime.loop.Proposer;
+import dev.rota.coordinator.runtime.loop.Refusal;
+import dev.rota.coordinator.runtime.loop.StateReader;
+import dev.rota.coordinator.runtime.notification.Announcements;
+import dev.rota.coordinator.runtime.planning.PlanCreation;
+import dev.rota.coordinator.runtime.planning.RolloutCommands;
+import dev.rota.coordinator.script.CheckTarget;
+import dev.rota.coordinator.script.Run;
+import dev.rota.coordinator.script.RunEvent;
+import dev.rota.coordinator.script.RunStatus;
+import dev.rota.coordinator.script.Script;
+import dev.rota.coordinator.script.ScriptStepResult;
+import dev.rota.coordinator.script.Task;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import java.util.function.Function;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Executes script runs on the leader from the committed state, so a new leader can resume them. Rollouts and
+ * announcements use the step attempt as request id and start at most once; checks may run twice.
+ */
+public final class ScriptRunner {
+
+    /** How long a plan is tried again that could not be made for a reason that passes, such as agents that still connect. */
+    static final Duration PATIENCE = Duration.ofMinutes(2);
+    /** Between two tries of the same thing. */
+    static final Duration PAUSE = Duration.ofSeconds(5);
+
+    private static final Set<String> PASSING =
+            Set.of(RefusalCode.NODE_SILENT.name(), CalendarAdmission.STALE_PLAN, RefusalCode.NOT_NOW.name());
+    private static final Set<String> NOTHING_TO_DO =
+            Set.of(RefusalCode.ALREADY_THERE.name(), RefusalCode.NOTHING_CHANGED.name(), RefusalCode.UP_TO_DATE.name());
+
+    private static final Logger LOG = LoggerFactory.getLogger(ScriptRunner.class);
+
+    // All that follows: on the loop's thread.
+    /** Runs of which something is being done. */
+    private final Set<String> busy = new HashSet<>();
+    /** What did not work out and is tried again, by run. */
+    private final Map<String, Rest> resting = new HashMap<>();
+
+    /**
+     * What is tried again.
+     *
+     * @param revision of the run; with another one it is something else
+     * @param first when it did not work out for the first time
+     */
+    private record Rest(long revision, Instant first, Instant until) {}
+
+    private final StateReader state;
+    private final Proposer proposer;
+    private final Executor loop;
+    private final RolloutCommands rollouts;
+    private final PlanCreation plans;
+    private final ScriptChecks questions;
+    private final Announcements announcements;
+    private final Clock clock;
+    private final ClockSkewMonitor clocks;
+
+    public ScriptRunner(
+            StateReader state,
+            Proposer proposer,
+            Executor loop,
+            RolloutCommands rollouts,
+            PlanCreation plans,
+            ScriptChecks questions,
+            Announcements announcements,
+            Clock clock,
+            ClockSkewMonitor clocks) {
+        this.state = state;
+        this.proposer = proposer;
+        this.loop = loop;
+        this.rollouts = rollouts;
+        this.plans = plans;
+        this.questions = questions;
+        this.announcements = announcements;
+        this.clock = clock;
+        this.clocks = clocks;
+    }
+
+    /** A rollout or run has changed. Thread-safe. */
+    public void changed() {
+        if (!state.get().runs().unfinished().isEmpty()) {
+            loop.execute(this::look);
+        }
+    }
+
+    /** Advances the runs, except where a pending entry, such as a hold or an abort, may forbid their next step. */
+    public void look() {
+        Optional<CoordinatorState> tip = proposer.tip();
+        if (tip.isEmpty() || !tip.get().calendar().equals(state.get().calendar())) {
+            return;
+        }
+        for (Run run : state.get().runs().unfinished()) {
+            Rest rest = resting.get(run.id());
+            boolean rests = rest != null && rest.revision() == run.revision() && now().isBefore(rest.until());
+            boolean settled = tip.get().runs().find(run.id()).equals(Optional.of(run));
+            if (settled && !rests && !busy.contains(run.id()) && !heldWithAll(run)) {
+                run.work().ifPresentOrElse(w -> work(run, w), () -> open(run));
+            }
+        }
+        resting.keySet()
+                .removeIf(id ->
+                        state.get().runs().find(id).filter(r -> !r.ended()).isEmpty());
+    }
+
+    /** While everything is held, no run begins anything. What it has begun is held by itself, or ends. */
+    private boolean heldWithAll(Run run) {
+        return state.get().calendar().globalPause().isPresent() && run.begins();
+    }
+
+    private void open(Run run) {
+        if (run.status() instanceof RunStatus.Waiting
+                && clocks.problem().isEmpty()
+                && RunAdmission.admission(state.get().calendar(), run.script(), now())
+                        .open(now())) {
+            happened(run, new RunEvent.Opened(now()));
+        }
+    }
+
+    private void work(Run run, RunStatus.Working w) {
+        Script.Step step = run.step().orElseThrow();
+        if (w.asking()) {
+            ask(
+                    run,
+                    step.onlyIf().orElseThrow(),
+                    () -> new RunEvent.ConditionHeld(now()),
+                    said -> ended(ScriptStepResult.Outcome.SKIPPED, DiagnosticCode.CONDITION.name(), said));
+        } else if (step.task() instanceof Task.Operation o) {
+            operate(run, w, o);
+        } else if (step.task() instanceof Task.Check c) {
+            ask(
+                    run,
+                    c.question(),
+                    this::done,
+                    said -> ended(ScriptStepResult.Outcome.FAILED, DiagnosticCode.CHECK_FAILED.name(), said));
+        } else if (step.task() instanceof Task.Announcement a) {
+            announce(run, a.text());
+        } else if (step.task() instanceof Task.Pause p
+                && !now().isBefore(w.since().plus(p.time()))) {
+            happened(run, done());
+        }
+    }
+
+    private void announce(Run run, String text) {
+        Set<String> clusters = run.script().clusters();
+        String about = clusters.size() == 1 ? clusters.iterator().next() : "";
+        busy.add(run.id());
+        var unused = announcements
+                .announce(id(run), about, text)
+                .whenComplete((done, failure) -> loop.execute(() -> {
+                    busy.remove(run.id());
+                    if (failure == null) {
+                        happened(run, done());
+                    } else {
+                        LOG.warn("run {}: '{}' is not announced: {}", run.id(), text, Futures.reason(failure));
+                        rest(run);
+                    }
+                }));
+    }
+
+    /** What came of it once it is known. */
+    private interface Good {
+        RunEvent event();
+    }
+
+    private void ask(Run run, CheckTarget q, Good good, Function<String, RunEvent> bad) {
+        busy.add(run.id());
+        questions.ask(q, (CheckResult a) -> {
+            busy.remove(run.id());
+            boolean last = run.work()
+                    .filter(w -> !now().isBefore(w.since().plus(q.within())))
+                    .isPresent();
+            if (a.ok()) {
+                happened(run, good.event());
+            } else if (last) {
+                happened(run, bad.apply(a.said()));
+            } else {
+                rest(run);
+            }
+        });
+    }
+
+    private void operate(Run run, RunStatus.Working w, Task.Operation what) {
+        if (!w.rollout().isEmpty()) {
+            follow(run, w.rollout());
+            return;
+        }
+        Optional<String> begun = begun(run);
+        if (begun.isPresent()) {
+            happened(run, new RunEvent.RolloutBegun(begun.get(), now()));
+        } else if (run.status() instanceof RunStatus.Aborting a) {
+            happened(run, ended(ScriptStepResult.Outcome.FAILED, DiagnosticCode.ABORTED.name(), "ended by " + a.by()));
+        } else {
+            // The plan needs no request id: only applying it must not happen twice.
+            var unused = plans.plan("", what.request(), run.by())
+                    .thenCompose(plan -> unlessChanged(run, () -> rollouts.apply(id(run), plan.id(), run.by())))
+                    .whenComplete((rollout, failure) -> loop.execute(() -> {
+                        busy.remove(run.id());
+                        if (failure == null || begun(run).isPresent()) {
+                            look();
+                        } else {
+                            refused(run, failure);
+                        }
+                    }));
+            busy.add(run.id());
+        }
+    }
+
+    /** The rollout that this attempt of the step has led to. */
+    private Optional<String> begun(Run run) {
+        return Optional.ofNullable(state.get().requests().get(id(run)));
+    }
+
+    private static String id(Run run) {
+        return run.attempt().orElseThrow();
+    }
+
+    /** An operator may have ended the run while the plan was made. */
+    private CompletableFuture<RolloutState> unlessChanged(Run run, Apply apply) {
+        boolean same = state.get()
+                .runs()
+                .find(run.id())
+                .filter(r -> r.revision() == run.revision())
+                .isPresent();
+        return same
+                ? apply.apply()
+                : CompletableFuture.failedFuture(
+                        new Refusal(Refusal.Kind.REFUSED, RefusalCode.NOT_NOW, "run " + run.id() + " has changed"));
+    }
+
+    private interface Apply {
+        CompletableFuture<RolloutState> apply();
+    }
+
+    private void refused(Run run, Throwable failure) {
+        Throwable cause = Futures.cause(failure);
+        if (!(cause instanceof Refusal no)) {
+            LOG.error("run {}: a plan failed unexpectedly", run.id(), cause);
+            happened(
+                    run,
+                    ended(
+                            ScriptStepResult.Outcome.FAILED,
+                            DiagnosticCode.INTERNAL.name(),
+                            "the coordinator failed: " + cause + "; its log says more"));
+            return;
+        }
+        String sentence = String.valueOf(no.getMessage());
+        if (nothingToDo(no)) {
+            happened(run, ended(ScriptStepResult.Outcome.DONE, "", "nothing to do: " + sentence));
+            return;
+        }
+        boolean passes = no.kind() == Refusal.Kind.UNAVAILABLE || PASSING.contains(no.code());
+        Rest rest = resting.get(run.id());
+        boolean patient = rest == null
+                || rest.revision() != run.revision()
+                || now().isBefore(rest.first().plus(PATIENCE));
+        if (passes && patient) {
+            LOG.info("run {}: step {} is tried again: {}", run.id(), run.number(), sentence);
+            rest(run);
+        } else {
+            happened(run, ended(ScriptStepResult.Outcome.FAILED, no.code(), sentence));
+        }
+    }
+
+    /** All is as the step wants it. */
+    static boolean nothingToDo(Refusal no) {
+        return NOTHING_TO_DO.contains(no.code());
+    }
+
+    private void follow(Run run, String id) {
+        Optional<RolloutState> rollout = state.get().rollout(id);
+        if (rollout.isEmpty()) {
+            happened(
+                    run,
+                    ended(
+                            ScriptStepResult.Outcome.FAILED,
+                            DiagnosticCode.ROLLOUT_FAILED.name(),
+                            "rollout " + id + " is no longer remembered"));
+        } else if (rollout.get().status() instanceof RolloutStatus.Succeeded) {
+            happened(run, done());
+        } else if (rollout.get().status().ended()) {
+            happened(
+                    run,
+                    ended(ScriptStepResult.Outcome.FAILED, DiagnosticCode.ROLLOUT_FAILED.name(), badly(rollout.get())));
+        } else if (run.status() instanceof RunStatus.Aborting a) {
+            abort(run, a, rollout.get());
+        }
+    }
+
+    private static String badly(RolloutState r) {
+        if (r.status() instanceof RolloutStatus.RolledBack back) {
+            return "rollout " + r.id() + " was taken back by " + back.by();
+        }
+        return "rollout " + r.id()
+                + (r.status() instanceof RolloutStatus.Aborted a ? " was aborted by " + a.by() : " has failed");
+    }
+
+    /** One that is held stays so: what becomes of the node it is held by is for a person to decide. */
+    private void abort(Run run, RunStatus.Aborting a, RolloutState r) {
+        String request = id(run) + "/abort";
+        boolean decided = r.status() instanceof RolloutStatus.Held
+                || (r.status() instanceof RolloutStatus.Stopping s && s.abort())
+                || state.get().requests().containsKey(request);
+        if (decided) {
+            return;
+        }
+        var unused = rollouts.control(request, r.id(), Event.Control.ABORT, a.by())
+                .whenComplete((done, failure) -> loop.execute(() -> {
+                    busy.remove(run.id());
+                    if (failure != null) {
+                        LOG.warn("run {}: rollout {} is not aborted: {}", run.id(), r.id(), Futures.reason(failure));
+                        rest(run);
+                    }
+                }));
+        busy.add(run.id());
+    }
+
+    private void rest(Run run) {
+        Rest before = resting.get(run.id());
+        Instant first = before != null && before.revision() == run.revision() ? before.first() : now();
+        resting.put(run.id(), new Rest(run.revision(), first, now().plus(PAUSE)));
+    }
+
+    private RunEvent done() {
+        return ended(ScriptStepResult.Outcome.DONE, "", "");
+    }
+
+    private RunEvent ended(ScriptStepResult.Outcome outcome, String code, String said) {
+        return new RunEvent.TaskEnded(outcome, code, said, now());
+    }
+
+    /** What is not committed is seen again with the next look. */
+    private void happened(Run run, RunEvent event) {
+        Entry entry = new Entry.RunChanged("", run.id(), run.revision(), event);
+        busy.add(run.id());
+        proposer.after(
+                proposer.runNow(() -> proposer.propose(entry)),
+                () -> {
+                    busy.remove(run.id());
+                    log(run, event);
+                },
+                failure -> {
+                    busy.remove(run.id());
+                    LOG.warn(
+                            "run {}: what came of step {} is not committed: {}",
+                            run.id(),
+                            run.number(),
+                            Futures.reason(failure));
+                });
+    }
+
+    private static void log(Run run, RunEvent event) {
+        if (event instanceof RunEvent.TaskEnded e) {
+            LOG.info(
+                    "run {}: step {} of {} is {}{}",
+                    run.id(),
+                    run.number(),
+                    run.script().steps().size(),
+                    e.outcome().label(),
+                    e.said().isEmpty() ? "" : ": " + e.said());
+        }
+    }
+
+    private Instant now() {
+        return clock.now();
+    }
+}

@@ -1,0 +1,109 @@
+package dev.rota.coordinator.security;
+
+import dev.rota.contract.Digest;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.security.cert.CertificateException;
+import java.security.cert.X509Certificate;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import javax.net.ssl.X509ExtendedTrustManager;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Caches the SHA-256 of client certificates whose signature was verified, which is the main cost when a fleet
+ * reconnects. Key possession, expiry and identity are still checked on every connection.
+ */
+public final class VerifiedCertificateCache {
+    /** With more than that all are forgotten. */
+    private static final int MOST = 100_000;
+
+    private static final Logger LOG = LoggerFactory.getLogger(VerifiedCertificateCache.class);
+
+    private final Set<String> digests = ConcurrentHashMap.newKeySet();
+    private final Optional<Path> file;
+    private final String authority;
+
+    private VerifiedCertificateCache(Optional<Path> file, String authority) {
+        this.file = file;
+        this.authority = authority;
+    }
+
+    /** None yet, and none after a restart. */
+    public static VerifiedCertificateCache none() {
+        return new VerifiedCertificateCache(Optional.empty(), "");
+    }
+
+    /**
+     * Those of a file. It begins anew for other authorities, and for another Java, whose rules may be stricter. If it cannot be used, as on
+     * a full disk, nobody is known yet.
+     *
+     * @param ca file with certificates of authorities
+     * @throws IOException when that one cannot be read
+     */
+    public static VerifiedCertificateCache in(Path file, Path ca) throws IOException {
+        String rules = Runtime.version() + "\n" + Files.readString(ca);
+        VerifiedCertificateCache known = new VerifiedCertificateCache(Optional.of(file), Digest.sha256(rules));
+        try {
+            known.read(file);
+            return known;
+        } catch (IOException e) {
+            LOG.warn("clients' certificates are looked at again after a restart: {}", e.toString());
+            return none();
+        }
+    }
+
+    private void read(Path from) throws IOException {
+        List<String> lines = Files.exists(from) ? Files.readAllLines(from, StandardCharsets.ISO_8859_1) : List.of();
+        if (lines.isEmpty() || !lines.get(0).equals(authority)) {
+            begin();
+        } else {
+            digests.addAll(lines.subList(1, lines.size()));
+        }
+    }
+
+    /** Asks that one only about clients that are not known. */
+    X509ExtendedTrustManager before(X509ExtendedTrustManager trust) {
+        return new DelegatingTrustManager(trust) {
+            @Override
+            protected void check(X509Certificate[] chain, boolean client, Check authority) throws CertificateException {
+                String digest = Digest.sha256(chain[0].getEncoded());
+                if (client && digests.contains(digest)) {
+                    chain[0].checkValidity();
+                    return;
+                }
+                authority.run();
+                if (client) {
+                    add(digest);
+                }
+            }
+        };
+    }
+
+    private synchronized void add(String digest) {
+        try {
+            if (digests.size() >= MOST) {
+                digests.clear();
+                begin();
+            }
+            if (digests.add(digest) && file.isPresent()) {
+                Files.writeString(file.get(), digest + "\n", StandardOpenOption.APPEND);
+            }
+        } catch (IOException e) {
+            LOG.info("a client's certificate will be looked at again after a restart: {}", e.toString());
+        }
+    }
+
+    private void begin() throws IOException {
+        if (file.isPresent()) {
+            Files.deleteIfExists(file.get());
+            PrivateFiles.writePrivate(file.get(), authority + "\n");
+        }
+    }
+}

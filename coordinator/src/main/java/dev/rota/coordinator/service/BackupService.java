@@ -1,0 +1,89 @@
+package dev.rota.coordinator.service;
+
+import dev.rota.contract.RefusalCode;
+import dev.rota.coordinator.domain.inventory.Inventory;
+import dev.rota.coordinator.runtime.agents.AgentQueries;
+import dev.rota.coordinator.runtime.loop.ClusterConfig;
+import dev.rota.coordinator.runtime.loop.Refusal;
+import dev.rota.coordinator.security.Identity;
+import dev.rota.coordinator.security.Role;
+import dev.rota.wire.agent.v1.Backup;
+import dev.rota.wire.operator.v1.BackupList;
+import dev.rota.wire.operator.v1.ListBackupsRequest;
+import dev.rota.wire.operator.v1.NodeBackup;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.SortedMap;
+import java.util.concurrent.CompletableFuture;
+
+/** Lists the backups on the nodes. See {@link OperatorApi} for the contract. */
+public final class BackupService {
+
+    private final RequestGate gate;
+    private final ClusterConfig config;
+    private final AgentQueries inquiries;
+
+    BackupService(RequestGate gate, ClusterConfig config, AgentQueries inquiries) {
+        this.gate = gate;
+        this.config = config;
+        this.inquiries = inquiries;
+    }
+
+    /** Asks the agents of a node, a cluster or all clusters. */
+    public CompletableFuture<BackupList> list(Identity caller, ListBackupsRequest q) {
+        return gate.call(caller, Role.VIEWER, by -> {
+            String subject = q.getSubject();
+            Map<String, String> clusterOf = new LinkedHashMap<>();
+            for (Inventory.Cluster c : config.inventory().clusters()) {
+                for (String node : c.nodeNames()) {
+                    if (subject.isEmpty() || subject.equals(c.name()) || subject.equals(node)) {
+                        clusterOf.put(node, c.name());
+                    }
+                }
+            }
+            if (clusterOf.isEmpty() && !subject.isEmpty()) {
+                throw new Refusal(
+                        Refusal.Kind.NOT_FOUND,
+                        RefusalCode.NO_NODE,
+                        "there is no cluster and no node '" + subject + "'");
+            }
+            List<String> nodes = List.copyOf(clusterOf.keySet());
+            return gate.respond(inquiries.backups(nodes), lists -> view(clusterOf, lists));
+        });
+    }
+
+    private static BackupList view(
+            Map<String, String> clusterOf, SortedMap<String, dev.rota.wire.agent.v1.BackupList> lists) {
+        BackupList.Builder all = BackupList.newBuilder();
+        List<String> problems = new ArrayList<>();
+        clusterOf.forEach((node, cluster) -> {
+            var list = lists.get(node);
+            if (list == null) {
+                problems.add("the agent of " + node + " does not say what it has saved");
+            } else {
+                list.getBackupsList().forEach(b -> all.addBackups(view(cluster, b)));
+                list.getProblemsList().forEach(p -> problems.add(node + ": " + p));
+            }
+        });
+        return all.addAllProblems(problems).build();
+    }
+
+    private static NodeBackup view(String cluster, Backup b) {
+        return NodeBackup.newBuilder()
+                .setCluster(cluster)
+                .setNode(b.getNode())
+                .setRollout(b.getRollout())
+                .setHop(b.getHop())
+                .setAt(b.getAt())
+                .setVersion(b.getVersion())
+                .setPath(b.getPath())
+                .setSha256(b.getSha256())
+                .setSizeBytes(b.getSizeBytes())
+                .setFiles(b.getFiles())
+                .setVerified(b.getVerified())
+                .setProblem(b.getProblem())
+                .build();
+    }
+}

@@ -1,0 +1,123 @@
+package dev.rota.coordinator.service;
+
+import dev.rota.contract.Recipe;
+import dev.rota.contract.Recipes;
+import dev.rota.contract.Version;
+import dev.rota.coordinator.domain.catalogue.Release;
+import dev.rota.coordinator.port.ArtifactStore;
+import dev.rota.coordinator.port.Clock;
+import dev.rota.coordinator.runtime.catalogue.Catalogue;
+import dev.rota.coordinator.runtime.catalogue.NoteIndex;
+import dev.rota.coordinator.runtime.loop.Refusal;
+import dev.rota.coordinator.security.Identity;
+import dev.rota.coordinator.security.Role;
+import dev.rota.coordinator.service.request.Requests;
+import dev.rota.coordinator.service.stream.Upload;
+import dev.rota.coordinator.service.view.ReleaseViews;
+import dev.rota.wire.operator.v1.AddReleaseRequest;
+import dev.rota.wire.operator.v1.GetReleaseRequest;
+import dev.rota.wire.operator.v1.ImportNotesRequest;
+import dev.rota.wire.operator.v1.ListReleasesRequest;
+import dev.rota.wire.operator.v1.NotesImport;
+import dev.rota.wire.operator.v1.ReleaseList;
+import dev.rota.wire.operator.v1.RemoveReleaseRequest;
+import dev.rota.wire.operator.v1.RemovedRelease;
+import dev.rota.wire.operator.v1.WithdrawReleaseRequest;
+import java.util.concurrent.CompletableFuture;
+
+/** Manages releases and their notes. See {@link OperatorApi} for the contract. */
+public final class CatalogueService {
+
+    private final RequestGate gate;
+    private final Catalogue catalogue;
+    private final ArtifactStore artifacts;
+    private final Recipes recipes;
+    private final Clock clock;
+
+    CatalogueService(RequestGate gate, Catalogue catalogue, ArtifactStore artifacts, Recipes recipes, Clock clock) {
+        this.gate = gate;
+        this.catalogue = catalogue;
+        this.artifacts = artifacts;
+        this.recipes = recipes;
+        this.clock = clock;
+    }
+
+    /** Opens the upload of a release. */
+    public Upload<AddReleaseRequest, dev.rota.wire.operator.v1.Release> add(Identity caller) throws Refusal {
+        String by = RequestGate.authorize(caller, Role.OPERATOR);
+        gate.requireLeader();
+        return new ReleaseUpload(gate, artifacts, catalogue, recipes, clock.now(), by);
+    }
+
+    /** Opens the upload of release notes. */
+    public Upload<ImportNotesRequest, NotesImport> importNotes(Identity caller) throws Refusal {
+        RequestGate.authorize(caller, Role.OPERATOR);
+        gate.requireLeader();
+        return new NotesUpload(gate, artifacts, catalogue, recipes);
+    }
+
+    /** Lists the releases and notes of one product or of all. */
+    public CompletableFuture<ReleaseList> list(Identity caller, ListReleasesRequest q) {
+        return gate.read(caller, () -> {
+            if (!q.getProduct().isEmpty()) {
+                Requests.product(recipes, q.getProduct());
+            }
+            ReleaseList.Builder b = ReleaseList.newBuilder();
+            for (Recipe recipe : recipes.all()) {
+                if (q.getProduct().isEmpty() || recipe.name().equals(q.getProduct())) {
+                    NoteIndex notes = catalogue.index(recipe.name());
+                    catalogue.releases(recipe.name()).forEach(r -> b.addReleases(ReleaseViews.row(r, notes)));
+                    if (!notes.refs().isEmpty()) {
+                        b.addNotes(ReleaseViews.notes(recipe.name(), notes));
+                    }
+                }
+            }
+            return b.build();
+        });
+    }
+
+    /** Shows a release with its notes. */
+    public CompletableFuture<dev.rota.wire.operator.v1.Release> get(Identity caller, GetReleaseRequest q) {
+        return gate.read(caller, () -> view(catalogue.release(q.getProduct(), Requests.version(q.getVersion()))));
+    }
+
+    /** Excludes a release from new plans. */
+    public CompletableFuture<dev.rota.wire.operator.v1.Release> withdraw(Identity caller, WithdrawReleaseRequest q) {
+        return gate.call(caller, Role.OPERATOR, by -> {
+            Requests.requestId(q.getRequestId());
+            Requests.text("a reason", q.getReason(), Requests.MAX_TEXT);
+            if (q.getReason().isBlank()) {
+                throw Requests.usage("a release is withdrawn for a reason: say which");
+            }
+            Version version = Requests.version(q.getVersion());
+            return gate.respond(
+                    catalogue.withdraw(
+                            q.getRequestId(),
+                            q.getProduct(),
+                            version,
+                            q.getReason().strip(),
+                            by),
+                    this::view);
+        });
+    }
+
+    /** Removes a release that nothing needs. */
+    public CompletableFuture<RemovedRelease> remove(Identity caller, RemoveReleaseRequest q) {
+        return gate.call(caller, Role.OPERATOR, by -> {
+            Requests.requestId(q.getRequestId());
+            Version version = Requests.version(q.getVersion());
+            return gate.respond(
+                    catalogue.remove(q.getRequestId(), q.getProduct(), version, by),
+                    done -> RemovedRelease.newBuilder()
+                            .setProduct(q.getProduct())
+                            .setVersion(version.text())
+                            .setSha256(done.sha256())
+                            .setBytesRemoved(done.bytesRemoved())
+                            .build());
+        });
+    }
+
+    private dev.rota.wire.operator.v1.Release view(Release r) {
+        return ReleaseViews.whole(r, catalogue.index(r.product()));
+    }
+}

@@ -1,0 +1,196 @@
+package dev.rota.coordinator.service;
+
+import static dev.rota.coordinator.service.request.Requests.requestId;
+import static dev.rota.coordinator.service.request.Requests.usage;
+
+import dev.rota.coordinator.codec.domain.TimeCodec;
+import dev.rota.coordinator.domain.DiagnosticCode;
+import dev.rota.coordinator.domain.inventory.Inventory;
+import dev.rota.coordinator.plan.rollback.RepairPlanner;
+import dev.rota.coordinator.port.Clock;
+import dev.rota.coordinator.runtime.agents.AgentRegistry;
+import dev.rota.coordinator.runtime.doctor.CalendarDoctor;
+import dev.rota.coordinator.runtime.doctor.Doctor;
+import dev.rota.coordinator.runtime.doctor.DriftAcceptance;
+import dev.rota.coordinator.runtime.doctor.ManualRepairs;
+import dev.rota.coordinator.runtime.doctor.Repairs;
+import dev.rota.coordinator.runtime.doctor.RunDoctor;
+import dev.rota.coordinator.runtime.loop.ClusterConfig;
+import dev.rota.coordinator.runtime.loop.Refusal;
+import dev.rota.coordinator.runtime.loop.StateReader;
+import dev.rota.coordinator.security.Identity;
+import dev.rota.coordinator.security.Role;
+import dev.rota.coordinator.service.view.CoordinatorViews;
+import dev.rota.coordinator.service.view.RolloutViews;
+import dev.rota.coordinator.service.view.StatusViews;
+import dev.rota.wire.operator.v1.AcceptNodesRequest;
+import dev.rota.wire.operator.v1.DiagnoseRequest;
+import dev.rota.wire.operator.v1.Diagnosis;
+import dev.rota.wire.operator.v1.NodeList;
+import dev.rota.wire.operator.v1.Problem;
+import dev.rota.wire.operator.v1.RepairRequest;
+import dev.rota.wire.operator.v1.RepairResult;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+
+/** Diagnoses and repairs clusters. See {@link OperatorApi} for the contract. */
+public final class DoctorService {
+    private static final int MAX_IDS = 100;
+    private static final int MAX_ID = 300;
+    private static final int MAX_REASON = 500;
+    private final RequestGate gate;
+    private final StateReader state;
+    private final ClusterConfig config;
+    private final AgentRegistry agents;
+    private final Repairs repairs;
+    private final Doctor doctor;
+    private final CalendarDoctor calendar;
+    private final DriftAcceptance acceptance;
+    private final ManualRepairs byHand;
+    private final CoordinatorViews members;
+    private final StatusViews status;
+    private final NotificationService notifications;
+    private final Clock clock;
+
+    DoctorService(
+            RequestGate gate,
+            StateReader state,
+            ClusterConfig config,
+            AgentRegistry agents,
+            Repairs repairs,
+            Doctor doctor,
+            CalendarDoctor calendar,
+            DriftAcceptance acceptance,
+            ManualRepairs byHand,
+            CoordinatorViews members,
+            StatusViews status,
+            NotificationService notifications,
+            Clock clock) {
+        this.gate = gate;
+        this.state = state;
+        this.config = config;
+        this.agents = agents;
+        this.repairs = repairs;
+        this.doctor = doctor;
+        this.calendar = calendar;
+        this.acceptance = acceptance;
+        this.byHand = byHand;
+        this.members = members;
+        this.status = status;
+        this.notifications = notifications;
+        this.clock = clock;
+    }
+
+    /** Lists the problems of one cluster or of the installation. */
+    public CompletableFuture<Diagnosis> diagnose(Identity caller, DiagnoseRequest q) {
+        return gate.read(caller, () -> diagnose(q.getCluster()));
+    }
+
+    private Diagnosis diagnose(String cluster) throws Refusal {
+        List<Inventory.Cluster> clusters =
+                cluster.isEmpty() ? config.inventory().clusters() : List.of(config.cluster(cluster));
+        Diagnosis.Builder b = Diagnosis.newBuilder();
+        clusters.forEach(c -> {
+            doctor.cluster(c).forEach(f -> b.addProblems(problem(f)));
+            calendar.cluster(c).forEach(f -> b.addProblems(problem(f)));
+        });
+        RunDoctor.findings(state.get().runs().unfinished()).stream()
+                .filter(f -> cluster.isEmpty() || f.cluster().equals(cluster))
+                .forEach(f -> b.addProblems(problem(f)));
+        if (cluster.isEmpty()) {
+            calendar.general().forEach(f -> b.addProblems(problem(f)));
+            doctor.gone().forEach(f -> b.addProblems(problem(f)));
+            members.all().forEach(c -> outOfStep(c).ifPresent(b::addProblems));
+            b.addAllProblems(notifications.problems());
+        }
+        return b.build();
+    }
+
+    /** Starts a repair, or records a manual one. */
+    public CompletableFuture<RepairResult> repair(Identity caller, RepairRequest q) {
+        return gate.call(caller, Role.OPERATOR, by -> {
+            requestId(q.getRequestId());
+            if (q.getIdsCount() > MAX_IDS || q.getIdsList().stream().anyMatch(id -> id.length() > MAX_ID)) {
+                throw usage("at most " + MAX_IDS + " problems, each by its id, such as chat-7/n2/drain");
+            }
+            if (!q.getByHand().isEmpty()) {
+                return byHand(q, by);
+            }
+            return gate.respond(
+                    repairs.repair(q.getRequestId(), q.getCluster(), q.getIdsList(), by),
+                    done -> result(q.getCluster(), done));
+        });
+    }
+
+    private CompletableFuture<RepairResult> byHand(RepairRequest q, String by) throws Refusal {
+        if (q.getByHand().isBlank() || q.getByHand().length() > MAX_REASON || q.getIdsCount() == 0) {
+            throw usage("name what was undone by hand, and say in 1 to " + MAX_REASON + " characters what was done");
+        }
+        return gate.respond(
+                byHand.undone(
+                        q.getRequestId(),
+                        q.getCluster(),
+                        q.getIdsList(),
+                        q.getByHand().strip(),
+                        by),
+                left -> {
+                    RepairResult.Builder b = RepairResult.newBuilder();
+                    doctor.leftOver(q.getCluster(), left).forEach(f -> b.addLeft(problem(f)));
+                    return b.build();
+                });
+    }
+
+    /** Records what nodes run now as intended. */
+    public CompletableFuture<NodeList> accept(Identity caller, AcceptNodesRequest q) {
+        return gate.call(caller, Role.OPERATOR, by -> {
+            requestId(q.getRequestId());
+            if (q.getReason().isBlank() || q.getReason().length() > MAX_REASON) {
+                throw usage("say in 1 to " + MAX_REASON + " characters why it is as it should be");
+            }
+            return gate.respond(
+                    acceptance.accept(q.getSubject(), q.getReason().strip(), by),
+                    cluster -> status.nodes(List.of(cluster)));
+        });
+    }
+
+    private RepairResult result(String cluster, Repairs.Outcome done) {
+        RepairResult.Builder b = RepairResult.newBuilder();
+        done.rollout()
+                .ifPresent(r -> b.setRollout(
+                        RolloutViews.rollout(r, clock.now(), n -> agents.node(n).connected())));
+        for (RepairPlanner.Kept k : done.kept()) {
+            b.addLeft(problem(Doctor.finding(cluster, k.compensation(), Optional.of(k.why()))));
+        }
+        return b.build();
+    }
+
+    private static Problem problem(Doctor.Finding f) {
+        Problem.Builder b = Problem.newBuilder()
+                .setId(f.id())
+                .setCluster(f.cluster())
+                .setNode(f.node())
+                .setCode(f.code())
+                .setSentence(f.sentence())
+                .setRollout(f.rollout())
+                .setRepairable(f.repairable())
+                .setAdvice(f.advice());
+        f.since().ifPresent(t -> b.setSince(TimeCodec.timestamp(t)));
+        return b.build();
+    }
+
+    private static Optional<Problem> outOfStep(dev.rota.wire.operator.v1.Coordinator c) {
+        String what = !c.getConnected()
+                ? "coordinator " + c.getName() + " cannot be reached"
+                : c.hasClustersAgree() && !c.getClustersAgree()
+                        ? "the configuration of coordinator " + c.getName() + " has other clusters than are in force"
+                        : "";
+        return what.isEmpty()
+                ? Optional.empty()
+                : Optional.of(Problem.newBuilder()
+                        .setCode(DiagnosticCode.COORDINATOR.name())
+                        .setSentence(what)
+                        .setAdvice("rota coordinators list")
+                        .build());
+    }
+}

@@ -1,0 +1,89 @@
+package dev.rota.coordinator.service;
+
+import dev.rota.coordinator.port.ArtifactStore;
+import dev.rota.coordinator.port.Clock;
+import dev.rota.coordinator.runtime.Coordinator;
+import dev.rota.coordinator.runtime.catalogue.Catalogue;
+import dev.rota.coordinator.runtime.loop.ClusterConfig;
+import dev.rota.coordinator.runtime.loop.StateReader;
+import dev.rota.coordinator.runtime.planning.PlanCreation;
+import dev.rota.coordinator.service.stream.StateStreams;
+import dev.rota.coordinator.service.view.CoordinatorViews;
+import dev.rota.coordinator.service.view.ExplanationViews;
+import dev.rota.coordinator.service.view.RunViews;
+import dev.rota.coordinator.service.view.StatusViews;
+import dev.rota.coordinator.service.view.WindowPreviews;
+import java.time.Duration;
+import java.util.concurrent.Executor;
+
+/** The part of the composition root that builds the service layer on a runtime. */
+public final class OperatorWiring {
+    private OperatorWiring() {}
+
+    /** Builds the services; {@code executor} makes responses and feeds subscribers. */
+    public static OperatorApi create(
+            Coordinator c,
+            PlanCreation operations,
+            Catalogue catalogue,
+            ArtifactStore artifacts,
+            Executor executor,
+            Duration heartbeat,
+            String version) {
+        StateReader state = c.stateReader();
+        ClusterConfig config = c.config();
+        Clock clock = c.clock();
+        RequestGate gate = new RequestGate(c.reads(), c.members(), executor);
+
+        StateStreams streams = new StateStreams(state, c.reads(), c.members(), c.watchers(), c.handover(), executor);
+        CoordinatorViews coordinators = new CoordinatorViews(c.members(), c.journal());
+        RunViews runs = new RunViews(state, c.agents(), clock);
+        StatusViews status = new StatusViews(
+                state,
+                config,
+                c.revisions(),
+                c.agents(),
+                c.members(),
+                c.journal(),
+                c.silentAgents(),
+                c.moduleWatch(),
+                coordinators,
+                runs,
+                c.forecasts(),
+                clock,
+                c.clocks(),
+                c.members().own(),
+                version);
+        ExplanationViews explanations = new ExplanationViews(
+                state, config, c.agents(), c.moduleWatch(), c.hindrances(), status, runs, c.forecasts(), clock);
+        ModuleService modules =
+                new ModuleService(gate, config, c.revisions(), c.inquiries(), c.moduleWatch(), catalogue, artifacts);
+        NotificationService notifications = new NotificationService(gate, c.notifications(), clock);
+        return new OperatorApi(
+                new StatusService(gate, config, status, explanations),
+                new CatalogueService(gate, catalogue, artifacts, config.recipes(), clock),
+                new PlanService(gate, state, config, c.revisions(), operations, c.forecasts(), heartbeat),
+                new RolloutService(gate, state, config, c.agents(), c.rollouts(), c.forecasts(), clock),
+                new RolloutStreamService(gate, state, c.agents(), c.logs(), c.forecasts(), streams, clock),
+                new BackupService(gate, config, c.inquiries()),
+                modules,
+                new ScriptService(gate, state, c.newScripts(operations), runs, streams, executor),
+                new MembershipService(gate, c.memberChanges(), coordinators),
+                new CalendarService(gate, state, config, c.calendar(), new WindowPreviews(state, c.forecasts()), clock),
+                new CalendarImportService(gate, config, c.newCalendarImports(executor), clock),
+                notifications,
+                new DoctorService(
+                        gate,
+                        state,
+                        config,
+                        c.agents(),
+                        c.repairs(),
+                        c.newDoctor(),
+                        c.newCalendarDoctor(),
+                        c.newAcceptance(),
+                        c.newByHand(),
+                        coordinators,
+                        status,
+                        notifications,
+                        clock));
+    }
+}

@@ -1,0 +1,105 @@
+package dev.rota.coordinator.service;
+
+import static dev.rota.coordinator.service.request.Requests.requestId;
+
+import dev.rota.contract.Phase;
+import dev.rota.contract.Recipe;
+import dev.rota.contract.RefusalCode;
+import dev.rota.coordinator.domain.inventory.Inventory;
+import dev.rota.coordinator.domain.plan.Plan;
+import dev.rota.coordinator.history.MeasuredDurations;
+import dev.rota.coordinator.history.MeasuredDurations.Took;
+import dev.rota.coordinator.plan.PlanRequest;
+import dev.rota.coordinator.runtime.agents.ClusterRecipes;
+import dev.rota.coordinator.runtime.calendar.Forecasts;
+import dev.rota.coordinator.runtime.loop.ClusterConfig;
+import dev.rota.coordinator.runtime.loop.Refusal;
+import dev.rota.coordinator.runtime.loop.StateReader;
+import dev.rota.coordinator.runtime.planning.PlanCreation;
+import dev.rota.coordinator.security.Identity;
+import dev.rota.coordinator.security.Role;
+import dev.rota.coordinator.service.request.PlanRequests;
+import dev.rota.coordinator.service.view.LimitViews;
+import dev.rota.coordinator.service.view.PlanViews;
+import dev.rota.coordinator.service.view.ScheduleViews;
+import dev.rota.wire.operator.v1.CreatePlanRequest;
+import dev.rota.wire.operator.v1.GetPlanRequest;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+
+/** Creates and shows plans. See {@link OperatorApi} for the contract. */
+public final class PlanService {
+
+    private final RequestGate gate;
+    private final StateReader state;
+    private final ClusterConfig config;
+    private final ClusterRecipes revisions;
+    private final PlanCreation operations;
+    private final Forecasts forecasts;
+    private final Duration heartbeat;
+
+    PlanService(
+            RequestGate gate,
+            StateReader state,
+            ClusterConfig config,
+            ClusterRecipes revisions,
+            PlanCreation operations,
+            Forecasts forecasts,
+            Duration heartbeat) {
+        this.gate = gate;
+        this.state = state;
+        this.config = config;
+        this.revisions = revisions;
+        this.operations = operations;
+        this.forecasts = forecasts;
+        this.heartbeat = heartbeat;
+    }
+
+    /** Makes the plan that is asked for; whoever may only look may have it made without having it kept. */
+    public CompletableFuture<dev.rota.wire.operator.v1.Plan> create(Identity caller, CreatePlanRequest asked) {
+        return gate.call(caller, asked.getDryRun() ? Role.VIEWER : Role.OPERATOR, by -> {
+            CreatePlanRequest q = withCluster(asked);
+            requestId(q.getRequestId());
+            if (!q.getOverrideNotes().isEmpty() && !q.getDryRun()) {
+                RequestGate.authorize(caller, Role.ADMIN);
+            }
+            PlanRequest request = PlanRequests.read(q);
+            return gate.respond(operations.plan(q.getRequestId(), request, by), plan -> view(plan, q.getDryRun()));
+        });
+    }
+
+    /** Shows a plan, given its id or a unique prefix. */
+    public CompletableFuture<dev.rota.wire.operator.v1.Plan> get(Identity caller, GetPlanRequest q) {
+        return gate.read(caller, () -> view(state.plan(q.getPlanId()), false));
+    }
+
+    /** Whoever puts a backup of a node back need not say of which cluster that is. */
+    private CreatePlanRequest withCluster(CreatePlanRequest q) throws Refusal {
+        if (q.getRestoreNode().isEmpty()) {
+            return q;
+        }
+        Inventory.Cluster cluster = config.inventory()
+                .clusterOf(q.getRestoreNode())
+                .orElseThrow(() -> new Refusal(
+                        Refusal.Kind.NOT_FOUND, RefusalCode.NO_NODE, "there is no node '" + q.getRestoreNode() + "'"));
+        return q.toBuilder().setCluster(cluster.name()).build();
+    }
+
+    /** With the limits that hold for it, and when it would be carried out. */
+    dev.rota.wire.operator.v1.Plan view(Plan plan, boolean dryRun) {
+        Optional<Inventory.Cluster> cluster = config.inventory().cluster(plan.cluster());
+        Optional<Recipe> recipe = revisions.of(plan);
+        SortedMap<Phase, Took> took = cluster.map(
+                        c -> MeasuredDurations.times(state.get(), c, MeasuredDurations.What.of(plan)))
+                .orElseGet(TreeMap::new);
+        var b = PlanViews.plan(plan, dryRun).toBuilder().addAllLimits(LimitViews.of(plan, recipe, took, heartbeat));
+        b.addAllWarnings(revisions.warnings(plan));
+        if (plan.options().binding().isPresent()) {
+            ScheduleViews.binding(plan, forecasts.of(plan)).ifPresent(b::setBinding);
+        }
+        return b.build();
+    }
+}

@@ -1,0 +1,123 @@
+package dev.rota.coordinator.service;
+
+import static dev.rota.coordinator.service.request.Requests.requestId;
+import static dev.rota.coordinator.service.request.Requests.usage;
+
+import dev.rota.coordinator.port.Clock;
+import dev.rota.coordinator.rollout.state.Event;
+import dev.rota.coordinator.rollout.state.RolloutState;
+import dev.rota.coordinator.runtime.agents.AgentRegistry;
+import dev.rota.coordinator.runtime.calendar.Forecasts;
+import dev.rota.coordinator.runtime.loop.ClusterConfig;
+import dev.rota.coordinator.runtime.loop.Refusal;
+import dev.rota.coordinator.runtime.loop.StateReader;
+import dev.rota.coordinator.runtime.planning.RolloutCommands;
+import dev.rota.coordinator.security.Identity;
+import dev.rota.coordinator.security.Role;
+import dev.rota.coordinator.service.view.RolloutViews;
+import dev.rota.coordinator.service.view.ScheduleViews;
+import dev.rota.wire.operator.v1.ApplyPlanRequest;
+import dev.rota.wire.operator.v1.ControlRolloutRequest;
+import dev.rota.wire.operator.v1.GetRolloutRequest;
+import dev.rota.wire.operator.v1.ListRolloutsRequest;
+import dev.rota.wire.operator.v1.Rollout;
+import dev.rota.wire.operator.v1.RolloutControl;
+import dev.rota.wire.operator.v1.RolloutList;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+
+/** Starts, shows and controls rollouts. See {@link OperatorApi} for the contract. */
+public final class RolloutService {
+    private static final int MAX_STEPS = 100;
+    private final RequestGate gate;
+    private final StateReader state;
+    private final ClusterConfig config;
+    private final AgentRegistry agents;
+    private final RolloutCommands rollouts;
+    private final Forecasts forecasts;
+    private final Clock clock;
+
+    RolloutService(
+            RequestGate gate,
+            StateReader state,
+            ClusterConfig config,
+            AgentRegistry agents,
+            RolloutCommands rollouts,
+            Forecasts forecasts,
+            Clock clock) {
+        this.gate = gate;
+        this.state = state;
+        this.config = config;
+        this.agents = agents;
+        this.rollouts = rollouts;
+        this.forecasts = forecasts;
+        this.clock = clock;
+    }
+
+    /** Starts the rollout of a plan that is not stale. */
+    public CompletableFuture<Rollout> apply(Identity caller, ApplyPlanRequest q) {
+        return gate.call(caller, Role.OPERATOR, by -> {
+            requestId(q.getRequestId());
+            return gate.respond(rollouts.apply(q.getRequestId(), q.getPlanId(), by, !q.getNoWait()), this::view);
+        });
+    }
+
+    /** Lists rollouts, oldest first. */
+    public CompletableFuture<RolloutList> list(Identity caller, ListRolloutsRequest q) {
+        return gate.read(caller, () -> {
+            if (!q.getCluster().isEmpty()) {
+                config.cluster(q.getCluster());
+            }
+            RolloutList.Builder b = RolloutList.newBuilder();
+            state.get().inOrder().stream()
+                    .filter(r -> q.getCluster().isEmpty() || r.plan().cluster().equals(q.getCluster()))
+                    .filter(r -> !q.getActiveOnly() || !r.status().ended())
+                    .forEach(r -> b.addRollouts(view(r)));
+            return b.build();
+        });
+    }
+
+    /** Shows a rollout, given its id, a unique prefix or its cluster. */
+    public CompletableFuture<Rollout> get(Identity caller, GetRolloutRequest q) {
+        return gate.read(caller, () -> view(state.rollout(q.getRollout())));
+    }
+
+    /** Pauses, resumes, aborts, retries, rolls back, skips or confirms. */
+    public CompletableFuture<Rollout> control(Identity caller, ControlRolloutRequest q) {
+        return gate.call(caller, Role.OPERATOR, by -> {
+            requestId(q.getRequestId());
+            if (q.getControl() == RolloutControl.ROLLOUT_CONTROL_CONFIRM) {
+                List<String> steps = steps(q.getStepsList());
+                return gate.respond(rollouts.confirm(q.getRequestId(), q.getRollout(), steps, by), this::view);
+            }
+            Event.Control control = switch (q.getControl()) {
+                case ROLLOUT_CONTROL_PAUSE -> Event.Control.PAUSE;
+                case ROLLOUT_CONTROL_RESUME -> Event.Control.RESUME;
+                case ROLLOUT_CONTROL_ABORT -> Event.Control.ABORT;
+                case ROLLOUT_CONTROL_RETRY -> Event.Control.RETRY;
+                case ROLLOUT_CONTROL_ROLLBACK -> Event.Control.ROLLBACK;
+                case ROLLOUT_CONTROL_ROLLBACK_ALL -> Event.Control.ROLLBACK_ALL;
+                case ROLLOUT_CONTROL_SKIP -> Event.Control.SKIP;
+                default ->
+                    throw usage("a control must be given: pause, resume, abort, retry, rollback, skip or confirm");
+            };
+            return gate.respond(rollouts.control(q.getRequestId(), q.getRollout(), control, by), this::view);
+        });
+    }
+
+    private Rollout view(RolloutState s) {
+        Rollout r = RolloutViews.rollout(s, clock.now(), n -> agents.node(n).connected());
+        return r.hasBinding() && !s.status().ended()
+                ? r.toBuilder()
+                        .setBinding(ScheduleViews.with(r.getBinding(), s.id(), s.plan(), forecasts.of(s)))
+                        .build()
+                : r;
+    }
+
+    private static List<String> steps(List<String> ids) throws Refusal {
+        if (ids.size() > MAX_STEPS || ids.stream().anyMatch(id -> !id.matches("[a-z0-9-]{1,32}"))) {
+            throw usage("at most " + MAX_STEPS + " manual steps, each by its id, such as m1");
+        }
+        return ids;
+    }
+}

@@ -1,0 +1,132 @@
+package dev.rota.coordinator.service;
+
+import dev.rota.contract.Phase;
+import dev.rota.contract.RefusalCode;
+import dev.rota.coordinator.codec.domain.TimeCodec;
+import dev.rota.coordinator.explain.Stall;
+import dev.rota.coordinator.port.Clock;
+import dev.rota.coordinator.port.StepLogs;
+import dev.rota.coordinator.rollout.state.RolloutState;
+import dev.rota.coordinator.runtime.agents.AgentRegistry;
+import dev.rota.coordinator.runtime.calendar.Forecasts;
+import dev.rota.coordinator.runtime.loop.Refusal;
+import dev.rota.coordinator.runtime.loop.StateReader;
+import dev.rota.coordinator.security.Identity;
+import dev.rota.coordinator.security.Role;
+import dev.rota.coordinator.service.request.Requests;
+import dev.rota.coordinator.service.stream.StateStreams;
+import dev.rota.coordinator.service.stream.Subscriber;
+import dev.rota.coordinator.service.stream.Subscription;
+import dev.rota.coordinator.service.view.RolloutViews;
+import dev.rota.coordinator.service.view.ScheduleViews;
+import dev.rota.wire.operator.v1.GetRolloutRequest;
+import dev.rota.wire.operator.v1.LogChunk;
+import dev.rota.wire.operator.v1.ReadLogsRequest;
+import dev.rota.wire.operator.v1.Rollout;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.BooleanSupplier;
+
+/** Streams the progress of rollouts and the output of their steps. See {@link OperatorApi} for the contract. */
+public final class RolloutStreamService {
+
+    private final RequestGate gate;
+    private final StateReader state;
+    private final AgentRegistry agents;
+    private final StepLogs logs;
+    private final Forecasts forecasts;
+    private final StateStreams streams;
+    private final Clock clock;
+
+    RolloutStreamService(
+            RequestGate gate,
+            StateReader state,
+            AgentRegistry agents,
+            StepLogs logs,
+            Forecasts forecasts,
+            StateStreams streams,
+            Clock clock) {
+        this.gate = gate;
+        this.state = state;
+        this.agents = agents;
+        this.logs = logs;
+        this.forecasts = forecasts;
+        this.streams = streams;
+        this.clock = clock;
+    }
+
+    /** What a watcher has seen: that a rollout stands still, or does not fit any more, is news although nothing has changed. */
+    private record Seen(RolloutState state, boolean stalled, String alarm) {}
+
+    /** Follows a rollout until it ends. */
+    public Subscription watch(Identity caller, GetRolloutRequest q, Subscriber<Rollout> to) throws Refusal {
+        RequestGate.authorize(caller, Role.VIEWER);
+        AtomicReference<Optional<Seen>> last = new AtomicReference<>(Optional.empty());
+        return streams.start(
+                StateStreams.ROLLOUT,
+                () -> state.rollout(q.getRollout()).id(),
+                s -> {
+                    Instant now = clock.now();
+                    String alarm = forecasts.of(s).alarm();
+                    Optional<Seen> seen =
+                            Optional.of(new Seen(s, Stall.of(s, now).isPresent(), alarm));
+                    if (!last.getAndSet(seen).equals(seen)) {
+                        Rollout r =
+                                RolloutViews.rollout(s, now, n -> agents.node(n).connected());
+                        to.send(ScheduleViews.alarmed(r, alarm));
+                    }
+                    return true;
+                },
+                to);
+    }
+
+    /** Sends the output of steps, and follows it if requested. */
+    public Subscription logs(Identity caller, ReadLogsRequest q, Subscriber<LogChunk> to) throws Refusal {
+        RequestGate.authorize(caller, Role.VIEWER);
+        if (!q.getPhase().isEmpty() && Phase.of(q.getPhase()).isEmpty()) {
+            throw Requests.usage("there is no phase '" + q.getPhase() + "'");
+        }
+        AtomicInteger sent = new AtomicInteger();
+
+        if (q.getFollow()) {
+            return streams.start(StateStreams.ROLLOUT, () -> subject(q).id(), s -> send(q, s, sent, to, to::ready), to);
+        }
+        return new Subscription(gate.read(caller, () -> send(q, subject(q), sent, to, () -> true)), () -> {});
+    }
+
+    private RolloutState subject(ReadLogsRequest q) throws Refusal {
+        RolloutState s = state.rollout(q.getRollout());
+        if (!q.getNode().isEmpty() && !s.nodes().containsKey(q.getNode())) {
+            throw new Refusal(
+                    Refusal.Kind.NOT_FOUND,
+                    RefusalCode.NO_NODE,
+                    "there is no node '" + q.getNode() + "' in rollout " + s.id() + "; its nodes are "
+                            + String.join(", ", s.nodes().keySet()));
+        }
+        return s;
+    }
+
+    private boolean send(
+            ReadLogsRequest q, RolloutState s, AtomicInteger sent, Subscriber<LogChunk> to, BooleanSupplier ready) {
+        List<StepLogs.Chunk> chunks = logs.read(s.id());
+        while (sent.get() < chunks.size() && ready.getAsBoolean()) {
+            StepLogs.Chunk c = chunks.get(sent.getAndIncrement());
+            boolean wanted = (q.getNode().isEmpty() || c.key().node().equals(q.getNode()))
+                    && (q.getPhase().isEmpty() || c.key().phase().label().equals(q.getPhase()));
+            if (wanted) {
+                to.send(LogChunk.newBuilder()
+                        .setNode(c.key().node())
+                        .setPhase(c.key().phase().label())
+                        .setAttempt(
+                                s.tryOf(c.key().node(), c.key().phase(), c.key().attempt()))
+                        .setAt(TimeCodec.timestamp(c.at()))
+                        .setText(c.text())
+                        .build());
+            }
+        }
+        return sent.get() >= chunks.size();
+    }
+}

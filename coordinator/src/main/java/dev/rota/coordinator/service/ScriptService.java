@@ -1,0 +1,261 @@
+package dev.rota.coordinator.service;
+
+import static dev.rota.coordinator.service.request.Requests.requestId;
+import static dev.rota.coordinator.service.request.Requests.usage;
+
+import dev.rota.coordinator.codec.domain.ScriptCodec;
+import dev.rota.coordinator.codec.domain.TimeCodec;
+import dev.rota.coordinator.domain.calendar.CalendarAdmission;
+import dev.rota.coordinator.ledger.CoordinatorState;
+import dev.rota.coordinator.rollout.state.RolloutState;
+import dev.rota.coordinator.runtime.loop.Refusal;
+import dev.rota.coordinator.runtime.loop.StateReader;
+import dev.rota.coordinator.runtime.script.ScriptControl;
+import dev.rota.coordinator.runtime.script.ScriptControl.Checkup;
+import dev.rota.coordinator.runtime.script.ScriptControl.Problem;
+import dev.rota.coordinator.script.Run;
+import dev.rota.coordinator.script.RunStatus;
+import dev.rota.coordinator.script.Script;
+import dev.rota.coordinator.security.Identity;
+import dev.rota.coordinator.security.Role;
+import dev.rota.coordinator.service.request.ScriptRequests;
+import dev.rota.coordinator.service.stream.StateStreams;
+import dev.rota.coordinator.service.stream.Subscriber;
+import dev.rota.coordinator.service.stream.Subscription;
+import dev.rota.coordinator.service.view.RunViews;
+import dev.rota.wire.operator.v1.ControlRunRequest;
+import dev.rota.wire.operator.v1.GetRunRequest;
+import dev.rota.wire.operator.v1.ListRunsRequest;
+import dev.rota.wire.operator.v1.RunControl;
+import dev.rota.wire.operator.v1.RunList;
+import dev.rota.wire.operator.v1.RunScriptRequest;
+import dev.rota.wire.operator.v1.ScriptAnswer;
+import dev.rota.wire.operator.v1.ScriptOutlook;
+import dev.rota.wire.operator.v1.ScriptProblem;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import java.util.concurrent.atomic.AtomicReference;
+
+/** Runs scripts and controls their runs. See {@link OperatorApi} for the contract. */
+public final class ScriptService {
+    private static final StateStreams.Followed<Run> RUN = new StateStreams.Followed<>() {
+        @Override
+        public Optional<Run> now(CoordinatorState state, String id) {
+            return state.runs().find(id);
+        }
+
+        @Override
+        public boolean ended(Run now) {
+            return now.ended();
+        }
+
+        /** Also its rollout's, whichever that is by now. */
+        @Override
+        public boolean touchedBy(String id, String changed) {
+            return true;
+        }
+    };
+
+    private static final int MAX_ONCE = 100;
+    private final RequestGate gate;
+    private final StateReader state;
+    private final ScriptControl scripts;
+    private final RunViews views;
+    private final StateStreams streams;
+    private final Executor executor;
+
+    ScriptService(
+            RequestGate gate,
+            StateReader state,
+            ScriptControl scripts,
+            RunViews views,
+            StateStreams streams,
+            Executor executor) {
+        this.gate = gate;
+        this.state = state;
+        this.scripts = scripts;
+        this.views = views;
+        this.streams = streams;
+        this.executor = executor;
+    }
+
+    /** Checks a script and starts or resumes its run; a viewer may only check. */
+    public CompletableFuture<ScriptAnswer> run(Identity caller, RunScriptRequest q) {
+        return gate.call(caller, q.getCheck() ? Role.VIEWER : Role.OPERATOR, by -> {
+            requestId(q.getRequestId());
+            gate.requireLeader();
+            if (q.getOnce().length() > MAX_ONCE) {
+                throw usage("what a script is run for is said in up to " + MAX_ONCE + " characters, such as a date");
+            }
+            ScriptRequests read = ScriptRequests.read(q.getScript());
+            Script script = ScriptCodec.address(read.script()).once(q.getOnce());
+            Optional<Run> repeated = scripts.repeated(q.getRequestId(), script);
+            if (repeated.isPresent() && !q.getCheck()) {
+                return CompletableFuture.completedFuture(begun(repeated.get()));
+            }
+            return run(q, read, script, by);
+        });
+    }
+
+    private CompletableFuture<ScriptAnswer> run(RunScriptRequest q, ScriptRequests read, Script script, String by) {
+        List<Problem> problems = new ArrayList<>(read.problems());
+        SortedMap<Integer, Script.Step> steps = new TreeMap<>(read.steps());
+        Optional<Run> before = Optional.empty();
+        try {
+            scripts.knownWindow(script);
+        } catch (Refusal no) {
+            problems.add(Problem.of(0, "in-window", no));
+            steps.replaceAll((number, step) -> step.unbound());
+        }
+        if (problems.isEmpty()) {
+            try {
+                before = scripts.before(script);
+            } catch (Refusal no) {
+                problems.add(Problem.of(0, "name", no));
+            }
+        }
+        Optional<Run> underWay = before.filter(r -> !(r.status() instanceof RunStatus.Stopped));
+        if (!q.getCheck() && underWay.isPresent()) {
+            Optional<Problem> waits = q.getNoWait() ? waits(underWay.get()) : Optional.empty();
+            return waits.isEmpty()
+                    ? begin(q, script, by)
+                    : CompletableFuture.completedFuture(ScriptAnswer.newBuilder()
+                            .addProblems(view(waits.get()))
+                            .build());
+        }
+        int from = before.map(Run::number).orElse(1);
+        return scripts.check(steps.tailMap(from), by)
+                .thenComposeAsync(
+                        found -> {
+                            problems.addAll(found.problems());
+                            if (problems.isEmpty() && q.getNoWait()) {
+                                try {
+                                    scripts.atOnce(script, from, found);
+                                } catch (Refusal no) {
+                                    problems.add(Problem.of(0, "in-window", no));
+                                }
+                            }
+                            ScriptAnswer answer = answer(read, from, problems, found);
+                            return !problems.isEmpty() || q.getCheck()
+                                    ? CompletableFuture.completedFuture(answer)
+                                    : begin(q, script, by)
+                                            .thenApply(run -> answer.toBuilder()
+                                                    .mergeFrom(run)
+                                                    .build());
+                        },
+                        executor);
+    }
+
+    /** That a run in progress waits for the calendar, for those who would rather not. */
+    private Optional<Problem> waits(Run run) {
+        return Optional.of(views.run(run))
+                .filter(dev.rota.wire.operator.v1.Run::hasBarred)
+                .map(r -> new Problem(
+                        0,
+                        "in-window",
+                        CalendarAdmission.OUTSIDE_WINDOW,
+                        "run " + run.id() + " is under way, and waits: "
+                                + r.getBarred().getSentence()
+                                + (r.getBarred().hasNext()
+                                        ? "; it goes on at "
+                                                + TimeCodec.instant(
+                                                        r.getBarred().getNext())
+                                        : ""),
+                        true));
+    }
+
+    private CompletableFuture<ScriptAnswer> begin(RunScriptRequest q, Script script, String by) {
+        return gate.respond(scripts.run(q.getRequestId(), script, by), this::begun);
+    }
+
+    private ScriptAnswer begun(Run run) {
+        return ScriptAnswer.newBuilder().setRun(views.run(run)).build();
+    }
+
+    private static ScriptAnswer answer(ScriptRequests read, int from, List<Problem> problems, Checkup found) {
+        ScriptAnswer.Builder b = ScriptAnswer.newBuilder();
+        problems.forEach(p -> b.addProblems(view(p)));
+        read.steps().forEach((number, step) -> {
+            String sentence = number < from
+                    ? "over already"
+                    : Optional.ofNullable(found.plans().get(number))
+                            .map(RunViews::outlook)
+                            .orElse(found.remarks().getOrDefault(number, ""));
+            b.addSteps(ScriptOutlook.newBuilder()
+                    .setNumber(number)
+                    .setTitle(step.name())
+                    .setSentence(sentence));
+        });
+        return b.build();
+    }
+
+    private static ScriptProblem view(Problem p) {
+        return ScriptProblem.newBuilder()
+                .setStep(p.step())
+                .setKey(p.key())
+                .setCode(p.code())
+                .setSentence(p.sentence())
+                .setRefused(p.refused())
+                .build();
+    }
+
+    /** Lists the runs of one script or of all. */
+    public CompletableFuture<RunList> list(Identity caller, ListRunsRequest q) {
+        return gate.read(caller, () -> {
+            RunList.Builder b = RunList.newBuilder();
+            state.get().runs().all().stream()
+                    .filter(r -> q.getName().isEmpty() || r.script().name().equals(q.getName()))
+                    .forEach(r -> b.addRuns(views.brief(r)));
+            return b.build();
+        });
+    }
+
+    /** Shows a run, given its id or the script's name. */
+    public CompletableFuture<dev.rota.wire.operator.v1.Run> get(Identity caller, GetRunRequest q) {
+        return gate.read(caller, () -> views.run(scripts.run(q.getRun())));
+    }
+
+    /** Follows a run until it ends. */
+    public Subscription watch(Identity caller, GetRunRequest q, Subscriber<dev.rota.wire.operator.v1.Run> to)
+            throws Refusal {
+        RequestGate.authorize(caller, Role.VIEWER);
+        AtomicReference<Optional<Seen>> last = new AtomicReference<>(Optional.empty());
+        return streams.start(
+                RUN,
+                () -> scripts.run(q.getRun()).id(),
+                r -> {
+                    Optional<RolloutState> rollout =
+                            r.work().flatMap(w -> state.get().rollout(w.rollout()));
+                    Optional<Seen> seen = Optional.of(new Seen(r, rollout));
+                    if (!last.getAndSet(seen).equals(seen)) {
+                        to.send(views.run(r));
+                    }
+                    return true;
+                },
+                to);
+    }
+
+    /** What a watcher has seen. */
+    private record Seen(Run run, Optional<RolloutState> rollout) {}
+
+    /** Confirms a manual step or aborts a run. */
+    public CompletableFuture<dev.rota.wire.operator.v1.Run> control(Identity caller, ControlRunRequest q) {
+        return gate.call(caller, Role.OPERATOR, by -> {
+            requestId(q.getRequestId());
+            if (q.getControl() != RunControl.RUN_CONTROL_CONFIRM && q.getControl() != RunControl.RUN_CONTROL_ABORT) {
+                throw usage("a control must be given: confirm or abort");
+            }
+            boolean confirm = q.getControl() == RunControl.RUN_CONTROL_CONFIRM;
+            return gate.respond(
+                    confirm
+                            ? scripts.confirm(q.getRequestId(), q.getRun(), by)
+                            : scripts.abort(q.getRequestId(), q.getRun(), by),
+                    views::run);
+        });
+    }
+}

@@ -1,0 +1,50 @@
+package dev.rota.coordinator.service;
+
+import dev.rota.coordinator.domain.inventory.Inventory;
+import dev.rota.coordinator.runtime.loop.ClusterConfig;
+import dev.rota.coordinator.security.Identity;
+import dev.rota.coordinator.service.view.ExplanationViews;
+import dev.rota.coordinator.service.view.StatusViews;
+import dev.rota.wire.operator.v1.ExplainRequest;
+import dev.rota.wire.operator.v1.Explanation;
+import dev.rota.wire.operator.v1.GetStatusRequest;
+import dev.rota.wire.operator.v1.ListNodesRequest;
+import dev.rota.wire.operator.v1.NodeList;
+import dev.rota.wire.operator.v1.Status;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+
+/** Shows and explains the state of clusters and nodes. See {@link OperatorApi} for the contract. */
+public final class StatusService {
+
+    private final RequestGate gate;
+    private final ClusterConfig config;
+    private final StatusViews views;
+    private final ExplanationViews explanations;
+
+    StatusService(RequestGate gate, ClusterConfig config, StatusViews views, ExplanationViews explanations) {
+        this.gate = gate;
+        this.config = config;
+        this.views = views;
+        this.explanations = explanations;
+    }
+
+    /** Summarizes all clusters; marked as possibly stale without a leader. */
+    public CompletableFuture<Status> getStatus(Identity caller, GetStatusRequest q) {
+        return gate.readEvenIfStale(caller, views::status);
+    }
+
+    /** Lists the nodes of one cluster or of all. */
+    public CompletableFuture<NodeList> listNodes(Identity caller, ListNodesRequest q) {
+        return gate.read(caller, () -> {
+            List<Inventory.Cluster> clusters =
+                    q.getCluster().isEmpty() ? config.inventory().clusters() : List.of(config.cluster(q.getCluster()));
+            return views.nodes(clusters);
+        });
+    }
+
+    /** Explains the state of a node, cluster, plan, rollout or run. */
+    public CompletableFuture<Explanation> explain(Identity caller, ExplainRequest q) {
+        return gate.read(caller, () -> explanations.of(q.getSubject()));
+    }
+}

@@ -1,0 +1,49 @@
+package dev.rota.coordinator.service.request;
+
+import dev.rota.contract.RefusalCode;
+import dev.rota.coordinator.domain.catalogue.NoteRef;
+import dev.rota.coordinator.runtime.loop.Refusal;
+import dev.rota.wire.operator.v1.NoteFile;
+import java.util.List;
+import java.util.Locale;
+
+/** Enforces the wire contract's limits on an uploaded note. */
+public final class NoteRequests {
+    private static final List<String> ENDINGS = List.of(".md", ".rst", ".txt");
+    private static final int SHA_256_DIGITS = 64;
+
+    private NoteRequests() {}
+
+    public static void check(NoteFile note) throws Refusal {
+        String path = note.getPath();
+        Requests.text("a path", path, NoteRef.MAX_PATH);
+        if (path.isEmpty()
+                || path.indexOf('\\') >= 0
+                || path.chars().anyMatch(Character::isISOControl)
+                || List.of(path.split("/", -1)).stream().anyMatch(NoteRequests::leadsElsewhere)) {
+            throw Requests.usage("'" + path + "' is not a path inside a folder, names separated by /");
+        }
+        if (ENDINGS.stream().noneMatch(path.toLowerCase(Locale.ROOT)::endsWith)) {
+            throw Requests.usage(
+                    "note " + path + " is none: its name must end with one of " + String.join(", ", ENDINGS));
+        }
+        long size = note.getSizeBytes();
+        if (size == 0) {
+            throw new Refusal(Refusal.Kind.USAGE, RefusalCode.NOTE_NOT_TEXT, "note " + path + " is empty");
+        }
+        if (size < 0 || size > NoteRef.MAX_BYTES) {
+            throw new Refusal(
+                    Refusal.Kind.USAGE,
+                    RefusalCode.NOTE_TOO_LARGE,
+                    "note " + path + " has " + Long.toUnsignedString(size) + " bytes, at most " + NoteRef.MAX_BYTES
+                            + " are taken");
+        }
+        if (note.getSha256().length() != SHA_256_DIGITS) {
+            throw Requests.usage("note " + path + " has no SHA-256");
+        }
+    }
+
+    private static boolean leadsElsewhere(String name) {
+        return name.isBlank() || name.equals(".") || name.equals("..");
+    }
+}

@@ -1,0 +1,169 @@
+package dev.rota.coordinator.service.request;
+
+import static dev.rota.coordinator.service.request.Requests.usage;
+
+import dev.rota.coordinator.domain.Mode;
+import dev.rota.coordinator.domain.monitoring.Budget;
+import dev.rota.coordinator.domain.monitoring.MonitoringPolicy;
+import dev.rota.coordinator.domain.plan.Canaries;
+import dev.rota.coordinator.domain.plan.CountOrPercent;
+import dev.rota.coordinator.domain.plan.FailurePolicy;
+import dev.rota.coordinator.domain.plan.RolloutOptions;
+import dev.rota.coordinator.domain.plan.WindowBinding;
+import dev.rota.coordinator.runtime.loop.Refusal;
+import dev.rota.wire.operator.v1.CreatePlanRequest;
+import java.time.Duration;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.TreeMap;
+
+/** Reads and validates the rollout options of a request. */
+final class OptionRequests {
+    private static final int MAX_CANARIES = 50;
+    private static final int MAX_NAME = 255;
+    private static final Duration LONGEST = Duration.ofHours(24);
+
+    private OptionRequests() {}
+
+    static RolloutOptions of(CreatePlanRequest q) throws Refusal {
+        Optional<Mode> mode = Mode.of(q.getMode());
+        if (!q.getMode().isEmpty() && mode.isEmpty()) {
+            throw usage("mode is soft or full-stop, not '" + q.getMode() + "'");
+        }
+        return new RolloutOptions(
+                mode,
+                new RolloutOptions.GateOverrides(
+                        gate("wait", q.hasGateWaitMs(), q.getGateWaitMs(), 0),
+                        gate("stable", q.hasGateStableMs(), q.getGateStableMs(), 0),
+                        gate("retry", q.hasGateRetryMs(), q.getGateRetryMs(), 0),
+                        gate("every", q.hasGateEveryMs(), q.getGateEveryMs(), 10)),
+                bound("max-unavailable", q.getMaxUnavailable(), q.getMaxUnavailablePercent()),
+                bound("min-serving", q.getMinServing(), q.getMinServingPercent()),
+                canaries(q),
+                failure(q),
+                mixedLimit(q.getMixedLimitMs()),
+                oversight(q),
+                binding(q));
+    }
+
+    private static CountOrPercent bound(String name, int count, int percent) throws Refusal {
+        if (count < 0 || count > 10_000) {
+            throw usage(name + " must be from 1 to 10000");
+        }
+        if (percent < 0 || percent > 100) {
+            throw usage(name + " is 1% to 100%, not " + Integer.toUnsignedString(percent) + "%");
+        }
+        return CountOrPercent.of(Math.max(1, count), percent);
+    }
+
+    /** The window it is carried out in; how long its phases may take is found out when it is planned. */
+    private static Optional<WindowBinding> binding(CreatePlanRequest q) throws Refusal {
+        if (q.getInWindow().isEmpty()) {
+            if (!q.getAtClose().isEmpty()) {
+                throw usage(
+                        "what becomes of a turn when the window closes is said for a plan that is carried out in one:"
+                                + " --in-window NAME");
+            }
+            return Optional.empty();
+        }
+        WindowBinding.AtClose atClose = q.getAtClose().isEmpty()
+                ? WindowBinding.AtClose.FINISH
+                : WindowBinding.AtClose.of(q.getAtClose())
+                        .orElseThrow(() -> usage("when the window closes a turn is to finish, rollback or hold, not '"
+                                + q.getAtClose() + "'"));
+        boolean any = q.getInWindow().equals(CalendarRequests.ANY);
+        String window = any ? "" : CalendarRequests.name("window", q.getInWindow());
+        return Optional.of(new WindowBinding(window, atClose, new TreeMap<>()));
+    }
+
+    private static Duration mixedLimit(int ms) throws Refusal {
+        Duration limit = ms == 0 ? RolloutOptions.DEFAULT_MIXED_LIMIT : Duration.ofMillis(Integer.toUnsignedLong(ms));
+        if (limit.compareTo(RolloutOptions.MIN_MIXED_LIMIT) < 0
+                || limit.compareTo(RolloutOptions.DEFAULT_MIXED_LIMIT) > 0) {
+            throw usage("two versions may run side by side for 1 minute to 24 hours until that is an alarm");
+        }
+        return limit;
+    }
+
+    private static FailurePolicy failure(CreatePlanRequest q) throws Refusal {
+        return failure(q.getFailure(), (q.hasReload() ? FailurePolicy.OF_RELOADS : FailurePolicy.DEFAULT).then());
+    }
+
+    private static FailurePolicy failure(dev.rota.wire.operator.v1.FailurePolicy f, FailurePolicy.Then unsaid)
+            throws Refusal {
+        FailurePolicy.Then then = f.getThen().isEmpty()
+                ? unsaid
+                : FailurePolicy.Then.of(f.getThen())
+                        .orElseThrow(() -> usage("what a failure leads to is hold, rollback-node or rollback-all, not '"
+                                + f.getThen() + "'"));
+        if (f.getRetries() < 0 || f.getRetries() > FailurePolicy.MAX_RETRIES) {
+            throw usage("a step is retried 0 to " + FailurePolicy.MAX_RETRIES + " times");
+        }
+        Duration backoff = f.getBackoffMs() == 0
+                ? FailurePolicy.DEFAULT_BACKOFF
+                : Duration.ofMillis(Integer.toUnsignedLong(f.getBackoffMs()));
+        if (backoff.compareTo(FailurePolicy.MAX_PAUSE) > 0) {
+            throw usage("the pause before a retry is up to " + FailurePolicy.MAX_PAUSE.toMinutes() + " minutes");
+        }
+        return new FailurePolicy(f.getRetries(), backoff, then);
+    }
+
+    private static Canaries canaries(CreatePlanRequest q) throws Refusal {
+        int count = q.getCanaryCount();
+        if (count < 0 || count > MAX_CANARIES || q.getCanariesCount() > MAX_CANARIES) {
+            throw usage("there may be 1 to " + MAX_CANARIES + " canaries, not "
+                    + (q.getCanariesCount() > 0 ? q.getCanariesCount() : Integer.toUnsignedString(count)));
+        }
+        if (count > 0 && q.getCanariesCount() > 0) {
+            throw usage("canaries are counted or named, not both");
+        }
+        if (q.getPauseAfterCanary() && count == 0 && q.getCanariesCount() == 0) {
+            throw usage("to pause after the canaries there must be some: say how many, or which nodes");
+        }
+        for (String node : q.getCanariesList()) {
+            Requests.text("the name of a canary", node, MAX_NAME);
+        }
+        if (new HashSet<>(q.getCanariesList()).size() < q.getCanariesCount()) {
+            throw usage("a canary is named twice: " + String.join(", ", q.getCanariesList()));
+        }
+        return new Canaries(count, q.getCanariesList(), q.getPauseAfterCanary());
+    }
+
+    private static Optional<Duration> gate(String name, boolean given, int ms, int least) throws Refusal {
+        if (!given) {
+            return Optional.empty();
+        }
+        long value = Integer.toUnsignedLong(ms);
+        if (value < least || value > LONGEST.toMillis()) {
+            throw usage("the gate's " + name + " is " + value + " ms; it must be from " + least + " ms to 24 h");
+        }
+        return Optional.of(Duration.ofMillis(value));
+    }
+
+    private static MonitoringPolicy oversight(CreatePlanRequest q) throws Refusal {
+        return new MonitoringPolicy(
+                Optional.empty(),
+                new Budget(
+                        time("downtime-budget", q.hasDowntimeBudgetMs(), q.getDowntimeBudgetMs()),
+                        q.hasFailedProbesBudget()
+                                ? Optional.of(Integer.toUnsignedLong(q.getFailedProbesBudget()))
+                                : Optional.empty()),
+                List.of(),
+                time("blocked-limit", q.hasBlockedLimitMs(), q.getBlockedLimitMs())
+                        .orElse(MonitoringPolicy.BLOCKED_LIMIT),
+                time("between-stable", q.hasBetweenStableMs(), q.getBetweenStableMs()),
+                List.of());
+    }
+
+    private static Optional<Duration> time(String name, boolean given, int ms) throws Refusal {
+        if (!given) {
+            return Optional.empty();
+        }
+        Duration time = Duration.ofMillis(Integer.toUnsignedLong(ms));
+        if (time.compareTo(LONGEST) > 0) {
+            throw usage("--" + name + " is at most 24 hours");
+        }
+        return Optional.of(time);
+    }
+}

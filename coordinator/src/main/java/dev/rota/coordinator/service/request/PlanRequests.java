@@ -1,0 +1,131 @@
+package dev.rota.coordinator.service.request;
+
+import static dev.rota.coordinator.service.request.Requests.usage;
+import static dev.rota.coordinator.service.request.Requests.version;
+
+import dev.rota.contract.OperationKind;
+import dev.rota.contract.Version;
+import dev.rota.coordinator.domain.plan.Patch;
+import dev.rota.coordinator.plan.DataLossPolicy;
+import dev.rota.coordinator.plan.OperationRequest;
+import dev.rota.coordinator.plan.PlanRequest;
+import dev.rota.coordinator.runtime.loop.Refusal;
+import dev.rota.wire.operator.v1.CreatePlanRequest;
+import dev.rota.wire.operator.v1.ModuleChoice;
+import dev.rota.wire.operator.v1.PatchChoice;
+import java.util.Arrays;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+
+/** Validates plan requests and converts them to domain values. */
+public final class PlanRequests {
+    private static final int MAX_ASSUMPTIONS = 50;
+    private static final int MAX_REASON = 500;
+    private static final int MAX_NAMES = 200;
+    private static final int MAX_NAME = 255;
+
+    private PlanRequests() {}
+
+    /** The request of a plan. */
+    public static PlanRequest read(CreatePlanRequest q) throws Refusal {
+        return new PlanRequest(q.getCluster(), operation(q), OptionRequests.of(q), q.getDryRun());
+    }
+
+    /** The operations whose fields are set; a valid request has one. */
+    static List<OperationKind> kinds(CreatePlanRequest q) {
+        List<OperationKind> set = Arrays.stream(OperationKind.values())
+                .filter(k -> requests(q, k))
+                .toList();
+        return set.isEmpty() ? List.of(OperationKind.UPGRADE) : set;
+    }
+
+    private static boolean requests(CreatePlanRequest q, OperationKind kind) {
+        return switch (kind) {
+            case UPGRADE -> !q.getTo().isEmpty();
+            case ROLLBACK -> !q.getRollbackOf().isEmpty();
+            case RESTORE -> !q.getRestoreNode().isEmpty();
+            case RESTART -> q.getRestart();
+            case RELOAD -> q.hasReload();
+            case PATCH -> q.hasPatch();
+            case REPAIR -> false;
+        };
+    }
+
+    private static OperationRequest operation(CreatePlanRequest q) throws Refusal {
+        List<OperationKind> kinds = kinds(q);
+        if (kinds.size() > 1) {
+            throw usage(
+                    "a plan leads to a version, takes a rollout back, puts a backup of a node back, restarts the nodes,"
+                            + " updates their operating systems, or has modules loaded again: one of these");
+        }
+        SortedMap<String, String> assume = assumptions(q.getAssumeMap());
+        String override = reason(q.getOverrideNotes(), "the notes are overridden");
+        String again = reason(q.getAgain(), "a version that was rolled back is tried again");
+        DataLossPolicy loss = new DataLossPolicy(q.getAcceptLoss(), q.getNoBackup());
+        return switch (kinds.get(0)) {
+            case UPGRADE ->
+                new OperationRequest.Upgrade(version(q.getTo()), q.getAllowDowngrade(), assume, override, again);
+            case ROLLBACK -> new OperationRequest.Rollback(q.getRollbackOf(), loss);
+            case RESTORE -> new OperationRequest.Restore(q.getRestoreNode(), q.getRestoreBackup(), loss);
+            case RESTART -> new OperationRequest.Restart();
+            case RELOAD -> reload(q.getReload());
+            case PATCH -> patch(q.getPatch());
+            case REPAIR -> throw new IllegalStateException("no field requests a repair");
+        };
+    }
+
+    private static SortedMap<String, String> assumptions(Map<String, String> given) throws Refusal {
+        if (given.size() > MAX_ASSUMPTIONS) {
+            throw usage("at most " + MAX_ASSUMPTIONS + " assumptions, not " + given.size());
+        }
+        for (Map.Entry<String, String> e : given.entrySet()) {
+            if (!e.getKey().matches("[a-z][a-z0-9._-]{0,31}") || !e.getValue().matches("\\S{1,63}")) {
+                throw usage("'" + e.getKey() + "=" + e.getValue() + "' is no assumption: a name of lower-case letters,"
+                        + " digits and ._-, and one word, such as storage=sql");
+            }
+        }
+        return new TreeMap<>(given);
+    }
+
+    private static String reason(String why, String subject) throws Refusal {
+        if (why.length() > MAX_REASON || (why.isBlank() && !why.isEmpty())) {
+            throw usage("say in 1 to " + MAX_REASON + " characters why " + subject);
+        }
+        return why.strip();
+    }
+
+    private static OperationRequest.Patch patch(PatchChoice c) throws Refusal {
+        if (c.getReboot().isEmpty()) {
+            return new OperationRequest.Patch(Patch.Reboot.WHEN_NEEDED, c.getSecurityOnly());
+        }
+        Patch.Reboot reboot = Patch.Reboot.of(c.getReboot())
+                .orElseThrow(() ->
+                        usage("a host is started anew when-needed, always or never, not '" + c.getReboot() + "'"));
+        return new OperationRequest.Patch(reboot, c.getSecurityOnly());
+    }
+
+    private static OperationRequest.Reload reload(ModuleChoice c) throws Refusal {
+        if (c.getNamesCount() > MAX_NAMES || new HashSet<>(c.getNamesList()).size() < c.getNamesCount()) {
+            throw usage("up to " + MAX_NAMES + " modules can be named, each once");
+        }
+        for (String name : c.getNamesList()) {
+            if (name.isBlank() || name.length() > MAX_NAME || name.chars().anyMatch(Character::isWhitespace)) {
+                throw usage("'" + name + "' is no name of a module: 1 to " + MAX_NAME + " characters without spaces");
+            }
+        }
+        if (Stream.of(c.getArtifact(), c.getRelease(), c.getRollout())
+                        .filter(from -> !from.isEmpty())
+                        .count()
+                > 1) {
+            throw usage("modules come from files that were sent, a release or an earlier reload: one of these");
+        }
+        Optional<Version> release =
+                c.getRelease().isEmpty() ? Optional.empty() : Optional.of(Requests.version(c.getRelease()));
+        return new OperationRequest.Reload(c.getNamesList(), c.getArtifact(), release, c.getRollout());
+    }
+}

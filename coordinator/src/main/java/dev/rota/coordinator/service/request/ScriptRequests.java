@@ -1,0 +1,206 @@
+package dev.rota.coordinator.service.request;
+
+import static dev.rota.coordinator.service.request.Requests.usage;
+
+import dev.rota.contract.OperationKind;
+import dev.rota.contract.yaml.Units;
+import dev.rota.coordinator.plan.PlanRequest;
+import dev.rota.coordinator.port.check.Check;
+import dev.rota.coordinator.runtime.loop.Refusal;
+import dev.rota.coordinator.runtime.script.ScriptControl.Problem;
+import dev.rota.coordinator.script.CheckTarget;
+import dev.rota.coordinator.script.Script;
+import dev.rota.coordinator.script.Task;
+import dev.rota.coordinator.security.Names;
+import dev.rota.wire.operator.v1.CreatePlanRequest;
+import dev.rota.wire.operator.v1.HttpCheck;
+import dev.rota.wire.operator.v1.ModuleChoice;
+import dev.rota.wire.operator.v1.ScriptCheck;
+import dev.rota.wire.operator.v1.ScriptStep;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+
+/**
+ * Validates a submitted script and converts it to domain values.
+ *
+ * @param sent as it came
+ * @param steps those that can be read, by number
+ * @param problems with the others; none: all can
+ */
+public record ScriptRequests(
+        dev.rota.wire.operator.v1.Script sent, SortedMap<Integer, Script.Step> steps, List<Problem> problems) {
+    private static final int MAX_TITLE = 200;
+    /** So much of each of the runs that are remembered is kept by every coordinator. */
+    private static final int MAX_BYTES = 64 * 1024;
+
+    private static final Duration SHORTEST_PAUSE = Duration.ofSeconds(1);
+    private static final Duration LONGEST = Duration.ofHours(24);
+
+    /** Reads what can be read. */
+    public static ScriptRequests read(dev.rota.wire.operator.v1.Script sent) {
+        ScriptRequests read = new ScriptRequests(sent, new TreeMap<>(), new ArrayList<>());
+        read.part(0, "name", () -> {
+            if (!Names.valid(sent.getName())) {
+                throw usage("'" + sent.getName() + "' is no name of a script: " + Names.RULE);
+            }
+        });
+        read.part(0, "steps", () -> {
+            if (sent.getStepsCount() < 1 || sent.getStepsCount() > Script.MAX_STEPS) {
+                throw usage("a script has 1 to " + Script.MAX_STEPS + " steps, not " + sent.getStepsCount());
+            }
+        });
+        read.part(0, "", () -> {
+            if (sent.getSerializedSize() > MAX_BYTES) {
+                throw usage("a script may have " + Units.formatSize(MAX_BYTES) + " of text, and this one has "
+                        + Units.formatSize(sent.getSerializedSize()));
+            }
+        });
+        CreatePlanRequest window =
+                CreatePlanRequest.newBuilder().setInWindow(sent.getInWindow()).build();
+        CreatePlanRequest binding =
+                window.toBuilder().setAtClose(sent.getAtClose()).build();
+        boolean bound = read.part(0, "in-window", () -> OptionRequests.of(window))
+                && read.part(0, "at-close", () -> OptionRequests.of(binding));
+        for (int i = 0; i < Math.min(sent.getStepsCount(), Script.MAX_STEPS); i++) {
+            read.step(i + 1, bound ? binding : CreatePlanRequest.getDefaultInstance(), sent.getSteps(i));
+        }
+        return read;
+    }
+
+    /** What could be read of it. */
+    public Script script() {
+        return new Script(sent.getName(), "", "", sent.getInWindow(), List.copyOf(steps.values()));
+    }
+
+    private interface Part {
+        void read() throws Refusal;
+    }
+
+    private boolean part(int step, String key, Part part) {
+        try {
+            part.read();
+            return true;
+        } catch (Refusal no) {
+            problems.add(Problem.of(step, key, no));
+            return false;
+        }
+    }
+
+    /** The key of a step that says what it does. */
+    private static String key(ScriptStep s) {
+        return switch (s.getTaskCase()) {
+            case OPERATION -> PlanRequests.kinds(s.getOperation()).get(0).label();
+            case MANUAL -> "manual";
+            case CHECK -> "check";
+            case ANNOUNCE -> "announce";
+            case WAIT_MS -> "wait";
+            case TASK_NOT_SET -> "";
+        };
+    }
+
+    private void step(int number, CreatePlanRequest binding, ScriptStep s) {
+        int before = problems.size();
+        part(number, "title", () -> Requests.text("a title", s.getTitle(), MAX_TITLE));
+        List<CheckTarget> onlyIf = new ArrayList<>();
+        part(number, "only-if", () -> {
+            if (s.hasOnlyIf()) {
+                onlyIf.add(question(s.getOnlyIf()));
+            }
+        });
+        List<Task> task = new ArrayList<>();
+        part(number, key(s), () -> task.add(task(binding, s)));
+        if (problems.size() == before) {
+            steps.put(
+                    number,
+                    new Script.Step(
+                            s.getTitle(),
+                            task.get(0),
+                            s.getGoOn(),
+                            onlyIf.stream().findFirst()));
+        }
+    }
+
+    private static Task task(CreatePlanRequest binding, ScriptStep s) throws Refusal {
+        return switch (s.getTaskCase()) {
+            case OPERATION -> operation(binding, s.getOperation());
+            case MANUAL -> new Task.Manual(text("what a person must do", s.getManual()));
+            case CHECK -> new Task.Check(question(s.getCheck()));
+            case ANNOUNCE -> new Task.Announcement(text("an announcement", s.getAnnounce()));
+            case WAIT_MS -> pause(s.getWaitMs());
+            case TASK_NOT_SET -> throw usage("it does nothing that this coordinator knows");
+        };
+    }
+
+    private static Task operation(CreatePlanRequest binding, CreatePlanRequest q) throws Refusal {
+        if (q.getDryRun()
+                || !q.getRequestId().isEmpty()
+                || !q.getOverrideNotes().isEmpty()
+                || !PlanRequests.kinds(q).stream().allMatch(OperationKind::scriptable)
+                || !q.getInWindow().isEmpty()
+                || !q.getAtClose().isEmpty()) {
+            throw usage(
+                    "a script upgrades, restarts, reloads and patches: it has no dry runs, overridden notes, rollbacks and"
+                            + " restores, and one window for all");
+        }
+        PlanRequest request = PlanRequests.read(q.toBuilder()
+                .setInWindow(binding.getInWindow())
+                .setAtClose(binding.getAtClose())
+                .build());
+        ModuleChoice modules = q.getReload();
+        if (!modules.getArtifact().isEmpty() || !modules.getRollout().isEmpty()) {
+            throw usage(
+                    "a script takes modules from a release of the catalogue, or as they are installed: files that are"
+                            + " sent are not kept for it");
+        }
+        return new Task.Operation(request);
+    }
+
+    private static CheckTarget question(ScriptCheck q) throws Refusal {
+        Duration within = time(q.getWithinMs());
+        if (q.hasHttp()) {
+            HttpCheck http = q.getHttp();
+            Optional<String> problem = Check.Http.problem(http.getUrl());
+            if (problem.isPresent()) {
+                throw usage(problem.get());
+            }
+            for (String status : http.getStatusList()) {
+                if (Check.Status.of(status).isEmpty()) {
+                    throw usage(Check.Status.none(status));
+                }
+            }
+            Requests.text("what an answer contains", http.getContains(), Requests.MAX_TEXT);
+            return new CheckTarget.Http(http.getUrl(), http.getStatusList(), http.getContains(), within);
+        }
+        if (!Names.valid(q.getCommand())) {
+            throw usage("'" + q.getCommand() + "' is no name of a command: " + Names.RULE);
+        }
+        return new CheckTarget.Command(q.getCommand(), within);
+    }
+
+    private static Task pause(long ms) throws Refusal {
+        Duration time = time(ms);
+        if (time.compareTo(SHORTEST_PAUSE) < 0) {
+            throw usage("a pause is at least a second long");
+        }
+        return new Task.Pause(time);
+    }
+
+    private static Duration time(long ms) throws Refusal {
+        if (ms < 0 || ms > LONGEST.toMillis()) {
+            throw usage("a step waits for up to 24 hours");
+        }
+        return Duration.ofMillis(ms);
+    }
+
+    private static String text(String what, String value) throws Refusal {
+        Requests.text(what, value, Requests.MAX_TEXT);
+        if (value.isBlank()) {
+            throw usage(what + " is empty");
+        }
+        return value.strip();
+    }
+}

@@ -1,0 +1,287 @@
+package dev.rota.coordinator.service.view;
+
+import dev.rota.contract.RefusalCode;
+import dev.rota.coordinator.calendar.Forecast;
+import dev.rota.coordinator.codec.domain.TimeCodec;
+import dev.rota.coordinator.domain.DiagnosticCode;
+import dev.rota.coordinator.domain.calendar.CalendarAdmission;
+import dev.rota.coordinator.domain.inventory.Inventory;
+import dev.rota.coordinator.domain.plan.Plan;
+import dev.rota.coordinator.explain.WaitExplanation;
+import dev.rota.coordinator.port.Clock;
+import dev.rota.coordinator.rollout.state.HoldCode;
+import dev.rota.coordinator.rollout.state.RolloutState;
+import dev.rota.coordinator.runtime.agents.AgentRegistry;
+import dev.rota.coordinator.runtime.calendar.Forecasts;
+import dev.rota.coordinator.runtime.dispatch.RestoreCheck;
+import dev.rota.coordinator.runtime.drift.ModuleMonitor;
+import dev.rota.coordinator.runtime.loop.ClusterConfig;
+import dev.rota.coordinator.runtime.loop.Refusal;
+import dev.rota.coordinator.runtime.loop.StateReader;
+import dev.rota.coordinator.runtime.planning.PlanPreconditions;
+import dev.rota.coordinator.script.Run;
+import dev.rota.wire.operator.v1.Answer;
+import dev.rota.wire.operator.v1.Explanation;
+import dev.rota.wire.operator.v1.Node;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+
+/** Builds {@code rota why} responses for a node, cluster, rollout or plan in any state. */
+public final class ExplanationViews {
+
+    private final StateReader state;
+    private final ClusterConfig config;
+    private final AgentRegistry agents;
+    private final ModuleMonitor moduleWatch;
+    private final PlanPreconditions hindrances;
+    private final StatusViews views;
+    private final RunViews runs;
+    private final Forecasts forecasts;
+    private final Clock clock;
+
+    public ExplanationViews(
+            StateReader state,
+            ClusterConfig config,
+            AgentRegistry agents,
+            ModuleMonitor moduleWatch,
+            PlanPreconditions hindrances,
+            StatusViews views,
+            RunViews runs,
+            Forecasts forecasts,
+            Clock clock) {
+        this.state = state;
+        this.config = config;
+        this.agents = agents;
+        this.moduleWatch = moduleWatch;
+        this.hindrances = hindrances;
+        this.views = views;
+        this.runs = runs;
+        this.forecasts = forecasts;
+        this.clock = clock;
+    }
+
+    /** Explains whatever has that name or id: a node, a cluster, a rollout, the run of a script, or else a plan. */
+    public Explanation of(String subject) throws Refusal {
+        Optional<Inventory.Cluster> node = config.inventory().clusterOf(subject);
+        if (node.isPresent()) {
+            return views.explainNode(node.get(), subject, clock.now());
+        }
+        Optional<Inventory.Cluster> cluster = config.inventory().cluster(subject);
+        if (cluster.isPresent() && state.get().active(subject).isEmpty()) {
+            return idle(cluster.get());
+        }
+        try {
+            return rollout(state.rollout(subject));
+        } catch (Refusal noRollout) {
+            Optional<Run> run = state.get().runs().named(subject);
+            return run.isPresent() ? runs.explanation(run.get()) : planned(subject, noRollout);
+        }
+    }
+
+    private Explanation rollout(RolloutState s) {
+        Explanation.Builder b = RolloutViews.explanation(
+                s.id(), s, state.get().calendar(), n -> agents.node(n).connected(), clock.now())
+                .toBuilder();
+        ends(forecasts.of(s)).ifPresent(b::addEvidence);
+        return s.status().ended() ? left(s, b.build()) : b.build();
+    }
+
+    /** When what is left would be over, or why that will never be. */
+    private static Optional<String> ends(Forecast forecast) {
+        return forecast.alarm().isEmpty()
+                ? forecast.slots().stream()
+                        .reduce((first, last) -> last)
+                        .map(last -> "as the calendar is now, what is left would be over by " + last.to())
+                : Optional.of("[" + RefusalCode.NEVER_FITS.name() + "] " + forecast.alarm());
+    }
+
+    /** What a reload has left, if its cluster is still there. */
+    private Explanation left(RolloutState s, Explanation why) {
+        return config.inventory()
+                .cluster(s.plan().cluster())
+                .map(c -> new ModuleWarnings(state, moduleWatch, c).explain(s.id(), why))
+                .orElse(why);
+    }
+
+    private WaitExplanation why(RolloutState s) {
+        WaitExplanation why = WaitExplanation.explain(
+                s, state.get().calendar(), n -> agents.node(n).connected(), clock.now());
+        return RestoreCheck.explain(why, s, agents::node);
+    }
+
+    private Explanation planned(String subject, Refusal noRollout) throws Refusal {
+        try {
+            return plan(state.plan(subject));
+        } catch (Refusal noPlan) {
+            boolean begins = state.get().rollouts().keySet().stream().anyMatch(id -> id.startsWith(subject));
+            Refusal unknown = begins
+                    ? noRollout
+                    : new Refusal(
+                            noRollout.kind(),
+                            RefusalCode.NO_ROLLOUT,
+                            "there is no node, cluster, rollout, run or plan '" + subject
+                                    + "'; rota status and rota rollouts list show what there is");
+            unknown.addSuppressed(noPlan);
+            throw unknown;
+        }
+    }
+
+    /** A cluster without a rollout in progress: what its nodes are missing, and what came of the last rollout. */
+    private Explanation idle(Inventory.Cluster c) {
+        Explanation.Builder b = Explanation.newBuilder().setSubject(c.name());
+        ModuleWarnings modules = new ModuleWarnings(state, moduleWatch, c);
+        int bad = 0;
+        int silent = 0;
+        for (Node n : views.nodes(List.of(c)).getNodesList()) {
+            Optional<NodeWarnings> open =
+                    NodeWarnings.of(state.get(), c.name(), n.getName()).or(() -> modules.unproven(n.getName()));
+            String problem = problem(n, open);
+            if (!problem.isEmpty()) {
+                bad++;
+                silent += n.getConnected() ? 0 : 1;
+                b.addEvidence(n.getName() + ": " + problem);
+                if (b.getNode().isEmpty()) {
+                    b.setNode(n.getName()).setCode(code(n, open));
+                    b.addAnswers(answer("why", "says what that node needs", "rota why " + n.getName()));
+                }
+            }
+        }
+        int nodes = c.nodes().size();
+        if (silent > 0 && silent == bad) {
+            b.setState("not known").setWaitingFor("the agents of " + silent + " of " + nodes + " nodes to connect");
+        } else {
+            b.setState(bad == 0 ? "serving" : bad == nodes ? "not serving" : "degraded")
+                    .setWaitingFor(
+                            bad == 0 ? "nothing: all nodes serve" : bad + " of " + nodes + " nodes to be repaired");
+        }
+        standstill(b);
+        modules.explain(b, bad == 0);
+        lastRollout(c, b);
+        newestPlan(c, b);
+        return b.build();
+    }
+
+    private static String code(Node n, Optional<NodeWarnings> open) {
+        if (!n.getConnected()) {
+            return HoldCode.AGENT_SILENT.name();
+        }
+        return open.filter(o -> n.getServing()).map(NodeWarnings::code).orElse(HoldCode.NODE_UNHEALTHY.name());
+    }
+
+    private static String problem(Node n, Optional<NodeWarnings> open) {
+        if (!n.getConnected()) {
+            return "its agent is not connected"
+                    + open.filter(o -> o.code().equals(DiagnosticCode.STALE_MODULES.name()))
+                            .map(o -> "; " + o.evidence().get(0))
+                            .orElse("");
+        }
+        if (!n.getServing()) {
+            return n.getUnhealthyReason().isEmpty()
+                    ? "does not serve"
+                    : n.getUnhealthyReason().lines().findFirst().orElse("");
+        }
+        return open.map(o -> o.evidence().get(0)).orElse(n.getProblemsCount() == 0 ? "" : n.getProblems(0));
+    }
+
+    private void lastRollout(Inventory.Cluster c, Explanation.Builder b) {
+        state.get().inOrder().stream()
+                .filter(r -> r.plan().cluster().equals(c.name()))
+                .reduce((first, second) -> second)
+                .ifPresent(r -> {
+                    WaitExplanation why = why(r);
+                    b.addEvidence("the last rollout " + r.id() + " to "
+                            + r.plan().to() + " is " + r.status().label() + "; it waits for " + why.waitingFor());
+                    b.addAllEvidence(why.evidence());
+                    b.addAnswers(answer("why", "says more about the last rollout", "rota why " + r.id()));
+                });
+    }
+
+    private void newestPlan(Inventory.Cluster c, Explanation.Builder b) {
+        state.get().plans().values().stream()
+                .filter(p -> p.cluster().equals(c.name()) && !applied(p))
+                .max(Comparator.comparing(Plan::createdAt))
+                .filter(p -> state.get().inOrder().stream()
+                        .filter(r -> r.plan().cluster().equals(c.name()))
+                        .noneMatch(r -> r.startedAt().isAfter(p.createdAt())))
+                .ifPresent(p -> {
+                    b.addEvidence("plan " + shortId(p) + " to " + p.to() + " has not been applied");
+                    b.addAnswers(answer("why", "says what would keep it from starting", "rota why " + shortId(p)));
+                });
+    }
+
+    private boolean applied(Plan plan) {
+        return state.get().rollouts().values().stream()
+                .anyMatch(r -> r.plan().id().equals(plan.id()));
+    }
+
+    /** What would keep a plan from starting now, as far as the nodes were seen last. */
+    private Explanation plan(Plan p) {
+        Explanation.Builder b =
+                Explanation.newBuilder().setSubject(p.id()).setSince(TimeCodec.timestamp(p.createdAt()));
+        Optional<RolloutState> run = state.get().rollouts().values().stream()
+                .filter(r -> r.plan().id().equals(p.id()))
+                .findFirst();
+        if (run.isPresent()) {
+            String id = run.get().id();
+            return b.setState("applied")
+                    .setCode(RefusalCode.PLAN_APPLIED.name())
+                    .setWaitingFor("nothing: it was applied as rollout " + id + ", which is "
+                            + run.get().status().label())
+                    .addAnswers(answer("why", "says what the rollout waits for", "rota why " + id))
+                    .build();
+        }
+        List<Refusal> found = hindrances.of(p);
+        if (found.isEmpty()) {
+            begins(p).ifPresent(b::addEvidence);
+            ends(forecasts.of(p)).filter(e -> p.options().binding().isPresent()).ifPresent(b::addEvidence);
+            return b.setState("planned")
+                    .setWaitingFor("a person: nothing keeps it from starting")
+                    .addAnswers(answer("apply", "starts its rollout", "rota apply " + shortId(p) + " --wait"))
+                    .build();
+        }
+        found.forEach(h -> b.addEvidence("[" + h.code() + "] " + h.getMessage()));
+        Refusal first = found.get(0);
+        b.setState("planned").setCode(first.code()).setWaitingFor("a person: it cannot start now");
+        state.get()
+                .active(p.cluster())
+                .ifPresent(r -> b.addAnswers(answer("why", "says what keeps the cluster busy", "rota why " + r.id())));
+        if (found.stream().anyMatch(h -> h.code().equals(CalendarAdmission.STALE_PLAN))) {
+            b.addAnswers(answer(
+                    "plan", "makes a plan of what is there now", "rota plan " + p.cluster() + " --to " + p.to()));
+        }
+        return b.build();
+    }
+
+    /** When a plan that is bound to a window would take out its first node. */
+    private Optional<String> begins(Plan p) {
+        if (p.options().binding().isEmpty()) {
+            return Optional.empty();
+        }
+        Forecast forecast = forecasts.of(p);
+        return forecast.slots().stream()
+                .filter(s -> s.stretch().touches())
+                .findFirst()
+                .map(s -> "applied now, it would begin its first turn at " + s.from());
+    }
+
+    /** What stops every cluster. */
+    private void standstill(Explanation.Builder b) {
+        state.get().calendar().globalPause().ifPresent(s -> {
+            b.addEvidence(s.by() + " has stopped everything: " + s.reason());
+            b.addAnswers(answer("release", "lets everything go on", "rota hold --release"));
+        });
+    }
+
+    private static String shortId(Plan plan) {
+        return plan.id().substring(0, 12);
+    }
+
+    private static Answer answer(String name, String effect, String command) {
+        return Answer.newBuilder()
+                .setName(name)
+                .setEffect(effect)
+                .setCommand(command)
+                .build();
+    }
+}

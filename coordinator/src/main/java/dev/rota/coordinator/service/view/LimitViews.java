@@ -1,0 +1,258 @@
+package dev.rota.coordinator.service.view;
+
+import dev.rota.contract.Phase;
+import dev.rota.contract.Recipe;
+import dev.rota.contract.Recipe.GateSettings;
+import dev.rota.contract.yaml.Units;
+import dev.rota.coordinator.domain.DurationText;
+import dev.rota.coordinator.domain.Mode;
+import dev.rota.coordinator.domain.calendar.CalendarAdmission;
+import dev.rota.coordinator.domain.plan.FailurePolicy;
+import dev.rota.coordinator.domain.plan.Plan;
+import dev.rota.coordinator.domain.plan.RolloutOptions;
+import dev.rota.coordinator.domain.plan.WindowBinding;
+import dev.rota.coordinator.explain.Stall;
+import dev.rota.coordinator.history.MeasuredDurations.Took;
+import dev.rota.coordinator.plan.layout.DurationBounds;
+import dev.rota.coordinator.plan.layout.PhaseAllowance;
+import dev.rota.coordinator.rollout.engine.Engine;
+import dev.rota.coordinator.rollout.state.HoldCode;
+import dev.rota.coordinator.runtime.RuntimeTimeouts;
+import dev.rota.coordinator.runtime.calendar.Forecasts;
+import dev.rota.wire.operator.v1.Limit;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedMap;
+
+/** Lists a plan's timeouts and limits, each with its value, source and consequence. */
+public final class LimitViews {
+    private static final String RECIPE = "recipe";
+    private static final String OPTION = "option";
+    private static final String BUILT_IN = "built in";
+    private static final String CONFIGURATION = "configuration";
+    private static final String HISTORY = "history";
+    private static final String HELD = "the rollout is held: ";
+
+    private final Plan plan;
+    private final Optional<Recipe> recipe;
+    private final List<Limit> limits = new ArrayList<>();
+
+    private LimitViews(Plan plan, Optional<Recipe> recipe) {
+        this.plan = plan;
+        this.recipe = recipe.filter(r -> r.digest().equals(plan.recipeDigest()));
+    }
+
+    /**
+     * The limits.
+     *
+     * @param recipe the one that is there now; it says nothing about a plan that was made with another one
+     * @param took how long phases took before
+     * @param heartbeat how often an agent shows that it is there
+     */
+    public static List<Limit> of(Plan plan, Optional<Recipe> recipe, SortedMap<Phase, Took> took, Duration heartbeat) {
+        LimitViews v = new LimitViews(plan, recipe);
+        v.nodes();
+        v.gate();
+        v.limits.addAll(MonitoringViews.limits(plan, v.recipe));
+        v.phases();
+        v.failure();
+        v.alarms();
+        plan.options().binding().ifPresent(w -> v.window(w, took));
+        v.coordinator(heartbeat);
+        return List.copyOf(v.limits);
+    }
+
+    private void nodes() {
+        if (plan.hops().stream().noneMatch(h -> h.mode() == Mode.SOFT)) {
+            return;
+        }
+        add(
+                "nodes out of service",
+                number(plan.maxUnavailable(), plan.options().maxUnavailable().percentText()),
+                asked(plan.maxUnavailable(), plan.options().maxUnavailable().percentText()),
+                "no other node is taken out");
+        add(
+                "nodes serving, at least",
+                number(plan.minServing(), plan.options().minServing().percentText()),
+                asked(plan.minServing(), plan.options().minServing().percentText()),
+                "no other node is taken out");
+    }
+
+    private static String number(int bound, String percent) {
+        return percent.isEmpty() ? bound + "" : bound + " (" + percent + ")";
+    }
+
+    private static String asked(int bound, String percent) {
+        return bound == 1 && percent.isEmpty() ? BUILT_IN : OPTION;
+    }
+
+    private void gate() {
+        GateSettings g = plan.gate();
+        GateSettings r = modules()
+                .map(Recipe.Modules::gate)
+                .or(() -> recipe.map(Recipe::gate))
+                .orElse(g);
+        GateSettings d = GateSettings.DEFAULT;
+        time(
+                "health gate, wait first",
+                g.initial(),
+                source(g.initial(), r.initial(), d.initial()),
+                "it begins to look");
+        time("health gate, stable", g.stable(), source(g.stable(), r.stable(), d.stable()), "it has passed");
+        time("health gate, retry", g.retry(), source(g.retry(), r.retry(), d.retry()), HELD + "what does not hold");
+        time("health gate, every", g.every(), source(g.every(), r.every(), d.every()), "it looks again");
+        time("take-out, leave and join gates", Engine.PERMIT_RETRY, BUILT_IN, HELD + "what does not hold");
+        time(
+                "a node's answer to a look",
+                RuntimeTimeouts.observation(),
+                BUILT_IN,
+                "its agent counts as silent in this look");
+    }
+
+    private static String source(Duration value, Duration ofRecipe, Duration otherwise) {
+        return !value.equals(ofRecipe) ? OPTION : value.equals(otherwise) ? BUILT_IN : RECIPE;
+    }
+
+    private void phases() {
+        Set<Phase> planned = EnumSet.noneOf(Phase.class);
+        plan.batches().stream()
+                .flatMap(b -> b.lanes().stream())
+                .flatMap(l -> l.steps().stream())
+                .filter(Plan.PlannedStep::acts)
+                .filter(s -> planned.add(s.phase()))
+                .forEach(this::phase);
+        time("an agent's answer after that", Engine.ANSWER_GRACE, BUILT_IN, HELD + HoldCode.AGENT_SILENT);
+    }
+
+    private void phase(Plan.PlannedStep step) {
+        boolean own = !step.within().equals(Recipe.PhaseSpec.DEFAULT_WITHIN);
+        time("phase " + step.phase().label(), step.within(), own ? RECIPE : BUILT_IN, HELD + HoldCode.STEP_TIMED_OUT);
+        modules()
+                .map(Recipe.Modules::phases)
+                .or(() -> recipe.map(Recipe::phases))
+                .flatMap(phases -> Optional.ofNullable(phases.get(step.phase())))
+                .ifPresent(spec -> spec.actions().stream()
+                        .filter(a -> !a.within().equals(spec.within()))
+                        .forEach(a -> time(
+                                "  " + step.phase().label() + ": " + a.title(),
+                                a.within(),
+                                RECIPE,
+                                "the step has failed or timed out")));
+    }
+
+    /** What the recipe says about modules, if the plan loads some again. */
+    private Optional<Recipe.Modules> modules() {
+        return plan.reload().isPresent() ? recipe.flatMap(Recipe::modules) : Optional.empty();
+    }
+
+    private void failure() {
+        FailurePolicy f = plan.options().failure();
+        FailurePolicy unsaid = plan.reload().isPresent() ? FailurePolicy.OF_RELOADS : FailurePolicy.DEFAULT;
+        String from = f.equals(unsaid) ? BUILT_IN : OPTION;
+        add(
+                "tries of a step beside the first",
+                f.retries() + "",
+                from,
+                "what the failure policy says: " + f.then().label());
+        if (f.retries() > 0) {
+            time("pause before the first of them", f.backoff(), from, "the step is tried again");
+            time("longest pause between two", FailurePolicy.MAX_PAUSE, BUILT_IN, "the step is tried again");
+        }
+        add("failures until it stops", "1", BUILT_IN, "nothing new starts");
+    }
+
+    /** What has to fit before the window closes, and how that is known. */
+    private void window(WindowBinding w, SortedMap<Phase, Took> took) {
+        add("a turn when the window closes", w.atClose().label(), OPTION, effect(w.atClose(), plan.mode()));
+        add(
+                "longest turn and the way back",
+                length(Forecasts.needs(plan, 0)),
+                "",
+                "it begins only if all of that fits before the window closes");
+        Optional<SortedMap<Phase, Duration>> unmeasured =
+                recipe.map(r -> PhaseAllowance.of(plan, r, DurationBounds.NONE));
+        w.atMost()
+                .forEach((phase, most) -> add(
+                        "  of that, " + phase.label(),
+                        length(most),
+                        unmeasured
+                                .map(m -> most.equals(m.get(phase)) ? RECIPE : HISTORY)
+                                .orElse(""),
+                        "nothing: it may well take so long" + before(Optional.ofNullable(took.get(phase)))));
+    }
+
+    private static String before(Optional<Took> took) {
+        return took.map(t -> "; the last "
+                        + (t.runs().size() == 1 ? "time" : t.runs().size() + " times")
+                        + (t.own() ? " in this cluster" : " in other clusters") + " it took " + length(t.median())
+                        + ", at most " + length(t.runs().get(t.runs().size() - 1)))
+                .orElse("");
+    }
+
+    /** In whole seconds, or tenths where a second is much; rounded up. */
+    private static String length(Duration d) {
+        long ms = d.toMillis();
+        return ms < 10_000
+                ? Units.format(Duration.ofMillis((ms + 99) / 100 * 100))
+                : DurationText.text(Duration.ofSeconds((ms + 999) / 1000));
+    }
+
+    private static String effect(WindowBinding.AtClose atClose, Mode mode) {
+        if (mode == Mode.FULL_STOP && atClose != WindowBinding.AtClose.FINISH) {
+            return "a full stop cannot be left half done: it goes on until the cluster serves";
+        }
+        return switch (atClose) {
+            case FINISH -> "it goes on until the node serves; no other one begins";
+            case ROLLBACK -> "it is taken back where there is a way, and the rollout ends";
+            case HOLD -> HELD + CalendarAdmission.WINDOW_CLOSED;
+        };
+    }
+
+    private void alarms() {
+        time(
+                "no progress beyond its own deadlines",
+                Stall.BOUND,
+                BUILT_IN,
+                "an alarm: STALLED in status, why and watch");
+        Duration mixed = plan.options().mixedLimit();
+        time(
+                "two versions side by side",
+                mixed,
+                mixed.equals(RolloutOptions.DEFAULT_MIXED_LIMIT) ? BUILT_IN : OPTION,
+                "an alarm: MIXED_TOO_LONG in status, why and rollouts show");
+        add("a person's answer to a hold or pause", "none", "", "it waits; nothing is done to a node meanwhile");
+    }
+
+    private void coordinator(Duration heartbeat) {
+        time("agent's heartbeat", heartbeat, CONFIGURATION, "the agent shows that it is there");
+        time(
+                "silence of a connected agent",
+                RuntimeTimeouts.agentSilence(heartbeat),
+                CONFIGURATION,
+                "its connection is ended, and it connects again");
+        time(
+                "commit to the journal",
+                RuntimeTimeouts.commit(),
+                BUILT_IN,
+                "the outcome is unknown; it is asked or tried again");
+        time("a majority's word on a read", RuntimeTimeouts.read(), BUILT_IN, "the read is refused");
+        time("between two looks at deadlines", RuntimeTimeouts.tick(), BUILT_IN, "deadlines are looked at");
+    }
+
+    private void time(String name, Duration value, String source, String then) {
+        add(name, Units.format(value), source, then);
+    }
+
+    private void add(String name, String value, String source, String then) {
+        limits.add(Limit.newBuilder()
+                .setName(name)
+                .setValue(value)
+                .setSource(source)
+                .setThen(then)
+                .build());
+    }
+}

@@ -1,0 +1,64 @@
+package dev.rota.coordinator.service.view;
+
+import dev.rota.coordinator.domain.inventory.ModuleDigests;
+import dev.rota.coordinator.domain.inventory.ObservedModule;
+import dev.rota.coordinator.domain.inventory.ObservedModules;
+import dev.rota.wire.operator.v1.NodeModule;
+import dev.rota.wire.operator.v1.NodeModuleList;
+import java.util.List;
+import java.util.SortedMap;
+
+/**
+ * Builds the response that lists the modules of nodes.
+ *
+ * @param nodes that were asked
+ * @param seen what they have answered; one without an answer is missing
+ * @param apart modules of which nodes of the cluster run different versions
+ */
+public record ModuleListView(
+        String cluster,
+        List<String> nodes,
+        SortedMap<String, ObservedModules> seen,
+        SortedMap<String, ModuleDigests> apart) {
+    private static final int SHOWN = 20;
+
+    /** {@code changed}: only modules that do not run as they are installed, or not alike on all nodes. */
+    public NodeModuleList view(boolean changed) {
+        NodeModuleList.Builder all = NodeModuleList.newBuilder();
+        for (String node : nodes) {
+            ObservedModules list = seen.get(node);
+            if (list == null) {
+                all.addProblems("the agent of " + node + " does not say which modules it has");
+                continue;
+            }
+            if (!list.code().isEmpty()) {
+                all.addProblems(node + ": " + list.code());
+            }
+            list.problems().forEach(p -> all.addProblems(node + ": " + p));
+            list.modules().stream()
+                    .filter(m -> !changed
+                            || m.listed()
+                            || m.change() != ObservedModule.Change.NONE
+                            || apart.containsKey(m.name()))
+                    .forEach(m -> all.addModules(view(node, m)));
+        }
+        apart.entrySet().stream()
+                .limit(SHOWN)
+                .forEach(e -> all.addApart(e.getKey() + ": " + e.getValue().text()));
+        return all.build();
+    }
+
+    private NodeModule view(String node, ObservedModule m) {
+        return NodeModule.newBuilder()
+                .setCluster(cluster)
+                .setNode(node)
+                .setName(m.name())
+                .setLoaded(m.loaded())
+                .setInstalled(m.installed())
+                .setChange(m.change().label())
+                .setDetail(m.detail())
+                .setListed(m.listed())
+                .setOwner(m.owner())
+                .build();
+    }
+}

@@ -1,0 +1,114 @@
+package dev.rota.coordinator.service.view;
+
+import dev.rota.coordinator.domain.DiagnosticCode;
+import dev.rota.coordinator.domain.inventory.Inventory;
+import dev.rota.coordinator.explain.ReloadAnswers;
+import dev.rota.coordinator.history.ReloadHistory;
+import dev.rota.coordinator.runtime.drift.ModuleMonitor;
+import dev.rota.coordinator.runtime.drift.ModuleMonitor.Stale;
+import dev.rota.coordinator.runtime.loop.StateReader;
+import dev.rota.wire.operator.v1.Answer;
+import dev.rota.wire.operator.v1.Explanation;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** Builds warnings about modules left inconsistent or unverified by reloads. */
+final class ModuleWarnings {
+    private final StateReader state;
+    private final String cluster;
+    private final ModuleMonitor.Findings found;
+
+    ModuleWarnings(StateReader state, ModuleMonitor moduleWatch, Inventory.Cluster cluster) {
+        this.state = state;
+        this.cluster = cluster.name();
+        this.found = moduleWatch.of(cluster);
+    }
+
+    /** How many nodes have files that they may not run. */
+    int stale() {
+        return found.stale().size();
+    }
+
+    /** What a node may not run as its files hold it. */
+    Optional<Stale> stale(String node) {
+        return Optional.ofNullable(found.stale().get(node));
+    }
+
+    /** What status should say of the cluster, each with its code first. */
+    List<String> alarms() {
+        List<String> all = new ArrayList<>();
+        found.apart()
+                .forEach(a -> all.add(DiagnosticCode.MODULES_DIFFER.name() + ": " + a.sentence() + "; 'rota doctor "
+                        + cluster + "' says how to complete it or take it back"));
+        found.stale().forEach((node, s) -> {
+            if (!s.why().isEmpty()) {
+                all.add(DiagnosticCode.STALE_MODULES.name() + ": " + s.sentence(node));
+            }
+        });
+        return all;
+    }
+
+    /** That a node may not run what its files hold. */
+    Optional<NodeWarnings> unproven(String node) {
+        return stale(node)
+                .map(s -> new NodeWarnings(
+                        DiagnosticCode.STALE_MODULES.name(),
+                        "a person: modules of " + node + " are not proven",
+                        List.of(s.sentence(node)),
+                        answers(s.reload())));
+    }
+
+    /** What is open about a node: that, or else that it differs from others. */
+    Optional<NodeWarnings> of(String node) {
+        return unproven(node).or(() -> differs(node));
+    }
+
+    private Optional<NodeWarnings> differs(String node) {
+        return found.apart().stream()
+                .filter(a -> a.runs().values().stream().anyMatch(byNode -> byNode.containsKey(node)))
+                .findFirst()
+                .map(a -> new NodeWarnings(
+                        DiagnosticCode.MODULES_DIFFER.name(),
+                        "a person: " + node + " and others run different versions of modules",
+                        List.of(a.sentence()),
+                        answers(a.reload())));
+    }
+
+    /** Adds that nodes differ to what is said about the cluster; {@code well}: else there is nothing to say. */
+    void explain(Explanation.Builder b, boolean well) {
+        found.apart().forEach(a -> b.addEvidence(a.sentence()).addAllAnswers(answers(a.reload())));
+        if (well && !found.apart().isEmpty()) {
+            b.setCode(DiagnosticCode.MODULES_DIFFER.name())
+                    .setWaitingFor("a person: all nodes serve, and they run different versions of modules");
+        }
+    }
+
+    /** Adds to what is said about a rollout that has ended what is still open of it. */
+    Explanation explain(String rollout, Explanation ended) {
+        List<ReloadHistory.Apart> apart =
+                found.apart().stream().filter(a -> a.reload().equals(rollout)).toList();
+        List<String> open = Stream.concat(
+                        apart.stream().map(ReloadHistory.Apart::sentence),
+                        found.stale().entrySet().stream()
+                                .filter(e -> e.getValue().reload().equals(rollout))
+                                .map(e -> e.getValue().sentence(e.getKey())))
+                .toList();
+        return open.isEmpty()
+                ? ended
+                : ended.toBuilder()
+                        .setCode(
+                                apart.isEmpty()
+                                        ? DiagnosticCode.STALE_MODULES.name()
+                                        : DiagnosticCode.MODULES_DIFFER.name())
+                        .setWaitingFor("a person: it has ended before all nodes had the same modules")
+                        .addAllEvidence(open)
+                        .addAllAnswers(answers(rollout))
+                        .build();
+    }
+
+    private List<Answer> answers(String reload) {
+        return RolloutViews.answers(ReloadAnswers.of(state.get(), reload));
+    }
+}

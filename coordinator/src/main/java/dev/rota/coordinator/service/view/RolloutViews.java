@@ -1,0 +1,273 @@
+package dev.rota.coordinator.service.view;
+
+import dev.rota.contract.Phase;
+import dev.rota.coordinator.codec.domain.TimeCodec;
+import dev.rota.coordinator.domain.DiagnosticCode;
+import dev.rota.coordinator.domain.StepReport;
+import dev.rota.coordinator.domain.calendar.Calendar;
+import dev.rota.coordinator.domain.plan.Plan;
+import dev.rota.coordinator.explain.Stall;
+import dev.rota.coordinator.explain.WaitExplanation;
+import dev.rota.coordinator.history.RolloutHistory;
+import dev.rota.coordinator.history.TimeBreakdown;
+import dev.rota.coordinator.ledger.MixedVersions;
+import dev.rota.coordinator.rollout.engine.CanaryPause;
+import dev.rota.coordinator.rollout.engine.PendingEffects;
+import dev.rota.coordinator.rollout.state.GatePurpose;
+import dev.rota.coordinator.rollout.state.NodeRollback;
+import dev.rota.coordinator.rollout.state.NodeState;
+import dev.rota.coordinator.rollout.state.RolloutState;
+import dev.rota.coordinator.rollout.state.RolloutStatus;
+import dev.rota.coordinator.rollout.state.StepRecord;
+import dev.rota.wire.operator.v1.Answer;
+import dev.rota.wire.operator.v1.Explanation;
+import dev.rota.wire.operator.v1.Hold;
+import dev.rota.wire.operator.v1.NodeProgress;
+import dev.rota.wire.operator.v1.Rollback;
+import dev.rota.wire.operator.v1.Rollout;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Predicate;
+
+/** Builds the responses that describe rollouts. */
+public final class RolloutViews {
+    private RolloutViews() {}
+
+    /** {@code connected} tells whether a node's agent is connected now. */
+    public static Rollout rollout(RolloutState s, Instant now, Predicate<String> connected) {
+        Plan p = s.plan();
+        TimeBreakdown time = TimeBreakdown.of(s, now);
+        Rollout.Builder b = Rollout.newBuilder()
+                .setId(s.id())
+                .setPlanId(p.id())
+                .setCluster(p.cluster())
+                .setProduct(p.product())
+                .setFrom(p.from().text())
+                .setTo(p.to().text())
+                .setMode(p.mode().label())
+                .setReason(PlanViews.deciding(p))
+                .setState(s.status().label())
+                .setStartedAt(TimeCodec.timestamp(s.startedAt()))
+                .setStartedBy(s.startedBy())
+                .setStepsDone((int) doneSteps(s))
+                .setStepsTotal(p.stepCount())
+                .setProductMs(time.productMs())
+                .setHeldMs(time.heldMs())
+                .setOverheadMs(time.overheadMs())
+                .setRevision(s.revision())
+                .setOperation(p.operation().label())
+                .setRollbackOf(PlanViews.rollbackOf(p))
+                .setRestores(PlanViews.restores(p))
+                .setReversibility(RolloutHistory.fromHere(s).label())
+                .setGoingBack(RolloutHistory.sentence(s));
+        p.path().forEach(v -> b.addPath(v.text()));
+        b.setHop(p.hops().indexOf(s.hop()) + 1);
+        s.status().endedAt().ifPresent(t -> b.setEndedAt(TimeCodec.timestamp(t)));
+        Stall.of(s, now).ifPresent(stall -> b.setStalled(stalled(stall, stall.cause(s, connected))));
+        MixedVersions.of(s)
+                .ifPresent(m -> b.setMixedSince(TimeCodec.timestamp(m.since()))
+                        .setMixedLimitMs((int) m.limit().toMillis())
+                        .setMixedTooLong(m.tooLong(now)));
+        if (s.status() instanceof RolloutStatus.Held h) {
+            b.setHold(Hold.newBuilder()
+                    .setCode(h.code())
+                    .setNode(h.node())
+                    .setPhase(h.phase().label())
+                    .setSentence(h.sentence())
+                    .addAllEvidence(h.evidence())
+                    .setSince(TimeCodec.timestamp(h.since()))
+                    .addAllAnswers(answers(WaitExplanation.answers(s))));
+        }
+        if (s.status() instanceof RolloutStatus.Unconfirmed u) {
+            b.setHold(Hold.newBuilder()
+                    .setCode(DiagnosticCode.MANUAL_STEP.name())
+                    .setSentence(WaitExplanation.manual(u))
+                    .addAllEvidence(WaitExplanation.toDo(s))
+                    .setSince(TimeCodec.timestamp(u.since()))
+                    .addAllAnswers(answers(WaitExplanation.answers(s))));
+        }
+        MonitoringViews.report(s, now).ifPresent(b::setProbe);
+        b.addAllAlreadyBroken(MonitoringViews.wire(s.monitoring().known()));
+        CanaryPause.of(s)
+                .ifPresent(pause -> b.setHold(Hold.newBuilder()
+                        .setCode(DiagnosticCode.PAUSED_AFTER_CANARY.name())
+                        .setSentence(pause.sentence())
+                        .addAllEvidence(pause.evidence(s))
+                        .setSince(TimeCodec.timestamp(pause.since()))
+                        .addAllAnswers(answers(WaitExplanation.answers(s)))));
+        rollback(s).ifPresent(b::setRollback);
+        p.members().forEach(m -> b.addNodes(node(s, m.node())));
+        b.addAllReloads(ReloadViews.of(s));
+        ScheduleViews.add(b, s);
+        return b.build();
+    }
+
+    private static dev.rota.wire.operator.v1.Stall stalled(Stall stall, String cause) {
+        return dev.rota.wire.operator.v1.Stall.newBuilder()
+                .setSince(TimeCodec.timestamp(stall.since()))
+                .setNode(stall.node().orElse(""))
+                .setPhase(stall.phase().map(Phase::label).orElse(""))
+                .setSubject(stall.subject())
+                .setCause(cause)
+                .build();
+    }
+
+    /** A phase counts once however many attempts it took; a phase that is only a gate counts by its gate. */
+    private static long doneSteps(RolloutState s) {
+        return s.history().stream()
+                .filter(r -> !r.back())
+                .filter(r -> r.outcome() == StepReport.Outcome.DONE)
+                .filter(r -> r.gate().isEmpty() || r.gate().get() == GatePurpose.VERIFY)
+                .map(r -> r.batch() + "/" + r.node() + "/" + r.phase())
+                .distinct()
+                .count();
+    }
+
+    /** The word for a node that has nothing to do at the moment. */
+    static String resting(RolloutState s, String node) {
+        if (s.rollbacks().containsKey(node)) {
+            return "rolled back";
+        }
+        if (s.leftOut(node)) {
+            return "skipped";
+        }
+        boolean last = s.hop().equals(s.plan().hopOf(s.plan().batches().size()));
+        boolean done = (last && s.facts().upgraded().contains(node))
+                || s.plan().batches().stream().noneMatch(x -> x.lane(node).isPresent());
+        return done ? "done" : "waiting";
+    }
+
+    private static Optional<Rollback> rollback(RolloutState s) {
+        if (s.rollbacks().isEmpty()) {
+            return Optional.empty();
+        }
+        NodeRollback first = s.rollbacks().values().iterator().next();
+        return Optional.of(Rollback.newBuilder()
+                .setBy(first.by())
+                .setAt(TimeCodec.timestamp(first.at()))
+                .setWhy(first.why())
+                .setTo(s.hop().from().text())
+                .addAllNodes(s.rollbacks().keySet())
+                .setAll(s.rollbacks().values().stream().anyMatch(NodeRollback::all))
+                .build());
+    }
+
+    private static NodeProgress node(RolloutState s, String node) {
+        NodeProgress.Builder b = NodeProgress.newBuilder()
+                .setNode(node)
+                .setOutOfService(s.facts().outOfService().contains(node));
+        s.history().stream().filter(r -> r.node().equals(node)).forEach(r -> {
+            if (r.gate().isPresent()) {
+                b.addGates(record(s, r).setMessage(r.gate().get().label()));
+            } else {
+                b.addSteps(record(s, r));
+            }
+        });
+        s.node(node).match(new NodeState.Cases<NodeProgress.Builder>() {
+            @Override
+            public NodeProgress.Builder waiting(NodeState.Waiting w) {
+                return b.setState(resting(s, node));
+            }
+
+            @Override
+            public NodeProgress.Builder ready(NodeState.Ready r) {
+                return b.setState("waiting")
+                        .setDetail(
+                                "waits for " + WaitExplanation.waitsFor(s, node).orElse("its next step"));
+            }
+
+            @Override
+            public NodeProgress.Builder working(NodeState.Working w) {
+                String title = PendingEffects.title(s, node, w);
+                b.addSteps(dev.rota.wire.operator.v1.StepRecord.newBuilder()
+                        .setPhase(title)
+                        .setAttempt(s.tryOf(node, w.phase(), w.attempt()))
+                        .setExecutor(w.executor())
+                        .setOutcome("running")
+                        .setStartedAt(TimeCodec.timestamp(w.since()))
+                        .setBack(s.rollbacks().containsKey(node)));
+                return b.setState(title)
+                        .setAttempt(s.tryOf(node, w.phase(), w.attempt()))
+                        .setSince(TimeCodec.timestamp(w.since()))
+                        .setDetail(w.executor().equals(node) ? "" : "carried out by " + w.executor());
+            }
+
+            @Override
+            public NodeProgress.Builder gating(NodeState.Gating g) {
+                String why = g.evidence().isEmpty() ? "" : ": " + g.evidence().get(0);
+                return b.setState("gate")
+                        .putAllGateFacts(g.trace().facts())
+                        .setAttempt(s.tryOf(node, g.phase(), g.attempt()))
+                        .setSince(TimeCodec.timestamp(g.since()))
+                        .setDetail(g.purpose().label() + " gate" + why);
+            }
+
+            @Override
+            public NodeProgress.Builder retrying(NodeState.Retrying r) {
+                return b.setState("retrying")
+                        .setAttempt(s.tryOf(node, r.phase(), r.attempt()))
+                        .setDetail(r.phase().label() + " again at " + r.until());
+            }
+
+            @Override
+            public NodeProgress.Builder stuck(NodeState.Stuck st) {
+                return b.setState("held")
+                        .setAttempt(s.tryOf(node, st.phase(), st.attempt()))
+                        .setDetail(st.phase().label());
+            }
+        });
+        if (s.rollbacks().containsKey(node) && !(s.node(node) instanceof NodeState.Waiting)) {
+            String doing = b.getDetail().isEmpty() ? b.getState() : b.getState() + ", " + b.getDetail();
+            b.setState("rolling back").setDetail(doing);
+        }
+        return b.build();
+    }
+
+    private static dev.rota.wire.operator.v1.StepRecord.Builder record(RolloutState s, StepRecord r) {
+        return dev.rota.wire.operator.v1.StepRecord.newBuilder()
+                .setPhase(r.undo() ? "undo " + r.phase().label() : r.phase().label())
+                .setAttempt(s.tryOf(r.node(), r.phase(), r.attempt()))
+                .setExecutor(r.executor())
+                .setOutcome(r.outcome().label())
+                .setStartedAt(TimeCodec.timestamp(r.startedAt()))
+                .setFinishedAt(TimeCodec.timestamp(r.finishedAt()))
+                .setTookMs((int) r.tookMs())
+                .setCommandMs((int) r.commandMs())
+                .setWaitMs((int) r.waitMs())
+                .setMessage(r.message())
+                .putAllFacts(r.facts())
+                .setBack(r.back());
+    }
+
+    /**
+     * What a rollout waits for.
+     *
+     * @param connected whether a node's agent is connected now
+     */
+    public static Explanation explanation(
+            String subject, RolloutState s, Calendar calendar, Predicate<String> connected, Instant now) {
+        WaitExplanation why = WaitExplanation.explain(s, calendar, connected, now);
+        Explanation.Builder b = Explanation.newBuilder()
+                .setSubject(subject)
+                .setState(why.state())
+                .setWaitingFor(why.waitingFor())
+                .addAllEvidence(why.evidence())
+                .addAllAnswers(answers(why.answers()))
+                .setCode(why.code());
+        why.since().ifPresent(t -> b.setSince(TimeCodec.timestamp(t)));
+        why.node().ifPresent(b::setNode);
+        why.phase().ifPresent(p -> b.setPhase(p.label()));
+        return b.build();
+    }
+
+    static List<Answer> answers(List<WaitExplanation.Answer> answers) {
+        return answers.stream()
+                .map(a -> Answer.newBuilder()
+                        .setName(a.name())
+                        .setEffect(a.effect())
+                        .setCommand(a.command())
+                        .build())
+                .toList();
+    }
+}

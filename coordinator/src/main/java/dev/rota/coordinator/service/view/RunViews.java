@@ -1,0 +1,259 @@
+package dev.rota.coordinator.service.view;
+
+import dev.rota.contract.yaml.Units;
+import dev.rota.coordinator.codec.domain.TimeCodec;
+import dev.rota.coordinator.domain.DiagnosticCode;
+import dev.rota.coordinator.domain.calendar.Calendar;
+import dev.rota.coordinator.domain.calendar.CalendarAdmission;
+import dev.rota.coordinator.domain.calendar.GlobalPause;
+import dev.rota.coordinator.domain.plan.Plan;
+import dev.rota.coordinator.port.Clock;
+import dev.rota.coordinator.runtime.agents.AgentRegistry;
+import dev.rota.coordinator.runtime.loop.StateReader;
+import dev.rota.coordinator.runtime.script.RunAdmission;
+import dev.rota.coordinator.script.Run;
+import dev.rota.coordinator.script.RunStatus;
+import dev.rota.coordinator.script.Script;
+import dev.rota.coordinator.script.ScriptStepResult;
+import dev.rota.coordinator.script.Task;
+import dev.rota.wire.operator.v1.Answer;
+import dev.rota.wire.operator.v1.Barred;
+import dev.rota.wire.operator.v1.Explanation;
+import dev.rota.wire.operator.v1.Hold;
+import dev.rota.wire.operator.v1.Rollout;
+import dev.rota.wire.operator.v1.RunProgress;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Optional;
+import java.util.Set;
+
+/** Builds the responses that describe script runs. */
+public final class RunViews {
+    /** States of its rollout that are the run's, too. */
+    private static final Set<String> STATES_OF_ROLLOUTS = Set.of("paused", "pausing");
+
+    private final StateReader state;
+    private final AgentRegistry agents;
+    private final Clock clock;
+
+    public RunViews(StateReader state, AgentRegistry agents, Clock clock) {
+        this.state = state;
+        this.agents = agents;
+        this.clock = clock;
+    }
+
+    public dev.rota.wire.operator.v1.Run run(Run r) {
+        Optional<Rollout> rollout = rollout(r);
+        Optional<Hold> hold = hold(r, rollout);
+        Optional<Barred> barred = barred(r, rollout);
+        dev.rota.wire.operator.v1.Run.Builder b = dev.rota.wire.operator.v1.Run.newBuilder()
+                .setId(r.id())
+                .setName(r.script().name())
+                .setDigest(r.script().digest())
+                .setInWindow(r.script().window())
+                .setOnce(r.script().once())
+                .setState(state(r, rollout, hold.isPresent(), barred.isPresent()))
+                .setBy(r.by())
+                .setStartedAt(TimeCodec.timestamp(r.startedAt()))
+                .setStepsTotal(r.script().steps().size())
+                .setStepsDone(r.ends().size())
+                .setRevision(r.revision());
+        r.status().endedAt().ifPresent(t -> b.setEndedAt(TimeCodec.timestamp(t)));
+        for (int i = 0; i < r.script().steps().size(); i++) {
+            b.addSteps(step(r, i, hold.isPresent()));
+        }
+        hold.ifPresent(b::setHold);
+        barred.ifPresent(b::setBarred);
+        rollout.ifPresent(b::setRollout);
+        return b.build();
+    }
+
+    /** Without its steps and its rollout. */
+    public dev.rota.wire.operator.v1.Run brief(Run r) {
+        return run(r).toBuilder().clearSteps().clearRollout().build();
+    }
+
+    /** What a run waits for. */
+    Explanation explanation(Run r) {
+        dev.rota.wire.operator.v1.Run view = run(r);
+        Explanation.Builder b = Explanation.newBuilder().setSubject(r.id()).setState(view.getState());
+        if (view.hasHold()) {
+            Hold hold = view.getHold();
+            return b.setWaitingFor("a person: " + hold.getSentence())
+                    .setSince(hold.getSince())
+                    .setCode(hold.getCode())
+                    .setNode(hold.getNode())
+                    .setPhase(hold.getPhase())
+                    .addAllEvidence(hold.getEvidenceList())
+                    .addAllAnswers(hold.getAnswersList())
+                    .build();
+        } else if (view.hasBarred()) {
+            Barred barred = view.getBarred();
+            String next = barred.hasNext() ? "; it goes on at " + TimeCodec.instant(barred.getNext()) : "";
+            return b.setWaitingFor("the calendar: " + barred.getSentence() + next)
+                    .setSince(barred.getSince())
+                    .setCode(barred.getCode())
+                    .addAnswers(abort(r))
+                    .build();
+        } else if (r.ended()) {
+            return b.setWaitingFor("nothing: it has ended").build();
+        }
+        r.work().ifPresent(w -> {
+            b.setWaitingFor(at(r)).setSince(TimeCodec.timestamp(w.since()));
+            if (!w.rollout().isEmpty()) {
+                b.addAnswers(answer("why", "says what its rollout waits for", "rota why " + w.rollout()));
+            }
+        });
+        return b.addAnswers(abort(r)).build();
+    }
+
+    private Optional<Rollout> rollout(Run r) {
+        return r.work()
+                .flatMap(w -> state.get().rollout(w.rollout()))
+                .map(s ->
+                        RolloutViews.rollout(s, clock.now(), n -> agents.node(n).connected()));
+    }
+
+    private static String state(Run r, Optional<Rollout> rollout, boolean held, boolean barred) {
+        if (r.ended()) {
+            return r.status() instanceof RunStatus.Succeeded ? "succeeded" : "aborted";
+        } else if (r.status() instanceof RunStatus.Stopped) {
+            return "stopped";
+        } else if (held) {
+            return "held";
+        } else if (barred || r.status() instanceof RunStatus.Waiting) {
+            return "waiting";
+        }
+        return r.status() instanceof RunStatus.Aborting
+                ? "aborting"
+                : rollout.map(Rollout::getState)
+                        .filter(STATES_OF_ROLLOUTS::contains)
+                        .orElse("running");
+    }
+
+    private static RunProgress step(Run r, int index, boolean held) {
+        Script.Step s = r.script().steps().get(index);
+        RunProgress.Builder b = RunProgress.newBuilder()
+                .setNumber(index + 1)
+                .setTitle(s.name())
+                .setTask(s.task().label())
+                .setCluster(s.operation().map(Task.Operation::cluster).orElse(""));
+        if (index < r.ends().size()) {
+            return end(b, r.ends().get(index));
+        } else if (r.status() instanceof RunStatus.Stopped stopped
+                && index == r.ends().size()) {
+            return end(b, stopped.end());
+        } else if (r.work().isEmpty() || index > r.ends().size()) {
+            return b.setState("waiting").build();
+        }
+        RunStatus.Working w = r.work().get();
+        return b.setState(held ? "held" : "running")
+                .setAttempt(w.attempt())
+                .setRollout(w.rollout())
+                .setStartedAt(TimeCodec.timestamp(w.since()))
+                .setSaid(w.asking() ? "asks whether its condition holds" : "")
+                .build();
+    }
+
+    private static RunProgress end(RunProgress.Builder b, ScriptStepResult end) {
+        return b.setState(end.outcome().label())
+                .setAttempt(end.attempt())
+                .setRollout(end.rollout())
+                .setStartedAt(TimeCodec.timestamp(end.from()))
+                .setEndedAt(TimeCodec.timestamp(end.to()))
+                .setSaid(end.said())
+                .build();
+    }
+
+    /** Why a run needs a person. */
+    private static Optional<Hold> hold(Run r, Optional<Rollout> rollout) {
+        if (r.status() instanceof RunStatus.Stopped s) {
+            ScriptStepResult end = s.end();
+            Hold.Builder b = Hold.newBuilder()
+                    .setCode(end.code())
+                    .setSentence(at(r) + " has failed: " + end.said())
+                    .setSince(TimeCodec.timestamp(end.to()));
+            if (!end.rollout().isEmpty()) {
+                b.addAnswers(answer("why", "says what became of its rollout", "rota why " + end.rollout()));
+            }
+            return Optional.of(b.addAnswers(answer(
+                            "go on",
+                            "once the cause is gone, run the script again: it goes on with this step. From this step on the"
+                                    + " script may be changed",
+                            "rota run FILE"))
+                    .addAnswers(abort(r))
+                    .build());
+        }
+        if (r.manualTask().isPresent()) {
+            return Optional.of(Hold.newBuilder()
+                    .setCode(DiagnosticCode.MANUAL_STEP.name())
+                    .setSentence(
+                            at(r) + " is for a person: " + r.manualTask().get().text())
+                    .setSince(TimeCodec.timestamp(r.work().orElseThrow().since()))
+                    .addAnswers(answer(
+                            "confirm",
+                            "it is done, or not needed: go on",
+                            "rota run confirm " + r.script().name()))
+                    .addAnswers(abort(r))
+                    .build());
+        }
+        return rollout.filter(Rollout::hasHold).map(Rollout::getHold);
+    }
+
+    private Optional<Barred> barred(Run r, Optional<Rollout> rollout) {
+        Calendar calendar = state.get().calendar();
+        if (r.status() instanceof RunStatus.Waiting w) {
+            return barred(RunAdmission.admission(calendar, r.script(), clock.now()), w.since());
+        } else if (r.begins()
+                && r.manualTask().isEmpty()
+                && calendar.globalPause().isPresent()) {
+            GlobalPause all = calendar.globalPause().get();
+            return barred(
+                    CalendarAdmission.closed(CalendarAdmission.ALL_HELD, all.sentence(), Optional.empty()), all.at());
+        }
+        return rollout.filter(Rollout::hasBarred).map(Rollout::getBarred);
+    }
+
+    private static Optional<Barred> barred(CalendarAdmission a, Instant since) {
+        Barred.Builder b =
+                Barred.newBuilder().setCode(a.code()).setSentence(a.sentence()).setSince(TimeCodec.timestamp(since));
+        a.next().ifPresent(t -> b.setNext(TimeCodec.timestamp(t)));
+        return a.code().isEmpty() ? Optional.empty() : Optional.of(b.build());
+    }
+
+    /** {@code step 3 of 6 (reload chat)}. */
+    private static String at(Run r) {
+        return "step " + r.number() + " of " + r.script().steps().size()
+                + r.step().map(s -> " (" + s.name() + ")").orElse("");
+    }
+
+    private static Answer abort(Run r) {
+        return answer(
+                "abort",
+                "end the run; what is done stays as it is",
+                "rota run abort " + r.script().name());
+    }
+
+    private static Answer answer(String name, String effect, String command) {
+        return Answer.newBuilder()
+                .setName(name)
+                .setEffect(effect)
+                .setCommand(command)
+                .build();
+    }
+
+    /** What a step would do, as it would be planned now. */
+    public static String outlook(Plan p) {
+        long ms = PlanViews.plan(p, true).getEstimateMs();
+        return (p.operation().keepsReleaseAndData() ? p.from().text() : p.from() + " to " + p.to()) + ", "
+                + p.mode().label() + ", "
+                + p.members().size() + (p.members().size() == 1 ? " node" : " nodes")
+                + (ms == 0 ? "" : ", about " + Units.format(roughly(Duration.ofMillis(ms))));
+    }
+
+    private static Duration roughly(Duration time) {
+        return time.toMinutes() < 2
+                ? Duration.ofSeconds(time.toSeconds() + 1)
+                : Duration.ofMinutes(time.toMinutes() + 1);
+    }
+}

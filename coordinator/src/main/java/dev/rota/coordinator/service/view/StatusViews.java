@@ -1,0 +1,356 @@
+package dev.rota.coordinator.service.view;
+
+import dev.rota.contract.RefusalCode;
+import dev.rota.contract.Version;
+import dev.rota.coordinator.codec.domain.TimeCodec;
+import dev.rota.coordinator.domain.DiagnosticCode;
+import dev.rota.coordinator.domain.calendar.Calendar;
+import dev.rota.coordinator.domain.inventory.Inventory;
+import dev.rota.coordinator.domain.inventory.MembershipCheck;
+import dev.rota.coordinator.domain.inventory.NodeObservation;
+import dev.rota.coordinator.domain.inventory.RecordedNode;
+import dev.rota.coordinator.explain.Stall;
+import dev.rota.coordinator.explain.WaitExplanation;
+import dev.rota.coordinator.history.RolloutHistory;
+import dev.rota.coordinator.ledger.ClusterFacts;
+import dev.rota.coordinator.ledger.MixedVersions;
+import dev.rota.coordinator.port.Clock;
+import dev.rota.coordinator.port.Journal;
+import dev.rota.coordinator.rollout.state.HoldCode;
+import dev.rota.coordinator.rollout.state.NodeState;
+import dev.rota.coordinator.rollout.state.RolloutState;
+import dev.rota.coordinator.runtime.agents.AgentRegistry;
+import dev.rota.coordinator.runtime.agents.ClockSkewMonitor;
+import dev.rota.coordinator.runtime.agents.ClusterRecipes;
+import dev.rota.coordinator.runtime.agents.LiveNode;
+import dev.rota.coordinator.runtime.calendar.Forecasts;
+import dev.rota.coordinator.runtime.dispatch.SilentAgentMonitor;
+import dev.rota.coordinator.runtime.drift.ModuleMonitor;
+import dev.rota.coordinator.runtime.loop.ClusterConfig;
+import dev.rota.coordinator.runtime.loop.CoordinatorMembers;
+import dev.rota.coordinator.runtime.loop.StateReader;
+import dev.rota.wire.operator.v1.Cluster;
+import dev.rota.wire.operator.v1.Explanation;
+import dev.rota.wire.operator.v1.Node;
+import dev.rota.wire.operator.v1.NodeList;
+import dev.rota.wire.operator.v1.Status;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.stream.Stream;
+
+/** Builds the responses that describe clusters and nodes. */
+public final class StatusViews {
+
+    private final StateReader state;
+    private final ClusterConfig config;
+    private final ClusterRecipes revisions;
+    private final AgentRegistry agents;
+    private final CoordinatorMembers members;
+    private final Journal journal;
+    private final SilentAgentMonitor silentAgents;
+    private final ModuleMonitor moduleWatch;
+    private final CoordinatorViews coordinators;
+    private final RunViews runs;
+    private final Forecasts forecasts;
+    private final Clock clock;
+    private final ClockSkewMonitor clocks;
+    private final String name;
+    private final String version;
+
+    public StatusViews(
+            StateReader state,
+            ClusterConfig config,
+            ClusterRecipes revisions,
+            AgentRegistry agents,
+            CoordinatorMembers members,
+            Journal journal,
+            SilentAgentMonitor silentAgents,
+            ModuleMonitor moduleWatch,
+            CoordinatorViews coordinators,
+            RunViews runs,
+            Forecasts forecasts,
+            Clock clock,
+            ClockSkewMonitor clocks,
+            String name,
+            String version) {
+        this.state = state;
+        this.config = config;
+        this.revisions = revisions;
+        this.agents = agents;
+        this.members = members;
+        this.journal = journal;
+        this.silentAgents = silentAgents;
+        this.moduleWatch = moduleWatch;
+        this.coordinators = coordinators;
+        this.runs = runs;
+        this.forecasts = forecasts;
+        this.clock = clock;
+        this.clocks = clocks;
+        this.name = name;
+        this.version = version;
+    }
+
+    /** {@code confirmed}: a majority has confirmed that nothing is missing. */
+    public Status status(boolean confirmed) {
+        Status.Builder b = Status.newBuilder()
+                .setCoordinator(name)
+                .setVersion(version)
+                .setLeader(members.leads())
+                .setLeaderName(members.leaderName())
+                .setTerm(journal.term())
+                .setCommittedIndex(journal.committedIndex())
+                .setMayBeOld(!confirmed);
+        config.inventory().clusters().forEach(c -> b.addClusters(cluster(c)));
+        b.addAllCoordinators(coordinators.all());
+        calendar(b);
+        state.get().runs().unfinished().forEach(r -> b.addRuns(runs.brief(r)));
+        return b.build();
+    }
+
+    /** What stops more than one cluster. Only the leader hears the agents' clocks, and only its own one matters. */
+    private void calendar(Status.Builder b) {
+        Calendar calendar = state.get().calendar();
+        calendar.globalPause().ifPresent(s -> b.setStandstill(CalendarViews.standstill(s)));
+        b.addAllFreezes(CalendarViews.freezes(calendar, f -> f.covers(clock.now())));
+        if (members.leads()) {
+            b.setClockProblem(clocks.problem().orElse(""));
+        }
+    }
+
+    private Cluster cluster(Inventory.Cluster c) {
+        List<LiveNode> live = c.nodeNames().stream().map(agents::node).toList();
+        TreeSet<Version> versions = new TreeSet<>();
+        live.forEach(n -> n.observation().flatMap(NodeObservation::version).ifPresent(versions::add));
+        ModuleWarnings modules = new ModuleWarnings(state, moduleWatch, c);
+        Cluster.Builder b = Cluster.newBuilder()
+                .setName(c.name())
+                .setRecipe(c.recipe())
+                .setNodes(c.nodes().size())
+                .setConnected((int) live.stream().filter(LiveNode::connected).count())
+                .setServing(
+                        (int) c.nodeNames().stream().filter(n -> serving(c, n)).count())
+                .addAllVersions(versions.stream().map(Version::text).toList())
+                .setLeftOver(facts().leftOver(c.name()).size())
+                .setStale(modules.stale())
+                .setDrifting((int) c.nodeNames().stream()
+                        .filter(n ->
+                                recorded(n).filter(r -> !r.drift().isEmpty()).isPresent())
+                        .count());
+        state.get().active(c.name()).ifPresent(r -> {
+            b.setActiveRollout(r.id())
+                    .setActiveRolloutState(r.status().label())
+                    .setGoingBack(RolloutHistory.sentence(r))
+                    .addAllAlarms(alarms(r));
+            ScheduleViews.barred(r).ifPresent(b::setBarred);
+        });
+        b.addAllAlarms(modules.alarms());
+        mixed(c, versions.size()).ifPresent(m -> {
+            b.setMixedSince(TimeCodec.timestamp(m.since()))
+                    .setMixedLimitMs((int) m.limit().toMillis());
+            if (m.tooLong(clock.now())) {
+                b.addAlarms(DiagnosticCode.MIXED_TOO_LONG.name() + ": " + m.sentence(clock.now()));
+            }
+        });
+        return b.build();
+    }
+
+    /** A person may have put all on one version since. */
+    private Optional<MixedVersions> mixed(Inventory.Cluster c, int versions) {
+        boolean now = versions > 1 || state.get().active(c.name()).isPresent();
+        return MixedVersions.of(state.get(), c.name()).filter(m -> now);
+    }
+
+    private List<String> alarms(RolloutState r) {
+        Stream<String> stall = Stall.of(r, clock.now())
+                .map(s -> DiagnosticCode.STALLED.name() + ": " + s.subject() + " should have ended by " + s.since()
+                        + "; likely cause: " + s.cause(r, n -> agents.node(n).connected()))
+                .stream();
+        Stream<String> calendar = Stream.of(forecasts.of(r).alarm())
+                .filter(alarm -> !alarm.isEmpty())
+                .map(alarm -> RefusalCode.NEVER_FITS.name() + ": " + alarm);
+        Stream<String> silent =
+                silentAgents.of(r.id()).stream().map(sentence -> WaitExplanation.AGENT_SILENT + ": " + sentence);
+        return Stream.of(silent, stall, calendar, MonitoringViews.alarms(r).stream())
+                .flatMap(alarms -> alarms)
+                .toList();
+    }
+
+    public NodeList nodes(List<Inventory.Cluster> clusters) {
+        NodeList.Builder b = NodeList.newBuilder();
+        clusters.forEach(c -> {
+            ModuleWarnings modules = new ModuleWarnings(state, moduleWatch, c);
+            c.nodes().forEach(n -> b.addNodes(node(c, n, modules)));
+        });
+        return b.build();
+    }
+
+    private ClusterFacts facts() {
+        return state.get().clusterFacts();
+    }
+
+    private Optional<RecordedNode> recorded(String node) {
+        return Optional.ofNullable(facts().recorded().get(node));
+    }
+
+    private Node node(Inventory.Cluster c, Inventory.Node n, ModuleWarnings modules) {
+        LiveNode live = agents.node(n.name());
+        Node.Builder b = Node.newBuilder()
+                .setCluster(c.name())
+                .setName(n.name())
+                .setZone(n.zone())
+                .setConnected(live.connected())
+                .setAgentVersion(live.agentVersion())
+                .setServing(serving(c, n.name()));
+        modules.stale(n.name()).ifPresent(s -> {
+            b.addAllStaleModules(s.modules());
+            if (!s.why().isEmpty()) {
+                b.addProblems(s.sentence(n.name()));
+            }
+        });
+        live.lastSeen().ifPresent(t -> b.setLastSeen(TimeCodec.timestamp(t)));
+        live.observation()
+                .ifPresent(o -> b.setMember(o.member())
+                        .setVersion(o.version().map(Version::text).orElse(""))
+                        .setArtifactSha256(o.artifactSha256())
+                        .setUnhealthyReason(o.unhealthyReason())
+                        .addAllMembers(o.members().orElse(List.of()))
+                        .setDiskFreeBytes(o.diskFreeBytes())
+                        .addAllProblems(o.problems()));
+        if (!revisions.sharesRevision(c, n.name())) {
+            b.addProblems("its recipe " + live.recipe() + " differs from the coordinator's");
+        }
+        facts().leftOver(c.name()).stream()
+                .filter(left -> left.node().equals(n.name()))
+                .forEach(left -> b.addProblems(left.sentence() + ": rota doctor " + c.name()));
+        recorded(n.name()).ifPresent(r -> {
+            b.addAllDrift(r.drift());
+            r.driftSince().ifPresent(t -> b.setDriftSince(TimeCodec.timestamp(t)));
+        });
+        if (state.get().active(c.name()).isEmpty()) {
+            alone(c, n.name()).ifPresent(b::addProblems);
+        }
+        state.get().active(c.name()).ifPresent(r -> b.setPhase(phase(r, n.name())));
+        return b.build();
+    }
+
+    /** While a rollout is in progress nodes leave and join as it is meant; otherwise this is for a person to repair. */
+    private Optional<String> alone(Inventory.Cluster c, String node) {
+        return MembershipCheck.isAlone(c, node, seen(c))
+                ? Optional.of(
+                        "it is outside the cluster: it lists no other node, and none lists it; have the product join"
+                                + " it again")
+                : Optional.empty();
+    }
+
+    private SortedMap<String, NodeObservation> seen(Inventory.Cluster c) {
+        SortedMap<String, NodeObservation> seen = new TreeMap<>();
+        for (String n : c.nodeNames()) {
+            LiveNode live = agents.node(n);
+            live.observation().filter(o -> live.connected()).ifPresent(o -> seen.put(n, o));
+        }
+        return seen;
+    }
+
+    private boolean serving(Inventory.Cluster c, String node) {
+        LiveNode live = agents.node(node);
+        return live.connected()
+                && live.observation().filter(NodeObservation::healthy).isPresent()
+                && state.get()
+                        .active(c.name())
+                        .filter(r -> r.facts().outOfService().contains(node))
+                        .isEmpty()
+                && !MembershipCheck.isAlone(c, node, seen(c));
+    }
+
+    private static String phase(RolloutState r, String node) {
+        return Optional.ofNullable(r.nodes().get(node))
+                .map(s -> s.match(new NodeState.Cases<String>() {
+                    @Override
+                    public String waiting(NodeState.Waiting w) {
+                        return RolloutViews.resting(r, node);
+                    }
+
+                    @Override
+                    public String ready(NodeState.Ready x) {
+                        return "waiting";
+                    }
+
+                    @Override
+                    public String working(NodeState.Working w) {
+                        return w.phase().label();
+                    }
+
+                    @Override
+                    public String gating(NodeState.Gating g) {
+                        return g.purpose().label() + " gate";
+                    }
+
+                    @Override
+                    public String retrying(NodeState.Retrying x) {
+                        return x.phase().label() + " again soon";
+                    }
+
+                    @Override
+                    public String stuck(NodeState.Stuck st) {
+                        return "held in " + st.phase().label();
+                    }
+                }))
+                .orElse("");
+    }
+
+    /** Why a node is as it is, outside of what a rollout does with it. */
+    Explanation explainNode(Inventory.Cluster c, String node, Instant now) {
+        Optional<RolloutState> active = state.get().active(c.name());
+        if (active.isPresent()) {
+            return RolloutViews.explanation(
+                    node,
+                    active.get(),
+                    state.get().calendar(),
+                    n -> agents.node(n).connected(),
+                    now);
+        }
+        LiveNode live = agents.node(node);
+        Explanation.Builder b = Explanation.newBuilder().setSubject(node).setNode(node);
+        ModuleWarnings modules = new ModuleWarnings(state, moduleWatch, c);
+        if (!live.connected()) {
+            live.lastSeen().ifPresent(t -> b.setSince(TimeCodec.timestamp(t)));
+            modules.stale(node).ifPresent(s -> b.addEvidence(s.sentence(node)));
+            return b.setState("disconnected")
+                    .setCode(HoldCode.AGENT_SILENT.name())
+                    .setWaitingFor(
+                            "the agent of " + node + " to connect; rota-agent check on the node says what is wrong")
+                    .build();
+        }
+        boolean serving = serving(c, node);
+        live.observation().ifPresent(o -> {
+            if (!o.unhealthyReason().isEmpty()) {
+                b.addEvidence(o.unhealthyReason());
+            }
+            b.addAllEvidence(o.problems());
+        });
+        Optional<String> alone = alone(c, node);
+        if (alone.isPresent()) {
+            return b.setState("not serving")
+                    .setCode(RefusalCode.MEMBERS_DISAGREE.name())
+                    .setWaitingFor(
+                            "a person: " + node + " is outside the cluster; have the product join it again, by its own"
+                                    + " commands, and put it back into the balancer")
+                    .addEvidence(alone.get())
+                    .build();
+        }
+        Optional<NodeWarnings> open =
+                NodeWarnings.of(state.get(), c.name(), node).or(() -> modules.of(node));
+        if (serving && open.isPresent()) {
+            return open.get().explain(b.setState("serving")).build();
+        }
+        open.ifPresent(o -> b.addAllEvidence(o.evidence()));
+        return b.setState(serving ? "serving" : "not serving")
+                .setCode(serving ? "" : HoldCode.NODE_UNHEALTHY.name())
+                .setWaitingFor(serving ? "nothing" : "the product on " + node + " to become healthy")
+                .build();
+    }
+}

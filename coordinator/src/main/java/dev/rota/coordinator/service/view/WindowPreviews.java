@@ -1,0 +1,87 @@
+package dev.rota.coordinator.service.view;
+
+import dev.rota.coordinator.calendar.Forecast;
+import dev.rota.coordinator.calendar.OpeningPreview;
+import dev.rota.coordinator.codec.domain.TimeCodec;
+import dev.rota.coordinator.domain.calendar.Calendar;
+import dev.rota.coordinator.domain.calendar.Window;
+import dev.rota.coordinator.domain.plan.Plan;
+import dev.rota.coordinator.rollout.state.RolloutState;
+import dev.rota.coordinator.runtime.calendar.Forecasts;
+import dev.rota.coordinator.runtime.loop.StateReader;
+import dev.rota.wire.operator.v1.PreviewedOpening;
+import dev.rota.wire.operator.v1.WindowPreview;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.Optional;
+
+/** Builds previews of upcoming openings and the work scheduled in them. */
+public final class WindowPreviews {
+
+    private final StateReader state;
+    private final Forecasts forecasts;
+
+    public WindowPreviews(StateReader state, Forecasts forecasts) {
+        this.state = state;
+        this.forecasts = forecasts;
+    }
+
+    private record Planned(RolloutState rollout, Forecast forecast) {}
+
+    /**
+     * The openings.
+     *
+     * @param calendar the committed one, or that with another window in it
+     * @param cluster the only one that matters; empty: all
+     */
+    public WindowPreview of(
+            Calendar calendar, Collection<Window> windows, Optional<String> cluster, int count, Instant now) {
+        List<Planned> planned = state.get().inOrder().stream()
+                .filter(r -> !r.status().ended()
+                        && cluster.filter(c -> !c.equals(r.plan().cluster())).isEmpty())
+                .map(r -> new Planned(r, forecasts.of(r, calendar)))
+                .toList();
+        WindowPreview.Builder b = WindowPreview.newBuilder().setNow(TimeCodec.timestamp(now));
+        for (OpeningPreview.Piece p :
+                OpeningPreview.of(windows, calendar.freezes().values(), cluster, now, count)) {
+            b.addOpenings(PreviewedOpening.newBuilder()
+                    .setOpening(CalendarViews.opening(p.window(), p.opening()))
+                    .addAllFreezes(p.freezes())
+                    .setFrozen(p.frozen())
+                    .addAllWork(p.frozen() ? List.of() : work(planned, p)));
+        }
+        planned.stream()
+                .filter(p -> !p.forecast().alarm().isEmpty())
+                .forEach(p -> b.addAlarms(p.rollout().id() + ": " + p.forecast().alarm()));
+        return b.build();
+    }
+
+    private static List<dev.rota.wire.operator.v1.Forecast> work(List<Planned> planned, OpeningPreview.Piece piece) {
+        List<dev.rota.wire.operator.v1.Forecast> work = new ArrayList<>();
+        for (Planned p : planned) {
+            if (about(p.rollout().plan(), piece.window())) {
+                ScheduleViews.slots(p.rollout().id(), p.rollout().plan(), p.forecast()).stream()
+                        .filter(f -> f.getOpening() > 0 && within(piece, f))
+                        .forEach(work::add);
+            }
+        }
+        return work;
+    }
+
+    private static boolean about(Plan plan, Window window) {
+        return window.scope().covers(plan)
+                && plan.options()
+                        .binding()
+                        .filter(b -> b.window().isEmpty() || b.window().equals(window.name()))
+                        .isPresent();
+    }
+
+    private static boolean within(OpeningPreview.Piece piece, dev.rota.wire.operator.v1.Forecast f) {
+        Instant from =
+                Instant.ofEpochSecond(f.getFrom().getSeconds(), f.getFrom().getNanos());
+        return !from.isBefore(piece.opening().from())
+                && from.isBefore(piece.opening().to());
+    }
+}

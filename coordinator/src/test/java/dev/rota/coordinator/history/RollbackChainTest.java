@@ -1,0 +1,141 @@
+package dev.rota.coordinator.history;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.rota.contract.Phase;
+import dev.rota.coordinator.codec.domain.PlanCodec;
+import dev.rota.coordinator.domain.Mode;
+import dev.rota.coordinator.domain.StepReport.Outcome;
+import dev.rota.coordinator.domain.plan.Plan;
+import dev.rota.coordinator.fixture.Drive;
+import dev.rota.coordinator.fixture.Plans;
+import dev.rota.coordinator.fixture.Situation;
+import dev.rota.coordinator.plan.DataLossPolicy;
+import dev.rota.coordinator.plan.PlanResult;
+import dev.rota.coordinator.plan.rollback.RollbackPlanner;
+import dev.rota.coordinator.plan.rollback.SavedBackup;
+import dev.rota.coordinator.rollout.state.Event.Control;
+import dev.rota.coordinator.rollout.state.RolloutStatus;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+
+/** Ways back that are given up, of an upgrade r1 from 1.0 to 2.10. */
+class RollbackChainTest {
+    private static final String BACKUPS = """
+              backup:
+                stopped: true
+                do: [{archive: {paths: [/srv/desk], to: '${backup.dir}/backup.tar.gz'}}]
+            rollback:
+              restore:
+                do: [{restore: {from: '${backup.dir}/backup.tar.gz', to: /srv}}]
+            """;
+
+    private Drive drive = Drive.of(desk("1.0", "2.10").mode(Mode.FULL_STOP));
+
+    private static Situation desk(String from, String to) {
+        return Situation.of("desk", from, to, "n1", "n2")
+                .recipeText(t -> t + BACKUPS)
+                .catalogue(from);
+    }
+
+    private static Situation stoppedWith(String version) {
+        return desk("2.10", "1.0")
+                .stopped("n1")
+                .stopped("n2")
+                .installed("n1", version)
+                .installed("n2", version);
+    }
+
+    private void giveUpIn(Phase phase) {
+        drive.untilWorking("n2", phase).answer("n2", Outcome.FAILED).control(Control.ABORT);
+    }
+
+    private void finish() {
+        drive.until(r -> r.status() instanceof RolloutStatus.Succeeded);
+    }
+
+    private PlanResult back(String rollout, Situation now) {
+        return RollbackPlanner.plan(
+                now.inputs(),
+                now.request(),
+                RolloutHistory.of(drive.state(), drive.state().rollout(rollout).orElseThrow()),
+                new DataLossPolicy(true, false));
+    }
+
+    private Plan goBack(String id, String rollout, Situation now) {
+        PlanResult result = back(rollout, now);
+        assertThat(result).isInstanceOf(PlanResult.Planned.class);
+        Plan plan = PlanCodec.address(Plans.at(((PlanResult.Planned) result).plan(), drive.now()));
+        drive.next(id, plan);
+        return plan;
+    }
+
+    private void assertRefused(String rollout, Situation now, String code) {
+        assertThat(back(rollout, now))
+                .isInstanceOfSatisfying(
+                        PlanResult.Refused.class, r -> assertThat(r.code()).isEqualTo(code));
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"INSTALL", "RESTORE", "START"})
+    void afterAFailedMigrationOnlyTheUpgradesBackupGoesIntoService(Phase phase) {
+        giveUpIn(Phase.MIGRATE);
+        goBack("r2", "r1", stoppedWith("2.10"));
+        giveUpIn(phase);
+        assertRefused("r2", stoppedWith("1.0"), "DATA_HALF_CHANGED");
+
+        Plan again = goBack("r3", "r1", stoppedWith("1.0"));
+        assertThat(again.hops().get(0).rollbackOf().orElseThrow().restored()).containsOnlyKeys("n1", "n2");
+        finish();
+        assertRefused("r1", desk("1.0", "2.10"), "ROLLOUT_TOO_OLD");
+        assertRefused("r3", desk("1.0", "2.10"), "DATA_HALF_CHANGED");
+        assertThat(RolloutHistory.saved(drive.state(), again.cluster(), "n1"))
+                .extracting(SavedBackup::hop)
+                .containsExactly("r1.1");
+    }
+
+    @Test
+    void afterAGoodUpgradeBothWaysStayOpen() {
+        finish();
+        goBack("r2", "r1", desk("2.10", "1.0"));
+        giveUpIn(Phase.RESTORE);
+        goBack("r3", "r2", stoppedWith("1.0"));
+        giveUpIn(Phase.INSTALL);
+        assertThat(back("r2", stoppedWith("1.0"))).isInstanceOf(PlanResult.Planned.class);
+        goBack("r4", "r1", stoppedWith("1.0"));
+        finish();
+    }
+
+    @Test
+    void whatSomebodyHasMendedAndStartedIsWorthItsBackup() {
+        giveUpIn(Phase.MIGRATE);
+        goBack("r2", "r1", desk("2.10", "1.0"));
+        finish();
+        assertThat(back("r2", desk("1.0", "2.10"))).isInstanceOf(PlanResult.Planned.class);
+    }
+
+    @Test
+    void anInstallationThatBrokeOffIsTakenBackAlthoughTheFilesNameTheOldRelease() {
+        giveUpIn(Phase.INSTALL);
+        goBack("r2", "r1", stoppedWith("1.0"));
+        finish();
+    }
+
+    @Test
+    void aHopThatWasWhollyTakenBackIsLeftOut() {
+        drive = Drive.of(desk("1.0", "3.100")
+                .recipeText(t -> t.replace("rule: direct", "rule: every-release"))
+                .catalogue("2.10")
+                .mode(Mode.FULL_STOP));
+        drive.until(r -> r.hop().firstBatch() > 0);
+        giveUpIn(Phase.INSTALL);
+        assertThat(goBack("r2", "r1", stoppedWith("2.10")).hops()).hasSize(2);
+        drive.until(r -> r.hop().firstBatch() > 0);
+        giveUpIn(Phase.RESTORE);
+        assertThat(goBack("r3", "r1", stoppedWith("1.0")).hops())
+                .extracting(hop -> hop.from() + " > " + hop.to())
+                .containsExactly("2.10 > 1.0");
+        finish();
+    }
+}

@@ -1,0 +1,88 @@
+package dev.rota.coordinator.runtime.agents;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.rota.contract.Recipe;
+import dev.rota.contract.Recipes;
+import dev.rota.coordinator.domain.inventory.Inventory;
+import dev.rota.coordinator.domain.plan.Plan;
+import dev.rota.coordinator.fixture.Drive;
+import dev.rota.coordinator.fixture.Situation;
+import java.time.Instant;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+
+class ClusterRecipesTest {
+    private static final Recipes RECIPES = Recipes.load(null);
+    private static final Recipe CURRENT = RECIPES.find("sample").orElseThrow();
+    private static final Recipe FIRST = first("sample");
+
+    private final Situation released =
+            Situation.of("sample", "1.0", "1.1", "n1", "n2").recipeText(text -> Recipes.text(FIRST));
+    private final Plan oldPlan = released.plan();
+    private final Inventory.Cluster cluster =
+            Drive.of(released).state().inventory().clusters().get(0);
+    private final Map<String, LiveNode> nodes = new HashMap<>(Map.of("n1", upgraded(), "n2", upgraded()));
+    private final ClusterRecipes revisions =
+            new ClusterRecipes(RECIPES, node -> nodes.getOrDefault(node, LiveNode.unknown()));
+
+    private static Recipe first(String name) {
+        return RECIPES.revisions(name).get(RECIPES.revisions(name).size() - 1);
+    }
+
+    private static LiveNode upgraded() {
+        return agent(CURRENT.digest(), CURRENT, FIRST, RECIPES.system(), first("system"));
+    }
+
+    private static LiveNode agent(String digest, Recipe... reported) {
+        List<String> digests = Stream.of(reported).map(Recipe::digest).toList();
+        return LiveNode.unknown().connected("1", "sample", digest, digests, Instant.EPOCH);
+    }
+
+    @Test
+    void upgradedAgentsGetTheCurrentRevisions() {
+        assertThat(revisions.product(cluster)).isSameAs(CURRENT);
+        assertThat(revisions.system(cluster.nodeNames())).isSameAs(RECIPES.system());
+        assertThat(revisions.warnings(
+                        Situation.of("sample", "1.0", "1.1", "n1", "n2").plan()))
+                .isEmpty();
+    }
+
+    @Test
+    void oneOldAgentKeepsItsClusterOnTheEarlierRevisions() {
+        nodes.put("n2", agent(FIRST.digest()));
+        assertThat(revisions.product(cluster)).isSameAs(FIRST).isNotSameAs(CURRENT);
+        assertThat(revisions.system(cluster.nodeNames()))
+                .isSameAs(first("system"))
+                .isNotSameAs(RECIPES.system());
+        assertThat(revisions.observedWith(cluster, Optional.empty())).isEqualTo(FIRST.digest());
+        assertThat(revisions.sharesRevision(cluster, "n2")).isTrue();
+        assertThat(revisions.warnings(oldPlan)).singleElement().asString().contains("earlier revision", "agent of n2");
+    }
+
+    @Test
+    void aPlanKeepsItsRevisionAfterAllAgentsAreUpgraded() {
+        assertThat(revisions.of(oldPlan)).containsSame(FIRST);
+        assertThat(revisions.lacking(FIRST, cluster.nodeNames())).isEmpty();
+        assertThat(revisions.observedWith(cluster, Optional.of(oldPlan))).isEqualTo(FIRST.digest());
+        assertThat(revisions.forRepair(cluster, Optional.of(oldPlan))).isSameAs(FIRST);
+    }
+
+    @Test
+    void aRepairUsesTheCurrentRevisionIfAnAgentNoLongerOffersThePlans() {
+        nodes.put("n2", agent(CURRENT.digest(), CURRENT));
+        assertThat(revisions.forRepair(cluster, Optional.of(oldPlan))).isSameAs(CURRENT);
+    }
+
+    @Test
+    void anAgentWithAnUnknownRecipeIsNamed() {
+        nodes.put("n2", agent("e".repeat(64)));
+        assertThat(revisions.lacking(revisions.product(cluster), cluster.nodeNames()))
+                .contains("n2");
+        assertThat(revisions.sharesRevision(cluster, "n2")).isFalse();
+    }
+}

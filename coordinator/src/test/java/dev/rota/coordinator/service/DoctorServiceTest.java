@@ -1,0 +1,92 @@
+package dev.rota.coordinator.service;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import dev.rota.coordinator.grpc.operator.ShopCalls;
+import dev.rota.coordinator.runtime.Shop;
+import dev.rota.wire.agent.v1.StepOutcome;
+import dev.rota.wire.operator.v1.ApplyPlanRequest;
+import dev.rota.wire.operator.v1.DiagnoseRequest;
+import dev.rota.wire.operator.v1.GetStatusRequest;
+import dev.rota.wire.operator.v1.Plan;
+import dev.rota.wire.operator.v1.Problem;
+import dev.rota.wire.operator.v1.Rollout;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class DoctorServiceTest {
+    private final ShopCalls calls;
+
+    DoctorServiceTest(@TempDir Path directory) throws Exception {
+        this.calls = new ShopCalls(directory);
+    }
+
+    @BeforeEach
+    void nothingIsWrong() {
+        assertThat(problems()).isEmpty();
+    }
+
+    @AfterEach
+    void close() {
+        calls.close();
+    }
+
+    private List<Problem> problems() {
+        return calls.stub().diagnose(DiagnoseRequest.getDefaultInstance()).getProblemsList();
+    }
+
+    private Rollout upgrade() {
+        Plan plan = calls.stub().createPlan(calls.upgrade("").build());
+        return calls.stub()
+                .applyPlan(ApplyPlanRequest.newBuilder()
+                        .setRequestId(calls.id())
+                        .setPlanId(plan.getId())
+                        .build());
+    }
+
+    @Test
+    void aRolloutThatWaitsForAPersonIsFound() {
+        calls.shop().stepsEnd("install", StepOutcome.STEP_OUTCOME_FAILED);
+        upgrade();
+
+        await().until(() -> !problems().isEmpty());
+        assertThat(problems()).singleElement().satisfies(p -> {
+            assertThat(p.getCode()).isEqualTo("STEP_FAILED");
+            assertThat(p.getNode()).isEqualTo("n1");
+            assertThat(p.getSentence()).startsWith("rollout chat-1 is held and waits for a person: ");
+            assertThat(p.getAdvice()).startsWith("rota why chat-1 ");
+            assertThat(p.getRepairable()).isFalse();
+        });
+    }
+
+    @Test
+    void anAgentThatDoesNotComeBackIsFoundAndInTheStatus() {
+        Shop shop = calls.shop();
+        shop.stepsEnd("install", StepOutcome.STEP_OUTCOME_UNSPECIFIED);
+        upgrade();
+        await().until(() -> shop.ran("n1.install.1"));
+        assertThat(problems()).as("it works on it").isEmpty();
+
+        shop.disconnect("n1");
+        shop.lookForSilentAgents();
+        assertThat(problems()).as("it may come back").isEmpty();
+        shop.at(Shop.NOON.plus(Duration.ofMinutes(6)));
+        shop.lookForSilentAgents();
+
+        assertThat(problems()).extracting(Problem::getCode).containsExactly("AGENT_SILENT");
+        assertThat(calls.stub()
+                        .getStatus(GetStatusRequest.getDefaultInstance())
+                        .getClusters(0)
+                        .getAlarmsList())
+                .singleElement()
+                .asString()
+                .startsWith("AGENT_SILENT: the upgrade of chat to 2.0 waits for the agent of n1 to come back")
+                .contains("held if it does not answer until ");
+    }
+}
