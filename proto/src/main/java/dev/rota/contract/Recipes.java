@@ -8,12 +8,12 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -34,7 +34,13 @@ public final class Recipes {
     private static final String BUILT_IN_SOURCE = "built-in ";
 
     private final Map<String, Recipe> byName;
-    private final Map<String, List<Recipe>> revisions = new ConcurrentHashMap<>();
+    private final Map<String, List<Recipe>> revisions = Collections.synchronizedMap(new TreeMap<>());
+
+    /** The built-in recipes, parsed on first use. */
+    private static final class Shipped {
+        static final List<Recipe> RECIPES =
+                BUILT_IN.stream().map(name -> builtIn("", name)).toList();
+    }
 
     private Recipes(Map<String, Recipe> byName) {
         this.byName = byName;
@@ -49,7 +55,7 @@ public final class Recipes {
      */
     public static Recipes load(@Nullable Path directory) {
         Map<String, Recipe> byName = new TreeMap<>();
-        BUILT_IN.forEach(name -> byName.put(name, builtIn("", name)));
+        Shipped.RECIPES.forEach(recipe -> byName.put(recipe.name(), recipe));
         List<ConfigException> broken = new ArrayList<>();
         for (Path file : directory == null ? List.<Path>of() : files(directory)) {
             try {

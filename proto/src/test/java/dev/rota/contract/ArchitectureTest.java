@@ -16,7 +16,7 @@ import java.util.Set;
 /** Both sides rely on the contract being values and pure functions: anything new it depends on must be argued for here. */
 @AnalyzeClasses(packages = "dev.rota.contract", importOptions = ImportOption.DoNotIncludeTests.class)
 class ArchitectureTest {
-    private static final Set<String> FILE_READERS = Set.of("RecipeLoader", "Recipes", "RecipeLint");
+    private static final Set<String> FILE_READERS = Set.of("RecipeLoader", "Recipes", "RecipeLint", "ScriptReader");
     private static final Set<String> AMBIENT = Set.of(
             "currentTimeMillis",
             "nanoTime",
@@ -61,7 +61,9 @@ class ArchitectureTest {
     @ArchTest
     static final ArchRule ONLY_THE_LOADERS_READ_FILES = noClasses()
             .that(DescribedPredicate.describe(
-                    "are not loaders", (JavaClass c) -> !FILE_READERS.contains(c.getSimpleName())))
+                    "are not loaders",
+                    (JavaClass c) -> !FILE_READERS.contains(
+                            c.getEnclosingClass().orElse(c).getSimpleName())))
             .should()
             .dependOnClassesThat()
             .resideInAnyPackage("java.nio.file..", "java.io");

@@ -61,8 +61,8 @@ public final class ClusterRecipes {
 
     /** False if a node's agent is connected and has none of this coordinator's revisions of the product's recipe. */
     public boolean sharesRevision(Cluster cluster, String node) {
-        return lacking(newestShared(cluster.recipe(), List.of(node)), List.of(node))
-                .isEmpty();
+        return !nodes.apply(node).connected()
+                || recipes.revisions(cluster.recipe()).stream().anyMatch(r -> has(nodes.apply(node), r));
     }
 
     /** One warning for each earlier revision that a plan uses. */
