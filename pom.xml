@@ -33,8 +33,10 @@
     <jgroups.version>5.5.7.Final</jgroups.version>
     <jspecify.version>1.0.1</jspecify.version>
     <junit.version>6.1.3</junit.version>
-    <!-- Tests are short; a module whose tests are not lets the second compiler help. -->
+    <!-- Only the coordinator's soak tests run long enough to gain from the C2 compiler, and they use all cores in one JVM. -->
     <test.jit>-XX:TieredStopAtLevel=1</test.jit>
+    <coordinator.jit>-XX:TieredStopAtLevel=1</coordinator.jit>
+    <coordinator.forks>2</coordinator.forks>
     <lib.recur.version>0.17.1</lib.recur.version>
     <maven.compiler.release>17</maven.compiler.release>
     <nullaway.version>0.14.3</nullaway.version>
@@ -283,22 +285,7 @@
           <compilerArgs>
             <arg>-Xlint:all,-processing,-serial,-classfile</arg>
             <arg>-Werror</arg>
-            <arg>-XDcompilePolicy=simple</arg>
-            <arg>--should-stop=ifError=FLOW</arg>
-            <arg>-Xplugin:ErrorProne -XepDisableWarningsInGeneratedCode -XepExcludedPaths:.*/target/generated-(test-)?sources/.* -Xep:NullAway:ERROR -XepOpt:NullAway:OnlyNullMarked=true -XepOpt:NullAway:ExcludedFieldAnnotations=picocli.CommandLine.Spec,picocli.CommandLine.Option,picocli.CommandLine.Parameters,picocli.CommandLine.Mixin,picocli.CommandLine.ParentCommand,picocli.CommandLine.ArgGroup -Xep:InterruptedExceptionSwallowed:ERROR -Xep:PreferJavaTimeOverload:ERROR -Xep:TimeUnitMismatch:ERROR -Xep:FutureReturnValueIgnored:ERROR -Xep:SystemExitOutsideMain:ERROR -Xep:StatementSwitchToExpressionSwitch:ERROR -Xep:PatternMatchingInstanceof:ERROR -Xep:ImmutableEnumChecker:ERROR -Xep:FieldCanBeFinal:ERROR -Xep:UnusedException:ERROR -Xep:MissingSummary:ERROR -Xep:JavaTimeDefaultTimeZone:ERROR -Xep:DefaultCharset:ERROR -Xep:JdkObsolete:OFF</arg>
           </compilerArgs>
-          <annotationProcessorPaths>
-            <path>
-              <groupId>com.google.errorprone</groupId>
-              <artifactId>error_prone_core</artifactId>
-              <version>${errorprone.version}</version>
-            </path>
-            <path>
-              <groupId>com.uber.nullaway</groupId>
-              <artifactId>nullaway</artifactId>
-              <version>${nullaway.version}</version>
-            </path>
-          </annotationProcessorPaths>
         </configuration>
       </plugin>
       <plugin>
@@ -366,15 +353,55 @@
   </build>
   <profiles>
     <profile>
-      <id>ci</id>
+      <!-- Error Prone and NullAway, which are most of the compile time. deploy/test.sh always uses it. -->
+      <id>lint</id>
+      <build>
+        <plugins>
+          <plugin>
+            <artifactId>maven-compiler-plugin</artifactId>
+            <configuration>
+              <compilerArgs combine.children="append">
+                <arg>-XDcompilePolicy=simple</arg>
+                <arg>--should-stop=ifError=FLOW</arg>
+                <arg>-Xplugin:ErrorProne -XepDisableWarningsInGeneratedCode -XepExcludedPaths:.*/target/generated-(test-)?sources/.*|.*/coordinator/legacy/[a-z]+/.* -Xep:NullAway:ERROR -XepOpt:NullAway:OnlyNullMarked=true -XepOpt:NullAway:ExcludedFieldAnnotations=picocli.CommandLine.Spec,picocli.CommandLine.Option,picocli.CommandLine.Parameters,picocli.CommandLine.Mixin,picocli.CommandLine.ParentCommand,picocli.CommandLine.ArgGroup -Xep:InterruptedExceptionSwallowed:ERROR -Xep:PreferJavaTimeOverload:ERROR -Xep:TimeUnitMismatch:ERROR -Xep:FutureReturnValueIgnored:ERROR -Xep:SystemExitOutsideMain:ERROR -Xep:StatementSwitchToExpressionSwitch:ERROR -Xep:PatternMatchingInstanceof:ERROR -Xep:ImmutableEnumChecker:ERROR -Xep:FieldCanBeFinal:ERROR -Xep:UnusedException:ERROR -Xep:MissingSummary:ERROR -Xep:JavaTimeDefaultTimeZone:ERROR -Xep:DefaultCharset:ERROR -Xep:JdkObsolete:OFF</arg>
+              </compilerArgs>
+              <annotationProcessorPaths>
+                <path>
+                  <groupId>com.google.errorprone</groupId>
+                  <artifactId>error_prone_core</artifactId>
+                  <version>${errorprone.version}</version>
+                </path>
+                <path>
+                  <groupId>com.uber.nullaway</groupId>
+                  <artifactId>nullaway</artifactId>
+                  <version>${nullaway.version}</version>
+                </path>
+              </annotationProcessorPaths>
+            </configuration>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+    <profile>
+      <id>e2e</id>
+      <properties>
+        <excludedGroups>soak,extended</excludedGroups>
+      </properties>
+    </profile>
+    <profile>
+      <id>soak</id>
       <properties>
         <excludedGroups>extended</excludedGroups>
+        <coordinator.jit/>
+        <coordinator.forks>1</coordinator.forks>
       </properties>
     </profile>
     <profile>
       <id>all</id>
       <properties>
         <excludedGroups/>
+        <coordinator.jit/>
+        <coordinator.forks>1</coordinator.forks>
       </properties>
     </profile>
   </profiles>

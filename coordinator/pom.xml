@@ -9,9 +9,9 @@
   <artifactId>rota-coordinator</artifactId>
   <name>Rota coordinator</name>
   <properties>
-    <test.jit/>
+    <test.jit>${coordinator.jit}</test.jit>
     <!-- The other modules finish first, which leaves a core free. -->
-    <forkCount>2</forkCount>
+    <forkCount>${coordinator.forks}</forkCount>
   </properties>
   <dependencies>
     <dependency>

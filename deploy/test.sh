@@ -1,13 +1,16 @@
 #!/bin/sh
-# Runs the build with its unit, soak and end-to-end tests, then the demonstrations, and checks their reports. Prints what ran, what was
-# skipped and why, and the slowest test classes. --all adds the tests tagged "extended" and every variant of the demonstrations.
+# Runs the build with static analysis, unit and end-to-end tests, then the demonstrations, and checks their reports. Prints what ran,
+# what was skipped and why, and the slowest test classes. --soak adds the tests tagged "soak", as CI does. --all also adds those tagged
+# "extended", and every variant of the demonstrations.
 set -u
 all=
+profile=e2e
 case ${1:-} in
   "") ;;
-  --all) all=yes ;;
+  --soak) profile=soak ;;
+  --all) all=yes profile=all ;;
   *)
-    echo "usage: deploy/test.sh [--all]" >&2
+    echo "usage: deploy/test.sh [--soak|--all]" >&2
     exit 2
     ;;
 esac
@@ -72,12 +75,12 @@ finish() {
   exit 0
 }
 
-# Lists the tests that the profile "ci" excludes.
-extended_tests() {
-  find "$repo"/*/src/test -name '*.java' -exec awk '
+# Lists the tests with a tag.
+tagged() {
+  find "$repo"/*/src/test -name '*.java' -exec awk -v tag="@Tag(\"$1\")" '
     FNR == 1 { class = FILENAME; gsub(/.*\/|\.java$/, "", class) }
-    /^@Tag\("extended"\)/ { print class }
-    /^ +@Tag\("extended"\)/ { print class " (in part)" }' {} + | sort -u | paste -sd , - | sed 's/,/, /g'
+    index($0, tag) == 1 { print class }
+    index($0, tag) > 1 { print class " (in part)" }' {} + | sort -u | paste -sd , - | sed 's/,/, /g'
 }
 
 # From the JUnit reports of this run: the tests that skipped themselves, and the slowest classes.
@@ -101,17 +104,15 @@ summarize_tests() {
 
 need_jdk || { fail "JDK" "not found"; finish; }
 check "ShellCheck" 0 "$repo/deploy/lib/shellcheck.sh"
-profile=all
-if [ -z "$all" ]; then
-  profile=ci
-  skip "$(extended_tests)" "tagged extended: deploy/test.sh --all runs them"
-fi
+[ "$profile" != e2e ] || skip "$(tagged soak)" "tagged soak: CI and deploy/test.sh --soak run them"
+[ -n "$all" ] || skip "$(tagged extended)" "tagged extended: deploy/test.sh --all runs them"
 check "test hosts: base image" 0 "$repo/deploy/hosts/hosts.sh" image bookworm
 check "build of the last release" 0 "$repo/deploy/lib/released.sh"
+# From clean, because classes that were compiled without static analysis would not be compiled again.
 # shellcheck disable=SC2317 # called through check
-verify() { (cd "$repo" && maven "-P$profile" verify); }
+verify() { (cd "$repo" && maven "-Plint,$profile" clean verify); }
 touch "$work/started"
-if check "mvn -P$profile verify" 0 verify; then
+if check "mvn -Plint,$profile clean verify" 0 verify; then
   sed -n 's/.*\(Tests run: [0-9]*, Failures: [0-9]*, Errors: [0-9]*, Skipped: [0-9]*\)$/      \1/p' "$work/out"
   summarize_tests
   touch "$repo/deploy/target/built"

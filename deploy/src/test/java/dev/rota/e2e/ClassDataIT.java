@@ -8,11 +8,13 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** The launchers use the class-data archives of the build, and silently ignore an archive of other jars. */
+@Tag("e2e")
 class ClassDataIT {
     private static final Path REPOSITORY = Path.of(System.getProperty("rota.repository"));
     private static final String LOG_CLASSES = "-Xlog:class+load";

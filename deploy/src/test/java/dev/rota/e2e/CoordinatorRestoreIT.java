@@ -19,6 +19,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** The restore procedure of the manual, with real processes. */
 @Tag("e2e")
+@Tag("soak")
 class CoordinatorRestoreIT {
     @Test
     void aRestartThatIsRepeatedAfterARestoreRestartsEveryNodeAgain(@TempDir Path directory)

@@ -17,6 +17,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** Logs on disks that lose power, tear, run full and lie, behind a network that breaks. {@code -Dconsensus.seed=N} repeats one run. */
+@Tag("soak")
 class ConsensusSimulationTest {
     private static final int SEEDS = 300;
     /** Some mistakes need more than one misfortune to show; most end with the first few seeds. */
@@ -66,7 +67,6 @@ class ConsensusSimulationTest {
 
     @ParameterizedTest
     @EnumSource(value = Plant.class, names = "NONE", mode = EnumSource.Mode.EXCLUDE)
-    @Tag("soak")
     void everyMistakeThatIsPlantedIsNoticed(Plant plant) {
         assertThatThrownBy(() -> {
                     for (long seed = 1; seed <= PLANTED_SEEDS; seed++) {

@@ -28,6 +28,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+@Tag("e2e")
 class ReplicatedJournalTest {
     private static final String[] THREE = {"c1", "c2", "c3"};
 

@@ -14,11 +14,13 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** A simulation that cannot fail proves nothing: each mistake that is planted must be noticed by the rule it breaks. */
+@Tag("soak")
 class PlantedFaultTest {
     private static final int SEEDS = 20;
     private static final Scenario SOFT = Scenario.all(3).get(0);
