@@ -140,7 +140,7 @@ public record WaitExplanation(
                 && !s.facts().outOfService().isEmpty()) {
             return simple(
                     s,
-                    "a person: it was aborted with nodes out of service" + underWay(s) + "; 'rota doctor "
+                    "a person: it was aborted with nodes out of service" + inProgress(s) + "; 'rota doctor "
                             + s.plan().cluster() + "' says what is left to do, and with --fix does what it may",
                     Optional.empty());
         } else if (s.status() instanceof RolloutStatus.RolledBack r) {
@@ -155,7 +155,7 @@ public record WaitExplanation(
     }
 
     /** An abort of a rollout that is held does not wait for what other nodes are doing. */
-    private static String underWay(RolloutState s) {
+    private static String inProgress(RolloutState s) {
         String steps = s.nodes().entrySet().stream()
                 .filter(e -> e.getValue() instanceof NodeState.Working)
                 .map(e -> ((NodeState.Working) e.getValue()).phase().label() + " of " + e.getKey())
@@ -280,7 +280,7 @@ public record WaitExplanation(
         return s.rollbacks().containsKey(node) ? " on its way back" : "";
     }
 
-    private static List<String> underWay(RolloutState s, String node) {
+    private static List<String> inProgress(RolloutState s, String node) {
         List<String> lines = new ArrayList<>();
         Optional.ofNullable(s.rollbacks().get(node))
                 .ifPresent(t -> lines.add(
@@ -318,7 +318,7 @@ public record WaitExplanation(
                     Optional.of(w.since()),
                     Optional.of(node),
                     Optional.of(w.phase()),
-                    underWay(s, node),
+                    inProgress(s, node),
                     answers(s)));
         } else if (e.getValue() instanceof NodeState.Gating g) {
             boolean passing = g.passingSince().isPresent();
@@ -328,7 +328,7 @@ public record WaitExplanation(
                 evidence.add("it went from holding to not holding or back "
                         + g.trace().flips() + " times since " + g.since());
             }
-            evidence.addAll(underWay(s, node));
+            evidence.addAll(inProgress(s, node));
             return Optional.of(new WaitExplanation(
                     passing ? "" : blocked.isPresent() ? BlockedNode.CODE : DiagnosticCode.GATE_NOT_PASSED.name(),
                     s.status().label(),

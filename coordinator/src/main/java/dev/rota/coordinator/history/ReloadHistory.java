@@ -107,11 +107,11 @@ public record ReloadHistory(List<Apart> apart, SortedMap<String, Unproven> unpro
         private final SortedMap<String, Module> modules = new TreeMap<>();
         private final SortedMap<String, Unproven> unproven = new TreeMap<>();
         private Optional<Instant> at = Optional.empty();
-        private boolean underWay;
+        private boolean inProgress;
 
         void read(RolloutState r) {
             at = r.status().endedAt().or(() -> at);
-            underWay = !r.status().ended();
+            inProgress = !r.status().ended();
             Optional<Reload> reload = r.plan().reload();
             if (reload.isPresent()) {
                 reload.get().changes().forEach((node, changes) -> read(r, node, changes));
@@ -185,7 +185,7 @@ public record ReloadHistory(List<Apart> apart, SortedMap<String, Unproven> unpro
         ReloadHistory left() {
             SortedMap<String, SortedMap<String, SortedMap<String, String>>> apart = new TreeMap<>();
             modules.forEach((name, m) -> {
-                if (!underWay && !m.last.isEmpty() && ModuleDigests.of(m.runs).differ()) {
+                if (!inProgress && !m.last.isEmpty() && ModuleDigests.of(m.runs).differ()) {
                     apart.computeIfAbsent(m.reload(), x -> new TreeMap<>()).put(name, m.runs);
                 }
             });

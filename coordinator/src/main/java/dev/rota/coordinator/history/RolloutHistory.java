@@ -230,7 +230,7 @@ public final class RolloutHistory {
     }
 
     private static String releaseAndData(RolloutState state) {
-        RolloutHistory deeds = new RolloutHistory(state);
+        RolloutHistory rolloutHistory = new RolloutHistory(state);
         String from = state.plan().from().text();
         if (!state.plan().rollbackObstacle().isEmpty() && fromHere(state) == Reversibility.IRREVERSIBLE) {
             return "not possible: " + from + " cannot be installed again ("
@@ -248,12 +248,12 @@ public final class RolloutHistory {
         }
         return switch (fromHere(state)) {
             case REVERSIBLE ->
-                deeds.hops().stream().noneMatch(d -> d.phases().contains(Phase.START))
+                rolloutHistory.hops().stream().noneMatch(d -> d.phases().contains(Phase.START))
                         ? "possible: no node has come up with another release yet"
                         : "possible: " + from + " goes on with the data as it is";
             case WITH_RESTORE ->
                 "possible with the data of the backups"
-                        + deeds.hops().stream()
+                        + rolloutHistory.hops().stream()
                                 .flatMap(d -> d.backups().values().stream())
                                 .map(RollbackSource.Backup::at)
                                 .min(Comparator.naturalOrder())

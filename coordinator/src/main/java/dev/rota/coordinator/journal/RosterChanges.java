@@ -17,7 +17,7 @@ final class RosterChanges {
     private final String name;
     private final SafeRaft raft;
     private final Membership membership;
-    private boolean underWay;
+    private boolean inProgress;
 
     RosterChanges(String name, SafeRaft raft, Membership membership) {
         this.name = name;
@@ -51,16 +51,16 @@ final class RosterChanges {
     }
 
     private Optional<Roster> begin(Roster changed) throws JournalException {
-        if (underWay) {
+        if (inProgress) {
             throw new JournalException("another change of the members is under way; try again");
         }
-        underWay = true;
+        inProgress = true;
         return Optional.of(changed);
     }
 
     /** The last change is committed, or was another leader's. */
     void over() {
-        underWay = false;
+        inProgress = false;
     }
 
     /** Has elections ask everybody who may have to be heard. With the lock held. */

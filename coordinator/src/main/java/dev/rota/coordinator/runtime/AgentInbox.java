@@ -27,7 +27,7 @@ final class AgentInbox implements AgentEvents {
     private final Replica replica;
     private final LiveNodes nodes;
     private final ObservationRounds looks;
-    private final AgentQueries inquiries;
+    private final AgentQueries agentQueries;
     private final StepResultReceiver results;
     private final Dispatcher dispatcher;
     private final Runnable reconcile;
@@ -37,7 +37,7 @@ final class AgentInbox implements AgentEvents {
             Replica replica,
             LiveNodes nodes,
             ObservationRounds looks,
-            AgentQueries inquiries,
+            AgentQueries agentQueries,
             StepResultReceiver results,
             Dispatcher dispatcher,
             Runnable reconcile,
@@ -45,7 +45,7 @@ final class AgentInbox implements AgentEvents {
         this.replica = replica;
         this.nodes = nodes;
         this.looks = looks;
-        this.inquiries = inquiries;
+        this.agentQueries = agentQueries;
         this.results = results;
         this.dispatcher = dispatcher;
         this.reconcile = reconcile;
@@ -76,7 +76,7 @@ final class AgentInbox implements AgentEvents {
     public void disconnected(String node) {
         nodes.disconnected(node);
         LOG.info("agent of {} disconnected", node);
-        inquiries.gone(node);
+        agentQueries.gone(node);
         loop.execute(() -> looks.gone(node));
     }
 
@@ -102,13 +102,13 @@ final class AgentInbox implements AgentEvents {
     @Override
     public void backups(String node, BackupList list) {
         nodes.seen(node);
-        inquiries.answered(node, list);
+        agentQueries.answered(node, list);
     }
 
     @Override
     public void modules(String node, ModuleList list) {
         nodes.seen(node);
-        inquiries.answered(node, list);
+        agentQueries.answered(node, list);
     }
 
     @Override

@@ -100,11 +100,11 @@ public final class Coordinator implements AutoCloseable {
     private final Clock clock;
     private final ClockSkewMonitor clocks;
     private final StepLogs logs;
-    private final AgentQueries inquiries;
+    private final AgentQueries agentQueries;
     private final ModuleMonitor moduleWatch;
     private final SilentAgentMonitor silentAgents;
     private final Forecasts forecasts;
-    private final PlanPreconditions hindrances;
+    private final PlanPreconditions preconditions;
     private final RolloutCommands rollouts;
     private final CalendarChanges calendar;
     private final Repairs repairs;
@@ -198,7 +198,7 @@ public final class Coordinator implements AutoCloseable {
         this.agents = nodes::of;
         ClusterRecipes revisions = new ClusterRecipes(recipes, agents::node);
         this.revisions = revisions;
-        this.inquiries = new AgentQueries(links, loop, replica::term);
+        this.agentQueries = new AgentQueries(links, loop, replica::term);
         Supplier<CoordinatorState> committed = replica::state;
         ObservationRounds looks = new ObservationRounds(
                 links,
@@ -225,13 +225,13 @@ public final class Coordinator implements AutoCloseable {
                 node -> revisions.system(List.of(node)).digest());
         StepResultReceiver results =
                 new StepResultReceiver(nodes, replica, links, logs, watchers, clock, changes::propose, post::execute);
-        this.agentEvents = new AgentInbox(replica, nodes, looks, inquiries, results, dispatcher, reconcile, post);
+        this.agentEvents = new AgentInbox(replica, nodes, looks, agentQueries, results, dispatcher, reconcile, post);
         this.silentAgents = new SilentAgentMonitor(state, agents, proposer, clock);
-        this.moduleWatch = new ModuleMonitor(inventory, replica::state, agents::node, inquiries, clock);
+        this.moduleWatch = new ModuleMonitor(inventory, replica::state, agents::node, agentQueries, clock);
 
         this.calendar = new CalendarChanges(state, proposer, clock);
         this.forecasts = new Forecasts(state, clock);
-        this.hindrances =
+        this.preconditions =
                 new PlanPreconditions(state, config, revisions, agents, new PlanStaleness(state, config), forecasts);
         this.admissions = new AdmissionScheduler(
                 state,
@@ -240,10 +240,10 @@ public final class Coordinator implements AutoCloseable {
                 clocks,
                 loop,
                 changes::propose,
-                new WaitingPlans(agents, hindrances)::admission);
+                new WaitingPlans(agents, preconditions)::admission);
         this.rollouts = new RolloutCommands(
-                state, config, agents, proposer, observer, inquiries, prober, hindrances, admissions, clock);
-        this.repairs = new Repairs(state, config, revisions, proposer, observer, hindrances, rollouts, clock);
+                state, config, agents, proposer, observer, agentQueries, prober, preconditions, admissions, clock);
+        this.repairs = new Repairs(state, config, revisions, proposer, observer, preconditions, rollouts, clock);
 
         DriftMonitor drift = new DriftMonitor(inventory, agents::node, recipes);
         LeaderDuties duties = new LeaderDuties(
@@ -297,8 +297,8 @@ public final class Coordinator implements AutoCloseable {
                 revisions,
                 proposer,
                 observer,
-                system -> new PlannerFactory(inquiries, system, store::find),
-                hindrances,
+                system -> new PlannerFactory(agentQueries, system, store::find),
+                preconditions,
                 new WindowBindings(state, revisions),
                 forecasts,
                 dispatcher::announce,
@@ -310,7 +310,7 @@ public final class Coordinator implements AutoCloseable {
     /** Builds the commands for scripts. */
     public ScriptControl newScripts(PlanCreation operations) {
         return new ScriptControl(
-                state, config, revisions, proposer, operations, questions, hindrances, admissions, clock);
+                state, config, revisions, proposer, operations, questions, preconditions, admissions, clock);
     }
 
     /** Builds the import of calendar files, which are compared on {@code executor}. */
@@ -330,7 +330,7 @@ public final class Coordinator implements AutoCloseable {
 
     /** Builds the command that accepts drift. */
     public DriftAcceptance newAcceptance() {
-        return new DriftAcceptance(state, config, agents, proposer, observer, hindrances, clock);
+        return new DriftAcceptance(state, config, agents, proposer, observer, preconditions, clock);
     }
 
     /** Builds the command that records manual repairs. */
@@ -432,8 +432,8 @@ public final class Coordinator implements AutoCloseable {
     }
 
     /** Queries agents for backups and modules. */
-    public AgentQueries inquiries() {
-        return inquiries;
+    public AgentQueries agentQueries() {
+        return agentQueries;
     }
 
     /** Detects module drift. */
@@ -452,8 +452,8 @@ public final class Coordinator implements AutoCloseable {
     }
 
     /** The preconditions of plans. */
-    public PlanPreconditions hindrances() {
-        return hindrances;
+    public PlanPreconditions preconditions() {
+        return preconditions;
     }
 
     /** Starts and controls rollouts. */

@@ -23,12 +23,12 @@ public final class BackupService {
 
     private final RequestGate gate;
     private final ClusterConfig config;
-    private final AgentQueries inquiries;
+    private final AgentQueries agentQueries;
 
-    BackupService(RequestGate gate, ClusterConfig config, AgentQueries inquiries) {
+    BackupService(RequestGate gate, ClusterConfig config, AgentQueries agentQueries) {
         this.gate = gate;
         this.config = config;
-        this.inquiries = inquiries;
+        this.agentQueries = agentQueries;
     }
 
     /** Asks the agents of a node, a cluster or all clusters. */
@@ -50,7 +50,7 @@ public final class BackupService {
                         "there is no cluster and no node '" + subject + "'");
             }
             List<String> nodes = List.copyOf(clusterOf.keySet());
-            return gate.respond(inquiries.backups(nodes), lists -> view(clusterOf, lists));
+            return gate.respond(agentQueries.backups(nodes), lists -> view(clusterOf, lists));
         });
     }
 

@@ -34,7 +34,7 @@ public final class ModuleService {
     private final RequestGate gate;
     private final ClusterConfig config;
     private final ClusterRecipes revisions;
-    private final AgentQueries inquiries;
+    private final AgentQueries agentQueries;
     private final ModuleMonitor moduleWatch;
     private final Catalogue catalogue;
     private final ArtifactStore artifacts;
@@ -43,14 +43,14 @@ public final class ModuleService {
             RequestGate gate,
             ClusterConfig config,
             ClusterRecipes revisions,
-            AgentQueries inquiries,
+            AgentQueries agentQueries,
             ModuleMonitor moduleWatch,
             Catalogue catalogue,
             ArtifactStore artifacts) {
         this.gate = gate;
         this.config = config;
         this.revisions = revisions;
-        this.inquiries = inquiries;
+        this.agentQueries = agentQueries;
         this.moduleWatch = moduleWatch;
         this.catalogue = catalogue;
         this.artifacts = artifacts;
@@ -82,7 +82,7 @@ public final class ModuleService {
             }
             List<String> nodes = ofNode.isPresent() ? List.of(q.getSubject()) : cluster.nodeNames();
             CompletableFuture<SortedMap<String, ObservedModules>> asked = ofNode.isPresent()
-                    ? inquiries.modules(nodes, List.of(), Optional.empty()).thenApply(ReloadCodec::fromWire)
+                    ? agentQueries.modules(nodes, List.of(), Optional.empty()).thenApply(ReloadCodec::fromWire)
                     : moduleWatch.ask(cluster, List.of());
             return gate.respond(
                     asked,

@@ -54,9 +54,9 @@ public final class OperatorWiring {
                 c.members().own(),
                 version);
         ExplanationViews explanations = new ExplanationViews(
-                state, config, c.agents(), c.moduleWatch(), c.hindrances(), status, runs, c.forecasts(), clock);
+                state, config, c.agents(), c.moduleWatch(), c.preconditions(), status, runs, c.forecasts(), clock);
         ModuleService modules =
-                new ModuleService(gate, config, c.revisions(), c.inquiries(), c.moduleWatch(), catalogue, artifacts);
+                new ModuleService(gate, config, c.revisions(), c.agentQueries(), c.moduleWatch(), catalogue, artifacts);
         NotificationService notifications = new NotificationService(gate, c.notifications(), clock);
         return new OperatorApi(
                 new StatusService(gate, config, status, explanations),
@@ -64,7 +64,7 @@ public final class OperatorWiring {
                 new PlanService(gate, state, config, c.revisions(), operations, c.forecasts(), heartbeat),
                 new RolloutService(gate, state, config, c.agents(), c.rollouts(), c.forecasts(), clock),
                 new RolloutStreamService(gate, state, c.agents(), c.logs(), c.forecasts(), streams, clock),
-                new BackupService(gate, config, c.inquiries()),
+                new BackupService(gate, config, c.agentQueries()),
                 modules,
                 new ScriptService(gate, state, c.newScripts(operations), runs, streams, executor),
                 new MembershipService(gate, c.memberChanges(), coordinators),

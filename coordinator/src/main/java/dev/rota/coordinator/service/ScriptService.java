@@ -119,9 +119,9 @@ public final class ScriptService {
                 problems.add(Problem.of(0, "name", no));
             }
         }
-        Optional<Run> underWay = before.filter(r -> !(r.status() instanceof RunStatus.Stopped));
-        if (!q.getCheck() && underWay.isPresent()) {
-            Optional<Problem> waits = q.getNoWait() ? waits(underWay.get()) : Optional.empty();
+        Optional<Run> inProgress = before.filter(r -> !(r.status() instanceof RunStatus.Stopped));
+        if (!q.getCheck() && inProgress.isPresent()) {
+            Optional<Problem> waits = q.getNoWait() ? waits(inProgress.get()) : Optional.empty();
             return waits.isEmpty()
                     ? begin(q, script, by)
                     : CompletableFuture.completedFuture(ScriptAnswer.newBuilder()

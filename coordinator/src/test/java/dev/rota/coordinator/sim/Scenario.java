@@ -192,9 +192,13 @@ record Scenario(String name, Plan plan, Inventory inventory, Recipes recipes, Li
 
     /** What the journal says when a run begins: the rollout has just been started. */
     private static List<LogEntry> history(Plan plan, Inventory inventory) {
-        return LogEntry.history(List.of(
+        return LogEntry.history(entries(plan, inventory));
+    }
+
+    static List<Entry> entries(Plan plan, Inventory inventory) {
+        return List.of(
                 new Entry.InventoryDeclared(inventory),
                 new Entry.PlanMade("q1", plan),
-                new Entry.RolloutStarted("q2", World.ROLLOUT, plan.id(), "ann", Situation.T0)));
+                new Entry.RolloutStarted("q2", World.ROLLOUT, plan.id(), "ann", Situation.T0));
     }
 }

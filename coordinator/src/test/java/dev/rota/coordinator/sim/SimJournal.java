@@ -7,6 +7,7 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 
@@ -119,7 +120,10 @@ final class SimJournal implements Journal {
 
     @Override
     public List<Member> members() {
-        throw new UnsupportedOperationException();
+        return World.COORDINATORS.stream()
+                .map(name -> new Member(
+                        name, name.equals(leaderName()) ? Role.LEADER : Role.FOLLOWER, true, OptionalLong.empty()))
+                .toList();
     }
 
     @Override

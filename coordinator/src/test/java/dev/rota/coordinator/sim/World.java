@@ -32,7 +32,7 @@ import java.util.stream.Collectors;
 final class World {
     static final String ROLLOUT = "r1";
 
-    private static final List<String> COORDINATORS = List.of("c1", "c2", "c3");
+    static final List<String> COORDINATORS = List.of("c1", "c2", "c3");
     private static final SortedMap<String, String> ADDRESSES = new TreeMap<>(
             COORDINATORS.stream().collect(Collectors.toMap(name -> name, name -> name + ".example:7443")));
     private static final long LONGEST_MS = 4L * 3600 * 1000;

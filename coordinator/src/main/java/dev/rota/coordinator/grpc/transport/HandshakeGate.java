@@ -27,7 +27,7 @@ final class HandshakeGate extends ServerTransportFilter {
     /** Linux's name of the state, {@code TCP_ESTABLISHED} in netinet/tcp.h. */
     private static final int ESTABLISHED = 1;
 
-    private final Set<SocketAddress> underWay = ConcurrentHashMap.newKeySet();
+    private final Set<SocketAddress> inProgress = ConcurrentHashMap.newKeySet();
     private volatile @Nullable Channel listening;
 
     /** Guards what this socket accepts. */
@@ -47,10 +47,10 @@ final class HandshakeGate extends ServerTransportFilter {
             }
             SocketAddress from = accepted.remoteAddress();
             if (from != null) {
-                underWay.add(from);
+                inProgress.add(from);
                 Object unused = accepted.closeFuture().addListener(closed -> ended(from));
                 Object unusedToo = context.executor().schedule(() -> ended(from), LONGEST_MS, TimeUnit.MILLISECONDS);
-                if (underWay.size() >= MAX_UNDER_WAY) {
+                if (inProgress.size() >= MAX_UNDER_WAY) {
                     context.channel().config().setAutoRead(false);
                 }
             }
@@ -75,7 +75,7 @@ final class HandshakeGate extends ServerTransportFilter {
     /** On the listening socket's own thread it goes on accepting after what made it stop. */
     private void ended(SocketAddress from) {
         Channel socket = listening;
-        if (underWay.remove(from) && underWay.size() < MAX_UNDER_WAY && socket != null) {
+        if (inProgress.remove(from) && inProgress.size() < MAX_UNDER_WAY && socket != null) {
             socket.eventLoop().execute(() -> socket.config().setAutoRead(true));
         }
     }

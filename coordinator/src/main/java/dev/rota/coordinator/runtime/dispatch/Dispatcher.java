@@ -69,7 +69,7 @@ public final class Dispatcher {
 
     private final LiveNodes liveNodes;
     private final AgentLinks links;
-    private final LeadershipBarrier assurance;
+    private final LeadershipBarrier leadershipBarrier;
     private final ObservationRounds looks;
     private final Prober prober;
     private final BlockerPoller blockers;
@@ -95,7 +95,7 @@ public final class Dispatcher {
     public Dispatcher(
             LiveNodes liveNodes,
             AgentLinks links,
-            LeadershipBarrier assurance,
+            LeadershipBarrier leadershipBarrier,
             ObservationRounds looks,
             Prober prober,
             BlockerPoller blockers,
@@ -107,7 +107,7 @@ public final class Dispatcher {
         this.systemDigest = systemDigest;
         this.liveNodes = liveNodes;
         this.links = links;
-        this.assurance = assurance;
+        this.leadershipBarrier = leadershipBarrier;
         this.looks = looks;
         this.prober = prober;
         this.blockers = blockers;
@@ -145,16 +145,16 @@ public final class Dispatcher {
      * Does what the rollout asks for and has not been done. Does nothing while this member does not lead.
      *
      * @param committed steps are begun only as this asks for them
-     * @param foreseen as the rollout will be when all that is in progress is committed; what it no longer asks for is not begun either
+     * @param speculative as the rollout will be when all that is in progress is committed; what it no longer asks for is not begun either
      */
-    public void reconcile(RolloutState committed, RolloutState foreseen) {
+    public void reconcile(RolloutState committed, RolloutState speculative) {
         if (term == 0) {
             return;
         }
         prober.reconcile(committed);
-        List<Effect> wanted = PendingEffects.of(foreseen);
-        watch(foreseen, wanted);
-        boolean settled = committed.equals(foreseen);
+        List<Effect> wanted = PendingEffects.of(speculative);
+        watch(speculative, wanted);
+        boolean settled = committed.equals(speculative);
         Set<Effect> permitted = settled ? Set.of() : Set.copyOf(PendingEffects.of(committed));
         Map<StepKey, Effect.RunStep> steps = new LinkedHashMap<>();
         for (Effect e : wanted) {
@@ -201,9 +201,9 @@ public final class Dispatcher {
      * Looks at the gates of a rollout as it will be when all that is in progress is committed: looking changes nothing, and what is seen
      * is proposed behind what is in progress.
      */
-    public void watch(RolloutState foreseen) {
+    public void watch(RolloutState speculative) {
         if (term != 0) {
-            watch(foreseen, PendingEffects.of(foreseen));
+            watch(speculative, PendingEffects.of(speculative));
         }
     }
 
@@ -224,7 +224,7 @@ public final class Dispatcher {
 
     /** The agent has (re)connected: what was sent to it may be lost. */
     public void connected(String node) {
-        assurance.connected(node);
+        leadershipBarrier.connected(node);
         sent.removeIf(s -> s.executor().equals(node));
     }
 
@@ -258,7 +258,7 @@ public final class Dispatcher {
     }
 
     private void run(RolloutState rollout, Effect.RunStep step) {
-        if (!links.connected(step.executor()) || !assurance.given(step.executor(), goOn)) {
+        if (!links.connected(step.executor()) || !leadershipBarrier.given(step.executor(), goOn)) {
             return;
         }
         CoordinatorMessage message = CoordinatorMessage.newBuilder()

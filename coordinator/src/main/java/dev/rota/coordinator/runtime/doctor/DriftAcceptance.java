@@ -34,7 +34,7 @@ public final class DriftAcceptance {
     private final AgentRegistry agents;
     private final Proposer proposer;
     private final ClusterObserver observer;
-    private final PlanPreconditions hindrances;
+    private final PlanPreconditions preconditions;
     private final Clock clock;
 
     public DriftAcceptance(
@@ -43,14 +43,14 @@ public final class DriftAcceptance {
             AgentRegistry agents,
             Proposer proposer,
             ClusterObserver observer,
-            PlanPreconditions hindrances,
+            PlanPreconditions preconditions,
             Clock clock) {
         this.state = state;
         this.config = config;
         this.agents = agents;
         this.proposer = proposer;
         this.observer = observer;
-        this.hindrances = hindrances;
+        this.preconditions = preconditions;
         this.clock = clock;
     }
 
@@ -63,11 +63,11 @@ public final class DriftAcceptance {
         return proposer.prepare(Optional::empty, () -> {
             Optional<Inventory.Cluster> ofNode = config.inventory().clusterOf(subject);
             Inventory.Cluster cluster = ofNode.isPresent() ? ofNode.get() : cluster(subject);
-            hindrances.notBusy(cluster.name());
+            preconditions.notBusy(cluster.name());
             List<String> nodes = ofNode.isPresent() ? List.of(subject) : cluster.nodeNames();
             return () -> observer.observe(nodes)
                     .thenCompose(view -> proposer.submit(() -> {
-                        hindrances.notBusy(cluster.name());
+                        preconditions.notBusy(cluster.name());
                         record(nodes, view, reason, by);
                         return cluster;
                     }));

@@ -42,7 +42,7 @@ public final class Repairs {
     private final ClusterRecipes revisions;
     private final Proposer proposer;
     private final ClusterObserver observer;
-    private final PlanPreconditions hindrances;
+    private final PlanPreconditions preconditions;
     private final RolloutCommands rollouts;
     private final Clock clock;
 
@@ -52,7 +52,7 @@ public final class Repairs {
             ClusterRecipes revisions,
             Proposer proposer,
             ClusterObserver observer,
-            PlanPreconditions hindrances,
+            PlanPreconditions preconditions,
             RolloutCommands rollouts,
             Clock clock) {
         this.state = state;
@@ -60,7 +60,7 @@ public final class Repairs {
         this.revisions = revisions;
         this.proposer = proposer;
         this.observer = observer;
-        this.hindrances = hindrances;
+        this.preconditions = preconditions;
         this.rollouts = rollouts;
         this.clock = clock;
     }
@@ -83,12 +83,12 @@ public final class Repairs {
                 () -> rollouts.repeated(requestId).map(r -> new Outcome(Optional.of(r), List.of()));
         return proposer.prepare(earlier, () -> {
             Inventory.Cluster cluster = config.cluster(clusterName);
-            hindrances.notBusy(cluster.name());
+            preconditions.notBusy(cluster.name());
             chosen(cluster, ids);
             return () -> observer.observe(cluster.nodeNames())
                     .thenCompose(view -> proposer.submit(earlier, () -> {
-                        hindrances.notBusy(cluster.name());
-                        hindrances.recipesMatch(
+                        preconditions.notBusy(cluster.name());
+                        preconditions.recipesMatch(
                                 cluster, revisions.product(cluster).digest());
                         return begin(requestId, cluster, chosen(cluster, ids), view, by);
                     }));

@@ -38,7 +38,7 @@ public final class ModuleMonitor {
     private final Inventory inventory;
     private final Supplier<CoordinatorState> state;
     private final Function<String, LiveNode> live;
-    private final AgentQueries inquiries;
+    private final AgentQueries agentQueries;
     private final Clock clock;
     private final Map<String, Said> said = new ConcurrentHashMap<>();
     private volatile Instant next = Instant.MIN;
@@ -47,12 +47,12 @@ public final class ModuleMonitor {
             Inventory inventory,
             Supplier<CoordinatorState> state,
             Function<String, LiveNode> live,
-            AgentQueries inquiries,
+            AgentQueries agentQueries,
             Clock clock) {
         this.inventory = inventory;
         this.state = state;
         this.live = live;
-        this.inquiries = inquiries;
+        this.agentQueries = agentQueries;
         this.clock = clock;
     }
 
@@ -111,7 +111,7 @@ public final class ModuleMonitor {
      */
     public CompletableFuture<SortedMap<String, ObservedModules>> ask(Inventory.Cluster c, List<String> names) {
         Instant now = clock.now();
-        return inquiries.modules(c.nodeNames(), names, Optional.empty()).thenApply(lists -> {
+        return agentQueries.modules(c.nodeNames(), names, Optional.empty()).thenApply(lists -> {
             SortedMap<String, ObservedModules> seen = ReloadCodec.fromWire(lists);
             said.put(c.name(), new Said(now, seen));
             return seen;
@@ -122,13 +122,13 @@ public final class ModuleMonitor {
     public Findings of(Inventory.Cluster c) {
         CoordinatorState now = state.get();
         ReloadHistory left = ReloadHistory.of(now, c.name());
-        boolean underWay = now.active(c.name()).isPresent();
+        boolean inProgress = now.active(c.name()).isPresent();
         SortedMap<String, Stale> stale = new TreeMap<>();
         c.nodeNames()
                 .forEach(n -> stale(
                                 live.apply(n),
                                 Optional.ofNullable(left.unproven().get(n)),
-                                underWay)
+                                inProgress)
                         .ifPresent(s -> stale.put(n, s)));
         return new Findings(apart(c, left), stale);
     }
@@ -156,10 +156,10 @@ public final class ModuleMonitor {
     }
 
     /** An agent that has looked since knows better than the rollout. */
-    private static Optional<Stale> stale(LiveNode agent, Optional<Unproven> left, boolean underWay) {
+    private static Optional<Stale> stale(LiveNode agent, Optional<Unproven> left, boolean inProgress) {
         boolean knows = left.isEmpty()
                 || (agent.connected()
-                        && (underWay || seenSince(agent, left.get().since())));
+                        && (inProgress || seenSince(agent, left.get().since())));
         if (knows) {
             return Optional.of(agent.staleModules())
                     .filter(modules -> !modules.isEmpty())

@@ -173,13 +173,13 @@ public final class Proposer {
      */
     public String propose(Entry entry) throws Refusal {
         Transaction t = transaction();
-        Replica.SpeculativeResult foreseen = replica.speculate(t.state, entry);
-        if (foreseen.outcome() instanceof Outcome.Rejected r) {
+        Replica.SpeculativeResult speculative = replica.speculate(t.state, entry);
+        if (speculative.outcome() instanceof Outcome.Rejected r) {
             t.rejected = true;
             throw new Refusal(Refusal.Kind.REFUSED, r.code(), r.reason());
         }
-        var unused = offer(entry, foreseen);
-        return ((Outcome.Accepted) foreseen.outcome()).subject();
+        var unused = offer(entry, speculative);
+        return ((Outcome.Accepted) speculative.outcome()).subject();
     }
 
     /** Defers an effect until what the running transaction read and wrote is committed, even if its reply has timed out by then. */
@@ -192,12 +192,12 @@ public final class Proposer {
     }
 
     /** Appends an entry accepted on the {@link #tip}. Completes on the loop; fails unless it is committed with the predicted outcome. */
-    CompletableFuture<Void> offer(Entry entry, Replica.SpeculativeResult foreseen) {
-        Outcome.Accepted predicted = (Outcome.Accepted) foreseen.outcome();
+    CompletableFuture<Void> offer(Entry entry, Replica.SpeculativeResult speculative) {
+        Outcome.Accepted predicted = (Outcome.Accepted) speculative.outcome();
         Optional<String> rollout = Optional.of(predicted.subject())
                 .filter(id -> entry instanceof Entry.RolloutStarted || entry instanceof Entry.RolloutChanged);
         CompletableFuture<Void> commit = new CompletableFuture<>();
-        var unused = replica.offer(foreseen).whenComplete((outcome, failure) -> {
+        var unused = replica.offer(speculative).whenComplete((outcome, failure) -> {
             rollout.ifPresent(unsettled::add);
             EventLoops.execute(loop, () -> {
                 pending.remove(predicted.state());

@@ -61,13 +61,13 @@ public final class Replica implements Journal.Listener {
     /** A record that is being committed. */
     private static final class Proposal {
         private final byte[] bytes;
-        private final SpeculativeResult foreseen;
+        private final SpeculativeResult speculative;
         private boolean applied;
         private CompletableFuture<?> ended = CompletableFuture.completedFuture(null);
 
-        Proposal(SpeculativeResult foreseen) {
-            this.bytes = foreseen.decision.bytes().toByteArray();
-            this.foreseen = foreseen;
+        Proposal(SpeculativeResult speculative) {
+            this.bytes = speculative.decision.bytes().toByteArray();
+            this.speculative = speculative;
         }
     }
 
@@ -119,7 +119,7 @@ public final class Replica implements Journal.Listener {
     private JournalState newest() {
         synchronized (pending) {
             Proposal last = pending.peekLast();
-            return last == null ? committed : last.foreseen.decision.next();
+            return last == null ? committed : last.speculative.decision.next();
         }
     }
 
@@ -163,11 +163,11 @@ public final class Replica implements Journal.Listener {
      * @return completes with its outcome once it is committed and applied; fails with a {@link JournalException} if it was not, or if
      *     that is unknown
      */
-    CompletableFuture<Outcome> offer(SpeculativeResult foreseen) {
-        if (foreseen.outcome() instanceof Outcome.Rejected) {
-            return CompletableFuture.completedFuture(foreseen.outcome());
+    CompletableFuture<Outcome> offer(SpeculativeResult speculative) {
+        if (speculative.outcome() instanceof Outcome.Rejected) {
+            return CompletableFuture.completedFuture(speculative.outcome());
         }
-        Proposal p = new Proposal(foreseen);
+        Proposal p = new Proposal(speculative);
         synchronized (pending) {
             pending.add(p);
         }
@@ -191,7 +191,7 @@ public final class Replica implements Journal.Listener {
             throw new CompletionException(JournalException.unknownOutcome(
                     "the state changed while the request was being committed; try again", null));
         }
-        return p.foreseen.outcome();
+        return p.speculative.outcome();
     }
 
     /** Completes, normally or not, when all appends that are pending now have ended. */
@@ -233,9 +233,9 @@ public final class Replica implements Journal.Listener {
     private Optional<SpeculativeResult> claim(JournalState before, byte[] bytes) {
         synchronized (pending) {
             for (Proposal p : pending) {
-                if (p.foreseen.before.equals(before) && Arrays.equals(p.bytes, bytes)) {
+                if (p.speculative.before.equals(before) && Arrays.equals(p.bytes, bytes)) {
                     p.applied = true;
-                    return Optional.of(p.foreseen);
+                    return Optional.of(p.speculative);
                 }
             }
             return Optional.empty();

@@ -44,12 +44,12 @@ public final class RolloutProposer {
             return false;
         }
         Entry entry = new Entry.RolloutChanged("", rolloutId, s.get().revision(), event);
-        Replica.SpeculativeResult foreseen = replica.speculate(tip.get(), entry);
-        if (foreseen.outcome() instanceof Outcome.Rejected r) {
+        Replica.SpeculativeResult speculative = replica.speculate(tip.get(), entry);
+        if (speculative.outcome() instanceof Outcome.Rejected r) {
             LOG.warn("{} of rollout {} does not fit: {}", event.getClass().getSimpleName(), rolloutId, r.reason());
             return true;
         }
-        RolloutState after = ((Outcome.Accepted) foreseen.outcome())
+        RolloutState after = ((Outcome.Accepted) speculative.outcome())
                 .state()
                 .rollout(rolloutId)
                 .orElseThrow();
@@ -61,7 +61,7 @@ public final class RolloutProposer {
             return propose(rolloutId, event, then);
         }
         proposer.after(
-                proposer.offer(entry, foreseen),
+                proposer.offer(entry, speculative),
                 then,
                 failure -> LOG.error("rollout {}: {}", rolloutId, Futures.reason(failure)));
         return true;

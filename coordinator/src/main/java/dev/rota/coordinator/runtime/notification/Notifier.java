@@ -28,7 +28,7 @@ public final class Notifier implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(Notifier.class);
 
     /** Empty: nobody is to be told. */
-    private volatile Optional<NotificationSenders> couriers = Optional.empty();
+    private volatile Optional<NotificationSenders> senders = Optional.empty();
 
     private final Clock clock;
 
@@ -48,18 +48,18 @@ public final class Notifier implements AutoCloseable {
             NotificationTransport messenger,
             NotificationStore store,
             ScheduledExecutorService loop) {
-        couriers = Optional.of(new NotificationSenders(targets, messenger, store, clock, loop));
+        senders = Optional.of(new NotificationSenders(targets, messenger, store, clock, loop));
     }
 
     /** Hears of an entry, as {@code CommitListener} says. */
     public void applied(long index, Entry entry, CoordinatorState before, CoordinatorState after) {
-        if (couriers.isEmpty()) {
+        if (senders.isEmpty()) {
             return;
         }
         try {
             List<Notification> notices = NotificationRules.of(index, entry, before, after);
             if (!notices.isEmpty()) {
-                couriers.get().enqueue(notices);
+                senders.get().enqueue(notices);
             }
         } catch (RuntimeException e) {
             LOG.error("nobody is told of entry {}", index, e);
@@ -68,29 +68,29 @@ public final class Notifier implements AutoCloseable {
 
     /** The journal has handed over what there was before this start. */
     public void replayed() {
-        couriers.ifPresent(NotificationSenders::replayed);
+        senders.ifPresent(NotificationSenders::replayed);
     }
 
     /** From now on this coordinator leads, or does not. */
     public void leads(boolean now) {
-        couriers.ifPresent(c -> c.leads(now));
+        senders.ifPresent(c -> c.leads(now));
     }
 
     /** What is still to be told, as far as this coordinator knows; empty when nobody is to be told anything. */
     Optional<NotificationBacklog> backlog() {
-        return couriers.map(NotificationSenders::backlog);
+        return senders.map(NotificationSenders::backlog);
     }
 
     /** The leader has said what is still to be told. */
     public void shared(NotificationBacklog backlog) {
-        couriers.ifPresent(c -> c.shared(backlog));
+        senders.ifPresent(c -> c.shared(backlog));
     }
 
     /** Sends one test notification now. Completes with its result, soon after the target's timeout at the latest. */
     public CompletableFuture<Delivery> test(String name, String by) throws Refusal {
         NotificationTarget target = target(name).target();
         CompletableFuture<Delivery> result = new CompletableFuture<>();
-        couriers.orElseThrow()
+        senders.orElseThrow()
                 .send(target, Notification.test(by + " tries whether notifications arrive", clock.now()), result);
         return result;
     }
@@ -110,16 +110,16 @@ public final class Notifier implements AutoCloseable {
 
     /** How those fare who are told, in the order of the configuration. */
     public List<TargetHealth> targets() {
-        return couriers.map(NotificationSenders::health).orElse(List.of());
+        return senders.map(NotificationSenders::health).orElse(List.of());
     }
 
     /** What became of the newest notices this coordinator has told, the newest last. */
     public List<Delivery> deliveries() {
-        return couriers.map(NotificationSenders::deliveries).orElse(List.of());
+        return senders.map(NotificationSenders::deliveries).orElse(List.of());
     }
 
     @Override
     public void close() {
-        couriers.ifPresent(NotificationSenders::close);
+        senders.ifPresent(NotificationSenders::close);
     }
 }

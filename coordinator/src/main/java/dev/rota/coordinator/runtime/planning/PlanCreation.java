@@ -42,7 +42,7 @@ public final class PlanCreation {
     private final Proposer proposer;
     private final ClusterObserver observer;
     private final Function<Recipe, PlannerFactory> planners;
-    private final PlanPreconditions hindrances;
+    private final PlanPreconditions preconditions;
     private final WindowBindings bindings;
     private final Forecasts forecasts;
     private final Consumer<Plan> prefetch;
@@ -57,7 +57,7 @@ public final class PlanCreation {
             Proposer proposer,
             ClusterObserver observer,
             Function<Recipe, PlannerFactory> planners,
-            PlanPreconditions hindrances,
+            PlanPreconditions preconditions,
             WindowBindings bindings,
             Forecasts forecasts,
             Consumer<Plan> prefetch,
@@ -70,7 +70,7 @@ public final class PlanCreation {
         this.proposer = proposer;
         this.observer = observer;
         this.planners = planners;
-        this.hindrances = hindrances;
+        this.preconditions = preconditions;
         this.bindings = bindings;
         this.forecasts = forecasts;
         this.prefetch = prefetch;
@@ -85,7 +85,7 @@ public final class PlanCreation {
             Inventory.Cluster cluster = config.cluster(request.cluster());
             WindowBindings.known(state.get().calendar(), request.options().binding());
             if (!request.dryRun()) {
-                hindrances.notBusy(cluster.name());
+                preconditions.notBusy(cluster.name());
             }
             return () -> prepare(cluster, request)
                     .thenCompose(kind -> observer.survey(cluster)
@@ -118,7 +118,7 @@ public final class PlanCreation {
             throws Refusal {
         CoordinatorState s = state.get();
         Recipe recipe = revisions.product(cluster);
-        hindrances.recipesMatch(cluster, recipe.digest());
+        preconditions.recipesMatch(cluster, recipe.digest());
         ClusterChecks checks = config.checks(cluster.name());
         Instant now = clock.now();
         PlanResult result = kind.planner(s)
@@ -147,11 +147,11 @@ public final class PlanCreation {
 
     private Plan store(String requestId, PlanRequest request, Plan plan, ClusterObserver.Report seen) throws Refusal {
         WindowBindings.usable(state.get().calendar(), plan);
-        hindrances.noDrift(config.cluster(plan.cluster()), seen.nodes());
+        preconditions.noDrift(config.cluster(plan.cluster()), seen.nodes());
         if (!request.dryRun()) {
             forecasts.fits(plan);
-            hindrances.notBusy(plan.cluster());
-            hindrances.nothingLeftOver(plan);
+            preconditions.notBusy(plan.cluster());
+            preconditions.nothingLeftOver(plan);
             proposer.propose(new Entry.PlanMade(requestId, plan));
             proposer.onCommit(() -> prefetch.accept(plan));
         }

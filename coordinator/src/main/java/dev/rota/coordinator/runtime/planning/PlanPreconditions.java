@@ -59,15 +59,15 @@ public final class PlanPreconditions {
             LiveNode live = agents.node(m.node());
             live.observation().filter(o -> live.connected()).ifPresent(o -> view.put(m.node(), o));
         }
-        List<Refusal> hindrances = new ArrayList<>();
+        List<Refusal> preconditions = new ArrayList<>();
         for (Check check : checks(plan, view, unasked(plan))) {
             try {
                 check.run();
             } catch (Refusal e) {
-                hindrances.add(e);
+                preconditions.add(e);
             }
         }
-        return List.copyOf(hindrances);
+        return List.copyOf(preconditions);
     }
 
     /** What the agents would be asked for; it counts as it was until they are. */

@@ -46,13 +46,14 @@ public final class PlannerFactory {
     /** The file name of a module archive on the nodes. */
     private static final String ARCHIVE = "modules.tar.gz";
 
-    private final AgentQueries inquiries;
+    private final AgentQueries agentQueries;
     private final Recipe system;
     private final Function<String, Optional<StoredArtifact>> artifacts;
 
     /** {@code system} is the operating system's recipe; {@code artifacts} finds stored files by digest. */
-    public PlannerFactory(AgentQueries inquiries, Recipe system, Function<String, Optional<StoredArtifact>> artifacts) {
-        this.inquiries = inquiries;
+    public PlannerFactory(
+            AgentQueries agentQueries, Recipe system, Function<String, Optional<StoredArtifact>> artifacts) {
+        this.agentQueries = agentQueries;
         this.system = system;
         this.artifacts = artifacts;
     }
@@ -187,7 +188,7 @@ public final class PlannerFactory {
 
         @Override
         public CompletableFuture<Prepared> patch(OperationRequest.Patch patch) {
-            return inquiries.packages(cluster.nodeNames(), system).thenApply(lists -> {
+            return agentQueries.packages(cluster.nodeNames(), system).thenApply(lists -> {
                 Planner planner =
                         (in, request) -> PatchPlanner.plan(in, request, system, patch, ReloadCodec.fromWire(lists));
                 return new Prepared(patch.kind(), now -> planner);
@@ -259,7 +260,7 @@ public final class PlannerFactory {
 
         private CompletableFuture<SortedMap<String, ObservedModules>> modules(
                 List<String> names, Optional<ArtifactRef> offered) {
-            return inquiries
+            return agentQueries
                     .modules(cluster.nodeNames(), names, offered.map(StepCodec::artifact))
                     .thenApply(ReloadCodec::fromWire);
         }

@@ -36,9 +36,9 @@ public final class RolloutCommands {
     private final AgentRegistry agents;
     private final Proposer proposer;
     private final ClusterObserver observer;
-    private final AgentQueries inquiries;
+    private final AgentQueries agentQueries;
     private final Prober prober;
-    private final PlanPreconditions hindrances;
+    private final PlanPreconditions preconditions;
     private final AdmissionScheduler admissions;
     private final Clock clock;
 
@@ -48,9 +48,9 @@ public final class RolloutCommands {
             AgentRegistry agents,
             Proposer proposer,
             ClusterObserver observer,
-            AgentQueries inquiries,
+            AgentQueries agentQueries,
             Prober prober,
-            PlanPreconditions hindrances,
+            PlanPreconditions preconditions,
             AdmissionScheduler admissions,
             Clock clock) {
         this.state = state;
@@ -58,9 +58,9 @@ public final class RolloutCommands {
         this.agents = agents;
         this.proposer = proposer;
         this.observer = observer;
-        this.inquiries = inquiries;
+        this.agentQueries = agentQueries;
         this.prober = prober;
-        this.hindrances = hindrances;
+        this.preconditions = preconditions;
         this.admissions = admissions;
         this.clock = clock;
     }
@@ -74,12 +74,12 @@ public final class RolloutCommands {
     public CompletableFuture<RolloutState> apply(String requestId, String planRef, String by, boolean mayWait) {
         return proposer.prepare(() -> repeated(requestId), () -> {
             Plan plan = state.plan(planRef);
-            hindrances.notApplied(plan);
+            preconditions.notApplied(plan);
             Inventory.Cluster cluster = config.cluster(plan.cluster());
             return () -> observer.survey(cluster)
                     .thenCompose(seen -> modules(plan)
                             .thenCompose(modules -> proposer.submit(() -> repeated(requestId), () -> {
-                                hindrances.none(plan, seen.nodes(), modules);
+                                preconditions.none(plan, seen.nodes(), modules);
                                 if (!mayWait) {
                                     WindowBindings.atOnce(plan, admissions.of(plan), clock.now());
                                 }
@@ -106,7 +106,7 @@ public final class RolloutCommands {
             return CompletableFuture.completedFuture(new TreeMap<>());
         }
         Reload reload = plan.reload().get();
-        return inquiries
+        return agentQueries
                 .modules(
                         reload.changes().keySet(),
                         reload.names(),

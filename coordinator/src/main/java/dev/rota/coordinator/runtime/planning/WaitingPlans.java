@@ -22,11 +22,11 @@ public final class WaitingPlans {
 
     private final Map<String, Look> looks = new HashMap<>();
     private final AgentRegistry agents;
-    private final PlanPreconditions hindrances;
+    private final PlanPreconditions preconditions;
 
-    public WaitingPlans(AgentRegistry agents, PlanPreconditions hindrances) {
+    public WaitingPlans(AgentRegistry agents, PlanPreconditions preconditions) {
         this.agents = agents;
-        this.hindrances = hindrances;
+        this.preconditions = preconditions;
     }
 
     /** What was found last; nothing: the plan is as good as it was. */
@@ -61,7 +61,7 @@ public final class WaitingPlans {
     }
 
     private Optional<String> found(Plan plan) {
-        return hindrances.of(plan).stream()
+        return preconditions.of(plan).stream()
                 .filter(h -> h.code().equals(CalendarAdmission.STALE_PLAN))
                 .map(Refusal::getMessage)
                 .findFirst();

@@ -25,7 +25,7 @@ public final class ReadBarrier {
     private final Journal journal;
     private final CoordinatorMembers members;
     private @Nullable CompletableFuture<Void> waiting;
-    private boolean underWay;
+    private boolean inProgress;
 
     public ReadBarrier(Journal journal, CoordinatorMembers members) {
         this.journal = journal;
@@ -49,10 +49,10 @@ public final class ReadBarrier {
                 waiting = new CompletableFuture<>();
             }
             mine = waiting;
-            if (underWay) {
+            if (inProgress) {
                 return mine;
             }
-            underWay = true;
+            inProgress = true;
             waiting = null;
         }
         round(mine);
@@ -67,7 +67,7 @@ public final class ReadBarrier {
             synchronized (this) {
                 next = waiting;
                 waiting = null;
-                underWay = next != null;
+                inProgress = next != null;
             }
             complete(answer, failure);
             if (next != null) {

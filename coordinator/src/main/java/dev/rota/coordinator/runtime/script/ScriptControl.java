@@ -53,7 +53,7 @@ public final class ScriptControl {
     private final Proposer proposer;
     private final PlanCreation plans;
     private final ScriptChecks questions;
-    private final PlanPreconditions hindrances;
+    private final PlanPreconditions preconditions;
     private final AdmissionScheduler admissions;
     private final Clock clock;
 
@@ -64,7 +64,7 @@ public final class ScriptControl {
             Proposer proposer,
             PlanCreation plans,
             ScriptChecks questions,
-            PlanPreconditions hindrances,
+            PlanPreconditions preconditions,
             AdmissionScheduler admissions,
             Clock clock) {
         this.state = state;
@@ -73,7 +73,7 @@ public final class ScriptControl {
         this.proposer = proposer;
         this.plans = plans;
         this.questions = questions;
-        this.hindrances = hindrances;
+        this.preconditions = preconditions;
         this.admissions = admissions;
         this.clock = clock;
     }
@@ -183,7 +183,7 @@ public final class ScriptControl {
                 throw new Refusal(Kind.NOT_FOUND, RefusalCode.NO_MODULES, no.sentence());
             }
             if (first) {
-                hindrances.notBusy(cluster.name());
+                preconditions.notBusy(cluster.name());
             }
             key = o.kind() == OperationKind.RELOAD ? "from" : "to";
             Optional<Version> release = o.release();

@@ -34,7 +34,7 @@ public final class ExplanationViews {
     private final ClusterConfig config;
     private final AgentRegistry agents;
     private final ModuleMonitor moduleWatch;
-    private final PlanPreconditions hindrances;
+    private final PlanPreconditions preconditions;
     private final StatusViews views;
     private final RunViews runs;
     private final Forecasts forecasts;
@@ -45,7 +45,7 @@ public final class ExplanationViews {
             ClusterConfig config,
             AgentRegistry agents,
             ModuleMonitor moduleWatch,
-            PlanPreconditions hindrances,
+            PlanPreconditions preconditions,
             StatusViews views,
             RunViews runs,
             Forecasts forecasts,
@@ -54,7 +54,7 @@ public final class ExplanationViews {
         this.config = config;
         this.agents = agents;
         this.moduleWatch = moduleWatch;
-        this.hindrances = hindrances;
+        this.preconditions = preconditions;
         this.views = views;
         this.runs = runs;
         this.forecasts = forecasts;
@@ -231,7 +231,7 @@ public final class ExplanationViews {
                     .addAnswers(answer("why", "says what the rollout waits for", "rota why " + id))
                     .build();
         }
-        List<Refusal> found = hindrances.of(p);
+        List<Refusal> found = preconditions.of(p);
         if (found.isEmpty()) {
             begins(p).ifPresent(b::addEvidence);
             ends(forecasts.of(p)).filter(e -> p.options().binding().isPresent()).ifPresent(b::addEvidence);

@@ -157,7 +157,7 @@ class StayingPlansTest {
         agents.file("n2", "newer");
 
         refused(coordinator.rollouts().apply("apply", plan.id(), "ann"), "the modules of n2 changed since it was made");
-        assertThat(coordinator.hindrances().of(plan)).isEmpty();
+        assertThat(coordinator.preconditions().of(plan)).isEmpty();
     }
 
     @Test

@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Test;
 class LeadershipBarrierTest {
     private final Deque<CompletableFuture<Void>> asked = new ArrayDeque<>();
     private final List<String> went = new ArrayList<>();
-    private final LeadershipBarrier assurance = new LeadershipBarrier(this::barrier, Runnable::run);
+    private final LeadershipBarrier leadershipBarrier = new LeadershipBarrier(this::barrier, Runnable::run);
 
     private CompletableFuture<Void> barrier() {
         CompletableFuture<Void> answer = new CompletableFuture<>();
@@ -22,7 +22,7 @@ class LeadershipBarrierTest {
     }
 
     private boolean given(String node) {
-        return assurance.given(node, () -> went.add("on"));
+        return leadershipBarrier.given(node, () -> went.add("on"));
     }
 
     @Test
@@ -33,7 +33,7 @@ class LeadershipBarrierTest {
 
     @Test
     void oneThatHasJustConnectedWaitsUntilThisMemberIsSureToLead() {
-        assurance.connected("n1");
+        leadershipBarrier.connected("n1");
         assertThat(given("n1")).isFalse();
         assertThat(given("n1")).isFalse();
         assertThat(asked).hasSize(1);
@@ -44,11 +44,11 @@ class LeadershipBarrierTest {
 
     @Test
     void oneAnswerIsForAllThatHadConnectedBeforeTheQuestion() {
-        assurance.connected("n1");
-        assurance.connected("n2");
+        leadershipBarrier.connected("n1");
+        leadershipBarrier.connected("n2");
         assertThat(given("n1")).isFalse();
-        assurance.connected("n3");
-        assurance.connected("n2");
+        leadershipBarrier.connected("n3");
+        leadershipBarrier.connected("n2");
         asked.remove().complete(null);
         assertThat(given("n1")).isTrue();
         assertThat(given("n3")).isFalse();
@@ -58,7 +58,7 @@ class LeadershipBarrierTest {
 
     @Test
     void whereNobodyConfirmsItThatIsAskedAgain() {
-        assurance.connected("n1");
+        leadershipBarrier.connected("n1");
         assertThat(given("n1")).isFalse();
         asked.remove().completeExceptionally(JournalException.unknownOutcome("nobody answers", null));
         assertThat(went).isEmpty();

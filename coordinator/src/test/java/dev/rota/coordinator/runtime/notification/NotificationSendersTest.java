@@ -49,7 +49,7 @@ class NotificationSendersTest {
                 Duration.ofSeconds(10));
     }
 
-    private NotificationSenders couriers(MemoryNotices from, NotificationTarget... targets) {
+    private NotificationSenders senders(MemoryNotices from, NotificationTarget... targets) {
         return new NotificationSenders(
                 List.of(targets),
                 (target, notice, answer) -> {
@@ -65,7 +65,7 @@ class NotificationSendersTest {
 
     /** One that leads and has nothing behind it. */
     private NotificationSenders leading(NotificationTarget... targets) {
-        NotificationSenders c = couriers(store, targets);
+        NotificationSenders c = senders(store, targets);
         c.replayed();
         c.leads(true);
         loop.pass(Duration.ZERO);
@@ -206,7 +206,7 @@ class NotificationSendersTest {
 
     @Test
     void theFirstStartTellsNothingOfWhatWasBefore() {
-        NotificationSenders c = couriers(store, target("chat"));
+        NotificationSenders c = senders(store, target("chat"));
         c.enqueue(List.of(notice(1), notice(2)));
         c.replayed();
         c.leads(true);
@@ -231,7 +231,7 @@ class NotificationSendersTest {
 
         MemoryNotices disk = new MemoryNotices();
         disk.keep(store.load().orElseThrow());
-        NotificationSenders after = couriers(disk, target("chat"), target("pager"), target("new"));
+        NotificationSenders after = senders(disk, target("chat"), target("pager"), target("new"));
         after.enqueue(List.of(
                 notice(6, NotificationKind.HELD, Situation.T0), notice(7, NotificationKind.HELD, Situation.T0), late));
         after.replayed();
@@ -247,10 +247,10 @@ class NotificationSendersTest {
         NotificationSenders first = leading(target("chat"), target("pager"));
         Notification seven = notice(7);
         tell(first, seven);
-        NotificationSenders second = couriers(new MemoryNotices(), target("chat"), target("pager"));
+        NotificationSenders second = senders(new MemoryNotices(), target("chat"), target("pager"));
         second.replayed();
         second.enqueue(List.of(seven));
-        NotificationSenders joinedLate = couriers(new MemoryNotices(), target("chat"), target("pager"));
+        NotificationSenders joinedLate = senders(new MemoryNotices(), target("chat"), target("pager"));
         joinedLate.replayed();
         second.shared(first.backlog());
         joinedLate.shared(first.backlog());
