@@ -107,7 +107,7 @@ check "ShellCheck" 0 "$repo/deploy/lib/shellcheck.sh"
 [ "$profile" != e2e ] || skip "$(tagged soak)" "tagged soak: CI and deploy/test.sh --soak run them"
 [ -n "$all" ] || skip "$(tagged extended)" "tagged extended: deploy/test.sh --all runs them"
 check "test hosts: base image" 0 "$repo/deploy/hosts/hosts.sh" image bookworm
-check "build of the last release" 0 "$repo/deploy/lib/released.sh"
+[ "$profile" = e2e ] || check "build of the last release" 0 "$repo/deploy/lib/released.sh"
 # From clean, because classes that were compiled without static analysis would not be compiled again.
 # shellcheck disable=SC2317 # called through check
 verify() { (cd "$repo" && maven "-Plint,$profile" clean verify); }

@@ -27,6 +27,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Upgrades Rota itself, process by process, from a build of release d9bb2f7 that has a rollout held. */
 @Tag("e2e")
+@Tag("soak")
 class ReleasedVersionIT {
     private static final int UNAVAILABLE = 77;
 
