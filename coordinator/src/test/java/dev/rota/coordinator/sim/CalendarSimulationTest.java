@@ -81,14 +81,16 @@ class CalendarSimulationTest {
             n.freeze();
         };
         rareMoment(soft, whole, CALM, seed, Map.of(), CalendarSimulationTest::gateOpens, freeze);
-        rareMoment(
-                soft,
-                whole,
-                CALM,
-                seed,
-                Map.of(new StepKey("chat-1", "n1", Phase.BACKUP, 1), Fault.FAILS_BEFORE_EFFECT),
-                r -> r.status() instanceof RolloutStatus.Held,
-                freeze);
+        for (Operator.Habits operator : List.of(CALM, Operator.Habits.BACKWARDS)) {
+            rareMoment(
+                    soft,
+                    whole,
+                    operator,
+                    seed,
+                    Map.of(new StepKey("chat-1", "n1", Phase.BACKUP, 1), Fault.FAILS_BEFORE_EFFECT),
+                    r -> r.status() instanceof RolloutStatus.Held,
+                    freeze);
+        }
         for (AtClose atClose : AtClose.values()) {
             rareMoment(Nights.soft().at(atClose), whole, CALM, seed, Map.of(), r -> works(r, Phase.INSTALL), freeze);
         }
@@ -99,6 +101,10 @@ class CalendarSimulationTest {
             rareMoment(
                     soft, tight, operator, seed, Map.of(), CalendarSimulationTest::gateOpens, n -> n.unhealthy(20_000));
         }
+        rareMoment(soft, tight, CALM, seed, Map.of(), CalendarSimulationTest::gateOpens, n -> {
+            n.unhealthy(20_000);
+            n.pauseWhenTooLate();
+        });
         rareMoment(
                 Nights.undoing().at(AtClose.FINISH),
                 whole,

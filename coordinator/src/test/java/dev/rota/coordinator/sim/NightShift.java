@@ -3,9 +3,11 @@ package dev.rota.coordinator.sim;
 import dev.rota.coordinator.domain.calendar.Calendar;
 import dev.rota.coordinator.domain.calendar.Freeze;
 import dev.rota.coordinator.domain.calendar.Scope;
+import dev.rota.coordinator.rollout.engine.Engine;
 import dev.rota.coordinator.rollout.state.Event;
 import dev.rota.coordinator.rollout.state.RolloutState;
 import dev.rota.coordinator.rollout.state.RolloutStatus;
+import dev.rota.coordinator.rollout.state.Transition;
 import dev.rota.coordinator.runtime.loop.Refusal;
 import java.time.Duration;
 import java.time.Instant;
@@ -113,6 +115,20 @@ final class NightShift {
         Freeze freeze = new Freeze(
                 "f", from, from.plusSeconds(60 + schedule.random(7_200)), Scope.ALL, "incident", "ben", schedule.now());
         until("freeze", host -> host.coordinator().calendar().add("freeze", freeze, true));
+    }
+
+    /** The operator pauses just when a waiting turn no longer fits the window, before the leader's next tick notices that. */
+    void pauseWhenTooLate() {
+        RolloutState rollout = world.rollout();
+        if (!(rollout.status() instanceof RolloutStatus.Running)) {
+            return;
+        }
+        if (Engine.next(rollout, new Event.TimePassed(schedule.now())) instanceof Transition.Accepted a
+                && a.state().status() instanceof RolloutStatus.WaitingForCalendar) {
+            ask("pause", host -> host.operations().control("pause", rollout.id(), Event.Control.PAUSE, "ben"));
+        } else {
+            schedule.in(20, this::pauseWhenTooLate);
+        }
     }
 
     private void holdAll() {
