@@ -13,6 +13,7 @@ import java.util.Set;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Named;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
@@ -50,6 +51,17 @@ class ExhaustiveTest {
     @Tag("soak")
     void everyFaultAtEveryStepEndsWell(List<Case> matrix) {
         assertThat(broken(matrix)).isEmpty();
+    }
+
+    /** The abort leaves n2 and n3 on different versions, both with a pending leave, so they need a repair each. */
+    @Test
+    void twoNodesWithAPendingLeaveCanBeRepaired() {
+        List<Case> cases = cases(Scenario.beside("n1", "n2", "n3"), new Operator.Habits(0, 20, 0))
+                .filter(c -> c.key().equals(new StepKey(World.ROLLOUT, "n2", Phase.LEAVE, 1)))
+                .toList();
+
+        assertThat(cases).isNotEmpty();
+        assertThat(broken(cases)).isEmpty();
     }
 
     static Stream<Named<List<Case>>> matrices() {

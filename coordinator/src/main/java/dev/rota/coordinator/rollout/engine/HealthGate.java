@@ -148,7 +148,13 @@ final class HealthGate {
         members.keySet().stream()
                 .filter(n -> !n.equals(node) && !elsewhere.contains(n) && !view.containsKey(n))
                 .forEach(n -> add(HoldCode.AGENT_SILENT, "the agent of " + n + " does not answer"));
-        membersAgree(false, elsewhere, elsewhere);
+        SortedSet<String> optional = new TreeSet<>(elsewhere);
+        if (plan.operation().onlyCompensates()) {
+            // A leave that awaits a later repair may have failed, or been undone manually.
+            optional.addAll(state.facts().left());
+            optional.remove(node);
+        }
+        membersAgree(false, elsewhere, optional);
     }
 
     /**
