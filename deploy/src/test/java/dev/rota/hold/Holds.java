@@ -12,6 +12,7 @@ import dev.rota.coordinator.domain.plan.Canaries;
 import dev.rota.coordinator.domain.plan.FailurePolicy;
 import dev.rota.coordinator.domain.plan.FailurePolicy.Then;
 import dev.rota.coordinator.domain.plan.RolloutOptions;
+import dev.rota.coordinator.explain.WaitExplanation;
 import dev.rota.coordinator.fixture.Drive;
 import dev.rota.coordinator.fixture.Observations;
 import dev.rota.coordinator.fixture.Plans;
@@ -249,7 +250,7 @@ final class Holds {
     private static String screen(RolloutState s, Calendar calendar, Instant now) {
         Predicate<String> connected = node -> true;
         return ExplanationView.text(
-                RolloutViews.explanation("chat-1", s, calendar, connected, now),
+                RolloutViews.explanation("chat-1", WaitExplanation.explain(s, calendar, connected, now)),
                 new Page(WIDTH, false, now.plusSeconds(90)));
     }
 }

@@ -3,12 +3,18 @@ package dev.rota.coordinator.service;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.rota.contract.Phase;
+import dev.rota.coordinator.codec.domain.StepCodec;
 import dev.rota.coordinator.domain.Mode;
+import dev.rota.coordinator.domain.StepKey;
+import dev.rota.coordinator.domain.StepReport;
 import dev.rota.coordinator.domain.plan.Plan;
+import dev.rota.coordinator.fixture.Drive;
 import dev.rota.coordinator.fixture.Situation;
 import dev.rota.coordinator.grpc.operator.OperatorHarness;
 import dev.rota.coordinator.ledger.Entry;
 import dev.rota.coordinator.rollout.state.Event;
+import dev.rota.wire.agent.v1.Hello;
 import dev.rota.wire.operator.v1.Answer;
 import dev.rota.wire.operator.v1.ExplainRequest;
 import dev.rota.wire.operator.v1.Explanation;
@@ -80,6 +86,28 @@ class ExplainTest {
         assertThat(why.getState()).isEqualTo("applied");
         assertThat(why.getCode()).isEqualTo("PLAN_APPLIED");
         assertThat(commands(why)).containsExactly("rota why r1");
+    }
+
+    @Test
+    void aRolloutFromABackupNamesTheConflictAndOffersOnlyAbort(@TempDir Path other) throws Exception {
+        harness.close();
+        harness = new OperatorHarness(other, shop.inventory());
+        harness.settle();
+        Drive.of(shop)
+                .untilWorking("n1", Phase.STOP)
+                .answer("n1", StepReport.Outcome.FAILED)
+                .entries()
+                .forEach(this::receive);
+        assertThat(commands(why("r1"))).contains("rota rollouts retry r1");
+
+        Hello.Builder hello = Hello.newBuilder();
+        hello.getHistoryBuilder().addStepsBuilder().setId(StepCodec.id(new StepKey("r1", "n2", Phase.STOP, 1)));
+        harness.coordinator().agentEvents().connected("n2", hello.build());
+
+        for (String subject : List.of("r1", "chat", "n1")) {
+            assertThat(why(subject).getEvidence(0)).contains("restored from a backup");
+            assertThat(commands(why(subject))).containsExactly("rota rollouts abort r1");
+        }
     }
 
     @Test

@@ -6,12 +6,14 @@ import dev.rota.coordinator.codec.domain.StepCodec;
 import dev.rota.coordinator.codec.domain.TimeCodec;
 import dev.rota.coordinator.domain.StepKey;
 import dev.rota.coordinator.domain.StepReport;
+import dev.rota.coordinator.domain.calendar.Calendar;
 import dev.rota.coordinator.explain.WaitExplanation;
 import dev.rota.coordinator.rollout.state.RolloutState;
 import dev.rota.coordinator.rollout.state.StepRecord;
 import dev.rota.coordinator.runtime.agents.LiveNode;
 import dev.rota.wire.agent.v1.AcceptedStep;
 import dev.rota.wire.agent.v1.StepHistory;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -36,6 +38,13 @@ public final class RestoreCheck {
         return rollout.status().ended()
                 ? Optional.empty()
                 : evidence(rollout, nodes).map(e -> message(rollout, e));
+    }
+
+    /** What a rollout waits for, given what its agents have reported. */
+    public static WaitExplanation explain(
+            RolloutState rollout, Calendar calendar, Function<String, LiveNode> nodes, Instant now) {
+        return explain(
+                WaitExplanation.explain(rollout, calendar, n -> nodes.apply(n).connected(), now), rollout, nodes);
     }
 
     /** Puts the conflict, if there is one, first in an explanation, and leaves abort as the only answer. */

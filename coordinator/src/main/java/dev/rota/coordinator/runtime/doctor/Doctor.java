@@ -3,6 +3,7 @@ package dev.rota.coordinator.runtime.doctor;
 import dev.rota.contract.RefusalCode;
 import dev.rota.coordinator.domain.Compensation;
 import dev.rota.coordinator.domain.DiagnosticCode;
+import dev.rota.coordinator.domain.calendar.Calendar;
 import dev.rota.coordinator.domain.inventory.Inventory;
 import dev.rota.coordinator.domain.inventory.NodeObservation;
 import dev.rota.coordinator.explain.ReloadAnswers;
@@ -14,6 +15,7 @@ import dev.rota.coordinator.rollout.state.RolloutState;
 import dev.rota.coordinator.rollout.state.RolloutStatus;
 import dev.rota.coordinator.runtime.agents.AgentRegistry;
 import dev.rota.coordinator.runtime.agents.LiveNode;
+import dev.rota.coordinator.runtime.dispatch.RestoreCheck;
 import dev.rota.coordinator.runtime.dispatch.SilentAgentMonitor;
 import dev.rota.coordinator.runtime.drift.ModuleMonitor;
 import dev.rota.coordinator.runtime.loop.ClusterConfig;
@@ -107,7 +109,7 @@ public final class Doctor {
 
     /** A rollout that goes on only when somebody does something. What the calendar has to do with it is found with that. */
     private Optional<Finding> waits(RolloutState r) {
-        WaitExplanation why = WaitExplanation.explain(r, n -> agents.node(n).connected(), clock.now());
+        WaitExplanation why = RestoreCheck.explain(r, Calendar.empty(), agents::node, clock.now());
         List<String> silent = silentAgents.of(r.id());
         boolean forAPerson =
                 r.status().waitsSince().isPresent() && !(r.status() instanceof RolloutStatus.WaitingForCalendar);

@@ -80,9 +80,7 @@ public final class ExplanationViews {
     }
 
     private Explanation rollout(RolloutState s) {
-        Explanation.Builder b = RolloutViews.explanation(
-                s.id(), s, state.get().calendar(), n -> agents.node(n).connected(), clock.now())
-                .toBuilder();
+        Explanation.Builder b = RolloutViews.explanation(s.id(), why(s)).toBuilder();
         ends(forecasts.of(s)).ifPresent(b::addEvidence);
         return s.status().ended() ? left(s, b.build()) : b.build();
     }
@@ -105,9 +103,7 @@ public final class ExplanationViews {
     }
 
     private WaitExplanation why(RolloutState s) {
-        WaitExplanation why = WaitExplanation.explain(
-                s, state.get().calendar(), n -> agents.node(n).connected(), clock.now());
-        return RestoreCheck.explain(why, s, agents::node);
+        return RestoreCheck.explain(s, state.get().calendar(), agents::node, clock.now());
     }
 
     private Explanation planned(String subject, Refusal noRollout) throws Refusal {

@@ -4,7 +4,6 @@ import dev.rota.contract.Phase;
 import dev.rota.coordinator.codec.domain.TimeCodec;
 import dev.rota.coordinator.domain.DiagnosticCode;
 import dev.rota.coordinator.domain.StepReport;
-import dev.rota.coordinator.domain.calendar.Calendar;
 import dev.rota.coordinator.domain.plan.Plan;
 import dev.rota.coordinator.explain.Stall;
 import dev.rota.coordinator.explain.WaitExplanation;
@@ -240,14 +239,8 @@ public final class RolloutViews {
                 .setBack(r.back());
     }
 
-    /**
-     * What a rollout waits for.
-     *
-     * @param connected whether a node's agent is connected now
-     */
-    public static Explanation explanation(
-            String subject, RolloutState s, Calendar calendar, Predicate<String> connected, Instant now) {
-        WaitExplanation why = WaitExplanation.explain(s, calendar, connected, now);
+    /** What a rollout waits for, as the answer about {@code subject}. */
+    public static Explanation explanation(String subject, WaitExplanation why) {
         Explanation.Builder b = Explanation.newBuilder()
                 .setSubject(subject)
                 .setState(why.state())

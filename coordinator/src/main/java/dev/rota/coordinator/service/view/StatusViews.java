@@ -24,6 +24,7 @@ import dev.rota.coordinator.runtime.agents.ClockSkewMonitor;
 import dev.rota.coordinator.runtime.agents.ClusterRecipes;
 import dev.rota.coordinator.runtime.agents.LiveNode;
 import dev.rota.coordinator.runtime.calendar.Forecasts;
+import dev.rota.coordinator.runtime.dispatch.RestoreCheck;
 import dev.rota.coordinator.runtime.dispatch.SilentAgentMonitor;
 import dev.rota.coordinator.runtime.drift.ModuleMonitor;
 import dev.rota.coordinator.runtime.loop.ClusterConfig;
@@ -307,11 +308,7 @@ public final class StatusViews {
         Optional<RolloutState> active = state.get().active(c.name());
         if (active.isPresent()) {
             return RolloutViews.explanation(
-                    node,
-                    active.get(),
-                    state.get().calendar(),
-                    n -> agents.node(n).connected(),
-                    now);
+                    node, RestoreCheck.explain(active.get(), state.get().calendar(), agents::node, now));
         }
         LiveNode live = agents.node(node);
         Explanation.Builder b = Explanation.newBuilder().setSubject(node).setNode(node);

@@ -137,6 +137,10 @@ public final class OperatorHarness implements AutoCloseable {
         return journal;
     }
 
+    public Coordinator coordinator() {
+        return coordinator;
+    }
+
     /** Where the committed state says the coordinators are. */
     Map<String, String> coordinators() {
         return coordinator.state().coordinators();
