@@ -9,6 +9,10 @@ import dev.rota.coordinator.domain.plan.FailurePolicy;
 import dev.rota.coordinator.domain.plan.Plan;
 import dev.rota.coordinator.rollout.engine.TransitionTable;
 import dev.rota.coordinator.rollout.engine.TransitionTable.Edge;
+import dev.rota.coordinator.rollout.state.Event.Control;
+import dev.rota.coordinator.rollout.state.NodeState;
+import dev.rota.coordinator.rollout.state.RolloutState;
+import dev.rota.coordinator.rollout.state.RolloutStatus;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
@@ -18,6 +22,7 @@ import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.concurrent.ConcurrentSkipListSet;
 import java.util.function.LongConsumer;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
@@ -151,6 +156,7 @@ class SimulationTest {
                 Operator.Habits.BACKWARDS,
                 seed);
         besideAnother(seed);
+        timedAnswers(seed);
         endsEarly(seed);
         refusedAnywhere(seed);
         for (Fault f : List.of(
@@ -161,6 +167,68 @@ class SimulationTest {
             pausedWhileAllFail(f, seed);
             undoFails(f, seed);
         }
+    }
+
+    /** Transitions that need an answer or an outage at one particular moment. */
+    private void timedAnswers(long seed) {
+        for (String node : List.of("n1", "n2")) {
+            World world = world(
+                    Scenario.all(2).get(0),
+                    Map.of(new StepKey(World.ROLLOUT, node, Phase.CHECK, 1), Fault.FAILS_BEFORE_EFFECT),
+                    Operator.Habits.CALM,
+                    seed);
+            once(
+                    world,
+                    r -> r.node(node) instanceof NodeState.Working w && w.phase() == Phase.CHECK,
+                    () -> send(world, Control.ABORT));
+            once(world, r -> r.status() instanceof RolloutStatus.Held, () -> send(world, Control.SKIP));
+            world.run();
+            taken.addAll(world.taken());
+        }
+        Scenario beside = Scenario.beside("n1", "n2", "n3");
+        for (Control control : List.of(Control.ROLLBACK, Control.ROLLBACK_ALL)) {
+            World world = world(
+                    beside,
+                    Map.of(
+                            new StepKey(World.ROLLOUT, "n2", Phase.JOIN, 1), Fault.AGENT_GONE_BEFORE_EFFECT,
+                            new StepKey(World.ROLLOUT, "n3", Phase.JOIN, 1), Fault.CLAIMS_EFFECT),
+                    Operator.Habits.CALM,
+                    seed);
+            once(world, r -> r.status() instanceof RolloutStatus.Held, () -> send(world, control));
+            world.run();
+            taken.addAll(world.taken());
+        }
+        World world = world(
+                beside.with(new FailurePolicy(1, Duration.ofSeconds(30), FailurePolicy.Then.ROLLBACK_ALL)),
+                Map.of(
+                        new StepKey(World.ROLLOUT, "n2", Phase.START, 1), Fault.FAILS_BEFORE_EFFECT,
+                        new StepKey(World.ROLLOUT, "n2", Phase.START, 2), Fault.AGENT_GONE_BEFORE_EFFECT,
+                        new StepKey(World.ROLLOUT, "n3", Phase.STOP, 1), Fault.AGENT_GONE_BEFORE_EFFECT),
+                Operator.Habits.CALM,
+                seed);
+        once(
+                world,
+                r -> r.attempts("n2", Phase.START) == 2 && r.node("n3") instanceof NodeState.Retrying,
+                () -> world.hosts().forEach(h -> h.crash(120_000)));
+        world.run();
+        taken.addAll(world.taken());
+    }
+
+    private static void once(World world, Predicate<RolloutState> moment, Runnable action) {
+        world.schedule().in(100, () -> {
+            if (moment.test(world.rollout())) {
+                action.run();
+            } else if (!world.rollout().status().ended()) {
+                once(world, moment, action);
+            }
+        });
+    }
+
+    private static void send(World world, Control control) {
+        world.hosts()
+                .forEach(host -> host.run(host.life(), () -> {
+                    var unused = host.operations().control(control.name(), World.ROLLOUT, control, "ben");
+                }));
     }
 
     /** n2 or n3 goes back by policy while the other is in its turn, too. */

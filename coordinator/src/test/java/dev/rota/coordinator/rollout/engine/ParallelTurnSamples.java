@@ -49,7 +49,14 @@ final class ParallelTurnSamples {
         all.put("Ready (beside one that may be skipped)", besideBackup().rollout());
         all.put(
                 "Gating (verify, policy rollback, another one joins)",
-                unhealthyBesideJoin().rollout());
+                unhealthyBesideJoin(FailurePolicy.Then.ROLLBACK_NODE).rollout());
+        all.put(
+                "Stuck (verify, another one joins)",
+                unhealthyBesideJoin(FailurePolicy.Then.HOLD)
+                        .look("n1", v -> new TreeMap<>())
+                        .wait(Duration.ofMinutes(5))
+                        .look("n1", v -> new TreeMap<>())
+                        .rollout());
         all.put(
                 "Stuck (backup, the node beside it went back)",
                 stuckBesideWayBack().rollout());
@@ -92,8 +99,8 @@ final class ParallelTurnSamples {
     }
 
     /** n1 has joined and is not healthy yet while n2 joins. */
-    private static Drive unhealthyBesideJoin() {
-        return beside(FailurePolicy.Then.ROLLBACK_NODE)
+    private static Drive unhealthyBesideJoin(FailurePolicy.Then then) {
+        return beside(then)
                 .only("n1", n -> n instanceof Gating g && g.purpose() == GatePurpose.VERIFY)
                 .only("n2", n -> n instanceof Working w && w.phase() == Phase.JOIN);
     }

@@ -272,6 +272,12 @@ public final class TransitionTable {
         all.put(
                 "Stuck (last of the preparations, the operator has asked for a pause)",
                 prepared().control(Control.PAUSE).answer("n1", Outcome.FAILED).rollout());
+        all.put(
+                "Stuck (check, aborting, another node is busy)",
+                soft().answer("n1", Outcome.DONE)
+                        .control(Control.ABORT)
+                        .answer("n1", Outcome.FAILED)
+                        .rollout());
         all.put("Stuck (gate)", gateHeld().rollout());
         all.put(
                 "Stuck (before its turn has changed anything)",
