@@ -47,6 +47,9 @@ health:
   # Not whether it is in maintenance: a node is proven before that is switched off.
   - {http: {get: "${url}/status.php", expect: ['"installed": ?true']}}
 installed: "${root}/updater"            # Nextcloud's own updater refuses to work beside unknown files
+survey:
+  run: [sh, "${script.installation}", survey, Nextcloud, "${root}", config/config.php, "apache2|httpd|php-fpm", /usr/src/nextcloud/version.php]
+  each: '^(?<name>\w+)=(?<value>.*)$'
 phases:
   stage:
     within: 30m
@@ -57,6 +60,8 @@ phases:
     within: 1h                          # to add up many files
     estimate: 30s
     do:
+      - title: the installation is not a container or a snap
+        run: [sh, "${script.installation}", check, Nextcloud, "${root}", config/config.php, "apache2|httpd|php-fpm", /usr/src/nextcloud/version.php]
       - title: the running release is as expected, and there is room
         wait: true
         until:
@@ -368,5 +373,6 @@ scripts:
   jobs: {file: nextcloud/jobs.sh}
   apps: {file: nextcloud/apps.sh}
   backups: {file: nextcloud/backups.sh}
+  installation: {file: lib/installation.sh}
   database-lib: {file: lib/database.sh}
   restore-lib: {file: lib/restore.sh}

@@ -95,6 +95,13 @@ public final class ClusterSurvey {
                 .orElse("");
     }
 
+    /** The first node whose installation the recipe cannot manage, with the reason. */
+    Optional<String> unsupportedInstallation() {
+        return reported("unsupported_installation").entrySet().stream()
+                .map(e -> e.getKey() + ": " + e.getValue())
+                .findFirst();
+    }
+
     /** Whether a node can install a release from its own disk. */
     public boolean keeps(String node, Version version) {
         Survey survey = surveys.get(node);

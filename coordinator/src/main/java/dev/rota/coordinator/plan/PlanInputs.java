@@ -70,6 +70,10 @@ public record PlanInputs(
 
     /** What keeps a cluster from being planned for. */
     public Optional<Refused> notReady() {
+        Optional<String> unsupported = survey().unsupportedInstallation();
+        if (unsupported.isPresent()) {
+            return Optional.of(new Refused(RefusalCode.UNSUPPORTED_INSTALLATION, unsupported.get()));
+        }
         for (Inventory.Node n : cluster.nodes()) {
             NodeObservation o = observations.get(n.name());
             if (o == null) {

@@ -86,6 +86,14 @@ class SurveyPlanTest {
     }
 
     @Test
+    void oneUnsupportedInstallationRefusesThePlan() {
+        var refusal = shop().surveyed("n2", facts(Map.of("unsupported_installation", "shop is a snap")))
+                .refused();
+        assertThat(refusal.code()).isEqualTo("UNSUPPORTED_INSTALLATION");
+        assertThat(refusal.sentence()).isEqualTo("n2: shop is a snap");
+    }
+
+    @Test
     void aFailedSurveyLeavesFactsToTheOperator() {
         Situation s = hazardFor("mnesia").surveyed(storage("postgresql")).surveyed("n3", FAILED);
         assertThat(s.plan().mode()).isEqualTo(Mode.FULL_STOP);
