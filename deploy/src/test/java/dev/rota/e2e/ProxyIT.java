@@ -19,6 +19,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentLinkedQueue;
@@ -32,6 +33,8 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The action {@code proxy} with real proxies, and clients that notice everything. */
 @Tag("e2e")
@@ -48,6 +51,7 @@ class ProxyIT {
     private final int haproxy = ports.next();
     private final int nginx = ports.next();
     private final int statistics = ports.next();
+    private final int sticky = ports.next();
     private final int socket = ports.next();
     private final ExecutorService threads = Executors.newCachedThreadPool();
     private final List<Backend> backends = new ArrayList<>();
@@ -129,6 +133,12 @@ class ProxyIT {
                   http-request return status 503 content-type text/html file DIR/maintenance.html if { be_name,map(DIR/maintenance.map) -m found }
                   server n1 127.0.0.1:FIRST check inter 100ms
                   server n2 127.0.0.1:SECOND check inter 100ms
+                listen sticky
+                  bind 127.0.0.1:STICKY
+                  http-request set-header Cookie S=n1
+                  cookie S insert indirect
+                  server n1 127.0.0.1:FIRST check inter 100ms cookie n1
+                  server n2 127.0.0.1:SECOND check inter 100ms cookie n2
                 """);
         write("nginx.conf", """
                 daemon off;
@@ -203,6 +213,7 @@ class ProxyIT {
                 text.replace("DIR", directory.toString())
                         .replace("PROGRAM", String.join(", ", program))
                         .replace("STATISTICS", String.valueOf(statistics))
+                        .replace("STICKY", String.valueOf(sticky))
                         .replace("SOCKET", String.valueOf(socket))
                         .replace("HAPROXY", String.valueOf(haproxy))
                         .replace("NGINX", String.valueOf(nginx))
@@ -230,8 +241,8 @@ class ProxyIT {
         }
     }
 
-    private void load() {
-        for (int port : List.of(haproxy, haproxy, haproxy, nginx, nginx, nginx)) {
+    private void load(List<Integer> clients) {
+        for (int port : clients) {
             threads.execute(() -> {
                 while (asking.get()) {
                     String answer = ask(port);
@@ -259,7 +270,7 @@ class ProxyIT {
     @Test
     void aServerIsTakenOutAndPutBackAndNoRequestFails() throws IOException, InterruptedException {
         Backend first = backends.get(0);
-        load();
+        load(List.of(haproxy, haproxy, haproxy, nginx, nginx, nginx));
         Until.holds("both are asked", WITHIN, () -> first.requests.get() > 20);
 
         attempt("drain").orThrow("drain");
@@ -334,5 +345,28 @@ class ProxyIT {
         assertThat(drain.output()).contains("nginx refuses its configuration", "unknown directive \"nonsense\"");
         assertThat(file).hasContent(before);
         assertThat(ask(nginx)).isEqualTo("200 ok");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"'127.0.0.1:SOCKET'", "'http://127.0.0.1:STATISTICS/stats', authorization: Basic cm90YTpzZWNyZXQ="})
+    void busyStickyClientsLeaveADrainedServer(String admin) throws IOException, InterruptedException {
+        write("proxies.yaml", Files.readString(directory.resolve("proxies.yaml")).replaceFirst("(?s)phases:.*", """
+                phases:
+                  check: {do: [{within: 8s, proxy: {haproxy: %s, backend: sticky, server: n1, do: drain}}]}
+                """.formatted(admin)));
+        AtomicLong first = backends.get(0).requests;
+        AtomicLong second = backends.get(1).requests;
+        long idle = second.get();
+        load(Collections.nCopies(8, sticky));
+        Until.holds("the clients are served", WITHIN, () -> answers.get() > 20);
+        assertThat(second).hasValue(idle);
+
+        attempt("check").orThrow("drain");
+
+        long drained = first.get();
+        long answered = answers.get();
+        Until.holds("the clients are still served", WITHIN, () -> answers.get() > answered + 50);
+        assertThat(first).hasValue(drained);
+        assertThat(failures).isEmpty();
     }
 }

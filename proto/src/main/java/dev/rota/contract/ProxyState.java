@@ -4,7 +4,7 @@ import java.util.Locale;
 
 /** What a proxy is told to do with a server or with a whole service. */
 public enum ProxyState {
-    /** No new requests and sessions; those under way may end. */
+    /** No new requests or sessions, not even from sticky clients; those in progress may finish. */
     DRAIN,
     /** In service. */
     READY,

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.rota.agent.action.api.ActionFailure;
 import dev.rota.agent.action.api.ActionResult;
+import dev.rota.agent.action.api.ActionTask;
 import dev.rota.contract.ProxyState;
 import dev.rota.contract.Work;
 import java.io.BufferedReader;
@@ -14,6 +15,7 @@ import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -27,6 +29,8 @@ import org.junit.jupiter.api.io.TempDir;
 /** What proxies answer when something is wrong. That they do as they are told is shown with real ones, in {@code ProxyIT}. */
 class ProxyTest {
     private static final String STATISTICS = "# pxname,svname,qcur,qmax,scur,smax,status,\nweb,n1,0,0,%s,9,%s,\n\n";
+    private static final String DRAIN = "set server web/n1 state drain";
+    private static final String MAINT = "set server web/n1 state maint";
 
     @TempDir
     private Path root;
@@ -78,16 +82,16 @@ class ProxyTest {
         answer(command -> statistics(command, "0", "UP"));
 
         assertThatThrownBy(() -> tell(ProxyState.DRAIN, Duration.ofMillis(100)))
-                .hasMessageContaining("is UP, not DRAIN");
+                .hasMessageContaining("is UP, not MAINT");
     }
 
     @Test
     void aServerWithoutSessionsIsDrained() throws ActionFailure, IOException, InterruptedException {
-        answer(command -> statistics(command, "0", "DRAIN"));
+        answer(command -> statistics(command, "0", commands.contains(MAINT) ? "MAINT" : "DRAIN"));
 
         tell(ProxyState.DRAIN, Duration.ofSeconds(10));
 
-        assertThat(commands).containsExactly("set server web/n1 state drain", "show stat");
+        assertThat(commands).filteredOn(c -> !c.equals("show stat")).containsExactly(DRAIN, MAINT);
     }
 
     @Test
@@ -96,6 +100,7 @@ class ProxyTest {
 
         assertThatThrownBy(() -> tell(ProxyState.DRAIN, Duration.ofMillis(100)))
                 .hasMessage("haproxy's server web/n1 still has 3 sessions");
+        assertThat(commands).doesNotContain(MAINT);
     }
 
     @Test
@@ -108,7 +113,7 @@ class ProxyTest {
 
     @Test
     void aSocketThatMayNotChangeAnythingIsNamed() {
-        answer(command -> "Permission denied\n\n");
+        answer(command -> command.equals("show stat") ? statistics(command, "0", "UP") : "Permission denied\n\n");
 
         assertThatThrownBy(() -> tell(ProxyState.DRAIN, Duration.ofSeconds(10)))
                 .hasMessageContainingAll("Permission denied", "its stats socket needs 'level admin'");
@@ -119,7 +124,7 @@ class ProxyTest {
         socket.close();
 
         assertThatThrownBy(() -> tell(ProxyState.DRAIN, Duration.ofSeconds(10)))
-                .hasMessageContaining("haproxy cannot be asked 'set server web/n1 state drain' through 127.0.0.1:");
+                .hasMessageContaining("haproxy cannot be asked 'show stat' through 127.0.0.1:");
     }
 
     @Test
@@ -135,5 +140,59 @@ class ProxyTest {
                         ProxyState.DRAIN)))
                 .hasMessage(file + " has no line 'server 10.0.0.1:80;' that could be changed");
         assertThat(file).hasContent("server 10.0.0.10:80;\n# server 10.0.0.1:80;\n");
+    }
+
+    @Test
+    void aSecondDrainDoesNotAdmitStickyClientsAgain() throws ActionFailure, IOException, InterruptedException {
+        answer(command -> statistics(command, "0", "MAINT"));
+
+        tell(ProxyState.DRAIN, Duration.ofSeconds(10));
+
+        assertThat(commands).doesNotContain(DRAIN);
+    }
+
+    private static Work nginx(Path file, ProxyState state, String script) {
+        return new Work.Nginx(file.toString(), Optional.of("a:80"), Optional.empty(), List.of("sh", "-c", script, file.toString()), state);
+    }
+
+    @Test
+    void theFileOfAnEarlierRolloutIsNeverRestored() throws IOException {
+        Bench bench = new Bench(root);
+        Path file = bench.file("up.conf", "server a:80;\nserver b:80;\n");
+        bench.file(".up.conf.previous", "server a:80 down;\n");
+
+        assertThatThrownBy(() -> bench.perform(nginx(file, ProxyState.READY, "false"))).hasMessageContaining("is as it was");
+        assertThat(file).hasContent("server a:80;\nserver b:80;\n");
+    }
+
+    @Test
+    void aRefusedChangeKeepsTheBytesAndTheLink() throws IOException {
+        byte[] text = "# Büro\nserver a:80;\n".getBytes(StandardCharsets.ISO_8859_1);
+        Path link = Files.createSymbolicLink(root.resolve("enabled"), Files.write(root.resolve("available"), text));
+
+        assertThatThrownBy(() -> new Bench(root).perform(nginx(link, ProxyState.DRAIN, "false"))).hasMessageContaining("is as it was");
+        assertThat(link).isSymbolicLink().hasBinaryContent(text);
+    }
+
+    @Test
+    void anEditDuringTheTestIsNotOverwritten() throws IOException {
+        Bench bench = new Bench(root);
+        Path file = bench.file("up.conf", "server a:80;\n");
+
+        assertThatThrownBy(() -> bench.perform(nginx(file, ProxyState.DRAIN, "echo 'server b:80;' >>\"$0\"; false")))
+                .hasMessageContaining("was not restored");
+        assertThat(file).content().contains("server b:80;");
+    }
+
+    @Test
+    void aStepThatResumesAfterItsEditRestoresItsOwnOriginal() throws IOException {
+        Bench bench = new Bench(root);
+        Path file = bench.file("up.conf", "server a:80 down;\n");
+        ActionTask task = bench.task(Duration.ofSeconds(30));
+        bench.file(task.directory().resolve("nginx-original").toString(), "server a:80;\n");
+
+        assertThatThrownBy(() -> new ActionDispatcher().perform(nginx(file, ProxyState.DRAIN, "false"), task))
+                .hasMessageContaining("is as it was");
+        assertThat(file).hasContent("server a:80;\n");
     }
 }

@@ -19,13 +19,14 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 
 /**
- * Changes the state of an HAProxy server or backend and waits for the effect. A server is drained when it has no
- * sessions, and ready when HAProxy reports it healthy.
+ * Changes the state of an HAProxy server or backend and waits for the effect. A server is drained when it is in
+ * maintenance and has no sessions, and ready when HAProxy reports it healthy.
  */
 public final class HaproxyAction implements Action<Work.Haproxy> {
     private static final Duration LOOK_EVERY = Duration.ofMillis(20);
     private static final String SERVER = "svname";
     private static final String BACKEND = "pxname";
+    private static final String TOTAL_SESSIONS = "stot";
 
     @Override
     public ActionResult perform(Work.Haproxy work, ActionTask task)
@@ -76,10 +77,9 @@ public final class HaproxyAction implements Action<Work.Haproxy> {
 
     private static void server(Work.Haproxy work, String server, HaproxyAdmin admin, Deadline deadline)
             throws ActionFailure, IOException, InterruptedException {
-        String name = work.backend() + "/" + server;
         switch (work.state()) {
-            case DRAIN -> admin.setState(work.backend(), server, "drain");
-            case READY -> admin.setState(work.backend(), server, "ready");
+            case DRAIN -> drain(admin, work.backend(), server, deadline);
+            case READY -> enable(admin, work.backend(), server, deadline);
             case MAINTENANCE -> {
                 admin.setState(work.backend(), server, "maint");
                 admin.closeSessions(work.backend(), server);
@@ -92,22 +92,71 @@ public final class HaproxyAction implements Action<Work.Haproxy> {
                 return;
             }
             if (deadline.passed()) {
-                throw new ActionFailure(StepCode.NOT_PROVEN, "haproxy's server " + name + " " + missing.get());
+                throw notProven(work.backend(), server, missing.get());
             }
             deadline.pause(LOOK_EVERY);
         }
     }
 
+    /**
+     * The state "drain" still admits sticky clients, and only "maint" moves them. But "maint" cuts open sessions under
+     * {@code on-marked-down shutdown-sessions}, so it waits for an idle moment. If sticky clients keep arriving, that
+     * moment may never come: they get half of the time.
+     */
+    private static void drain(HaproxyAdmin admin, String backend, String server, Deadline deadline)
+            throws ActionFailure, IOException, InterruptedException {
+        if (!status(row(admin, backend, server)).startsWith("MAINT")) {
+            admin.setState(backend, server, "drain");
+            Deadline grace = Deadline.in(deadline.remaining().dividedBy(2), deadline.clock());
+            Map<String, String> row = row(admin, backend, server);
+            String admitted = row.getOrDefault(TOTAL_SESSIONS, "");
+            while (openSessions(row).isPresent()) {
+                if (grace.passed() && !admitted.equals(row.getOrDefault(TOTAL_SESSIONS, ""))) {
+                    break;
+                }
+                if (deadline.passed()) {
+                    throw notProven(backend, server, openSessions(row).get());
+                }
+                deadline.pause(LOOK_EVERY);
+                row = row(admin, backend, server);
+            }
+        }
+        admin.setState(backend, server, "maint");
+    }
+
+    /**
+     * haproxy does not check a server in maintenance, and afterwards assumes that it is healthy. The state "drain" keeps
+     * new clients away until the first check has run.
+     */
+    private static void enable(HaproxyAdmin admin, String backend, String server, Deadline deadline)
+            throws ActionFailure, IOException, InterruptedException {
+        if (status(row(admin, backend, server)).equals("MAINT")) {
+            admin.setState(backend, server, "drain");
+            while (status(row(admin, backend, server)).startsWith("DRAIN 1/") && !deadline.passed()) {
+                deadline.pause(LOOK_EVERY);
+            }
+        }
+        admin.setState(backend, server, "ready");
+    }
+
+    private static ActionFailure notProven(String backend, String server, String problem) {
+        return new ActionFailure(StepCode.NOT_PROVEN, "haproxy's server " + backend + "/" + server + " " + problem);
+    }
+
     private static Optional<String> missing(ProxyState state, Map<String, String> row) {
-        String status = row.getOrDefault("status", "");
+        String status = status(row);
         if (state == ProxyState.READY || state == ProxyState.CHECK) {
             boolean up = status.equals("UP") || status.equals("no check");
             return up ? Optional.empty() : Optional.of("is " + status + ", not UP");
         }
-        // haproxy shows a draining server that fails its checks as DOWN or NOLB.
-        if (!status.matches(state == ProxyState.DRAIN ? "(DRAIN|MAINT|DOWN|NOLB).*" : "MAINT.*")) {
-            return Optional.of("is " + status + ", not " + (state == ProxyState.DRAIN ? "DRAIN" : "MAINT"));
-        }
+        return status.startsWith("MAINT") ? openSessions(row) : Optional.of("is " + status + ", not MAINT");
+    }
+
+    private static String status(Map<String, String> row) {
+        return row.getOrDefault("status", "");
+    }
+
+    private static Optional<String> openSessions(Map<String, String> row) {
         String sessions = row.getOrDefault("scur", "");
         return sessions.equals("0") ? Optional.empty() : Optional.of("still has " + sessions + " sessions");
     }

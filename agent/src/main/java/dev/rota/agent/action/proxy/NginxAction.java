@@ -1,5 +1,8 @@
 package dev.rota.agent.action.proxy;
 
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import dev.rota.agent.action.api.Action;
 import dev.rota.agent.action.api.ActionFailure;
 import dev.rota.agent.action.api.ActionResult;
@@ -46,28 +49,7 @@ public final class NginxAction implements Action<Work.Nginx> {
     public ActionResult perform(Work.Nginx work, ActionTask task)
             throws ActionFailure, IOException, InterruptedException {
         Instant begun = task.context().clock().instant();
-        Path file = Path.of(work.file());
-        Path before = file.resolveSibling("." + file.getFileName() + ".previous");
-        String now = DurableFiles.readText(file).orElse("");
-        String wanted = work.page().isPresent()
-                ? page(work.page().get(), work.state())
-                : servers(now, work.server().orElse(""), work);
-        FileTrees.sweep(file);
-        if (!now.equals(wanted)) {
-            replace(before, now);
-            replace(file, wanted);
-        }
-        CommandRunner.Result test = nginx(work, task, "-t");
-        if (test.exit() != 0 || test.timedOut()) {
-            // an earlier try may have been killed between the change and the test, so the file's own text is not what
-            // to go back to
-            replace(file, DurableFiles.readText(before).orElse(now));
-            throw new ActionFailure(
-                    StepCode.EXIT_STATUS,
-                    "nginx refuses its configuration, and " + file + " is as it was: "
-                            + OutputExpectations.excerpt(test.output()),
-                    test.output());
-        }
+        editAndTest(work, task);
         List<Worker> old = workers();
         CommandRunner.Result reload = nginx(work, task, "-s", "reload");
         if (reload.exit() != 0 || reload.timedOut()) {
@@ -88,9 +70,63 @@ public final class NginxAction implements Action<Work.Nginx> {
                 "by " + work.file() + ", then " + PreviewText.command(work.program()) + " -t and -s reload");
     }
 
+    /**
+     * The original text is kept in the action's own directory until the test has run. It therefore survives a crash of
+     * the agent, and no other step can restore it.
+     */
+    private static void editAndTest(Work.Nginx work, ActionTask task)
+            throws ActionFailure, IOException, InterruptedException {
+        Path named = Path.of(work.file());
+        Path file = Files.exists(named) ? named.toRealPath() : named;
+        Path original = task.directory().resolve("nginx-original");
+        String found = read(file);
+        String wanted = edited(found, work);
+        FileTrees.sweep(file);
+        if (!found.equals(wanted)) {
+            DurableFiles.directories(task.directory());
+            DurableFiles.write(original, found.getBytes(ISO_8859_1));
+            // For the operator only: Rota cannot know how old this copy is, and never reads it.
+            replace(named.resolveSibling("." + named.getFileName() + ".previous"), found);
+            replace(file, wanted);
+        }
+        CommandRunner.Result test = nginx(work, task, "-t");
+        boolean refused = test.exit() != 0 || test.timedOut();
+        String outcome = "is as it was";
+        if (refused && Files.exists(original)) {
+            if (read(file).equals(edited(read(original), work))) {
+                replace(file, read(original));
+            } else {
+                outcome = "was not restored, because something else has changed it";
+            }
+        }
+        Files.deleteIfExists(original);
+        if (refused) {
+            throw new ActionFailure(
+                    StepCode.EXIT_STATUS,
+                    "nginx refuses its configuration, and " + named + " " + outcome + ": "
+                            + OutputExpectations.excerpt(test.output()),
+                    test.output());
+        }
+    }
+
+    private static String edited(String text, Work.Nginx work) throws ActionFailure {
+        return work.page().isPresent()
+                ? page(asBytes(work.page().get()), work.state())
+                : servers(text, asBytes(work.server().orElse("")), work);
+    }
+
+    /** One character per byte, so that comments in any encoding survive. */
+    private static String read(Path file) throws IOException {
+        return new String(DurableFiles.read(file).orElse(new byte[0]), ISO_8859_1);
+    }
+
+    private static String asBytes(String text) {
+        return new String(text.getBytes(UTF_8), ISO_8859_1);
+    }
+
     private static void replace(Path file, String text) throws IOException {
         Path fresh = FileTrees.beside(file);
-        DurableFiles.write(fresh, text);
+        DurableFiles.write(fresh, text.getBytes(ISO_8859_1));
         Files.setPosixFilePermissions(fresh, Files.exists(file) ? Files.getPosixFilePermissions(file) : MODE);
         DurableFiles.move(fresh, file);
     }
@@ -116,7 +152,7 @@ public final class NginxAction implements Action<Work.Nginx> {
 
     /** For an {@code upstream} block: the server's line with or without the word {@code down}, all else as it was. */
     private static String servers(String text, String server, Work.Nginx work) throws ActionFailure {
-        Matcher line = Pattern.compile("(?m)^(\\s*server\\s+" + Pattern.quote(server) + ")((?:\\s[^;#\\n]*)?);")
+        Matcher line = Pattern.compile("(?md)^(\\s*server\\s+" + Pattern.quote(server) + ")((?:\\s[^;#\\n]*)?);")
                 .matcher(text);
         if (!line.find()) {
             throw new ActionFailure(
