@@ -49,11 +49,12 @@ final class RequestReader {
         map.get("body")
                 .filter(body -> method.equals("get"))
                 .ifPresent(body -> body.problem("a get has no body; remove it, or use post or put"));
+        Optional<String> content = map.get("body").map(templates::text);
         return new Work.Http(
                 method.toUpperCase(Locale.ROOT),
                 map.get(method).map(templates::url).orElse(""),
-                map.get("body").map(templates::text),
-                map.get("headers").map(this::headers).orElse(Map.of()),
+                content,
+                map.get("headers").map(headers -> headers(headers, content)).orElse(Map.of()),
                 map.get("status")
                         .map(n -> n.list(code -> code.integer(100, 599)))
                         .orElse(List.of()),
@@ -61,14 +62,22 @@ final class RequestReader {
                 patterns(map.get("reject")));
     }
 
-    private Map<String, String> headers(YamlNode node) {
+    private Map<String, String> headers(YamlNode node, Optional<String> body) {
         YamlMap map = node.map();
         Map<String, String> headers = new LinkedHashMap<>();
         for (String name : map.keys()) {
             if (!name.matches("[A-Za-z0-9-]+")) {
                 map.problems().add(map.at(name), "'" + name + "' is no name of a header: letters, digits and - only");
             }
-            headers.put(name, templates.text(map.require(name)));
+            if (headers.keySet().stream().anyMatch(name::equalsIgnoreCase)) {
+                map.problems().add(map.at(name), "header '" + name + "' is given twice; names ignore case");
+            }
+            String value = templates.text(map.require(name));
+            // The agent checks again when the templates are expanded.
+            if (!(value + body.orElse("")).contains("$")) {
+                RequestHeaders.problem(name, value, body).ifPresent(map.require(name)::problem);
+            }
+            headers.put(name, value);
         }
         return Collections.unmodifiableMap(headers);
     }

@@ -1,5 +1,6 @@
 package dev.rota.agent.exec;
 
+import dev.rota.net.ProxySettings;
 import java.util.Map;
 import java.util.TreeMap;
 
@@ -19,6 +20,10 @@ final class Environment {
             if (value != null) {
                 all.put(name, value);
             }
+        }
+        // Only on request: a health check with curl must reach the product itself, and the variables may hold a password.
+        if ("yes".equals(command.environment().get("ROTA_USE_PROXY"))) {
+            all.putAll(new ProxySettings(agent).variables());
         }
         all.putAll(command.user().environment());
         all.putAll(command.environment());

@@ -27,6 +27,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** The http action, and the conditions http and tcp. */
 class HttpTest {
@@ -170,5 +172,48 @@ class HttpTest {
                 .hasMessageContaining(message)
                 .isInstanceOfSatisfying(
                         ActionFailure.class, e -> assertThat(e.code()).isEqualTo(code));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"Host,cloud.example.org", "host,cloud.example.org:8443", "Origin,https://cloud.example.org", "Via,1.1 rota",
+        "Sec-Fetch-Mode,cors", "Connection,keep-alive", "Content-Length,2", "Transfer-Encoding,chunked"})
+    void sendsHeadersThatTheJdkRestricts(String name, String value) throws ActionFailure, IOException, InterruptedException {
+        recordHeader(name);
+
+        bench.perform(withHeader(name, value));
+        bench.ask(new Condition.HttpAnswers(withHeader(name, value)));
+
+        assertThat(requests).containsExactly(value, value);
+    }
+
+    @Test
+    void anEmptyHostStandsForThatOfTheUrl() throws ActionFailure, IOException, InterruptedException {
+        recordHeader("Host");
+
+        bench.perform(withHeader("Host", ""));
+
+        assertThat(requests).containsExactly("127.0.0.1:" + server.getAddress().getPort());
+    }
+
+    @ParameterizedTest
+    @CsvSource({"Content-Length,seven", "Transfer-Encoding,gzip", "Authorization,'top\nsecret'"})
+    void namesAHeaderThatCannotBeSent(String name, String value) {
+        assertThatThrownBy(() -> bench.perform(withHeader(name, value)))
+                .hasMessageContaining("header '" + name + "' cannot be sent")
+                .hasMessageNotContaining(value);
+        assertThat(requests).isEmpty();
+    }
+
+    private void recordHeader(String name) {
+        server.createContext("/header", exchange -> {
+            requests.addAll(exchange.getRequestHeaders().getOrDefault(name, List.of()));
+            exchange.getRequestBody().readAllBytes();
+            exchange.sendResponseHeaders(204, -1);
+            exchange.close();
+        });
+    }
+
+    private Work.Http withHeader(String name, String value) {
+        return new Work.Http("POST", url("/header"), Optional.of("{}"), Map.of(name, value), List.of(), List.of(), List.of());
     }
 }

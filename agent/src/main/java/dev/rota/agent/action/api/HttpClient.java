@@ -1,5 +1,6 @@
 package dev.rota.agent.action.api;
 
+import dev.rota.contract.RequestHeaders;
 import dev.rota.contract.Work;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -7,17 +8,20 @@ import java.io.InputStream;
 import java.io.OutputStream;
 import java.net.ConnectException;
 import java.net.HttpURLConnection;
+import java.net.Proxy;
 import java.net.SocketTimeoutException;
 import java.net.URI;
 import java.net.URL;
+import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** Sends single HTTP requests without redirects, connection reuse or retries. */
+/** Sends single HTTP requests without a proxy, redirects, connection reuse or retries. */
 public final class HttpClient {
     private static final Duration CONNECT_LIMIT = Duration.ofSeconds(5);
     private static final int MAX_BODY_BYTES = 1024 * 1024;
@@ -27,6 +31,8 @@ public final class HttpClient {
         System.setProperty("sun.net.http.retryPost", "false");
         // and keep a connection that the server is about to close, unless the server says that it will
         System.setProperty("http.keepAlive", "false");
+        // and silently drop Host, Origin, Via and others
+        System.setProperty("sun.net.http.allowRestrictedHeaders", "true");
     }
 
     private HttpClient() {}
@@ -43,7 +49,7 @@ public final class HttpClient {
     public static Answer send(Work.Http request, Duration limit) throws IOException {
         long end = System.nanoTime() + limit.toNanos();
         URL url = url(request.url());
-        if (!(url.openConnection() instanceof HttpURLConnection connection)) {
+        if (!(url.openConnection(Proxy.NO_PROXY) instanceof HttpURLConnection connection)) {
             throw new IOException(request.url() + " is no HTTP address");
         }
         try {
@@ -53,7 +59,7 @@ public final class HttpClient {
             connection.setUseCaches(false);
             connection.setRequestMethod(request.method());
             connection.setRequestProperty("Connection", "close");
-            request.headers().forEach(connection::setRequestProperty);
+            setHeaders(connection, request);
             sendBody(connection, request.body());
             int status = connection.getResponseCode();
             @Nullable InputStream stream = status >= 400 ? connection.getErrorStream() : connection.getInputStream();
@@ -78,11 +84,33 @@ public final class HttpClient {
         }
     }
 
+    private static void setHeaders(HttpURLConnection connection, Work.Http request) throws IOException {
+        for (Map.Entry<String, String> header : request.headers().entrySet()) {
+            String name = header.getKey();
+            String value = header.getValue().strip();
+            Optional<String> problem = RequestHeaders.problem(name, value, request.body());
+            if (problem.isPresent()) {
+                throw new IOException(problem.get());
+            }
+            if (!Charset.defaultCharset().newEncoder().canEncode(value)) {
+                throw new IOException("header '" + name + "' cannot be sent: its value is not ASCII");
+            }
+            // An empty Host comes from an optional parameter, and stands for the URL's host.
+            if (!value.isEmpty() || !name.equalsIgnoreCase("Host")) {
+                connection.setRequestProperty(name, value);
+            }
+        }
+    }
+
     private static void sendBody(HttpURLConnection connection, Optional<String> body) throws IOException {
         if (body.isPresent()) {
             byte[] bytes = body.get().getBytes(StandardCharsets.UTF_8);
             connection.setDoOutput(true);
-            connection.setFixedLengthStreamingMode(bytes.length);
+            if (connection.getRequestProperty("Transfer-Encoding") == null) {
+                connection.setFixedLengthStreamingMode(bytes.length);
+            } else {
+                connection.setChunkedStreamingMode(0);
+            }
             try (OutputStream out = connection.getOutputStream()) {
                 out.write(bytes);
             }
