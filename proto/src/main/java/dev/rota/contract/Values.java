@@ -20,6 +20,8 @@ public final class Values {
     public static final String RELEASE_PREVIOUS = "release.previous";
     /** Migrations to run on the way, in order, separated by spaces; the names one may have, the newest first, by {@code |}. */
     public static final String HOP_MIGRATIONS = "hop.migrations";
+    /** The failed migrations of this hop and node that an operator has repaired and accepted, separated by spaces. */
+    public static final String MIGRATION_ACCEPTED = "migration.accepted";
     /** {@code yes}; {@link #STOPPED_BACKUP} where it is made when no node runs; empty where the hop makes no backup, as for a restart. */
     public static final String HOP_BACKUP = "hop.backup";
 
@@ -62,6 +64,7 @@ public final class Values {
             RELEASE_VERSION,
             RELEASE_PREVIOUS,
             HOP_MIGRATIONS,
+            MIGRATION_ACCEPTED,
             HOP_BACKUP,
             ROLLOUT_ID,
             HOP_ID,

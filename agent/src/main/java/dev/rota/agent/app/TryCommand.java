@@ -23,6 +23,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutorService;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
@@ -169,9 +170,10 @@ final class TryCommand implements Callable<Integer> {
                         + " is carried out on this node, now. No coordinator watches, no other node is asked whether it can do without this one,"
                         + " and nothing takes it back.");
         StringBuffer told = new StringBuffer();
+        AtomicInteger current = new AtomicInteger(-1);
         StepResult result = LogSilencer.run(() -> trial.run(progress -> {
             told.append(progress.getOutput());
-            tell(progress, out);
+            print(progress, current.getAndSet(progress.getActionIndex()) != progress.getActionIndex(), out);
         }));
         boolean needed = result.containsFacts("backup.path")
                 || !contexts.recipe().scripts().isEmpty();
@@ -192,11 +194,10 @@ final class TryCommand implements Callable<Integer> {
         return ExitCode.INTERNAL.code();
     }
 
-    private static void tell(StepProgress progress, PrintWriter out) {
-        if (progress.getOutput().isEmpty()) {
+    private static void print(StepProgress progress, boolean newAction, PrintWriter out) {
+        if (newAction) {
             out.println((progress.getActionIndex() + 1) + "/" + progress.getActionCount() + " " + progress.getAction());
-        } else {
-            progress.getOutput().lines().forEach(line -> out.println("    " + line));
         }
+        progress.getOutput().lines().forEach(line -> out.println("    " + line));
     }
 }

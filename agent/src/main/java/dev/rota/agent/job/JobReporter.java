@@ -1,12 +1,20 @@
 package dev.rota.agent.job;
 
+import dev.rota.agent.action.api.Progress;
 import dev.rota.agent.job.store.JobId;
 import dev.rota.agent.step.Verdict;
+import dev.rota.contract.ProgressText;
+import dev.rota.wire.agent.v1.ByteProgress;
 import dev.rota.wire.agent.v1.StepProgress;
+import java.util.Optional;
 
 /** Forwards a running step's output in bounded chunks and retains the tail for its result. */
 final class JobReporter {
     private static final int MAX_PIECE = 8_192;
+    private static final int MAX_ACTIVITY = 200;
+    /** A step's log gets a line for the first sample of a transfer, then about one in 30 seconds. */
+    private static final int LOG_EVERY = 15;
+
     private static final String CUT = "[... output cut ...]\n";
 
     private final JobId id;
@@ -15,6 +23,8 @@ final class JobReporter {
     private int index;
     private int count;
     private String title = "";
+    private Optional<ByteProgress> bytes = Optional.empty();
+    private int samples;
 
     JobReporter(JobId id, JobListener listener) {
         this.id = id;
@@ -22,7 +32,7 @@ final class JobReporter {
     }
 
     /** An action comes up; said once for each. */
-    void begin(int nextIndex, int actionCount, String nextTitle) {
+    synchronized void begin(int nextIndex, int actionCount, String nextTitle) {
         if (!title.equals(nextTitle) || index != nextIndex) {
             index = nextIndex;
             count = actionCount;
@@ -32,10 +42,31 @@ final class JobReporter {
     }
 
     /** Something to show now. */
-    void output(String text) {
+    synchronized void output(String text) {
         if (!text.isEmpty()) {
             send(text.length() <= MAX_PIECE ? text : CUT + text.substring(text.length() - MAX_PIECE + CUT.length()));
         }
+    }
+
+    /** Reports a transfer's progress, or its end if the sample is empty. */
+    synchronized void transfer(Optional<Progress.Sample> sample) {
+        bytes = sample.map(JobReporter::wire);
+        samples = sample.isEmpty() ? 0 : samples + 1;
+        send(sample.filter(s -> samples % LOG_EVERY == 1)
+                .map(s -> ProgressText.of(s.activity(), s.done(), s.total(), s.left()) + "\n")
+                .orElse(""));
+    }
+
+    private static ByteProgress wire(Progress.Sample sample) {
+        String activity = sample.activity();
+        ByteProgress.Builder wire = ByteProgress.newBuilder()
+                .setActivity(activity.substring(0, Math.min(activity.length(), MAX_ACTIVITY)))
+                .setDone(sample.done())
+                .setTotal(sample.total());
+        if (!sample.left().isZero()) {
+            wire.setSecondsLeft((int) sample.left().toSeconds());
+        }
+        return wire.build();
     }
 
     /** Output of an action that ended well. */
@@ -55,12 +86,13 @@ final class JobReporter {
     }
 
     private void send(String output) {
-        listener.progress(StepProgress.newBuilder()
+        StepProgress.Builder progress = StepProgress.newBuilder()
                 .setId(id.wire())
                 .setActionIndex(index)
                 .setActionCount(count)
                 .setAction(title)
-                .setOutput(output)
-                .build());
+                .setOutput(output);
+        bytes.ifPresent(progress::setBytes);
+        listener.progress(progress.build());
     }
 }

@@ -6,6 +6,7 @@ import dev.rota.agent.action.api.ActionFailure;
 import dev.rota.agent.action.api.ActionResult;
 import dev.rota.agent.action.api.ActionTask;
 import dev.rota.agent.action.api.Deadline;
+import dev.rota.agent.action.api.Progress;
 import dev.rota.agent.action.api.StepContext;
 import dev.rota.agent.action.observe.ConditionEvaluator;
 import dev.rota.agent.exec.ProcessTable;
@@ -152,7 +153,11 @@ final class JobRunner {
         reporter.begin(s.index(), phase.actions().size(), title(s.index()));
         Work work = context.values().work(action.work());
         ActionTask task = new ActionTask(
-                context, directory.action(s.index(), s.round()), deadline(s, s.since(), action), reporter::output);
+                context,
+                directory.action(s.index(), s.round()),
+                deadline(s, s.since(), action),
+                reporter::output,
+                new Progress(context.clock(), reporter::transfer));
         try {
             if (resuming && !actions.canResume(work, task, s.bootId().equals(ProcessTable.bootId()))) {
                 return new JobEvent.Lost();

@@ -88,6 +88,7 @@ public final class PhaseTrial {
                 unknown.add(name);
             }
         }
+        unknown.remove(Values.MIGRATION_ACCEPTED);
         unknown.remove(Values.STATE_DIR);
     }
 

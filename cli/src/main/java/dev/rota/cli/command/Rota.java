@@ -84,6 +84,7 @@ public final class Rota {
                         .addSubcommand(new ControlCommands.Retry(context))
                         .addSubcommand(new ControlCommands.Rollback(context))
                         .addSubcommand(new ControlCommands.Skip(context))
+                        .addSubcommand(new ControlCommands.AcceptMigration(context))
                         .addSubcommand(new ControlCommands.Confirm(context)))
                 .addSubcommand(new CommandLine(new WindowsCommand(context))
                         .addSubcommand(new WindowsCommand.List(context))

@@ -155,6 +155,7 @@ public final class EntryCodec {
                 new Event.Controlled(
                         Event.Control.valueOf(r.getControlled().getControl()),
                         r.getControlled().getBy(),
+                        r.getControlled().getAcceptReason(),
                         at);
             case CONFIRMED ->
                 new Event.Confirmed(
@@ -211,8 +212,10 @@ public final class EntryCodec {
 
         @Override
         public RolloutChangedRecord.Builder controlled(Event.Controlled e) {
-            return to.setControlled(
-                    ControlledRecord.newBuilder().setControl(e.control().name()).setBy(e.by()));
+            return to.setControlled(ControlledRecord.newBuilder()
+                    .setControl(e.control().name())
+                    .setBy(e.by())
+                    .setAcceptReason(e.acceptReason()));
         }
 
         @Override

@@ -4,6 +4,7 @@ import dev.rota.contract.Phase;
 import dev.rota.coordinator.domain.plan.Plan.PlannedStep;
 import dev.rota.coordinator.explain.WaitExplanation.Answer;
 import dev.rota.coordinator.rollout.engine.BudgetRules;
+import dev.rota.coordinator.rollout.engine.FailedMigrations;
 import dev.rota.coordinator.rollout.engine.NodeRollbackSteps;
 import dev.rota.coordinator.rollout.engine.SkipRules;
 import dev.rota.coordinator.rollout.engine.WindowCloseRules;
@@ -31,6 +32,14 @@ public final class HoldAnswers {
                         ? "go on with the turn until the node serves, although nothing may begin now"
                         : "try the failed step again, as a new attempt";
         answers.add(new Answer("retry", retry, "rota rollouts retry " + id));
+        String migrations = FailedMigrations.names(FailedMigrations.acceptable(s));
+        if (!migrations.isEmpty()) {
+            answers.add(new Answer(
+                    "accept-migration",
+                    "after you have completed " + migrations
+                            + " by hand: continue after it; Rota does not check your repair",
+                    "rota rollouts accept-migration " + id + " --reason TEXT"));
+        }
         boolean back = !stuck.isEmpty()
                 && stuck.keySet().stream()
                         .allMatch(n -> s.rollbacks().containsKey(n)

@@ -156,9 +156,7 @@ public final class DoctorService {
 
     private RepairResult result(String cluster, Repairs.Outcome done) {
         RepairResult.Builder b = RepairResult.newBuilder();
-        done.rollout()
-                .ifPresent(r -> b.setRollout(
-                        RolloutViews.rollout(r, clock.now(), n -> agents.node(n).connected())));
+        done.rollout().ifPresent(r -> b.setRollout(RolloutViews.rollout(r, clock.now(), agents)));
         for (RepairPlanner.Kept k : done.kept()) {
             b.addLeft(problem(Doctor.finding(cluster, k.compensation(), Optional.of(k.why()))));
         }

@@ -29,6 +29,7 @@ import java.util.concurrent.CompletableFuture;
 /** Starts, shows and controls rollouts. See {@link OperatorApi} for the contract. */
 public final class RolloutService {
     private static final int MAX_STEPS = 100;
+    private static final int MAX_REASON = 500;
     private final RequestGate gate;
     private final StateReader state;
     private final ClusterConfig config;
@@ -82,13 +83,20 @@ public final class RolloutService {
         return gate.read(caller, () -> view(state.rollout(q.getRollout())));
     }
 
-    /** Pauses, resumes, aborts, retries, rolls back, skips or confirms. */
+    /** Pauses, resumes, aborts, retries, rolls back, skips, confirms or accepts a migration. */
     public CompletableFuture<Rollout> control(Identity caller, ControlRolloutRequest q) {
         return gate.call(caller, Role.OPERATOR, by -> {
             requestId(q.getRequestId());
             if (q.getControl() == RolloutControl.ROLLOUT_CONTROL_CONFIRM) {
                 List<String> steps = steps(q.getStepsList());
                 return gate.respond(rollouts.confirm(q.getRequestId(), q.getRollout(), steps, by), this::view);
+            }
+            if (q.getControl() == RolloutControl.ROLLOUT_CONTROL_ACCEPT_MIGRATION) {
+                String reason = q.getReason().strip();
+                if (reason.isEmpty() || reason.length() > MAX_REASON) {
+                    throw usage("accepting a migration needs a reason of 1 to " + MAX_REASON + " characters");
+                }
+                return gate.respond(rollouts.acceptMigration(q.getRequestId(), q.getRollout(), reason, by), this::view);
             }
             Event.Control control = switch (q.getControl()) {
                 case ROLLOUT_CONTROL_PAUSE -> Event.Control.PAUSE;
@@ -106,7 +114,7 @@ public final class RolloutService {
     }
 
     private Rollout view(RolloutState s) {
-        Rollout r = RolloutViews.rollout(s, clock.now(), n -> agents.node(n).connected());
+        Rollout r = RolloutViews.rollout(s, clock.now(), agents);
         return r.hasBinding() && !s.status().ended()
                 ? r.toBuilder()
                         .setBinding(ScheduleViews.with(r.getBinding(), s.id(), s.plan(), forecasts.of(s)))

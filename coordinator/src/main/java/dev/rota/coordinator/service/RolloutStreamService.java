@@ -19,12 +19,15 @@ import dev.rota.coordinator.service.stream.Subscriber;
 import dev.rota.coordinator.service.stream.Subscription;
 import dev.rota.coordinator.service.view.RolloutViews;
 import dev.rota.coordinator.service.view.ScheduleViews;
+import dev.rota.coordinator.service.view.TransferViews;
 import dev.rota.wire.operator.v1.GetRolloutRequest;
 import dev.rota.wire.operator.v1.LogChunk;
 import dev.rota.wire.operator.v1.ReadLogsRequest;
 import dev.rota.wire.operator.v1.Rollout;
+import dev.rota.wire.operator.v1.TransferProgress;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
@@ -59,7 +62,7 @@ public final class RolloutStreamService {
     }
 
     /** What a watcher has seen: that a rollout stands still, or does not fit any more, is news although nothing has changed. */
-    private record Seen(RolloutState state, boolean stalled, String alarm) {}
+    private record Seen(RolloutState state, boolean stalled, String alarm, Map<String, TransferProgress> transfers) {}
 
     /** Follows a rollout until it ends. */
     public Subscription watch(Identity caller, GetRolloutRequest q, Subscriber<Rollout> to) throws Refusal {
@@ -72,10 +75,9 @@ public final class RolloutStreamService {
                     Instant now = clock.now();
                     String alarm = forecasts.of(s).alarm();
                     Optional<Seen> seen =
-                            Optional.of(new Seen(s, Stall.of(s, now).isPresent(), alarm));
+                            Optional.of(new Seen(s, Stall.of(s, now).isPresent(), alarm, TransferViews.of(s, agents)));
                     if (!last.getAndSet(seen).equals(seen)) {
-                        Rollout r =
-                                RolloutViews.rollout(s, now, n -> agents.node(n).connected());
+                        Rollout r = RolloutViews.rollout(s, now, agents);
                         to.send(ScheduleViews.alarmed(r, alarm));
                     }
                     return true;

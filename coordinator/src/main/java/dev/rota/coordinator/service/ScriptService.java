@@ -32,8 +32,10 @@ import dev.rota.wire.operator.v1.RunScriptRequest;
 import dev.rota.wire.operator.v1.ScriptAnswer;
 import dev.rota.wire.operator.v1.ScriptOutlook;
 import dev.rota.wire.operator.v1.ScriptProblem;
+import dev.rota.wire.operator.v1.TransferProgress;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -231,7 +233,8 @@ public final class ScriptService {
                 r -> {
                     Optional<RolloutState> rollout =
                             r.work().flatMap(w -> state.get().rollout(w.rollout()));
-                    Optional<Seen> seen = Optional.of(new Seen(r, rollout));
+                    Optional<Seen> seen = Optional.of(
+                            new Seen(r, rollout, rollout.map(views::transfers).orElse(Map.of())));
                     if (!last.getAndSet(seen).equals(seen)) {
                         to.send(views.run(r));
                     }
@@ -241,7 +244,7 @@ public final class ScriptService {
     }
 
     /** What a watcher has seen. */
-    private record Seen(Run run, Optional<RolloutState> rollout) {}
+    private record Seen(Run run, Optional<RolloutState> rollout, Map<String, TransferProgress> transfers) {}
 
     /** Confirms a manual step or aborts a run. */
     public CompletableFuture<dev.rota.wire.operator.v1.Run> control(Identity caller, ControlRunRequest q) {

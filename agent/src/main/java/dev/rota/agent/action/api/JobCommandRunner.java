@@ -21,6 +21,7 @@ public final class JobCommandRunner {
     private static final Duration FIRST_POLL = Duration.ofMillis(5);
     private static final Duration LAST_POLL = Duration.ofMillis(50);
     private static final Duration SHOW_EVERY = Duration.ofMillis(250);
+    private static final Duration SAMPLE_EVERY = Duration.ofSeconds(2);
     private static final int SHOW_BYTES = 8 * 1024;
     /** How long a command may take to end by itself after its deadline, before it is killed. */
     private static final Duration GRACE = Duration.ofSeconds(2);
@@ -51,8 +52,8 @@ public final class JobCommandRunner {
         if (job.status() == JobCommand.Status.ABSENT) {
             wrapper = start(job, command, task);
         }
-        try {
-            return awaitEnd(job, wrapper, command, task);
+        try (DumpMonitor dumps = new DumpMonitor(task.context().places().backups(), task.progress())) {
+            return awaitEnd(job, wrapper, command, task, dumps);
         } catch (IOException e) {
             // a step that is reported as failed leaves no command running behind it
             try {
@@ -64,10 +65,12 @@ public final class JobCommandRunner {
         }
     }
 
-    private static Ended awaitEnd(JobCommand job, @Nullable Process wrapper, CommandLine command, ActionTask task)
+    private static Ended awaitEnd(
+            JobCommand job, @Nullable Process wrapper, CommandLine command, ActionTask task, DumpMonitor dumps)
             throws ActionFailure, IOException, InterruptedException {
         JobOutput shown = job.output();
         long showAt = System.nanoTime() + SHOW_EVERY.toNanos();
+        long sampleAt = System.nanoTime() + SAMPLE_EVERY.toNanos();
         Duration poll = FIRST_POLL;
         while (true) {
             JobCommand.Status status = settled(job, wrapper);
@@ -93,6 +96,10 @@ public final class JobCommandRunner {
             if (System.nanoTime() - showAt >= 0) {
                 show(shown, task);
                 showAt = System.nanoTime() + SHOW_EVERY.toNanos();
+            }
+            if (System.nanoTime() - sampleAt >= 0) {
+                job.group().ifPresent(pid -> ProcessHandle.of(pid).ifPresent(dumps::sample));
+                sampleAt = System.nanoTime() + SAMPLE_EVERY.toNanos();
             }
             pause(wrapper, task.deadline().remaining(poll));
             poll = poll.multipliedBy(5).dividedBy(4);

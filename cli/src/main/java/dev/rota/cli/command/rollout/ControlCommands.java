@@ -13,7 +13,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** The commands that control a rollout: pause, resume, abort, retry, rollback, skip and confirm. */
+/** The commands that control a rollout: pause, resume, abort, retry, rollback, skip, confirm and accept-migration. */
 public final class ControlCommands {
     private ControlCommands() {}
 
@@ -144,6 +144,34 @@ public final class ControlCommands {
                     .setRollout(name())
                     .setControl(RolloutControl.ROLLOUT_CONTROL_CONFIRM)
                     .addAllSteps(steps)
+                    .build();
+            return context().show(client, client.control(request), RolloutView::acknowledged);
+        }
+    }
+
+    @Command(
+            name = "accept-migration",
+            header = "Continues after a failed migration that you repaired by hand.",
+            description =
+                    "Records your name and reason, and continues the held rollout after the failed migration. Later migrations"
+                            + " still run. Rota does not check your repair. Available when rota why offers it.",
+            footerHeading = "%nExamples:%n",
+            footer = "  rota rollouts accept-migration files --reason 'added the column by hand'")
+    public static final class AcceptMigration extends RolloutsCommand.OneRollout {
+        @Option(names = "--reason", required = true, paramLabel = "TEXT", description = "What you repaired.")
+        String reason;
+
+        public AcceptMigration(CommandContext context) {
+            super(context);
+        }
+
+        @Override
+        protected ExitCode run(OperatorClient client) {
+            ControlRolloutRequest request = ControlRolloutRequest.newBuilder()
+                    .setRequestId(context().requestId())
+                    .setRollout(name())
+                    .setControl(RolloutControl.ROLLOUT_CONTROL_ACCEPT_MIGRATION)
+                    .setReason(reason)
                     .build();
             return context().show(client, client.control(request), RolloutView::acknowledged);
         }

@@ -5,11 +5,13 @@ import dev.rota.cli.client.ReconnectingFeed;
 import dev.rota.cli.command.console.Console;
 import dev.rota.cli.exit.CommandFailure;
 import dev.rota.cli.view.layout.Units;
+import dev.rota.cli.view.rollout.TransferNotices;
 
-/** Prints one line per change. Connection messages go to standard error. */
+/** Prints one line per change. Connection messages and the progress of transfers go to standard error. */
 final class PlainOutput<T extends Message> implements WatchOutput<T> {
     private final Console console;
     private final WatchRenderer<T> look;
+    private final TransferNotices transfers = new TransferNotices();
 
     PlainOutput(Console console, WatchRenderer<T> look) {
         this.console = console;
@@ -19,6 +21,7 @@ final class PlainOutput<T extends Message> implements WatchOutput<T> {
     @Override
     public void seen(T now) {
         console.print(look.changes(now, console.page()));
+        transfers.due(look.rollout(now), console.page().now()).forEach(console::note);
     }
 
     @Override

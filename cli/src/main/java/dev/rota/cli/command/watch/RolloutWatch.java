@@ -67,6 +67,11 @@ public final class RolloutWatch extends Watch<Rollout> {
             }
 
             @Override
+            public Rollout rollout(Rollout now) {
+                return now;
+            }
+
+            @Override
             public String changes(Rollout now, Page on) {
                 int width = RolloutChangeTracker.nodeWidth(now);
                 StringBuilder lines = new StringBuilder();

@@ -10,6 +10,7 @@ import dev.rota.cli.view.layout.Page;
 import dev.rota.cli.view.script.RunChangeTracker;
 import dev.rota.cli.view.script.RunView;
 import dev.rota.wire.operator.v1.GetRunRequest;
+import dev.rota.wire.operator.v1.Rollout;
 import dev.rota.wire.operator.v1.Run;
 import java.util.List;
 import java.util.Optional;
@@ -45,6 +46,11 @@ public final class RunWatch extends Watch<Run> {
             @Override
             public long revision(Run now) {
                 return now.getRevision();
+            }
+
+            @Override
+            public Rollout rollout(Run now) {
+                return now.getRollout();
             }
 
             @Override

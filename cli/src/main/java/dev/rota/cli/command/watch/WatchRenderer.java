@@ -2,6 +2,7 @@ package dev.rota.cli.command.watch;
 
 import com.google.protobuf.Message;
 import dev.rota.cli.view.layout.Page;
+import dev.rota.wire.operator.v1.Rollout;
 import java.util.List;
 
 /**
@@ -15,6 +16,9 @@ interface WatchRenderer<T extends Message> {
 
     /** A line for each change that was not told before, each ended by a line feed. */
     String changes(T now, Page page);
+
+    /** The rollout in progress; the default instance if there is none. */
+    Rollout rollout(T now);
 
     /** The lines of a live view. */
     List<String> screen(T now, String notice, int rows, Page page);

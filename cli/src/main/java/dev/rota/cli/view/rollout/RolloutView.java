@@ -15,6 +15,7 @@ import dev.rota.cli.view.plan.ModulesView;
 import dev.rota.cli.view.plan.MonitoringView;
 import dev.rota.cli.view.plan.PlanView;
 import dev.rota.cli.view.plan.ReasonView;
+import dev.rota.contract.MigrationFacts;
 import dev.rota.wire.operator.v1.NodeProgress;
 import dev.rota.wire.operator.v1.Rollback;
 import dev.rota.wire.operator.v1.Rollout;
@@ -61,8 +62,9 @@ public final class RolloutView {
         ScheduleView.addWaits(rollout, text);
         if (!rollout.hasEndedAt()) {
             ScheduleView.addAhead(rollout, text);
+            text.line("follow it with: rota rollouts watch " + id);
         }
-        return text.line("follow it with: rota rollouts watch " + id).toString();
+        return text.toString();
     }
 
     private static void addFacts(Rollout rollout, Text text) {
@@ -84,6 +86,7 @@ public final class RolloutView {
                 .field("overhead", share(rollout.getOverheadMs()))
                 .field("steps", rollout.getStepsDone() + " of " + rollout.getStepsTotal())
                 .field("going back", rollout.getGoingBack());
+        addAcceptedMigrations(rollout, text);
         ScheduleView.add(rollout, text);
         if (rollout.hasRollback()) {
             rollback(rollout, text);
@@ -145,6 +148,17 @@ public final class RolloutView {
     private static String started(Rollout rollout) {
         String by = rollout.getStartedBy().isEmpty() ? "" : " by " + rollout.getStartedBy();
         return rollout.hasStartedAt() ? TimeFormat.full(rollout.getStartedAt()) + by : "";
+    }
+
+    private static void addAcceptedMigrations(Rollout rollout, Text text) {
+        rollout.getNodesList().stream()
+                .flatMap(node -> node.getStepsList().stream())
+                .filter(step -> step.containsFacts(MigrationFacts.ACCEPTED))
+                .forEach(step -> text.field(
+                        "accepted",
+                        "failed migration " + step.getFactsOrDefault(MigrationFacts.FAILED, "") + ", by "
+                                + step.getFactsOrThrow(MigrationFacts.ACCEPTED),
+                        Tone.WARN));
     }
 
     private static String share(long ms) {

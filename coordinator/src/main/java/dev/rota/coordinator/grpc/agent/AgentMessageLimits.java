@@ -116,6 +116,7 @@ final class AgentMessageLimits {
     private void progress(StepProgress p) {
         step("progress.id", p.hasId(), p.getId());
         text("progress.action", p.getAction(), TITLE);
+        text("progress.bytes.activity", p.getBytes().getActivity(), 200);
         text("progress.output", p.getOutput(), 8192);
     }
 

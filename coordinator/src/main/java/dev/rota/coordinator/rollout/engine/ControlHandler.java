@@ -1,5 +1,6 @@
 package dev.rota.coordinator.rollout.engine;
 
+import dev.rota.contract.MigrationFacts;
 import dev.rota.contract.RefusalCode;
 import dev.rota.coordinator.rollout.state.Event;
 import dev.rota.coordinator.rollout.state.NodeFacts;
@@ -12,6 +13,7 @@ import dev.rota.coordinator.rollout.state.RolloutStatus.Running;
 import dev.rota.coordinator.rollout.state.RolloutStatus.Stopping;
 import dev.rota.coordinator.rollout.state.RolloutStatus.Unconfirmed;
 import dev.rota.coordinator.rollout.state.RolloutStatus.WaitingForCalendar;
+import dev.rota.coordinator.rollout.state.StepRecord;
 import dev.rota.coordinator.rollout.state.Transition;
 import dev.rota.coordinator.rollout.state.Transition.Accepted;
 import dev.rota.coordinator.rollout.state.Transition.Rejected;
@@ -56,7 +58,12 @@ final class ControlHandler {
                                 : refuse(s, "paused");
             case RESUME -> resume(s, e.at());
             case ABORT -> abort(s, e);
-            case RETRY -> s.status() instanceof Held h ? new Accepted(retry(s, h)) : refuse(s, "retried");
+            case RETRY -> {
+                if (!e.acceptReason().isEmpty()) {
+                    yield acceptMigration(s, e);
+                }
+                yield s.status() instanceof Held h ? new Accepted(retry(s, h)) : refuse(s, "retried");
+            }
             case ROLLBACK -> rollback(s, e, false);
             case ROLLBACK_ALL -> rollback(s, e, true);
             case SKIP -> skip(s, e);
@@ -150,6 +157,24 @@ final class ControlHandler {
             s = SkipRules.skip(s, stuck.getKey(), stuck.getValue(), e.by(), e.at());
         }
         return s.nodes().equals(state.nodes()) ? refuse(state, "skipped: no node is stuck") : new Accepted(s);
+    }
+
+    private static Transition acceptMigration(RolloutState state, Event.Controlled e) {
+        List<StepRecord> failed = FailedMigrations.acceptable(state);
+        if (!(state.status() instanceof Held h) || failed.isEmpty()) {
+            return new Rejected(
+                    RefusalCode.NOT_NOW,
+                    "rollout " + state.id() + " is not held at a migration that can be accepted; see 'rota why "
+                            + state.id() + "'");
+        }
+        RolloutState s = state;
+        for (StepRecord step : failed) {
+            s = s.withFact(
+                    step,
+                    MigrationFacts.ACCEPTED,
+                    e.by() + " at " + Instant.ofEpochSecond(e.at().getEpochSecond()) + ": " + e.acceptReason());
+        }
+        return new Accepted(retry(s, h));
     }
 
     private static RolloutState retry(RolloutState state, Held held) {

@@ -48,7 +48,8 @@ final class StepResultHandler {
         }
         StepReport r = e.report();
         Plan.PlannedStep step = PendingEffects.step(s, node, w.step()).orElseThrow();
-        RolloutState recorded = s.with(record(s, node, w, r, step.undo(), e.at()));
+        RolloutState recorded =
+                s.with(FailedMigrations.annotate(record(s, node, w, r, step.undo(), e.at()), r.outputTail()));
         if (step.undo() && r.outcome() != StepReport.Outcome.DONE && StepScheduler.undoing(s)) {
             return new Accepted(recorded.with(node, w.done()));
         }

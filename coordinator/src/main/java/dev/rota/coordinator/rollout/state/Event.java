@@ -119,8 +119,17 @@ public sealed interface Event {
         }
     }
 
-    /** An operator asked for something. */
-    record Controlled(Control control, String by, Instant at) implements Event {
+    /**
+     * An operator asked for something.
+     *
+     * @param acceptReason with {@link Control#RETRY}, why the failed migration counts as done; empty for a plain retry
+     */
+    record Controlled(Control control, String by, String acceptReason, Instant at) implements Event {
+        /** A command that accepts no migration. */
+        public Controlled(Control control, String by, Instant at) {
+            this(control, by, "", at);
+        }
+
         @Override
         public <R> R accept(Visitor<R> visitor) {
             return visitor.controlled(this);

@@ -246,6 +246,14 @@ public record RolloutState(
         return d.state();
     }
 
+    /** Adds a fact to a step of the history. */
+    public RolloutState withFact(StepRecord step, String name, String value) {
+        Draft d = new Draft(this);
+        d.history = new ArrayList<>(history);
+        d.history.set(history.lastIndexOf(step), step.withFact(name, value));
+        return d.state();
+    }
+
     public RolloutState withAttempt(String node, Phase phase) {
         Draft d = new Draft(this);
         d.attempts = ImmutableSorted.with(attempts, node + "/" + phase.label(), attempts(node, phase) + 1);

@@ -73,6 +73,26 @@ public record StepRecord(
                 false);
     }
 
+    /** A copy with one more fact. */
+    public StepRecord withFact(String name, String value) {
+        return new StepRecord(
+                batch,
+                node,
+                phase,
+                gate,
+                attempt,
+                executor,
+                outcome,
+                startedAt,
+                finishedAt,
+                commandMs,
+                waitMs,
+                message,
+                ImmutableSorted.with(facts, name, value),
+                back,
+                undo);
+    }
+
     /** Milliseconds from its start to its end as the coordinator saw it. */
     public long tookMs() {
         return Duration.between(startedAt, finishedAt).toMillis();

@@ -2,6 +2,7 @@ package dev.rota.coordinator.runtime.agents;
 
 import dev.rota.coordinator.domain.inventory.NodeObservation;
 import dev.rota.wire.agent.v1.StepHistory;
+import dev.rota.wire.agent.v1.StepProgress;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -14,6 +15,7 @@ import java.util.Optional;
  * @param recipeRevisions digests of all recipe revisions it can run; empty if it does not report them
  * @param staleModules modules whose files were changed while the code of before may still run
  * @param history what the agent had run when it last connected; empty if it has not connected to this process
+ * @param transfer the latest progress message, while it reports a transfer
  */
 public record LiveNode(
         boolean connected,
@@ -24,7 +26,8 @@ public record LiveNode(
         List<String> recipeRevisions,
         Optional<NodeObservation> observation,
         List<String> staleModules,
-        Optional<StepHistory> history) {
+        Optional<StepHistory> history,
+        Optional<StepProgress> transfer) {
     /** Copies the lists. */
     public LiveNode {
         recipeRevisions = List.copyOf(recipeRevisions);
@@ -33,12 +36,30 @@ public record LiveNode(
 
     public static LiveNode unknown() {
         return new LiveNode(
-                false, Optional.empty(), "", "", "", List.of(), Optional.empty(), List.of(), Optional.empty());
+                false,
+                Optional.empty(),
+                "",
+                "",
+                "",
+                List.of(),
+                Optional.empty(),
+                List.of(),
+                Optional.empty(),
+                Optional.empty());
     }
 
     public LiveNode connected(String version, String newRecipe, String digest, List<String> revisions, Instant now) {
         return new LiveNode(
-                true, Optional.of(now), version, newRecipe, digest, revisions, observation, staleModules, history);
+                true,
+                Optional.of(now),
+                version,
+                newRecipe,
+                digest,
+                revisions,
+                observation,
+                staleModules,
+                history,
+                Optional.empty());
     }
 
     LiveNode reported(StepHistory steps) {
@@ -51,7 +72,8 @@ public record LiveNode(
                 recipeRevisions,
                 observation,
                 staleModules,
-                Optional.of(steps));
+                Optional.of(steps),
+                transfer);
     }
 
     LiveNode disconnected() {
@@ -64,7 +86,8 @@ public record LiveNode(
                 recipeRevisions,
                 observation,
                 staleModules,
-                history);
+                history,
+                Optional.empty());
     }
 
     LiveNode seen(Instant now) {
@@ -77,7 +100,22 @@ public record LiveNode(
                 recipeRevisions,
                 observation,
                 staleModules,
-                history);
+                history,
+                transfer);
+    }
+
+    LiveNode withTransfer(Optional<StepProgress> latest) {
+        return new LiveNode(
+                connected,
+                lastSeen,
+                agentVersion,
+                recipe,
+                recipeDigest,
+                recipeRevisions,
+                observation,
+                staleModules,
+                history,
+                latest);
     }
 
     LiveNode observed(NodeObservation o, List<String> stale) {
@@ -90,6 +128,7 @@ public record LiveNode(
                 recipeRevisions,
                 Optional.of(o),
                 stale,
-                history);
+                history,
+                transfer);
     }
 }

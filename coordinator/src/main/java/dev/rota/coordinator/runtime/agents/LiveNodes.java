@@ -8,6 +8,7 @@ import dev.rota.coordinator.port.Clock;
 import dev.rota.wire.agent.v1.Heartbeat;
 import dev.rota.wire.agent.v1.Hello;
 import dev.rota.wire.agent.v1.Observation;
+import dev.rota.wire.agent.v1.StepProgress;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;
@@ -88,6 +89,16 @@ public final class LiveNodes {
     /** The agent has said something. */
     public void seen(String node) {
         nodes.computeIfPresent(node, (k, old) -> old.seen(clock.now()));
+    }
+
+    /** Records the transfer in a progress message, or its end. Returns whether there is or was one. */
+    public boolean transferred(String node, StepProgress progress) {
+        boolean changed = progress.hasBytes() || of(node).transfer().isPresent();
+        if (changed) {
+            nodes.computeIfPresent(
+                    node, (k, old) -> old.withTransfer(Optional.of(progress).filter(StepProgress::hasBytes)));
+        }
+        return changed;
     }
 
     /** What the agent has seen of its node. */

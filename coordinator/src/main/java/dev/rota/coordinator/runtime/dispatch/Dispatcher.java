@@ -18,6 +18,7 @@ import dev.rota.coordinator.domain.plan.PlannedHop;
 import dev.rota.coordinator.domain.plan.Reload;
 import dev.rota.coordinator.port.AgentLinks;
 import dev.rota.coordinator.port.Clock;
+import dev.rota.coordinator.rollout.engine.FailedMigrations;
 import dev.rota.coordinator.rollout.engine.PendingEffects;
 import dev.rota.coordinator.rollout.state.Effect;
 import dev.rota.coordinator.rollout.state.Event;
@@ -328,6 +329,13 @@ public final class Dispatcher {
         v.put(Values.RELEASE_VERSION, (step.back() ? hop.from() : hop.to()).text());
         v.put(Values.RELEASE_PREVIOUS, (step.back() ? hop.to() : hop.from()).text());
         v.put(Values.HOP_MIGRATIONS, String.join(" ", hop.migrations()));
+        if (step.key().phase() == Phase.MIGRATE && !step.back()) {
+            String accepted = FailedMigrations.names(
+                    FailedMigrations.accepted(rollout, step.key().node()));
+            if (!accepted.isEmpty()) {
+                v.put(Values.MIGRATION_ACCEPTED, accepted);
+            }
+        }
         v.put(Values.HOP_BACKUP, backup(plan, hop));
         v.put(
                 Values.BACKUP_SHARED,

@@ -83,6 +83,8 @@ public final class StepResultReceiver {
                         .isPresent();
         if (expected) {
             logs.append(key, clock.now(), p.getOutput());
+        }
+        if (nodes.transferred(node, p) || expected) {
             watchers.changed(key.rolloutId());
         }
     }

@@ -120,6 +120,12 @@ public final class RolloutCommands {
         return change(requestId, rolloutRef, now -> new Event.Controlled(control, by, now));
     }
 
+    /** Records that the failed migration was repaired by hand, and continues after it. */
+    public CompletableFuture<RolloutState> acceptMigration(
+            String requestId, String rolloutRef, String reason, String by) {
+        return change(requestId, rolloutRef, now -> new Event.Controlled(Event.Control.RETRY, by, reason, now));
+    }
+
     /** Confirms manual steps; none: all the rollout waits for. */
     public CompletableFuture<RolloutState> confirm(String requestId, String rolloutRef, List<String> steps, String by) {
         return change(requestId, rolloutRef, now -> new Event.Confirmed(steps, by, now));

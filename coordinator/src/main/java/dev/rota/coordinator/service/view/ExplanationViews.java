@@ -81,6 +81,7 @@ public final class ExplanationViews {
 
     private Explanation rollout(RolloutState s) {
         Explanation.Builder b = RolloutViews.explanation(s.id(), why(s)).toBuilder();
+        TransferViews.of(s, agents).forEach((node, t) -> b.addEvidence(node + ": " + TransferViews.text(t)));
         ends(forecasts.of(s)).ifPresent(b::addEvidence);
         return s.status().ended() ? left(s, b.build()) : b.build();
     }

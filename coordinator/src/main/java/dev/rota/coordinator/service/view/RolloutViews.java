@@ -18,23 +18,25 @@ import dev.rota.coordinator.rollout.state.NodeState;
 import dev.rota.coordinator.rollout.state.RolloutState;
 import dev.rota.coordinator.rollout.state.RolloutStatus;
 import dev.rota.coordinator.rollout.state.StepRecord;
+import dev.rota.coordinator.runtime.agents.AgentRegistry;
 import dev.rota.wire.operator.v1.Answer;
 import dev.rota.wire.operator.v1.Explanation;
 import dev.rota.wire.operator.v1.Hold;
 import dev.rota.wire.operator.v1.NodeProgress;
 import dev.rota.wire.operator.v1.Rollback;
 import dev.rota.wire.operator.v1.Rollout;
+import dev.rota.wire.operator.v1.TransferProgress;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
-import java.util.function.Predicate;
 
 /** Builds the responses that describe rollouts. */
 public final class RolloutViews {
     private RolloutViews() {}
 
-    /** {@code connected} tells whether a node's agent is connected now. */
-    public static Rollout rollout(RolloutState s, Instant now, Predicate<String> connected) {
+    /** The rollout, with what its agents report now. */
+    public static Rollout rollout(RolloutState s, Instant now, AgentRegistry agents) {
         Plan p = s.plan();
         TimeBreakdown time = TimeBreakdown.of(s, now);
         Rollout.Builder b = Rollout.newBuilder()
@@ -63,7 +65,9 @@ public final class RolloutViews {
         p.path().forEach(v -> b.addPath(v.text()));
         b.setHop(p.hops().indexOf(s.hop()) + 1);
         s.status().endedAt().ifPresent(t -> b.setEndedAt(TimeCodec.timestamp(t)));
-        Stall.of(s, now).ifPresent(stall -> b.setStalled(stalled(stall, stall.cause(s, connected))));
+        Stall.of(s, now)
+                .ifPresent(stall -> b.setStalled(
+                        stalled(stall, stall.cause(s, n -> agents.node(n).connected()))));
         MixedVersions.of(s)
                 .ifPresent(m -> b.setMixedSince(TimeCodec.timestamp(m.since()))
                         .setMixedLimitMs((int) m.limit().toMillis())
@@ -97,6 +101,13 @@ public final class RolloutViews {
                         .addAllAnswers(answers(WaitExplanation.answers(s)))));
         rollback(s).ifPresent(b::setRollback);
         p.members().forEach(m -> b.addNodes(node(s, m.node())));
+        Map<String, TransferProgress> transfers = TransferViews.of(s, agents);
+        for (NodeProgress.Builder node : b.getNodesBuilderList()) {
+            TransferProgress transfer = transfers.get(node.getNode());
+            if (transfer != null) {
+                node.setTransfer(transfer).setDetail(TransferViews.text(transfer));
+            }
+        }
         b.addAllReloads(ReloadViews.of(s));
         ScheduleViews.add(b, s);
         return b.build();

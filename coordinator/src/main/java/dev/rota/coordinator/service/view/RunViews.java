@@ -8,6 +8,7 @@ import dev.rota.coordinator.domain.calendar.CalendarAdmission;
 import dev.rota.coordinator.domain.calendar.GlobalPause;
 import dev.rota.coordinator.domain.plan.Plan;
 import dev.rota.coordinator.port.Clock;
+import dev.rota.coordinator.rollout.state.RolloutState;
 import dev.rota.coordinator.runtime.agents.AgentRegistry;
 import dev.rota.coordinator.runtime.loop.StateReader;
 import dev.rota.coordinator.runtime.script.RunAdmission;
@@ -22,8 +23,10 @@ import dev.rota.wire.operator.v1.Explanation;
 import dev.rota.wire.operator.v1.Hold;
 import dev.rota.wire.operator.v1.Rollout;
 import dev.rota.wire.operator.v1.RunProgress;
+import dev.rota.wire.operator.v1.TransferProgress;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
@@ -110,8 +113,7 @@ public final class RunViews {
     private Optional<Rollout> rollout(Run r) {
         return r.work()
                 .flatMap(w -> state.get().rollout(w.rollout()))
-                .map(s ->
-                        RolloutViews.rollout(s, clock.now(), n -> agents.node(n).connected()));
+                .map(s -> RolloutViews.rollout(s, clock.now(), agents));
     }
 
     private static String state(Run r, Optional<Rollout> rollout, boolean held, boolean barred) {
@@ -153,6 +155,11 @@ public final class RunViews {
                 .setStartedAt(TimeCodec.timestamp(w.since()))
                 .setSaid(w.asking() ? "asks whether its condition holds" : "")
                 .build();
+    }
+
+    /** The transfers in progress in a run's rollout, by node. */
+    public Map<String, TransferProgress> transfers(RolloutState rollout) {
+        return TransferViews.of(rollout, agents);
     }
 
     private static RunProgress end(RunProgress.Builder b, ScriptStepResult end) {

@@ -1,0 +1,52 @@
+package dev.rota.coordinator.service.view;
+
+import dev.rota.contract.ProgressText;
+import dev.rota.coordinator.codec.domain.StepCodec;
+import dev.rota.coordinator.domain.StepKey;
+import dev.rota.coordinator.rollout.state.NodeState;
+import dev.rota.coordinator.rollout.state.RolloutState;
+import dev.rota.coordinator.runtime.agents.AgentRegistry;
+import dev.rota.wire.agent.v1.ByteProgress;
+import dev.rota.wire.operator.v1.TransferProgress;
+import java.time.Duration;
+import java.util.Map;
+import java.util.TreeMap;
+
+/** Builds the views of backups, restores and downloads in progress. */
+public final class TransferViews {
+    private TransferViews() {}
+
+    /** The transfers of the rollout's running steps, by node. */
+    public static Map<String, TransferProgress> of(RolloutState rollout, AgentRegistry agents) {
+        Map<String, TransferProgress> transfers = new TreeMap<>();
+        rollout.nodes().forEach((node, state) -> {
+            if (state instanceof NodeState.Working step) {
+                StepKey key = new StepKey(rollout.id(), node, step.phase(), step.attempt());
+                agents.node(step.executor())
+                        .transfer()
+                        .filter(progress -> StepCodec.key(progress.getId()).equals(key))
+                        .ifPresent(progress -> transfers.put(node, view(progress.getBytes())));
+            }
+        });
+        return transfers;
+    }
+
+    static String text(TransferProgress t) {
+        return ProgressText.of(
+                t.getActivity(),
+                t.getBytesDone(),
+                t.getBytesTotal(),
+                Duration.ofSeconds(Integer.toUnsignedLong(t.getSecondsLeft())));
+    }
+
+    private static TransferProgress view(ByteProgress bytes) {
+        TransferProgress.Builder view = TransferProgress.newBuilder()
+                .setActivity(bytes.getActivity())
+                .setBytesDone(bytes.getDone())
+                .setBytesTotal(bytes.getTotal());
+        if (bytes.hasSecondsLeft()) {
+            view.setSecondsLeft(bytes.getSecondsLeft());
+        }
+        return view.build();
+    }
+}

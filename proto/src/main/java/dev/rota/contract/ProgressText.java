@@ -1,0 +1,37 @@
+package dev.rota.contract;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.Locale;
+
+/** Formats the progress of a transfer, alike for step logs and rollout views. */
+public final class ProgressText {
+    private static final List<String> UNITS = List.of("KiB", "MiB", "GiB", "TiB");
+
+    private ProgressText() {}
+
+    /** For example {@code 1.0 GiB of 4.0 GiB, about 1m30s left: archiving data}. A total or time of 0 is unknown. */
+    public static String of(String activity, long done, long total, Duration left) {
+        return size(done)
+                + (total > 0 ? " of " + size(total) : "")
+                + (left.isZero() ? "" : ", about " + time(left) + " left")
+                + ": " + activity;
+    }
+
+    private static String time(Duration left) {
+        if (left.toHours() > 0) {
+            return left.toHours() + "h" + left.toMinutesPart() + "m";
+        }
+        return (left.toMinutes() > 0 ? left.toMinutes() + "m" : "") + left.toSecondsPart() + "s";
+    }
+
+    private static String size(long bytes) {
+        double value = bytes / 1024.0;
+        int unit = 0;
+        while (value >= 1024 && unit < UNITS.size() - 1) {
+            value /= 1024;
+            unit++;
+        }
+        return String.format(Locale.ROOT, "%.1f %s", value, UNITS.get(unit));
+    }
+}
