@@ -14,6 +14,9 @@ return function (string $method, string $path, string $body) use ($version, $tex
     if ($maintenance || $config['version'] !== $version) {
         return [503, 'text/plain', $maintenance ? "maintenance mode\n" : "update needed\n"];
     }
+    if ($path === '/index.php/login') {
+        return crashes() ? [500, 'text/html', ''] : [200, 'text/html', '<head data-requesttoken="x">'];
+    }
     if (!str_starts_with($path, '/kv/')) {
         return [404, 'text/plain', "not found\n"];
     }

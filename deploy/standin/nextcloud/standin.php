@@ -96,6 +96,12 @@ function enabled(): array
         ->fetchAll(PDO::FETCH_COLUMN);
 }
 
+/** Whether an enabled app has a fatal error on this major, although it declares itself compatible. */
+function crashes(): bool
+{
+    return (bool) array_filter(enabled(), fn ($app) => is_file(ROOT . "/apps/$app/crashes-on-" . (int) code()[0]));
+}
+
 /** To whom: yes, no, or a list of groups as JSON. */
 function give(string $app, string $who): void
 {

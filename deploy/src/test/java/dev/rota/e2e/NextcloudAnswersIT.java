@@ -20,8 +20,8 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("e2e")
 class NextcloudAnswersIT {
     private static final String STAFF = "[\"staff\",\"board of five\"]";
-    private static final String UPDATE = "keep the apps as they are, and update them";
-    private static final String PUT_BACK = "put the old code of the apps back";
+    private static final String UPDATE = "back up and update the apps";
+    private static final String PUT_BACK = "restore the previous code of the apps";
 
     /** Runs its arguments, unless the file {@code fails} has the number of this call; complains while there is a file {@code noisy}. */
     private static final String PHP = """
@@ -137,32 +137,32 @@ class NextcloudAnswersIT {
 
     @Test
     void anErrorIsNotKeptAsWhoHasAnApp() throws IOException, InterruptedException {
-        assertThat(whateverFails(Phase.DRAIN, "note who has which third-party app"))
+        assertThat(whateverFails(Phase.DRAIN, "record the enabled third-party apps"))
                 .contains("rota|mail|cloud-7 - " + STAFF);
-        assertThat(whateverFails(Phase.INSTALL, "switch third-party apps off for a new major"))
+        assertThat(whateverFails(Phase.INSTALL, "disable third-party apps for a major upgrade"))
                 .contains("mail|enabled|no", "rota|mail|cloud-7 30.0.4.1 " + STAFF);
-        assertThat(whateverFails(Phase.CLEANUP, "name the apps that are still off"))
+        assertThat(whateverFails(Phase.CLEANUP, "list the apps that are still disabled"))
                 .contains("rota|mail|");
-        assertThat(whateverFails(Phase.UNDRAIN, "switch on again what was off for an upgrade that did not take place"))
+        assertThat(whateverFails(Phase.UNDRAIN, "enable apps that an abandoned upgrade disabled"))
                 .contains("mail|enabled|" + STAFF);
     }
 
     @Test
     void anErrorIsNotKeptAsWhoRunsBackgroundJobs() throws IOException, InterruptedException {
-        assertThat(whateverFails(Phase.DRAIN, "note who runs background jobs")).contains("reloads/jobs:webcron");
+        assertThat(whateverFails(Phase.DRAIN, "record the background job mode")).contains("reloads/jobs:webcron");
     }
 
     @Test
     void aComplaintIsNoPartOfTheVersion() throws IOException, InterruptedException {
         configure("'version' => '29.0.9.2'");
         mail("store", "1.0");
-        assertThat(whateverFails(Phase.RESTORE, "this node takes over the version the database was brought to"))
+        assertThat(whateverFails(Phase.RESTORE, "update this node to the version of the database"))
                 .contains("'version' => '30.0.4.1',");
     }
 
     @Test
     void anErrorDoesNotHideThatAnUpgradeIsPending() throws IOException, InterruptedException {
-        String title = "it is in service, and no other upgrade is pending";
+        String title = "maintenance mode is off, and no upgrade is pending";
         set("mail", "installed_version", "0.9");
         assertThat(carryOut(Phase.CHECK, title).output()).contains("an upgrade is pending");
         for (int call = Files.readAllLines(directory.resolve("calls")).size(); call > 0; call--) {
@@ -187,7 +187,7 @@ class NextcloudAnswersIT {
         set("rota", "mail", "cloud-6 29.0.9.2 " + STAFF);
         assertThat(whateverFails(Phase.INSTALL, UPDATE)).contains("mail|enabled|" + STAFF);
         assertThat(whateverFails(Phase.INSTALL, PUT_BACK)).contains("mail|enabled|no");
-        carryOut(Phase.MIGRATE, "switch on again what is ready for this release")
+        carryOut(Phase.MIGRATE, "enable the compatible apps again")
                 .orThrow("switching on");
         assertThat(state()).contains("mail|enabled|" + STAFF);
     }

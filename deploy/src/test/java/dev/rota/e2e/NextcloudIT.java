@@ -168,7 +168,7 @@ class NextcloudIT {
                 .hasToString("[\"" + INSTALLED + "\",\"" + NEXT + "\",\"" + LAST + "\"]");
         assertThat(cloud().get("kept")).contains("1");
         assertThat(scene.rota("logs", "cloud").output())
-                .contains("calendar was switched off for the upgrade", "occ app:enable calendar");
+                .contains("calendar is still disabled", "occ app:enable calendar");
         assertThat(cloud().data()).contains("('calendar','colour','green')", "('calendar','enabled','no')");
         assertThat(cloud().data()).as("an index that the upgrade has left out").contains("files_mtime");
         assertCalendar("4.5.0");

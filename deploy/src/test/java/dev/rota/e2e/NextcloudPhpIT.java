@@ -56,7 +56,7 @@ class NextcloudPhpIT {
         assertThat(accepts("31.0.1").exit()).isZero();
         Processes.Outcome tooOld = accepts("29.0.16");
         assertThat(tooOld.exit()).isEqualTo(1);
-        assertThat(tooOld.output()).contains("29.0 is not among 30.0, 31.0");
+        assertThat(tooOld.output()).contains("cannot upgrade from 29.0, only from 30.0, 31.0");
     }
 
     @Test
@@ -66,7 +66,7 @@ class NextcloudPhpIT {
         commands.write(
                 "core/signature.json", "{\"hashes\":{\"core\\/a.php\":\"1\",\"settings\\/ajax\\/old.php\":\"2\"}}");
         commands.write("releases/31.0.4/nextcloud/core/b.php", "");
-        String title = "put the new release in the place of the old one";
+        String title = "install the new release";
         commands.carryOut("nextcloud", Phase.INSTALL, false, title, values).orThrow(title);
         assertThat(gone).doesNotExist();
         assertThat(added).exists();
@@ -83,7 +83,7 @@ class NextcloudPhpIT {
                     'config:app:get' => 'yes',
                 ][$argv[1]] ?? '', "\\n";
                 """);
-        String title = "note who has which third-party app";
+        String title = "record the enabled third-party apps";
         values.put("rollout.id", "cloud-7");
         commands.carryOut("nextcloud", Phase.DRAIN, false, title, values).orThrow(title);
         assertThat(directory.resolve("calls")).content().contains("config:app:set rota calendar --value=cloud-7 - yes");
@@ -115,7 +115,7 @@ class NextcloudPhpIT {
                     .orThrow("cp");
         }
         Files.writeString(app, "new");
-        String back = "put database, configuration, themes and files back, what is shared only once";
+        String back = "restore database, configuration, themes and files";
         commands.carryOut("nextcloud", Phase.RESTORE, true, back, values).orThrow(back);
         assertThat(app).hasContent("old");
     }

@@ -22,22 +22,24 @@ import org.junit.jupiter.params.provider.CsvSource;
 @CsvSource(
         delimiter = '|',
         value = {
-            "nextcloud | put database, configuration, themes and files back, what is shared only once",
-            "seafile   | put databases, configuration and libraries back, what is shared only once"
+            "nextcloud | restore database, configuration, themes and files | the backup can be restored",
+            "seafile   | put databases, configuration and libraries back, what is shared only once | the backup could be put back"
         })
 @Tag("e2e")
 class PuttingBackIT {
     private final String recipe;
     private final String title;
+    private final String checkTitle;
 
     @TempDir
     private Path directory;
 
     private RecipeCommands commands;
 
-    PuttingBackIT(String recipe, String title) {
+    PuttingBackIT(String recipe, String title, String checkTitle) {
         this.recipe = recipe;
         this.title = title;
+        this.checkTitle = checkTitle;
     }
 
     @BeforeEach
@@ -86,7 +88,7 @@ class PuttingBackIT {
     }
 
     private Outcome check() throws IOException, InterruptedException {
-        return carryOut(Phase.CHECK, "the backup could be put back");
+        return carryOut(Phase.CHECK, checkTitle);
     }
 
     private void assertRefused(String why) throws IOException, InterruptedException {

@@ -228,7 +228,7 @@ final class StandinScene<P extends Product> implements AutoCloseable {
         String[] back = {"plan", product.cluster(), "--rollback-of", upgrade, "--accept-loss"};
         String node = product.nodes().get(0);
         Path backup = stage.directory()
-                .resolve("rota/" + node + "-data/backups/" + upgrade + ".1/" + node + "/" + product.name() + ".tar.gz");
+                .resolve("rota/" + node + "-data/backups/" + upgrade + ".1/" + node + "/" + product.name() + ".tar.zst");
         points.fail("stop", node, Points.END);
         applyUntilHeld(planned(back), "stop");
         Path away = Files.move(backup, stage.directory().resolve("away"));
@@ -245,13 +245,18 @@ final class StandinScene<P extends Product> implements AutoCloseable {
         apply(planned(back), DONE);
     }
 
-    private void abortWhenAllRest() throws IOException, InterruptedException {
+    void abortWhenAllRest() throws IOException, InterruptedException {
+        awaitOtherNodes();
+        answer("abort", ENDED_BADLY);
+    }
+
+    /** Waits until no node is still in the phase that holds the rollout. */
+    void awaitOtherNodes() throws IOException, InterruptedException {
         String phase = Json.text(Json.object(rollout(), "hold"), "phase");
         Awaitility.await("no other node is at work")
                 .atMost(Scene.LONG)
                 .until(() -> Json.list(rollout(), "nodes").asList().stream()
                         .noneMatch(n -> Json.text(n.getAsJsonObject(), "state").equals(phase)));
-        answer("abort", ENDED_BADLY);
     }
 
     /** Takes the newest rollout back as a whole; what was written since its backups may be lost. */

@@ -8,7 +8,7 @@ version:
   scheme: dotted
   series: 1                             # 18.0.5 to 18.0.11 is an update, 18 to 19 an upgrade
   detect:
-    # What runs: occ answers for a server that is stopped too, and PHP may still have the code of before.
+    # The running version: occ also answers for a stopped server, and PHP may have cached older code.
     http: {get: "${url}/status.php"}
     capture: '"versionstring": ?"(?<version>\d+(?:\.\d+)+)"'
 path:
@@ -29,26 +29,27 @@ parameters:
   root: {default: /var/www/nextcloud, about: The installation; its archive holds a directory nextcloud.}
   user: {default: www-data, about: "Owner of config/config.php, as whom occ must run."}
   php: {default: php, about: The PHP of the command line.}
-  url: {default: "http://127.0.0.1", about: "The node's own address."}
+  url: {default: "http://127.0.0.1", about: "The address at which this node answers status.php without a redirect, with the sub-directory if there is one."}
   web: {default: apache2, about: "The systemd unit that runs PHP for the web: apache2, or php8.2-fpm. Its restart clears the code cache."}
   data: {default: "${root}/data", about: "Directory of the users' files; the path of the directory config leaves them out of the backup."}
   database: {default: mysql, about: "mysql (also MariaDB), pgsql, or sqlite (one app server only)."}
   database_name: {default: nextcloud, about: "What to dump: for MySQL a name, for PostgreSQL a connection string without the password, such as 'host=127.0.0.1 user=nextcloud dbname=nextcloud', for SQLite the file."}
   database_password: {default: "${root}/config/rota-dump.secret", about: "Option file of MySQL (a section [client] with user and password), or password file of PostgreSQL."}
-  keep_apps: {default: "", about: "Third-party apps that stay on during an upgrade, separated by spaces, such as one by which users sign in."}
+  keep_apps: {default: "", about: "Third-party apps that stay enabled during an upgrade, separated by spaces, such as an authentication app."}
   releases: {default: "/var/lib/rota-nextcloud/releases", about: Where releases are unpacked before they are installed.}
   reloads: {default: "/var/lib/rota-nextcloud/reloads", about: "Where apps and backups are unpacked and copied; not shared with other nodes, and writable for the owner."}
-  dump: {default: "${reloads}/rota-dump", about: "Where the database is dumped to; every app server does so, thus it must not be shared."}
+  dump: {default: "${reloads}/rota-dump", about: "Where the database is dumped to; app servers must not share it."}
 user: "${user}"
 environment:
   ROTA_DATABASE_LIB: "${script.database-lib}"
   ROTA_RESTORE_LIB: "${script.restore-lib}"
 health:
-  # Not whether it is in maintenance: a node is proven before that is switched off.
+  # Health must hold in maintenance mode, so undrain checks the login page.
   - {http: {get: "${url}/status.php", expect: ['"installed": ?true']}}
 installed: "${root}/updater"            # Nextcloud's own updater refuses to work beside unknown files
 survey:
-  run: [sh, "${script.installation}", survey, Nextcloud, "${root}", config/config.php, "apache2|httpd|php-fpm", /usr/src/nextcloud/version.php]
+  run: [sh, "${script.survey}", "${php}", "${root}", "${url}", "${script.login-probe}", "${script.web-config}",
+        "${script.installation}", survey, Nextcloud, "${root}", config/config.php, "apache2|httpd|php-fpm", /usr/src/nextcloud/version.php]
   each: '^(?<name>\w+)=(?<value>.*)$'
 phases:
   stage:
@@ -62,7 +63,7 @@ phases:
     do:
       - title: the installation is not a container or a snap
         run: [sh, "${script.installation}", check, Nextcloud, "${root}", config/config.php, "apache2|httpd|php-fpm", /usr/src/nextcloud/version.php]
-      - title: the running release is as expected, and there is room
+      - title: the expected release runs, and there is enough disk space
         wait: true
         until:
           - {version: "${release.previous}"}
@@ -80,8 +81,8 @@ phases:
             owner=$(stat -L -c %U "$0/config/config.php") && [ "$owner" = "$(id -un)" ] ||
               { echo "error: $0/config/config.php belongs to $owner, and occ would run as $(id -un): set the parameter user"; exit 1; }
           - "${root}"
-      # Maintenance mode that was on before stays on after the upgrade. On the way back, to an older release, it may be on.
-      - title: it is in service, and no other upgrade is pending
+      # Maintenance mode that was on before stays on after the upgrade. It may be on before a rollback.
+      - title: maintenance mode is off, and no upgrade is pending
         run: [sh, "${script.occ}", "${php}", "${root}", "${script.state}"]
         expect: [^maintenance off$, ^no upgrade pending$]
         unless: [{run: ["${php}", -r, 'exit((int) version_compare($argv[1], $argv[2], ">"));', --, "${release.version}", "${release.previous}"]}]
@@ -95,7 +96,7 @@ phases:
             $accepted = $OC_VersionCanBeUpgradedFrom['nextcloud'] ?? [];
             $same = explode('.', $argv[2])[0] == $OC_Version[0];
             if ($accepted && !$same && !isset($accepted[$from])) {
-              echo "$from is not among " . implode(', ', array_keys($accepted)), "\n";
+              echo "this release cannot upgrade from $from, only from " . implode(', ', array_keys($accepted)), "\n";
               exit(1);
             }
           - --
@@ -122,40 +123,48 @@ phases:
       - title: the files and the database to back up are those of this installation
         run: [sh, "${script.occ}", "${php}", "${root}", "${script.parameters}", "${data}", "${database}", "${database_name}"]
         unless: [{run: [test, -z, "${hop.backup}"]}]
-      - title: the database can be dumped, which is needed when no node runs
+      - title: the database can be dumped
         run: [sh, "${script.backups}", dumpable, "${database}", "${database_name}", "${database_password}"]
-      - title: the owner of the installation may write where it is needed
+      - title: the owner of the installation has write access
         run:
           - sh
           - -c
           - |
-            mkdir -p "$0" 2>/dev/null && [ -w "$0" ] || { echo "error: $(id -un) cannot write to $0: make it with install -d -o $(id -un) $0"; exit 1; }
+            mkdir -p "$0" 2>/dev/null && [ -w "$0" ] || { echo "error: $(id -un) cannot write to $0: create it with install -d -o $(id -un) $0"; exit 1; }
             for directory in "$1" "$1/apps" "$1/core"; do
               [ -w "$directory" ] || { echo "error: $(id -un), who replaces the release, cannot write to $directory"; exit 1; }
             done
           - "${reloads}"
           - "${root}"
-      - title: the backup could be put back
+      - title: the file list of the installed release is readable
+        run: [sh, "${script.install}", "${root}", check, "${php}", "${state.dir}"]
+      - title: .htaccess and .user.ini are readable
+        run: ["${php}", "${script.web-config}", survey, "${root}"]
+      - title: the backup can be restored
         run: [sh, "${script.backups}", check, "", "", "", "${reloads}/restored", "", "", "", "${root}/config", "${root}/themes", "${root}/apps", "${data}"]
         unless: [{run: [test, -z, "${hop.backup}"]}]
   backup:
-    stopped: true                       # in a full stop; nothing is written after it that going back would lose
+    stopped: true                       # in a full stop; a rollback then loses nothing from before the upgrade
     within: 12h
     do:
       - title: dump the database
         run: [sh, "${script.backups}", dump, "${database}", "${database_name}", "${database_password}", "${dump}"]
-      # The upgrade brings them up to date, and for the database of the backup they would be too new.
+      # The upgrade updates them, which makes them too new for the restored database.
       - title: save apps that are in other directories
         run: [sh, "${script.occ}", "${php}", "${root}", "${script.apps}", save, "${dump}", "", ""]
+      - title: save .htaccess and .user.ini
+        run: ["${php}", "${script.web-config}", backup, "${root}", "${dump}"]
       - title: archive database, configuration, themes and files
-        archive: {paths: ["${dump}", "${root}/config", "${root}/themes", "${root}/apps", "${data}"], to: "${backup.dir}/nextcloud.tar.gz"}
+        archive: {paths: ["${dump}", "${root}/config", "${root}/themes", "${root}/apps", "${data}"], to: "${backup.dir}/nextcloud.tar.zst"}
       - remove: {paths: ["${dump}"]}
   drain:
     within: 5m
     do:
-      - title: note who runs background jobs
+      - title: record whether the login page is reachable
+        run: [sh, "${script.occ}", "${php}", "${root}", "${script.login}", note, "${script.login-probe}", "${url}", "${state.dir}"]
+      - title: record the background job mode
         run: [sh, "${script.occ}", "${php}", "${root}", "${script.jobs}", note, "${reloads}/jobs"]
-      - title: note who has which third-party app
+      - title: record the enabled third-party apps
         run: [sh, "${script.occ}", "${php}", "${root}", "${script.apps}", note, "${rollout.id}", "", ""]
       # On every app server: the setting is in its own config.php. The command ends with 0 either way.
       - title: maintenance mode on
@@ -178,14 +187,16 @@ phases:
   install:
     within: 30m
     do:
-      # As the manual says: one that is not ready could break the upgrade. By the old code, while it is whole: the new one may not be able to write
+      # An incompatible app could break the upgrade. The old code disables them, because the new code may not be able to write
       # settings before its upgrade has run.
-      - title: switch third-party apps off for a new major
+      - title: disable third-party apps for a major upgrade
         run: [sh, "${script.occ}", "${php}", "${root}", "${script.apps}", aside, "${rollout.id}", "${keep_apps}", "", "${reloads}/aside", "${hop.id}"]
         unless: [{run: [sh, -c, 'grep -qx "$0" "$1" || [ "$${2%%.*}" -ge "$${3%%.*}" ]', "${hop.id}", "${reloads}/aside", "${release.previous}", "${release.version}"]}]
-      - title: put the new release in the place of the old one
-        run: [sh, "${script.install}", "${root}", "${releases}/${release.version}/nextcloud", "${php}"]
-      - title: say which artifact the installation came from
+      - title: merge local edits of .htaccess and .user.ini
+        run: ["${php}", "${script.web-config}", merge, "${root}", "${state.dir}/web-config/${hop.id}", "${releases}/${release.version}/nextcloud"]
+      - title: install the new release
+        run: [sh, "${script.install}", "${root}", "${releases}/${release.version}/nextcloud", "${php}", "${state.dir}"]
+      - title: record the installed artifact
         copy: {from: "${releases}/${release.version}/.rota-artifact", to: "${root}/updater/.rota-artifact"}
   migrate:
     once: true
@@ -197,23 +208,25 @@ phases:
         exit: [0, 2]
         until: [{run: [sh, "${script.occ}", "${php}", "${root}", "${script.state}"], expect: [^no upgrade pending$]}]
         every: 1s
-      - title: switch on again what is ready for this release
+      - title: enable the compatible apps again
         run: [sh, "${script.occ}", "${php}", "${root}", "${script.apps}", back, "${rollout.id}", "", ""]
   restore:
     within: 2h
     do:
       # The installed version is a setting of each app server; one that lacks it would start an upgrade of its own. The upgrade has brought
       # apps from the store up to date, too, but only where it ran, and the database knows their versions.
-      - title: this node takes over the version the database was brought to
+      - title: update this node to the version of the database
         run: [sh, "${script.occ}", "${php}", "${root}", "${script.follow}"]
         unless: [{run: [sh, "${script.occ}", "${php}", "${root}", "${script.state}"], expect: [^no upgrade pending$]}]
         until: [{run: [sh, "${script.occ}", "${php}", "${root}", "${script.state}"], expect: [^no upgrade pending$]}]
         every: 1s
         within: 1h
-      # The archive's .htaccess has only half of what the installation's had. Where it cannot be written, the web server does not read it.
-      - title: links without index.php work as before
+      # This fails without overwrite.cli.url or write access; the previously generated part then stays.
+      - title: regenerate .htaccess
         run: ["${php}", "${root}/occ", maintenance:update:htaccess, --no-interaction]
         exit: any
+      - title: keep local lines at the end of .htaccess
+        run: ["${php}", "${script.web-config}", append, "${root}", "${state.dir}/web-config/${hop.id}"]
   start:
     within: 5m
     do:
@@ -236,19 +249,18 @@ phases:
   undrain:
     within: 5m
     do:
-      - title: switch on again what was off for an upgrade that did not take place
+      - title: enable apps that an abandoned upgrade disabled
         run: [sh, "${script.occ}", "${php}", "${root}", "${script.apps}", resume, "", "", ""]
-      - title: maintenance mode off
-        run: ["${php}", "${root}/occ", maintenance:mode, --off]
+      - title: end maintenance mode and check the login page
+        run: [sh, "${script.occ}", "${php}", "${root}", "${script.login}", open, "${script.login-probe}", "${url}", "${state.dir}", "${script.apps}"]
         until: [{run: [sh, "${script.occ}", "${php}", "${root}", "${script.state}"], expect: [^maintenance off$, ^no upgrade pending$]}]
         every: 500ms
-        within: 1m
   cleanup:
     within: 12h
     do:
-      - title: name the apps that are still off
+      - title: list the apps that are still disabled
         run: [sh, "${script.occ}", "${php}", "${root}", "${script.apps}", missing, "${rollout.id}", "${cluster.name}", ""]
-      # The next major wants what this one has left to them done, which takes more than one run.
+      # Background migrations must finish before the next major upgrade, which takes several runs.
       - title: run background jobs
         run: [sh, "${script.occ}", "${php}", "${root}", "${script.jobs}", run, "${reloads}/jobs"]
       # Can run in service; older releases do not know all three.
@@ -261,27 +273,29 @@ phases:
       - title: add missing primary keys
         run: ["${php}", "${root}/occ", db:add-missing-primary-keys, --no-interaction]
         exit: any
-      - title: compare the database with what it should be
+      - title: check the database schema
         run: ["${php}", "${root}/occ", db:schema:check, --no-interaction]
         exit: any
       - remove: {paths: ["${releases}"], keep: 2}
-      - title: forget who has put the database back
+      - title: remove the restore markers
         run: [sh, "${script.backups}", forget, "${database}", "${database_name}", "${database_password}", "", "", "", "", "${root}/config", "${root}/themes", "${root}/apps", "${data}"]
 rollback:
-  # Without occ: the database may be broken until the backup is back.
+  # Without occ: the database may be broken until it is restored.
   install:
     within: 30m
     do:
-      - title: put the release of before back
-        run: [sh, "${script.install}", "${root}", "${releases}/${release.version}/nextcloud", "${php}"]
-      - title: say which artifact the installation came from
+      - title: merge local edits of .htaccess and .user.ini
+        run: ["${php}", "${script.web-config}", merge, "${root}", "${state.dir}/web-config/${hop.id}", "${releases}/${release.version}/nextcloud"]
+      - title: install the previous release
+        run: [sh, "${script.install}", "${root}", "${releases}/${release.version}/nextcloud", "${php}", "${state.dir}"]
+      - title: record the installed artifact
         copy: {from: "${releases}/${release.version}/.rota-artifact", to: "${root}/updater/.rota-artifact"}
   restore:
     within: 12h
     do:
-      - remove: {paths: ["${reloads}/restored"]} # of a try before, which would take its room
-      - restore: {from: "${backup.dir}/nextcloud.tar.gz", to: "${reloads}/restored"}
-      - title: put database, configuration, themes and files back, what is shared only once
+      - remove: {paths: ["${reloads}/restored"]} # left by an earlier attempt
+      - restore: {from: "${backup.dir}/nextcloud.tar.zst", to: "${reloads}/restored"}
+      - title: restore database, configuration, themes and files
         run:
           - sh
           - "${script.backups}"
@@ -297,17 +311,21 @@ rollback:
           - "${root}/themes"
           - "${root}/apps"
           - "${data}"
-      # The settings are from before it was switched on, and other app servers may not be back yet.
+      # Other app servers may still be restoring.
       - title: maintenance mode on
         run: ["${php}", "${root}/occ", maintenance:mode, --on]
         until: [{run: [sh, "${script.occ}", "${php}", "${root}", "${script.state}"], expect: [^maintenance on$]}]
-      - title: links without index.php work as before
+      - title: regenerate .htaccess
         run: ["${php}", "${root}/occ", maintenance:update:htaccess, --no-interaction]
         exit: any
+      - title: keep local lines at the end of .htaccess
+        run: ["${php}", "${script.web-config}", append, "${root}", "${state.dir}/web-config/${hop.id}"]
+      - title: restore .htaccess and .user.ini
+        run: ["${php}", "${script.web-config}", restore, "${root}", "${state.dir}/web-config/${hop.id}", "${reloads}/restored", "${dump}"]
       # maintenance:data-fingerprint would give each app server another one, and clients would see it change with every request.
-      - title: tell clients that the files are older
+      - title: notify clients of the restore
         run: ["${php}", "${root}/occ", config:system:set, data-fingerprint, "--value=${hop.id}"]
-      - remove: {paths: ["${reloads}/restored", "${dump}"]}
+      - remove: {paths: ["${reloads}/restored", "${dump}", "${root}/config/CAN_INSTALL"]}
 # Apps come from the app store, to each app server by itself; the database they share is brought up to date by the first one.
 modules:
   noun: app
@@ -323,20 +341,22 @@ modules:
         - title: in service, and no upgrade is pending
           run: [sh, "${script.occ}", "${php}", "${root}", "${script.state}", release]
           expect: [^maintenance off$, ^no upgrade pending$]
-        - title: forget that apps were off which are on again
+        - title: clear the records of enabled apps
           run: [sh, "${script.occ}", "${php}", "${root}", "${script.apps}", missing, "", "${cluster.name}", ""]
-        - title: the apps are there, and room for their copies
+        - title: record whether the login page is reachable
+          run: [sh, "${script.occ}", "${php}", "${root}", "${script.login}", note, "${script.login-probe}", "${url}", "${state.dir}"]
+        - title: the apps exist, and there is space for their copies
           run: [sh, "${script.occ}", "${php}", "${root}", "${script.apps}", check, "${reloads}/none", "${module.names}", "${artifact.file}"]
           until: [{free: "${root}", at_least: 200MB}]
     install:
       within: 30m
       do:
-        - title: keep the apps as they are, and update them
+        - title: back up and update the apps
           run: [sh, "${script.occ}", "${php}", "${root}", "${script.apps}", install, "${reloads}/${rollout.id}", "${module.names}", ""]
     reload:
       within: 5m
       do:
-        # What PHP has compiled may be minutes old otherwise. Requests that are under way are answered.
+        # What PHP has compiled may be minutes old otherwise. Requests that are in progress are answered.
         - service: {unit: "${web}", do: reload}
           until: [{http: {get: "${url}/status.php", expect: ['"installed": ?true']}}]
           every: 200ms
@@ -346,23 +366,25 @@ modules:
       do:
         - title: the newest versions are enabled
           run: [sh, "${script.occ}", "${php}", "${root}", "${script.apps}", prove, "${reloads}/${rollout.id}", "${module.names}", ""]
+        - title: check the login page
+          run: [sh, "${script.occ}", "${php}", "${root}", "${script.login}", verify, "${script.login-probe}", "${url}", "${state.dir}"]
     cleanup:
       within: 5m
       do:
-        - title: forget that the apps were off
+        - title: clear the records of enabled apps
           run: [sh, "${script.occ}", "${php}", "${root}", "${script.apps}", missing, "", "${cluster.name}", ""]
         - remove: {paths: ["${reloads}"], keep: 3}
   rollback:
-    # The database keeps what the new version has changed in it: Nextcloud knows no way back for that.
+    # The database keeps what the new version has changed in it: Nextcloud cannot reverse app migrations.
     install:
       within: 10m
       do:
-        - title: put the old code of the apps back
+        - title: restore the previous code of the apps
           run: [sh, "${script.occ}", "${php}", "${root}", "${script.apps}", restore, "${reloads}/${rollout.id}", "${module.names}", ""]
     verify:
       within: 5m
       do:
-        - title: the server answers with them
+        - title: the restored apps are enabled
           run: [sh, "${script.occ}", "${php}", "${root}", "${script.apps}", prove-back, "${reloads}/${rollout.id}", "${module.names}", ""]
 scripts:
   install: {file: nextcloud/install.sh}
@@ -373,6 +395,10 @@ scripts:
   jobs: {file: nextcloud/jobs.sh}
   apps: {file: nextcloud/apps.sh}
   backups: {file: nextcloud/backups.sh}
+  login: {file: nextcloud/login.sh}
+  login-probe: {file: nextcloud/login.php}
+  web-config: {file: nextcloud/web-config.php}
+  survey: {file: nextcloud/survey.sh}
   installation: {file: lib/installation.sh}
   database-lib: {file: lib/database.sh}
   restore-lib: {file: lib/restore.sh}

@@ -68,7 +68,7 @@ class InstallationScriptTest {
     void aDirectoryServedFromAContainerIsRefused(String cgroup) throws IOException, InterruptedException {
         install();
         process("70", cgroup, "apache2", "/@srv/my\\040cloud/html");
-        assertRefused("container");
+        assertRefused(cgroup.contains("kubepods") ? "Kubernetes container" : "container");
     }
 
     @Test

@@ -28,6 +28,7 @@ class ModuleScriptsTest {
             case "$2 $3" in
               "app:list --output=json") echo "Warning: old PHP"; echo '{"enabled":'"$(tr '\\n' ';' <apps)}" ;;
               "config:list rota") echo '{"apps":}' ;;
+              "config:app:get settings") echo 0 ;;
               "config:app:get "*) echo yes ;;
               "app:getpath "*) [ -d "apps-code/$3" ] && echo "$PWD/apps-code/$3" ;;
               "app:update --showonly")

@@ -12,10 +12,10 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** What happens to third-party apps in an upgrade of Nextcloud, with an occ that keeps who has each in a file. */
 class NextcloudAppsTest {
-    private static final String NOTE = "note who has which third-party app";
-    private static final String ASIDE = "switch third-party apps off for a new major";
-    private static final String RESUME = "switch on again what was off for an upgrade that did not take place";
-    private static final String BACK = "switch on again what is ready for this release";
+    private static final String NOTE = "record the enabled third-party apps";
+    private static final String ASIDE = "disable third-party apps for a major upgrade";
+    private static final String RESUME = "enable apps that an abandoned upgrade disabled";
+    private static final String BACK = "enable the compatible apps again";
     private static final String STAFF = "[\"staff\",\"board of five\"]";
 
     @TempDir
@@ -50,6 +50,7 @@ class NextcloudAppsTest {
                   "config:list rota") for app in rota/*; do [ ! -e "$app" ] || echo "${app#*/} $(cat "$app")"; done | object apps ;;
                   "config:app:set rota") echo "${5#--value=}" >"rota/$4" ;;
                   "config:app:set "*) echo "${5#--value=}" >"apps/$3" ;;
+                  "config:app:get settings") cat store-failed 2>/dev/null || echo 0 ;;
                   "config:app:get "*) cat "apps/$3" ;;
                   "config:app:delete rota") rm "rota/$4" ;;
                 esac
@@ -91,8 +92,8 @@ class NextcloudAppsTest {
         upgrade("cloud-7", Phase.MIGRATE, BACK);
         assertHas("calendar", STAFF);
         assertHas("mail", "no");
-        assertThat(upgrade("cloud-7", Phase.CLEANUP, "name the apps that are still off"))
-                .contains("mail was switched off", "rota reload cloud --modules mail")
+        assertThat(upgrade("cloud-7", Phase.CLEANUP, "list the apps that are still disabled"))
+                .contains("mail is still disabled", "rota reload cloud --modules mail")
                 .doesNotContain("calendar", "saml");
     }
 
@@ -122,8 +123,8 @@ class NextcloudAppsTest {
         upgrade("cloud-7", Phase.DRAIN, NOTE);
         has("mail", "no");
         upgrade("cloud-7", Phase.MIGRATE, BACK);
-        assertThat(upgrade("cloud-7", Phase.CLEANUP, "name the apps that are still off"))
-                .contains("mail was switched off");
+        assertThat(upgrade("cloud-7", Phase.CLEANUP, "list the apps that are still disabled"))
+                .contains("mail is still disabled");
     }
 
     /** When some of the new code is there, occ may not run. */
@@ -148,6 +149,13 @@ class NextcloudAppsTest {
     }
 
     @Test
+    void anUnreachableAppStoreDoesNotMeanThatAllAppsAreCurrent() throws IOException, InterruptedException {
+        cloud.program("date", "echo 1000");
+        cloud.text("store-failed", "990\n");
+        assertThat(cloud.modules()).contains("cannot query the app store").doesNotContain("done");
+    }
+
+    @Test
     void whatAnUpgradeHasLeftOffIsOfferedWhenItIsReady() throws IOException, InterruptedException {
         upgrade("cloud-7", Phase.DRAIN, NOTE);
         upgrade("cloud-7", Phase.INSTALL, ASIDE);
@@ -159,9 +167,9 @@ class NextcloudAppsTest {
         assertHas("mail", "no");
 
         cloud.reload();
-        upgrade("cloud-9", Phase.INSTALL, "keep the apps as they are, and update them");
+        upgrade("cloud-9", Phase.INSTALL, "back up and update the apps");
         assertHas("mail", STAFF);
-        assertThat(cloud.run(Phase.INSTALL, true, "put the old code of the apps back")
+        assertThat(cloud.run(Phase.INSTALL, true, "restore the previous code of the apps")
                         .asWanted())
                 .isTrue();
         assertHas("mail", "no");

@@ -26,6 +26,7 @@ class NextcloudScriptsTest {
     void installation() throws IOException {
         cloud = new RecipeRun("nextcloud", top)
                 .with("root", top.toString())
+                .with("state.dir", top.toString())
                 .with("reloads", top.resolve("reloads").toString());
         cloud.program(
                 "php",
@@ -47,7 +48,7 @@ class NextcloudScriptsTest {
     void backgroundJobsRunSeveralTimesAfterEachMajorAndGoOnAsBefore(String before, String after)
             throws IOException, InterruptedException {
         cloud.text("answer", "PHP Warning: it is old\n" + before);
-        calls(Phase.DRAIN, false, "note who runs background jobs");
+        calls(Phase.DRAIN, false, "record the background job mode");
         // On another app server they run already.
         cloud.text("answer", "cron\n");
         assertThat(calls(Phase.CLEANUP, false, "run background jobs"))
@@ -61,7 +62,7 @@ class NextcloudScriptsTest {
                 "add missing indices",
                 "add missing columns",
                 "add missing primary keys",
-                "compare the database with what it should be")) {
+                "check the database schema")) {
             calls(Phase.CLEANUP, false, title);
         }
         assertThat(top.resolve("calls"))
@@ -77,13 +78,13 @@ class NextcloudScriptsTest {
     @Test
     void clientsLearnThatDataWerePutBackFromEveryAppServerTheSame() throws IOException, InterruptedException {
         cloud.with("hop.id", "cloud-7.1.back");
-        assertThat(calls(Phase.RESTORE, true, "tell clients that the files are older"))
+        assertThat(calls(Phase.RESTORE, true, "notify clients of the restore"))
                 .containsExactly("occ config:system:set data-fingerprint --value=cloud-7.1.back");
     }
 
     @Test
     void aDatabaseThatCannotBeDumpedIsFoundOutBeforeAnythingStops() throws IOException, InterruptedException {
-        String title = "the database can be dumped, which is needed when no node runs";
+        String title = "the database can be dumped";
         cloud.program("mysqldump", "exit 0");
         assertThat(cloud.run(Phase.CHECK, title).asWanted()).isTrue();
         cloud.program("mysqldump", "exit 2");
@@ -140,8 +141,8 @@ class NextcloudScriptsTest {
         cloud.with("root", top.resolve("old").toString())
                 .with("releases", top.resolve("new").toString())
                 .with("release.version", "19.0.5");
-        assertThat(cloud.run(Phase.INSTALL, "put the new release in the place of the old one"))
-                .isEqualTo(new Ended(0, "", true));
+        assertThat(cloud.run(Phase.INSTALL, "install the new release"))
+                .isEqualTo(new Ended(0, "removed settings, which this release does not ship\n", true));
         assertThat(RecipeRun.tree(top.resolve("old"))).isEqualTo(expected);
     }
 }

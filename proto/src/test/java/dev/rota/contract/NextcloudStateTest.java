@@ -52,19 +52,19 @@ class NextcloudStateTest {
     void maintenanceModeIsOnWhenTheServerSaysSo(String release) throws IOException, InterruptedException {
         state(release, release, false);
         assertThat(cloud.proven(Phase.DRAIN, "maintenance mode on")).isFalse();
-        assertThat(cloud.proven(Phase.UNDRAIN, "maintenance mode off")).isTrue();
+        assertThat(cloud.proven(Phase.UNDRAIN, "end maintenance mode and check the login page")).isTrue();
         state(release, release, true);
         assertThat(cloud.proven(Phase.DRAIN, "maintenance mode on")).isTrue();
-        assertThat(cloud.proven(Phase.UNDRAIN, "maintenance mode off")).isFalse();
+        assertThat(cloud.proven(Phase.UNDRAIN, "end maintenance mode and check the login page")).isFalse();
         cloud.text("programs/maintenance", "");
-        assertThat(cloud.proven(Phase.UNDRAIN, "maintenance mode off")).isFalse();
+        assertThat(cloud.proven(Phase.UNDRAIN, "end maintenance mode and check the login page")).isFalse();
     }
 
     @ParameterizedTest
     @ValueSource(strings = {OLD, NEW})
     void maintenanceThatWasOnBeforeIsFoundOutSinceItWouldStayOn(String release)
             throws IOException, InterruptedException {
-        String title = "it is in service, and no other upgrade is pending";
+        String title = "maintenance mode is off, and no upgrade is pending";
         state(release, release, false);
         assertThat(cloud.run(Phase.CHECK, title).asWanted()).isTrue();
         state(release, release, true);
@@ -87,7 +87,7 @@ class NextcloudStateTest {
     @ParameterizedTest
     @ValueSource(strings = {OLD, NEW})
     void anotherAppServerIsNotDoneBeforeItHasTheVersion(String release) throws IOException, InterruptedException {
-        String title = "this node takes over the version the database was brought to";
+        String title = "update this node to the version of the database";
         state(release, "18.0.11", true);
         assertThat(cloud.proven(Phase.RESTORE, title)).isFalse();
         state(release, release, true);

@@ -92,6 +92,11 @@ public final class NextcloudProduct implements Product {
         return node(node).root();
     }
 
+    /** Runs occ on an app server; throws if it fails. */
+    public void occ(String node, String... words) throws IOException, InterruptedException {
+        node(node).occ(words);
+    }
+
     /** All that is in the database, layout included, as statements. */
     public String data() throws IOException, InterruptedException {
         return database.dump(List.of("nextcloud"));

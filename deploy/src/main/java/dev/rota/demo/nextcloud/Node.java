@@ -9,6 +9,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 
@@ -17,7 +18,7 @@ final class Node {
     /** The unit of its web server. */
     static final String WEB = "apache2";
 
-    private static final Duration UNPACK_WITHIN = Duration.ofSeconds(30);
+    private static final Duration COMMAND_WITHIN = Duration.ofSeconds(30);
 
     private final Site site;
     private final String name;
@@ -53,6 +54,12 @@ final class Node {
         return home.resolve("reloads");
     }
 
+    void occ(String... words) throws IOException, InterruptedException {
+        List<String> command = new ArrayList<>(List.of(home + "/bin/php", root() + "/occ"));
+        command.addAll(List.of(words));
+        site.processes().run(command, Map.of(), home, COMMAND_WITHIN, line -> {}).orThrow("occ");
+    }
+
     Units units() throws IOException {
         return new Units(site, home);
     }
@@ -84,9 +91,10 @@ final class Node {
                         List.of("tar", "-xzf", artifact.toString(), "-C", home.toString()),
                         Map.of(),
                         home,
-                        UNPACK_WITHIN,
+                        COMMAND_WITHIN,
                         line -> {})
                 .orThrow("tar");
+        Files.delete(root().resolve("config/CAN_INSTALL"));
         Files.createDirectories(root().resolve("data"));
         Files.writeString(root().resolve("data/file"), "of " + name + "\n");
         Files.createDirectories(root().resolve("apps/calendar/appinfo"));

@@ -4,9 +4,13 @@ import dev.rota.demo.ReleaseFile;
 import dev.rota.demo.Site;
 import dev.rota.demo.standin.ReleaseArchive;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.security.MessageDigest;
+import java.security.NoSuchAlgorithmException;
 import java.util.ArrayList;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 
@@ -67,10 +71,33 @@ final class Releases {
                     "nextcloud/apps/files/appinfo/info.xml",
                     app("files", version, Integer.parseInt(major), Integer.parseInt(major)));
             archive.text("nextcloud/themes/README", "");
-            archive.text("nextcloud/.htaccess", "# as it is shipped\n");
+            addListedFiles(archive, Integer.parseInt(major));
+            archive.text("nextcloud/config/CAN_INSTALL", "");
             archive.text("nextcloud/config/config.sample.php", "<?php\n");
         }
         return file;
+    }
+
+    /** Files and an app that differ between majors, and the release's lists of them. */
+    private static void addListedFiles(ReleaseArchive archive, int major) throws IOException {
+        String htaccess = "# release " + major + "\nOptions -Indexes\n";
+        String userIni = "; release " + major + "\noutput_buffering=0\n";
+        String app = "only_in_" + major;
+        archive.text("nextcloud/.htaccess", htaccess);
+        archive.text("nextcloud/.user.ini", userIni);
+        archive.text("nextcloud/apps/" + app + "/appinfo/info.xml", app(app, "1.0", major, major));
+        archive.text("nextcloud/core/shipped.json", "{\"shippedApps\":[\"files\",\"" + app + "\"]}");
+        archive.text(
+                "nextcloud/core/signature.json",
+                "{\"hashes\":{\".htaccess\":\"%s\",\".user.ini\":\"%s\"}}".formatted(sha512(htaccess), sha512(userIni)));
+    }
+
+    private static String sha512(String text) {
+        try {
+            return HexFormat.of().formatHex(MessageDigest.getInstance("SHA-512").digest(text.getBytes(StandardCharsets.UTF_8)));
+        } catch (NoSuchAlgorithmException e) {
+            throw new IllegalStateException(e);
+        }
     }
 
     /** What an app says about itself: its version, and the majors it is for. */

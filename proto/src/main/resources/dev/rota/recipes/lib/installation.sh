@@ -11,6 +11,7 @@
 command=$1 product=$2 directory=$3 file=$4 process=$5 image_file=${6:-}
 system=${ROTA_SYSTEM_ROOT:-} # tests supply their own /proc and /snap
 name=$(printf %s "$product" | tr '[:upper:]' '[:lower:]')
+platform=
 
 # refuse KIND EVIDENCE ADVICE
 refuse() {
@@ -23,7 +24,7 @@ refuse() {
   exit 1
 }
 refuse_snap() { refuse snap "$1" "Upgrade it with snap refresh"; }
-refuse_container() { refuse container "$1" "Upgrade it by replacing the image"; }
+refuse_container() { refuse "${platform}container" "$1" "Upgrade it by replacing the image"; }
 
 # The /proc directories of server processes in application containers other than ours. Processes may exit during the search.
 container_processes() {
@@ -52,16 +53,19 @@ mounts_directory() {
 directory=$(readlink -m -- "$directory") || { echo "error: '$3' is not a valid directory for $product"; exit 1; }
 case ${directory#"$system"}/ in
   /snap/* | /var/snap/* | /var/lib/snapd/snap/*) refuse_snap "its directory belongs to a snap" ;;
-  */docker/volumes/* | */docker/overlay2/* | */containers/storage/* | */kubelet/pods/*) refuse_container "its directory is in a container's storage" ;;
+  */docker/volumes/* | */docker/overlay2/* | */containers/storage/*) refuse_container "its directory is in a container's storage" ;;
+  */kubelet/pods/*) platform='Kubernetes ' && refuse_container "its directory is a volume of a pod" ;;
 esac
 
 if [ -n "$image_file" ] && [ -e "$system$image_file" ]; then
+  [ ! -e "$system/run/secrets/kubernetes.io" ] || platform='Kubernetes '
   for sign in .dockerenv run/.containerenv run/secrets/kubernetes.io; do
     [ ! -e "$system/$sign" ] || refuse_container "the agent runs inside its image"
   done
 fi
 
 for server in $(container_processes); do
+  if grep -sq kubepods "$server/cgroup"; then platform='Kubernetes '; else platform=; fi
   if mounts_directory "$server"; then
     refuse_container "process ${server##*/} serves its directory from a container"
   elif [ ! -e "$directory/$file" ] && grep -sqiF -- "$name" "$server/cmdline" "$server/mountinfo"; then

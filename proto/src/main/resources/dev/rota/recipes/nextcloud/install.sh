@@ -1,29 +1,55 @@
 # shellcheck shell=sh
 # shellcheck disable=SC2016 # PHP code is in single quotes
-# sh install ROOT RELEASE PHP: configuration, data, themes and apps that were added stay. What the release brings replaces what is there.
-root=${1:?the parameter root is empty} release=${2:?} php=$3
+# Replaces the installed release: sh install ROOT RELEASE PHP WORK. With the RELEASE "check", only reads its lists.
+# Configuration, data, themes and added apps stay. web-config.php has merged .htaccess and .user.ini before.
+root=${1:?the parameter root is empty} release=${2:?} php=$3 work=${4:?}
 
+# The top-level entries and apps of the release in a directory, from its own lists. The prefix separates them from PHP's warnings.
+shipped() {
+  output=$("$php" -r '
+    function listed($file, $key) {
+      $list = is_file($file) ? json_decode(file_get_contents($file), true)[$key] ?? null : [];
+      if (!is_array($list)) { echo "$file is damaged: replace it from the release archive\n"; exit(1); }
+      return $list;
+    }
+    $files = array_keys(listed("$argv[1]/core/signature.json", "hashes"));
+    foreach (array_unique(preg_replace("~/.*~", "", $files)) as $name) { echo "\ncame: $name\n"; }
+    foreach (listed("$argv[1]/core/shipped.json", "shippedApps") as $app) { echo "\ncame: apps/$app\n"; }' -- "$1") ||
+    { printf 'error: cannot list the files of the release in %s: %s\n' "$1" "$output" >&2; return 1; }
+  printf '%s\n' "$output" | sed -nE 's,^came: ((apps/)?\.?[A-Za-z0-9_][A-Za-z0-9_.-]*)$,\1,p'
+}
+
+# An interrupted attempt leaves a mix of two releases, perhaps without their lists. This file has both for a retry or a rollback.
+manifest=$work/installing
+if [ -e "$manifest" ]; then old=$(cat "$manifest"); else old=$(shipped "$root"); fi || exit 1
+[ "$release" != check ] || exit 0
 cd "$release" || exit 1
-# What came with the old release and not with the new one; the list of its files is signed. PHP may complain in between, and no word of
-# that is a name.
-old=$([ ! -f "$root/core/signature.json" ] || "$php" -r '
-  $files = json_decode(file_get_contents($argv[1]), true)["hashes"];
-  foreach (array_unique(preg_replace("~/.*~", "", array_keys($files))) as $name) { echo "\ncame: $name\n"; }' -- "$root/core/signature.json" |
-  sed -n 's/^came: \([A-Za-z0-9_.-]*\)$/\1/p')
+new=$(shipped "$release") && printf '%s\n' "$old" "$new" >"$manifest.new" && sync "$manifest.new" && mv "$manifest.new" "$manifest" || exit 1
+
 for entry in $old; do
   case $entry in
-    config|data|themes|apps) ;;
-    *) [ -e "$entry" ] || rm -rf "${root:?}/${entry:?}" || exit 1 ;;
+    config | data | themes | apps | .htaccess | .user.ini) continue ;;
+    # An app that is listed but not in the archive came from the app store.
+    apps/*) if printf '%s\n' "$new" | grep -qxF "$entry"; then continue; fi ;;
   esac
+  if [ ! -e "$entry" ] && [ -e "$root/$entry" ]; then
+    rm -rf "${root:?}/${entry:?}" || exit 1
+    echo "removed $entry, which this release does not ship"
+  fi
 done
 for app in apps/*; do
   rm -rf "${root:?}/${app:?}" || exit 1
 done
 for entry in * .[!.]*; do
   case "$entry" in
-    '*'|'.[!.]*') ;;
-    # Each may be a link to another place.
-    config|data|themes|apps) mkdir -p "$root/$entry" && cp -a "$entry/." "$root/$entry/" || exit 1 ;;
+    '*' | '.[!.]*') ;;
+    .htaccess | .user.ini) [ -e "$root/$entry" ] || cp -a "$entry" "$root/" || exit 1 ;;
+    # Each may be a link, and keeps its own mode.
+    config | data | themes | apps)
+      mkdir -p "$root/$entry" && find "$entry/" -mindepth 1 -maxdepth 1 -exec cp -a -t "$root/$entry/" {} + || exit 1
+      ;;
     *) rm -rf "${root:?}/${entry:?}" && cp -a "$entry" "$root/" || exit 1 ;;
   esac
 done
+# CAN_INSTALL unlocks the web installer. Nextcloud removes it only on the server that runs occ upgrade.
+rm -f "$root/config/CAN_INSTALL" "$manifest"

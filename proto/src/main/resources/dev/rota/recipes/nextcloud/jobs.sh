@@ -4,14 +4,14 @@
 command=$1 file=$2
 
 if [ "$command" = note ]; then
-  who=$(answer '[a-z]+' occ config:app:get core backgroundjobs_mode --default-value=unset) || fail "occ does not tell who runs background jobs"
+  who=$(answer '[a-z]+' occ config:app:get core backgroundjobs_mode --default-value=unset) || fail "occ cannot report the background job mode"
   mkdir -p "$(dirname "$file")" && echo "${who#unset}" >"$file"
   exit
 fi
-for _ in 1 2 3; do "$php" -f "$root/cron.php"; done
-# Running it says that cron does so from now on, and where that is not so, nobody would. The note is from before any node has run it.
+for _ in 1 2 3; do "$php" -f "$root/cron.php" || echo "warning: cron.php failed, so background jobs may be pending. See nextcloud.log"; done
+# cron.php sets the mode to cron, even on a host without a cron job. The record is from before any node ran it.
 [ -e "$file" ] || exit 0
-who=$(cat "$file")
+who=$(cat "$file") || exit 1
 if [ -n "$who" ]; then
   occ config:app:set core backgroundjobs_mode --value="$who"
 else

@@ -1,8 +1,8 @@
 # shellcheck shell=sh
 # shellcheck disable=SC2016 # PHP code is in single quotes
-# Runs a script that has questions for Nextcloud: sh occ PHP ROOT SCRIPT ARGUMENT...
-# PHP and occ write warnings and errors where they write answers, before and behind them. So an answer counts only if the command has ended
-# well and exactly one line has its form.
+# Runs a script that queries Nextcloud: sh occ PHP ROOT SCRIPT ARGUMENT...
+# PHP and occ write warnings and errors where they write answers, before and behind them. So an answer counts only if the command has
+# succeeded and exactly one line has its form.
 php=$1 root=$2 script=$3
 shift 3
 
@@ -30,7 +30,7 @@ installed_version() { setting version "$numbers"; }
 code_version() { answer "$numbers" "$php" -r 'require $argv[1]; echo "\n", implode(".", $OC_Version), "\n";' -- "$root/version.php"; }
 # Whether the database and the code differ, also that of an app; 19 and older never say so.
 needs_upgrade() {
-  status=$(answer '\{"installed":true.*\}' occ status --output=json) || fail "occ does not tell its status"
+  status=$(answer '\{"installed":true.*\}' occ status --output=json) || fail "occ status failed"
   printf '%s\n' "$status" | grep -q '"needsDbUpgrade":true'
 }
 # shellcheck source=/dev/null

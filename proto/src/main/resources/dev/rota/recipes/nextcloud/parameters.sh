@@ -6,7 +6,7 @@
 data=$1 database=$2 name=$3
 
 files=$(setting datadirectory '/.*|false') && kind=$(setting dbtype '[a-z0-9]+') && own=$(setting dbname '[^ ]+') ||
-  fail "occ does not tell where the files and the database are"
+  fail "occ cannot report where the files and the database are"
 [ "$files" != false ] || files=$root/data
 case $(readlink -m "$files")/ in
   "$(readlink -m "$data")"/*) ;;

@@ -4,7 +4,7 @@
 only=$1
 
 installed=$(installed_version) && code=$(code_version) && maintenance=$(setting maintenance 'true|false|1|0') ||
-  fail "occ does not tell the version and the maintenance mode"
+  fail "occ cannot report the version and the maintenance mode"
 case $maintenance in
   true | 1) echo "maintenance on" ;;
   *) echo "maintenance off" ;;

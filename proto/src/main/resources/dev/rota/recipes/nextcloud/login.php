@@ -1,0 +1,76 @@
+<?php
+// Requests this node's login page: php login.php URL SECONDS
+// Prints one line that begins with "works", "blocked" (the web server did not pass the request on), "unavailable" or "broken".
+// Every connection goes to the host of URL: a redirect's host may be another node, or an identity provider.
+
+function result($kind, $text)
+{
+    echo "\n$kind the login page $text\n";
+    exit(0);
+}
+
+function authority(array $url)
+{
+    return $url['host'] . (isset($url['port']) ? ":{$url['port']}" : '');
+}
+
+/** Requests $page from $server, both as from parse_url. Returns status, headers and body, or null without an answer. */
+function request(array $server, array $page, $seconds)
+{
+    $context = stream_context_create([
+        'http' => [
+            'header' => ['Host: ' . authority($page), "X-Forwarded-Proto: {$page['scheme']}", 'Accept: text/html', 'Connection: close'],
+            'user_agent' => 'Rota', 'protocol_version' => 1.1, 'follow_location' => 0, 'ignore_errors' => true, 'timeout' => $seconds,
+        ],
+        // The request holds no secret, and PHP need not trust the authorities that the agent trusts.
+        'ssl' => ['peer_name' => $page['host'], 'verify_peer' => false, 'verify_peer_name' => false],
+    ]);
+    // The query asks single sign-on apps for the local form.
+    $stream = @fopen("{$server['scheme']}://" . authority($server) . "{$page['path']}?direct=1&noredir=1", 'r', false, $context);
+    if (!$stream) {
+        return null;
+    }
+    $headers = stream_get_meta_data($stream)['wrapper_data'];
+    return [(int) explode(' ', $headers[0])[1], implode("\n", $headers), stream_get_contents($stream, 4 << 20)];
+}
+
+function same_page(array $one, array $other)
+{
+    return str_replace('/index.php', '', $one['path'] ?? '') === str_replace('/index.php', '', $other['path']);
+}
+
+$seconds = (float) $argv[2];
+$node = $page = parse_url(rtrim($argv[1], '/') . '/index.php/login');
+if (!isset($node['scheme'], $node['host'])) {
+    result('broken', "has no valid address: the parameter url is $argv[1]");
+}
+$answer = request($node, $page, $seconds);
+for ($redirects = 0; $answer; $redirects++) {
+    list($status, $headers, $body) = $answer;
+    if ($status === 200) {
+        // PHP can report a fatal error with status 200.
+        strpos($body, 'data-requesttoken') !== false ? result('works', 'answers 200') : result('blocked', 'answers 200 without a Nextcloud page');
+    }
+    if ($status >= 500) {
+        result(in_array($status, [502, 503, 504]) ? 'unavailable' : 'broken', "answers $status");
+    }
+    if ($status >= 400 || !preg_match('/^Location:\s*([^?\s]+)/mi', $headers, $location)) {
+        result('blocked', "answers $status");
+    }
+    $target = parse_url($location[1]) ?: [];
+    $from_nextcloud = preg_match('/^Set-Cookie:.*(oc_sessionPassphrase|nc_sameSiteCookie)/mi', $headers);
+    $other_host = ($target['host'] ?? $page['host']) !== $page['host'];
+    if (!same_page($target, $page) || ($from_nextcloud && $other_host)) {
+        result($from_nextcloud ? 'works' : 'blocked', "redirects to $location[1]");
+    }
+    $page = $target + (isset($target['host']) ? ['scheme' => $page['scheme']] : $page);
+    if ($redirects === 5 || !in_array($page['scheme'], ['http', 'https'])) {
+        result('blocked', "keeps redirecting to $location[1]");
+    }
+    // First as a proxy that terminates TLS would ask, then on the port of the redirect.
+    $answer = request($node, $page, $seconds);
+    if (!$answer || ($answer[0] >= 300 && $answer[0] < 500)) {
+        $answer = request(['host' => $node['host']] + $page, $page, $seconds) ?: $answer;
+    }
+}
+result('unavailable', 'does not answer');
