@@ -18,6 +18,7 @@ import dev.rota.wire.agent.v1.Hello;
 import dev.rota.wire.operator.v1.Answer;
 import dev.rota.wire.operator.v1.ExplainRequest;
 import dev.rota.wire.operator.v1.Explanation;
+import dev.rota.wire.operator.v1.GetRolloutRequest;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
@@ -108,6 +109,9 @@ class ExplainTest {
             assertThat(why(subject).getEvidence(0)).contains("restored from a backup");
             assertThat(commands(why(subject))).containsExactly("rota rollouts abort r1");
         }
+        var shown = harness.stub()
+                .getRollout(GetRolloutRequest.newBuilder().setRollout("r1").build());
+        assertThat(shown.getHold().getAnswersList()).extracting(Answer::getName).containsExactly("abort");
     }
 
     @Test

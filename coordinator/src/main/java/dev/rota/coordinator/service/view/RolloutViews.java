@@ -19,6 +19,7 @@ import dev.rota.coordinator.rollout.state.RolloutState;
 import dev.rota.coordinator.rollout.state.RolloutStatus;
 import dev.rota.coordinator.rollout.state.StepRecord;
 import dev.rota.coordinator.runtime.agents.AgentRegistry;
+import dev.rota.coordinator.runtime.dispatch.RestoreCheck;
 import dev.rota.wire.operator.v1.Answer;
 import dev.rota.wire.operator.v1.Explanation;
 import dev.rota.wire.operator.v1.Hold;
@@ -99,6 +100,15 @@ public final class RolloutViews {
                         .addAllEvidence(pause.evidence(s))
                         .setSince(TimeCodec.timestamp(pause.since()))
                         .addAllAnswers(answers(WaitExplanation.answers(s)))));
+        if (b.hasHold() && RestoreCheck.conflict(s, agents::node).isPresent()) {
+            WaitExplanation why = RestoreCheck.explain(
+                    WaitExplanation.explain(s, n -> agents.node(n).connected(), now), s, agents::node);
+            b.getHoldBuilder()
+                    .clearEvidence()
+                    .addAllEvidence(why.evidence())
+                    .clearAnswers()
+                    .addAllAnswers(answers(why.answers()));
+        }
         rollback(s).ifPresent(b::setRollback);
         p.members().forEach(m -> b.addNodes(node(s, m.node())));
         Map<String, TransferProgress> transfers = TransferViews.of(s, agents);
