@@ -10,7 +10,10 @@
 #              minutes, 3 GB of memory and 10,500 open files (ulimit -Hn)
 #   steps      what Rota adds to a rollout, by one coordinator and by three; takes about seven minutes
 #   failover   how long three coordinators need for another leader
-#   all        all there are; the default
+#   all        all of the above; the default
+# deploy/bench.sh backup [--size MB] [--scale N] [--files N] [DIRECTORY]
+#   a verified backup and a restore, beside tar, zstd and SHA-256, with peak memory: 600 MB in 600 files, then 10 times as much, which
+#   needs 20 GB of disk; --scale 1 omits that
 # DIRECTORY: where it writes; by default below deploy/target, on the disk the sources are on.
 set -eu
 repo=$(cd "$(dirname "$0")/.." && pwd -P)
@@ -20,7 +23,7 @@ case ${1:-} in
     sed -n '2,/^set/s/^#\( \|$\)//p' "$0"
     exit 0
     ;;
-  commits | notes | windows | agents | steps | failover | all)
+  backup | commits | notes | windows | agents | steps | failover | all)
     which=$1
     shift
     ;;
@@ -28,6 +31,7 @@ esac
 . "$repo/deploy/lib/build.sh"
 need_jdk
 build
+[ "$which" != backup ] || exec "$repo/deploy/lib/bench-backup.sh" "$@"
 directory=${1:-$repo/deploy/target/bench}
 mkdir -p "$directory"
 work=$(mktemp -d "$directory/run.XXXXXX")

@@ -170,7 +170,8 @@ class PackagedRecoveryIT {
                 systemctl stop ejabberd
                 rm -r /etc/ejabberd /etc/default/ejabberd /var/lib/ejabberd
                 cd "$(mktemp -d)"
-                tar -xpzf /var/lib/rota-agent/backups/*/n1/ejabberd.tar.gz
+                archive=$(echo /var/lib/rota-agent/backups/*/n1/ejabberd.tar.zst)
+                rota-agent try /opt/rota/deploy/doc/examples/files.yaml --phase restore --yes --set archive="$archive" --set directory="$PWD"
                 cp -a node/files/. /
                 cp -a conf/. /etc/ejabberd/
                 rota-agent try ejabberd --config /etc/rota/agent.yaml --phase join --set peer.member=ejabberd@n2 --yes

@@ -137,7 +137,13 @@ class PackagedSqlIT {
         assertArchives("n2", "after", 1);
         List<String> backedUp = new ArrayList<>();
         for (String node : cluster.product().nodes()) {
-            cluster.sh(node, "find /var/lib/rota-agent -name ejabberd.tar.gz -exec tar -tf {} ';'")
+            cluster.sh(node, """
+                    for archive in $(find /var/lib/rota-agent -name ejabberd.tar.zst); do
+                      to=$(mktemp -d)
+                      rota-agent try /opt/rota/deploy/doc/examples/files.yaml --phase restore --yes --set archive="$archive" --set directory="$to"
+                      find "$to"
+                    done
+                    """)
                     .lines()
                     .forEach(backedUp::add);
         }

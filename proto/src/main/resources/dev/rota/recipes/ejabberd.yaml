@@ -147,6 +147,13 @@ phases:
         run: [sh, "${script.node}", check]
       - title: the node can be backed up
         run: [sh, "${script.backup}", check, "${backup.dir}"]
+      # Only a rollback or a restore is checked with an existing backup.
+      - title: unpack the backup
+        restore: {from: "${backup.dir}/ejabberd.tar.zst", to: "${backup.dir}/checked"}
+        unless: [{file: "${backup.dir}/ejabberd.tar.zst", exists: false}, {file: "${backup.dir}/ejabberd.tar.gz", exists: false}]
+      - title: the SQL databases can be restored from the backup
+        run: [sh, "${script.backup}", restorable, "${backup.dir}/checked"]
+        unless: [{file: "${backup.dir}/checked", exists: false}]
       - title: the HTTP API answers
         when: {api: .+}
         http: {post: "${api}/status", body: "{}", headers: {Content-Type: application/json}, expect: ['Status: started']}
@@ -168,7 +175,7 @@ phases:
       - title: archive the backup
         archive:
           paths: ["${backup.dir}/content/rota.backup", "${backup.dir}/content/conf", "${backup.dir}/content/node"]
-          to: "${backup.dir}/ejabberd.tar.gz"
+          to: "${backup.dir}/ejabberd.tar.zst"
       - remove: {paths: ["${backup.dir}/content"]}
   drain:
     within: 30m
@@ -295,7 +302,7 @@ rollback:
     within: 2h
     estimate: 3s
     do:
-      - restore: {from: "${backup.dir}/ejabberd.tar.gz", to: "${backup.dir}/content"}
+      - restore: {from: "${backup.dir}/ejabberd.tar.zst", to: "${backup.dir}/content"}
       - title: restore the databases
         run: [sh, "${script.backup}", restore, "${backup.dir}/content"]
       - remove: {paths: ["${backup.dir}/content"]}

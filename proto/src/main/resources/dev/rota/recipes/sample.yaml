@@ -42,7 +42,7 @@ phases:
         unless: [{file: "${backup.dir}/entries.dump"}]
       - title: the file can be read
         run: ["${ctl}", "${root}", check-backup, "${backup.dir}/entries.dump"]
-      - archive: {paths: ["${backup.dir}/entries.dump", "${root}/node.properties"], to: "${backup.dir}/backup.tar.gz"}
+      - archive: {paths: ["${backup.dir}/entries.dump", "${root}/node.properties"], to: "${backup.dir}/backup.tar.zst"}
   drain:
     within: 30s
     do:
@@ -108,7 +108,7 @@ rollback:
     estimate: 1s
     do:
       - title: unpack the backup
-        restore: {from: "${backup.dir}/backup.tar.gz", to: "${root}/restored"}
+        restore: {from: "${backup.dir}/backup.tar.zst", to: "${root}/restored"}
       - title: put its entries in the place of all that is there
         run: ["${ctl}", "${root}", restore, "${root}/restored/entries.dump", "${hop.id}/${node.name}/restore"]
       - title: remove the unpacked backup

@@ -7,11 +7,14 @@ import java.nio.file.Path;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.util.HexFormat;
+import java.util.function.LongConsumer;
 
 /** SHA-256 of bytes and files. */
 public final class Digests {
     /** Read size: large enough to be limited by the disk, small enough for the agent's heap. */
-    static final int BUFFER = 64 * 1024;
+    public static final int BUFFER = 128 * 1024;
+
+    private static final int SLICE = 2048;
 
     private Digests() {}
 
@@ -29,13 +32,25 @@ public final class Digests {
         return HexFormat.of().formatHex(digest.digest());
     }
 
+    /** Feeds the start of a buffer in slices: the JVM switches to the processor's SHA instructions by the number of calls. */
+    public static void update(MessageDigest digest, byte[] buffer, int length) {
+        for (int at = 0; at < length; at += SLICE) {
+            digest.update(buffer, at, Math.min(SLICE, length - at));
+        }
+    }
+
     /** Feeds a whole file; returns its size. */
     public static long feed(MessageDigest digest, Path file) throws IOException {
+        return feed(digest, file, bytes -> {});
+    }
+
+    private static long feed(MessageDigest digest, Path file, LongConsumer progress) throws IOException {
         long total = 0;
         byte[] buffer = new byte[BUFFER];
         try (InputStream in = Files.newInputStream(file)) {
             for (int n = in.read(buffer); n >= 0; n = in.read(buffer)) {
-                digest.update(buffer, 0, n);
+                update(digest, buffer, n);
+                progress.accept(n);
                 total += n;
             }
         }
@@ -44,8 +59,13 @@ public final class Digests {
 
     /** SHA-256 of a file in lower-case hexadecimal. */
     public static String of(Path file) throws IOException {
+        return of(file, bytes -> {});
+    }
+
+    /** Like {@link #of(Path)}, and reports the size of each piece read. */
+    public static String of(Path file, LongConsumer progress) throws IOException {
         MessageDigest digest = sha256();
-        feed(digest, file);
+        feed(digest, file, progress);
         return hex(digest);
     }
 }

@@ -1,5 +1,6 @@
 package dev.rota.agent.file;
 
+import static java.nio.file.LinkOption.NOFOLLOW_LINKS;
 import static java.nio.file.attribute.PosixFilePermission.GROUP_EXECUTE;
 import static java.nio.file.attribute.PosixFilePermission.GROUP_READ;
 import static java.nio.file.attribute.PosixFilePermission.GROUP_WRITE;
@@ -10,15 +11,15 @@ import static java.nio.file.attribute.PosixFilePermission.OWNER_EXECUTE;
 import static java.nio.file.attribute.PosixFilePermission.OWNER_READ;
 import static java.nio.file.attribute.PosixFilePermission.OWNER_WRITE;
 
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermission;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;
 
-/**
- * Converts between archive file modes and POSIX permissions. Keeps only the nine permission bits, dropping setuid and
- * setgid.
- */
+/** Reads, sets and converts numeric file modes. */
 public final class FileModes {
     private static final List<PosixFilePermission> FROM_HIGHEST_BIT = List.of(
             OWNER_READ,
@@ -34,15 +35,14 @@ public final class FileModes {
 
     private FileModes() {}
 
-    /** The bits of a set of permissions. */
-    public static int bits(Set<PosixFilePermission> permissions) {
-        int mode = 0;
-        for (int i = 0; i < FROM_HIGHEST_BIT.size(); i++) {
-            if (permissions.contains(FROM_HIGHEST_BIT.get(i))) {
-                mode |= HIGHEST_BIT >> i;
-            }
-        }
-        return mode;
+    /** The mode of the path itself, with setuid, setgid and the sticky bit. */
+    public static int of(Path path) throws IOException {
+        return (int) Files.getAttribute(path, "unix:mode", NOFOLLOW_LINKS) & 07777;
+    }
+
+    /** Sets all twelve bits of a file or directory. */
+    public static void set(Path path, int mode) throws IOException {
+        Files.setAttribute(path, "unix:mode", mode);
     }
 
     /** The permissions of some bits. */

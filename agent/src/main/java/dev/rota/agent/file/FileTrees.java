@@ -1,7 +1,9 @@
 package dev.rota.agent.file;
 
+import dev.rota.archive.RawPath;
 import java.io.IOException;
 import java.nio.file.DirectoryStream;
+import java.nio.file.FileSystemException;
 import java.nio.file.FileVisitResult;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
@@ -12,14 +14,24 @@ import java.nio.file.SimpleFileVisitor;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.attribute.BasicFileAttributeView;
 import java.nio.file.attribute.BasicFileAttributes;
+import java.nio.file.attribute.PosixFileAttributeView;
 import java.nio.file.attribute.PosixFilePermission;
-import java.util.EnumSet;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.UUID;
 
 /** Copies, replaces, deletes and changes the owner of directory trees. Never follows symbolic links. */
 public final class FileTrees {
     private static final String MARK = ".rota-";
+
+    /** Leaves room for the mark within the 255 bytes of a file name. */
+    private static final int MAX_STEM_BYTES = 240;
+
+    /** Bounds the memory of a copy. Further hard links become separate files. */
+    private static final int MAX_LINKED = 20_000;
 
     private FileTrees() {}
 
@@ -31,7 +43,12 @@ public final class FileTrees {
     /** A path beside another for building its replacement; names made by this method are swept by {@link #sweep}. */
     public static Path beside(Path target) {
         String random = UUID.randomUUID().toString().substring(0, 8);
-        return target.resolveSibling("." + target.getFileName() + MARK + random);
+        return target.resolveSibling(new RawPath(prefix(target) + random).toPath());
+    }
+
+    private static String prefix(Path target) {
+        String name = RawPath.of(Objects.requireNonNullElse(target.getFileName(), target)).bytes();
+        return "." + name.substring(0, Math.min(name.length(), MAX_STEM_BYTES)) + MARK;
     }
 
     /** Deletes what a crashed agent left beside a target. */
@@ -40,9 +57,9 @@ public final class FileTrees {
         if (parent == null || !Files.isDirectory(parent)) {
             return;
         }
-        String prefix = "." + target.getFileName() + MARK;
+        String prefix = prefix(target);
         try (DirectoryStream<Path> entries =
-                Files.newDirectoryStream(parent, p -> p.getFileName().toString().startsWith(prefix))) {
+                Files.newDirectoryStream(parent, p -> RawPath.of(p.getFileName()).bytes().startsWith(prefix))) {
             for (Path left : entries) {
                 delete(left);
             }
@@ -89,6 +106,7 @@ public final class FileTrees {
 
     private static void deleteIn(SecureDirectoryStream<Path> parent, Path name) throws IOException {
         try (SecureDirectoryStream<Path> directory = parent.newDirectoryStream(name, LinkOption.NOFOLLOW_LINKS)) {
+            allowDeletion(directory.getFileAttributeView(PosixFileAttributeView.class));
             for (Path entry : directory) {
                 Path child = entry.getFileName();
                 BasicFileAttributes attributes = directory
@@ -104,14 +122,41 @@ public final class FileTrees {
         parent.deleteDirectory(name);
     }
 
+    private static void allowDeletion(PosixFileAttributeView directory) throws IOException {
+        Set<PosixFilePermission> mode = new HashSet<>(directory.readAttributes().permissions());
+        if (mode.addAll(FileModes.permissions(0700))) {
+            try {
+                directory.setPermissions(mode);
+            } catch (FileSystemException notTheOwner) {
+                // The deletion reports it if it matters.
+            }
+        }
+    }
+
     /** Bytes in the files of a tree. What goes away meanwhile does not count. */
     public static long size(Path tree) throws IOException, InterruptedException {
         long[] bytes = {0};
+        visit(tree, (file, attributes) -> {
+            bytes[0] += attributes.isRegularFile() ? attributes.size() : 0;
+            return !Thread.currentThread().isInterrupted();
+        });
+        if (Thread.interrupted()) {
+            throw new InterruptedException();
+        }
+        return bytes[0];
+    }
+
+    /** Visits a tree depth first, each directory before its entries. Skips what is deleted meanwhile. */
+    public static void visit(Path tree, Visitor visitor) throws IOException {
         Files.walkFileTree(tree, new SimpleFileVisitor<>() {
             @Override
-            public FileVisitResult visitFile(Path file, BasicFileAttributes attributes) {
-                bytes[0] += attributes.isRegularFile() ? attributes.size() : 0;
-                return Thread.currentThread().isInterrupted() ? FileVisitResult.TERMINATE : FileVisitResult.CONTINUE;
+            public FileVisitResult preVisitDirectory(Path directory, BasicFileAttributes attributes) throws IOException {
+                return visitFile(directory, attributes);
+            }
+
+            @Override
+            public FileVisitResult visitFile(Path file, BasicFileAttributes attributes) throws IOException {
+                return visitor.visit(file, attributes) ? FileVisitResult.CONTINUE : FileVisitResult.TERMINATE;
             }
 
             @Override
@@ -122,28 +167,34 @@ public final class FileTrees {
                 throw e;
             }
         });
-        if (Thread.interrupted()) {
-            throw new InterruptedException();
-        }
-        return bytes[0];
     }
 
-    /** Copies a file, link or tree with modes, times and, where permitted, owners. The target must not exist. */
+    /** Copies a file, link or tree with modes, times, hard links and, where permitted, owners. The target must not exist. */
     public static void copy(Path from, Path to, Progress progress) throws IOException {
+        Map<Object, Path> linked = new HashMap<>();
         Files.walkFileTree(from, new SimpleFileVisitor<>() {
             @Override
             public FileVisitResult preVisitDirectory(Path directory, BasicFileAttributes attributes)
                     throws IOException {
-                Path target = to.resolve(from.relativize(directory).toString());
+                Path target = to.resolve(from.relativize(directory));
                 Files.copy(directory, target, StandardCopyOption.COPY_ATTRIBUTES, LinkOption.NOFOLLOW_LINKS);
-                makeWritable(target);
+                FileModes.set(target, FileModes.of(target) | 0700);
                 return FileVisitResult.CONTINUE;
             }
 
             @Override
             public FileVisitResult visitFile(Path file, BasicFileAttributes attributes) throws IOException {
                 progress.before(attributes.size());
-                Path target = to.resolve(from.relativize(file).toString());
+                Path target = to.resolve(from.relativize(file));
+                Path first = linked.get(attributes.fileKey());
+                boolean hasLinks = attributes.isRegularFile() && (int) Files.getAttribute(file, "unix:nlink", LinkOption.NOFOLLOW_LINKS) > 1;
+                if (hasLinks && first != null) {
+                    Files.createLink(target, first);
+                    return FileVisitResult.CONTINUE;
+                }
+                if (hasLinks && linked.size() < MAX_LINKED) {
+                    linked.put(attributes.fileKey(), target);
+                }
                 Files.copy(file, target, StandardCopyOption.COPY_ATTRIBUTES, LinkOption.NOFOLLOW_LINKS);
                 return FileVisitResult.CONTINUE;
             }
@@ -154,35 +205,18 @@ public final class FileTrees {
                 if (e != null) {
                     throw e;
                 }
-                Path target = to.resolve(from.relativize(directory).toString());
-                Files.setPosixFilePermissions(target, Files.getPosixFilePermissions(directory));
+                Path target = to.resolve(from.relativize(directory));
+                FileModes.set(target, FileModes.of(directory));
                 return FileVisitResult.CONTINUE;
             }
         });
     }
 
-    private static void makeWritable(Path directory) throws IOException {
-        Set<PosixFilePermission> mode = EnumSet.copyOf(Files.getPosixFilePermissions(directory));
-        mode.add(PosixFilePermission.OWNER_WRITE);
-        mode.add(PosixFilePermission.OWNER_EXECUTE);
-        Files.setPosixFilePermissions(directory, mode);
-    }
-
     /** Gives a whole tree to a user and group by number. */
     public static void own(Path tree, int uid, int gid) throws IOException {
-        Files.walkFileTree(tree, new SimpleFileVisitor<>() {
-            @Override
-            public FileVisitResult preVisitDirectory(Path directory, BasicFileAttributes attributes)
-                    throws IOException {
-                chown(directory, uid, gid);
-                return FileVisitResult.CONTINUE;
-            }
-
-            @Override
-            public FileVisitResult visitFile(Path file, BasicFileAttributes attributes) throws IOException {
-                chown(file, uid, gid);
-                return FileVisitResult.CONTINUE;
-            }
+        visit(tree, (path, attributes) -> {
+            chown(path, uid, gid);
+            return true;
         });
     }
 
@@ -190,6 +224,12 @@ public final class FileTrees {
     public static void chown(Path path, int uid, int gid) throws IOException {
         Files.setAttribute(path, "unix:uid", uid, LinkOption.NOFOLLOW_LINKS);
         Files.setAttribute(path, "unix:gid", gid, LinkOption.NOFOLLOW_LINKS);
+    }
+
+    /** Called for each entry of a tree; returns whether to continue. */
+    @FunctionalInterface
+    public interface Visitor {
+        boolean visit(Path path, BasicFileAttributes attributes) throws IOException;
     }
 
     /** Called before each file is written, with its size; may throw to stop. */

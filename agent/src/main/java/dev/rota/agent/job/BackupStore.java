@@ -3,12 +3,14 @@ package dev.rota.agent.job;
 import com.google.protobuf.InvalidProtocolBufferException;
 import dev.rota.agent.action.api.ActionFailure;
 import dev.rota.agent.action.api.DataLayout;
+import dev.rota.agent.action.api.Progress;
 import dev.rota.agent.action.archive.BackupVerifier;
 import dev.rota.agent.file.DurableFiles;
 import dev.rota.agent.file.FileTrees;
 import dev.rota.agent.job.store.JobId;
 import dev.rota.contract.BackupResult;
 import dev.rota.contract.Phase;
+import dev.rota.contract.StepCode;
 import dev.rota.contract.Values;
 import dev.rota.wire.agent.v1.Backup;
 import dev.rota.wire.agent.v1.BackupList;
@@ -50,6 +52,7 @@ public final class BackupStore {
             .reversed();
 
     private final DataLayout places;
+    private final BackupVerifier verifier;
     private final int keep;
 
     /**
@@ -59,6 +62,7 @@ public final class BackupStore {
      */
     public BackupStore(DataLayout places, int keep) {
         this.places = places;
+        this.verifier = new BackupVerifier(places.data());
         this.keep = keep;
     }
 
@@ -66,30 +70,56 @@ public final class BackupStore {
     public synchronized BackupList list(long requestId) {
         List<String> problems = new ArrayList<>();
         BackupList.Builder all = BackupList.newBuilder().setRequestId(requestId);
-        recorded(problems).stream()
+        List<Backup> backups = recorded(problems);
+        if (backups.size() > MAX_LISTED) {
+            problems.add(0, "only the newest " + MAX_LISTED + " of " + backups.size() + " backups are listed");
+        }
+        backups.stream()
                 .limit(MAX_LISTED)
                 .map(BackupStore::asItIsNow)
                 .forEach(all::addBackups);
         problems.stream()
                 .limit(MAX_PROBLEMS)
-                .map(p -> p.length() <= MAX_PROBLEM ? p : p.substring(0, MAX_PROBLEM))
+                .map(BackupStore::shortened)
                 .forEach(all::addProblems);
         return all.build();
     }
 
     /**
-     * Reads the backup that an order wants to put back, if it does.
+     * Verifies the backup that an order needs for a restore, and records the outcome for the list.
      *
      * @return what is known of it; empty when the order names none
      * @throws ActionFailure if it is not there, not the same or not readable
      */
-    SortedMap<String, String> verified(RunStep order) throws IOException, ActionFailure {
-        return order.getBackupSha256().isEmpty()
-                ? new TreeMap<>()
-                : BackupVerifier.verify(
-                        places.backup(
-                                JobId.hop(order.getBackupHop()), order.getId().getNode()),
-                        order.getBackupSha256());
+    SortedMap<String, String> verified(RunStep order, Progress progress) throws IOException, ActionFailure, InterruptedException {
+        String sha256 = order.getBackupSha256();
+        if (sha256.isEmpty()) {
+            return new TreeMap<>();
+        }
+        Path directory = places.backup(JobId.hop(order.getBackupHop()), order.getId().getNode());
+        try {
+            SortedMap<String, String> facts = verifier.verify(directory, sha256, progress);
+            recordProblem(directory, sha256, "");
+            return facts;
+        } catch (ActionFailure e) {
+            // The other failures can be repaired, and the list must not keep reporting them.
+            if (e.code() == StepCode.BACKUP_UNREADABLE) {
+                recordProblem(directory, sha256, shortened(e.message()));
+            }
+            throw e;
+        }
+    }
+
+    private synchronized void recordProblem(Path directory, String sha256, String problem) {
+        Path file = recordOf(directory);
+        try {
+            Backup backup = Backup.parseFrom(DurableFiles.read(file).orElse(new byte[0]));
+            if (backup.getSha256().equals(sha256) && !backup.getProblem().equals(problem)) {
+                DurableFiles.write(file, backup.toBuilder().setVerified(problem.isEmpty()).setProblem(problem).build().toByteArray());
+            }
+        } catch (IOException e) {
+            LOG.warn("{} cannot be updated: {}", file, e.toString());
+        }
     }
 
     /** A step is done: a backup is recorded, and at the end of a rollout those that are no longer needed go. */
@@ -121,6 +151,10 @@ public final class BackupStore {
         // A recipe may have saved elsewhere.
         DurableFiles.directories(record.resolveSibling(".").normalize(), DataLayout.BACKUPS_OF_A_HOP);
         DurableFiles.write(record, made.toByteArray());
+    }
+
+    private static String shortened(String problem) {
+        return problem.substring(0, Math.min(problem.length(), MAX_PROBLEM));
     }
 
     private static Instant madeAt(Backup b) {
@@ -171,7 +205,7 @@ public final class BackupStore {
     private List<Backup> recorded(List<String> problems) {
         List<Backup> all = new ArrayList<>();
         Path root = places.backups();
-        if (!Files.isDirectory(root)) {
+        if (Files.notExists(root)) {
             return all;
         }
         try (DirectoryStream<Path> hops = Files.newDirectoryStream(root, Files::isDirectory)) {

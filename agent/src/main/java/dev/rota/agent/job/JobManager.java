@@ -4,6 +4,7 @@ import dev.rota.agent.action.ActionDispatcher;
 import dev.rota.agent.action.api.ActionFailure;
 import dev.rota.agent.action.api.ArtifactRef;
 import dev.rota.agent.action.api.DataLayout;
+import dev.rota.agent.action.api.Progress;
 import dev.rota.agent.action.api.StepContext;
 import dev.rota.agent.action.api.TemplateExpander;
 import dev.rota.agent.exec.FileSystemSync;
@@ -293,7 +294,7 @@ public final class JobManager implements AutoCloseable {
         }
         Map<String, String> restorable;
         try {
-            restorable = backups.verified(order);
+            restorable = backups.verified(order, new Progress(contexts.clock(), reporter::transfer));
         } catch (ActionFailure e) {
             Verdict unfit = Verdict.failed(e.code(), e.message(), "read the backup back", "");
             return new JobState.Finished(

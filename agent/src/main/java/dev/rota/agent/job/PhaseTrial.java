@@ -10,6 +10,7 @@ import dev.rota.agent.job.store.JobDirectory;
 import dev.rota.agent.job.store.JobId;
 import dev.rota.agent.job.store.JobStore;
 import dev.rota.agent.job.store.TermStore;
+import dev.rota.contract.ArtifactName;
 import dev.rota.contract.Phase;
 import dev.rota.contract.Recipe;
 import dev.rota.contract.Values;
@@ -79,7 +80,7 @@ public final class PhaseTrial {
             step.setArtifact(Artifact.newBuilder()
                     .setSha256(Digests.of(artifact.get()))
                     .setSizeBytes(Files.size(artifact.get()))
-                    .setFileName(String.valueOf(artifact.get().getFileName())));
+                    .setFileName(ArtifactName.plain(String.valueOf(artifact.get().getFileName()))));
         }
         this.order = step.build();
         for (String name : Values.ALL) {

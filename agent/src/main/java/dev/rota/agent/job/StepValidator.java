@@ -95,7 +95,9 @@ final class StepValidator {
 
     /** Only what writes is refused: a full disk must not keep a product from being stopped or started. */
     private Optional<Verdict> diskRefusal(Recipe.PhaseSpec phase) throws IOException {
-        boolean writes = phase.actions().stream().map(Recipe.Action::work).anyMatch(StepValidator::writes);
+        // A conditional restore may not run at all, and enforces the floor itself if it does.
+        boolean writes = phase.actions().stream()
+                .filter(action -> !(action.work() instanceof Work.Restore) || action.unless().isEmpty()).map(Recipe.Action::work).anyMatch(StepValidator::writes);
         try {
             if (writes) {
                 new DiskSpace(contexts.places().data(), contexts.diskFloorBytes()).require(0);

@@ -1,8 +1,12 @@
 package dev.rota.agent.job;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.rota.agent.action.api.ActionFailure;
 import dev.rota.agent.action.api.DataLayout;
+import dev.rota.agent.action.api.Progress;
+import dev.rota.agent.file.Digests;
 import dev.rota.contract.Phase;
 import dev.rota.wire.agent.v1.Backup;
 import dev.rota.wire.agent.v1.RunStep;
@@ -10,6 +14,7 @@ import dev.rota.wire.agent.v1.StepId;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Clock;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -41,7 +46,7 @@ class BackupStoreTest {
         Path archive = Files.writeString(directory.resolve("b.tar.gz"), "saved");
         Map<String, String> facts = Map.of(
                 "backup.path", archive.toString(),
-                "backup.sha256", "ab".repeat(32),
+                "backup.sha256", Digests.of(archive),
                 "backup.bytes", "5",
                 "backup.files", "2",
                 "backup.verified", "true");
@@ -62,6 +67,26 @@ class BackupStoreTest {
         });
     }
 
+    @Test
+    void aBackupThatFailsVerificationIsNoLongerListedAsVerified() throws IOException {
+        BackupStore backups = new BackupStore(new DataLayout(data), 3);
+        Path archive = backUp(backups, "chat-1");
+        String sha256 = Digests.of(archive);
+        Files.writeString(Path.of(archive + ".sha256"), sha256);
+        RunStep check = order("chat-2", "check").toBuilder().setBackupHop("chat-1.1").setBackupSha256(sha256).build();
+
+        assertThatThrownBy(() -> backups.verified(check, new Progress(Clock.systemUTC(), sample -> {}))).isInstanceOf(ActionFailure.class);
+
+        assertThat(backups.list(1).getBackups(0).getVerified()).isFalse();
+        assertThat(backups.list(1).getBackups(0).getProblem()).contains("cannot be restored");
+    }
+
+    @Test
+    void anUnreadableDirectoryIsNotAnEmptyList() throws IOException {
+        Files.createFile(data.resolve("backups"));
+        assertThat(new BackupStore(new DataLayout(data), 3).list(1).getProblemsList()).hasSize(1);
+    }
+
     private static List<String> hops(BackupStore backups) {
         return backups.list(1).getBackupsList().stream().map(Backup::getHop).toList();
     }
@@ -79,7 +104,7 @@ class BackupStoreTest {
         assertThat(first.getNode()).isEqualTo("n1");
         assertThat(first.getVersion()).isEqualTo("1.0");
         assertThat(first.getPath()).isEqualTo(newer.toString());
-        assertThat(first.getSha256()).isEqualTo("ab".repeat(32));
+        assertThat(first.getSha256()).isEqualTo(Digests.of(newer));
         assertThat(first.getSizeBytes()).isEqualTo(5);
         assertThat(first.getFiles()).isEqualTo(2);
         assertThat(first.getVerified()).isTrue();

@@ -41,6 +41,11 @@ final class CommandRunner {
     }
 
     private static CheckResult run(ProcessBuilder program, String input, Duration timeout) {
+        // The launcher replaces an unusable locale for the JVM only.
+        String locale = program.environment().remove("ROTA_ORIGINAL_LC_ALL");
+        if (locale != null) {
+            program.environment().compute("LC_ALL", (name, replaced) -> locale.isEmpty() ? null : locale);
+        }
         long end = System.nanoTime() + timeout.toNanos();
         Process process;
         try {

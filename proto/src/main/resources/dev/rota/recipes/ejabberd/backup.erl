@@ -21,13 +21,15 @@ Includes = fun Read(Path) ->
     end,
     [Path | lists:append([Read(case Entry of {Included, _} -> Included; _ -> Entry end) || Entry <- Named])]
 end,
+%% A node without a UTF-8 locale takes each character of a file name for one byte.
+Native = fun(Name) -> unicode:characters_to_list(Name, file:native_name_encoding()) end,
 case Command of
     "read" -> Rewrite(fun(Item) -> Item end);
     "files" ->
         {ok, [[Home] | _]} = init:get_argument(home),
         Certificates = [Match || [_ | _] = Patterns <- [ejabberd_option:certfiles()], Pattern <- Patterns,
-            Match <- filelib:wildcard(unicode:characters_to_list(Pattern))],
-        [Say("~ts", [filename:absname(Path)]) || Path <- [filename:join(Home, ".erlang.cookie"), filename:join(Home, ".config/erlang/.erlang.cookie"),
+            Match <- filelib:wildcard(Native(Pattern))],
+        [Say("~ts", [Native(filename:absname(Path))]) || Path <- [filename:join(Home, ".erlang.cookie"), filename:join(Home, ".config/erlang/.erlang.cookie"),
             ext_mod:modules_dir(), ext_mod:config_dir(), filename:join(mnesia:system_info(directory), "acme")]
             ++ Includes(ejabberd_config:path()) ++ Certificates ++ [ejabberd_option:c2s_dhfile(), ejabberd_option:s2s_dhfile()],
             Path =/= undefined, filelib:is_file(Path)];

@@ -16,26 +16,28 @@ copy() {
     # The parents keep their owners and modes too, so that the tree can be copied over a root directory.
     parent=$1
     while [ "$parent" != . ]; do parent=${parent%/*} && printf '%s\0' "$parent"; done
-    find -L "$1" ! -type l ! -type s ! -type p -print0
-  } | sort --zero-terminated >"$directory/list"
+    LC_ALL=C find -L "$1" ! -type l ! -type s ! -type p -print0 2>"$directory/errors" ||
+      # A loop of links hides no data.
+      { [ -s "$directory/errors" ] && ! grep -v -e 'File system loop' -e 'Too many levels' "$directory/errors" >&2; } ||
+      fail "cannot list all files of $PWD/$1 for the backup"
+  } >"$directory/list"
+  LC_ALL=C sort --zero-terminated --output "$directory/list" "$directory/list"
   tar --create --file "$directory/files.tar" --dereference --hard-dereference --no-recursion --null --files-from "$directory/list"
   tar --extract --file "$directory/files.tar" --preserve-permissions --directory "$2"
 }
 
 case $1 in
   check)
-    size=$(find "$ROTA_SPOOL/" -maxdepth 1 \( -name '*.DAT' -o -name '*.DC[DL]' \) -printf '%k\n' | awk '{ sum += $1 } END { print sum + 0 }')
+    sizes=$(find "$ROTA_SPOOL/" -maxdepth 1 \( -name '*.DAT' -o -name '*.DC[DL]' \) -printf '%k\n')
+    size=$(echo "$sizes" | awk '{ sum += $1 } END { print sum + 0 }')
     for place in "$ROTA_SPOOL" "$directory"; do
       [ "$(free_kb "$place")" -gt $((2 * size)) ] || fail "the backup needs $((size / 512)) MB free at $place"
     done
     sh "$ROTA_DATABASE" check
-    # Only a rollback or a restore is checked with an existing backup.
-    if [ -f "$directory/ejabberd.tar.gz" ]; then
-      mkdir -p "$directory/content"
-      if tar -tzf "$directory/ejabberd.tar.gz" | grep -q '^node/sql/'; then tar -xzf "$directory/ejabberd.tar.gz" -C "$directory/content" node/sql; fi
-      sh "$ROTA_DATABASE" restorable "$directory/content/node/sql"
-      rm -r "$directory/content"
-    fi
+    ;;
+  restorable)
+    trap 'chmod -R u+w "$directory" && rm -r "$directory"' EXIT
+    sh "$ROTA_DATABASE" restorable "$directory/node/sql"
     ;;
   collect)
     rm -rf "$directory"
@@ -50,11 +52,13 @@ case $1 in
     cd "$ROTA_CONFIG"
     copy . "$directory/conf"
     files=$(evaluate "$ROTA_BACKUP_ERL" Command=files File=)
+    units=
+    [ -z "$ROTA_UNIT" ] || units=$(unit_property FragmentPath,DropInPaths)
     cd /
     {
       printf '%s\n' "$files"
       readlink -e "$ROTA_CONFIG/ejabberdctl.cfg" || true
-      if [ -n "$ROTA_UNIT" ]; then unit_property FragmentPath,DropInPaths | tr ' ' '\n' | grep -v '/rota-maintenance.conf$' || true; fi
+      printf '%s\n' "$units" | tr ' ' '\n' | sed '/\/rota-maintenance.conf$/d'
     } | while IFS= read -r file; do
       if [ -r "$file" ]; then
         copy ".$(realpath "$(dirname "$file")")/$(basename "$file")" "$directory/node/files"

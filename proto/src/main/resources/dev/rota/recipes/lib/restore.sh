@@ -17,6 +17,8 @@ keep_secret() {
 
 # Whether all in a directory can be copied and deleted; lost+found is the file system's, and a server that runs deletes files meanwhile.
 require_access() {
+  # The exit status of the search is useless while files come and go.
+  find / -prune -readable >/dev/null || { echo "error: cannot check access to $1: install GNU findutils"; exit 1; }
   other=$(find "$1/" -name lost+found ! -readable -prune -o \( -type d ! \( -readable -writable -executable \) -o -type f ! -readable \) \
     -exec test -e {} \; -print -quit 2>/dev/null)
   [ -z "$other" ] || { echo "error: $(id -un), who puts backups back, cannot replace $other: give it to that user (chown, chmod), or move it away"; exit 1; }
@@ -37,9 +39,13 @@ require_replaceable() {
 # restore_directory DIRECTORY SAVED: replaces only the content, as the directory may be a link or a mount. A marker tells other nodes.
 restore_directory() {
   directory=$1 saved=$2
+  if [ ! -d "$restored" ] || [ ! -x "$restored" ]; then echo "error: $(id -un) cannot read the unpacked backup $restored"; exit 1; fi
   # Not every backup has every directory.
   if [ ! -d "$saved" ] || [ "$(cat "$directory/.rota-restore" 2>/dev/null)" = "$hop" ]; then return; fi
-  require_replaceable "$directory" && require_access "$saved"
+  require_replaceable "$directory"
+  # A directory that is restored read-only could not be replaced by the next attempt.
+  find "$saved/" -type d -readable ! -writable -exec chmod u+w {} + 2>/dev/null
+  require_access "$saved"
   find "$saved/" -mindepth 2 -name lost+found ! -readable -prune -exec rmdir {} + 2>/dev/null
   echo "== $directory"
   find "$directory/" -name lost+found ! -readable -prune -o ! -type d -exec rm -f {} + || exit 1

@@ -4,9 +4,6 @@ import dev.rota.agent.action.api.Action;
 import dev.rota.agent.action.api.ActionFailure;
 import dev.rota.agent.action.api.ActionResult;
 import dev.rota.agent.action.api.ActionTask;
-import dev.rota.agent.file.Digests;
-import dev.rota.agent.file.DiskSpace;
-import dev.rota.agent.file.DurableFiles;
 import dev.rota.agent.file.FileTrees;
 import dev.rota.contract.StepCode;
 import dev.rota.contract.Work;
@@ -16,15 +13,17 @@ import java.nio.file.Path;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
- * Backs up paths into a tar.gz, each under its file name, with a manifest inside and {@code <file>.sha256} beside it.
+ * Backs up paths into a tar.zst or tar.gz, each under its file name, with a manifest inside and {@code <file>.sha256} beside it.
  * Succeeds only after reading the archive again and comparing it with the source data.
  */
 public final class ArchiveAction implements Action<Work.Archive> {
+    static final String ZSTD = ".tar.zst";
+    static final String GZIP = ".tar.gz";
+
     @Override
     public ActionResult perform(Work.Archive work, ActionTask task)
             throws ActionFailure, IOException, InterruptedException {
@@ -35,25 +34,12 @@ public final class ArchiveAction implements Action<Work.Archive> {
             Files.createDirectories(parent);
         }
         FileTrees.sweep(to);
-        Path fresh = FileTrees.beside(to);
-        Path list = FileTrees.beside(to);
-        try (Manifest manifest = new Manifest(list)) {
-            write(work, fresh, manifest, task.context().space(to));
-            DurableFiles.sync(fresh);
-            String digest = verify(fresh, manifest, list);
-            DurableFiles.write(sidecar(to), digest + "  " + to.getFileName() + "\n");
-            FileTrees.replace(fresh, to);
-            DurableFiles.syncParent(to);
-            Map<String, String> facts = BackupVerifier.facts(to, digest, manifest.files());
-            return ActionResult.at(task.context().clock().instant(), facts);
-        } catch (IOException e) {
-            if (DiskSpace.isFull(e)) {
-                throw new ActionFailure(StepCode.DISK_FULL, "archiving to " + to + ": " + e.getMessage());
-            }
-            throw e;
+        List<Path> paths = distinct(work.paths()).stream().map(Path::of).toList();
+        try {
+            ArchiveJob.Result made = ArchiveRunner.run(ArchiveJob.of(ArchiveJob.Operation.CREATE, to, paths, "", task.context()), task.progress());
+            return ActionResult.at(task.context().clock().instant(), BackupVerifier.facts(to, made.sha256(), made.files()));
         } finally {
-            FileTrees.delete(fresh);
-            FileTrees.delete(list);
+            FileTrees.sweep(to); // a worker that was killed leaves its partial archive
         }
     }
 
@@ -88,32 +74,16 @@ public final class ArchiveAction implements Action<Work.Archive> {
                         StepCode.BAD_PATH,
                         "two paths of the archive end in " + path.getFileName() + "; archive them apart");
             }
-            if (to.toFile().getCanonicalFile().toPath().startsWith(path.toRealPath())) {
+            if (realPath(to).startsWith(path.toRealPath())) {
                 throw new ActionFailure(StepCode.BAD_PATH, "the archive " + to + " would be inside " + path);
             }
         }
     }
 
-    private static void write(Work.Archive work, Path fresh, Manifest manifest, DiskSpace space)
-            throws IOException, ActionFailure {
-        try (ArchiveWriter writer = new ArchiveWriter(fresh, space, manifest)) {
-            for (String text : distinct(work.paths())) {
-                Path path = Path.of(text);
-                writer.add(path, String.valueOf(path.getFileName()));
-            }
-            writer.addManifest();
-        }
-    }
-
-    /** Reads the archive back, lists what is in it, and compares the lists; returns the archive's SHA-256. */
-    private static String verify(Path archive, Manifest written, Path list) throws IOException, ActionFailure {
-        Path again = list.resolveSibling(list.getFileName() + "-read");
-        ArchiveContent content = ArchiveContent.read(archive, again);
-        if (!content.list().equals(Digests.of(list)) || !content.entries().equals(written.digest())) {
-            throw new ActionFailure(
-                    StepCode.BACKUP_UNREADABLE, "the archive differs from what was archived when it is read back");
-        }
-        return Digests.of(archive);
+    /** Resolves the links in as much of the path as exists. */
+    private static Path realPath(Path path) throws IOException {
+        Path parent = path.toAbsolutePath().getParent();
+        return parent == null || Files.exists(path) ? path.toRealPath() : realPath(parent).resolve(path.getFileName()).normalize();
     }
 
     /** The file beside an archive that holds its digest, in the form of {@code sha256sum}. */

@@ -1,178 +1,184 @@
 package dev.rota.agent.action.archive;
 
-import dev.rota.agent.action.api.ActionFailure;
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+import static java.nio.file.LinkOption.NOFOLLOW_LINKS;
+
+import com.github.luben.zstd.ZstdOutputStreamNoFinalizer;
 import dev.rota.agent.file.Digests;
-import dev.rota.agent.file.DiskSpace;
-import dev.rota.agent.file.FileModes;
-import dev.rota.contract.StepCode;
+import dev.rota.agent.file.FileTrees;
+import dev.rota.archive.RawPath;
 import java.io.BufferedOutputStream;
 import java.io.Closeable;
 import java.io.IOException;
 import java.io.InputStream;
-import java.nio.file.FileVisitResult;
+import java.io.OutputStream;
 import java.nio.file.Files;
-import java.nio.file.LinkOption;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
-import java.nio.file.SimpleFileVisitor;
 import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.BasicFileAttributes;
-import java.nio.file.attribute.PosixFilePermission;
+import java.nio.file.attribute.FileTime;
 import java.security.MessageDigest;
-import java.util.Set;
-import java.util.zip.GZIPOutputStream;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Objects;
 import org.apache.commons.compress.archivers.tar.TarArchiveEntry;
 import org.apache.commons.compress.archivers.tar.TarArchiveOutputStream;
 import org.apache.commons.compress.archivers.tar.TarConstants;
 
-/** Writes a tar.gz with its manifest as the last entry. Memory use does not depend on the number of files. */
+/** Writes a tar with its manifest as the last entry. Files that a running server deletes meanwhile are left out. */
 final class ArchiveWriter implements Closeable {
-    private static final int BUFFER = 64 * 1024;
+    private static final int ZSTD_LEVEL = 3;
+
+    /** More would outrun the one thread that reads and hashes. */
+    private static final int MAX_ZSTD_THREADS = 4;
+
+    private static final int ZSTD_JOB_BYTES = 2 << 20;
+
+    /** Bounds the memory for files whose other names are outside the backup. Further hard links become copies. */
+    private static final int MAX_OPEN_LINKS = 250_000;
 
     private final TarArchiveOutputStream tar;
-    private final DiskSpace space;
+    private final FileTrees.Progress progress;
+    private final Path listFile;
+    private final OutputStream list;
     private final Manifest manifest;
-    private final byte[] buffer = new byte[BUFFER];
+    private final Map<Inode, FirstName> linked = new HashMap<>();
+    private final MessageDigest digest = Digests.sha256();
+    private final byte[] buffer = new byte[Digests.BUFFER];
 
-    /** Writes to a new file. */
-    ArchiveWriter(Path file, DiskSpace space, Manifest manifest) throws IOException {
-        this.space = space;
-        this.manifest = manifest;
-        this.tar = new TarArchiveOutputStream(
-                new GZIPOutputStream(
-                        new BufferedOutputStream(Files.newOutputStream(file, StandardOpenOption.CREATE_NEW), BUFFER),
-                        BUFFER),
-                "UTF-8");
-        tar.setLongFileMode(TarArchiveOutputStream.LONGFILE_POSIX);
+    /** Size and time tell a file from a later one with the same inode number. */
+    private record Inode(Object key, long size, FileTime modified) {}
+
+    private record FirstName(RawPath name, int linksLeft) {}
+
+    /** A file was truncated while it was read. */
+    static final class ShrunkException extends IOException {
+        private static final long serialVersionUID = 1L;
+
+        ShrunkException(Path file) {
+            super(RawPath.of(file) + " became shorter while it was being archived");
+        }
+    }
+
+    /** Writes to a stream, and collects the manifest in a scratch file because it can be long. */
+    ArchiveWriter(OutputStream out, Path listFile, FileTrees.Progress progress) throws IOException {
+        this.progress = progress;
+        this.listFile = listFile;
+        this.list = new BufferedOutputStream(Files.newOutputStream(listFile, StandardOpenOption.CREATE_NEW));
+        this.manifest = new Manifest(list);
+        // Latin-1 and GNU long names carry any bytes; the library writes pax names as UTF-8.
+        this.tar = new TarArchiveOutputStream(new BufferedOutputStream(out, Digests.BUFFER), ISO_8859_1.name());
+        tar.setLongFileMode(TarArchiveOutputStream.LONGFILE_GNU);
         tar.setBigNumberMode(TarArchiveOutputStream.BIGNUMBER_POSIX);
-        tar.setAddPaxHeadersForNonAsciiNames(true);
     }
 
-    /** Adds a file or a tree under a name; what is deleted while a server goes on working is left out. */
-    void add(Path path, String name) throws IOException, ActionFailure {
+    static OutputStream zstd(OutputStream out, boolean parallel) throws IOException {
+        return new ZstdOutputStreamNoFinalizer(out, ZSTD_LEVEL)
+                .setChecksum(true)
+                .setWorkers(parallel ? Math.min(MAX_ZSTD_THREADS, Runtime.getRuntime().availableProcessors()) : 0)
+                .setJobSize(ZSTD_JOB_BYTES);
+    }
+
+    /** Adds a file or a tree under its last name, following only the path itself if it is a link. */
+    void add(Path path) throws IOException {
         Path start = path.toRealPath();
-        Failed failed = new Failed();
-        Files.walkFileTree(start, new SimpleFileVisitor<>() {
-            @Override
-            public FileVisitResult preVisitDirectory(Path directory, BasicFileAttributes a) throws IOException {
-                TarArchiveEntry entry;
-                try {
-                    entry = entry(directory, nameOf(directory) + "/", a);
-                } catch (NoSuchFileException e) {
-                    return FileVisitResult.SKIP_SUBTREE;
-                }
-                put(entry);
-                tar.closeArchiveEntry();
-                manifest.directory(nameOf(directory));
-                return FileVisitResult.CONTINUE;
-            }
-
-            @Override
-            public FileVisitResult visitFile(Path file, BasicFileAttributes a) throws IOException {
-                failed.reason = addFound(file, nameOf(file), a);
-                return failed.reason.isEmpty() ? FileVisitResult.CONTINUE : FileVisitResult.TERMINATE;
-            }
-
-            @Override
-            public FileVisitResult visitFileFailed(Path file, IOException e) throws IOException {
-                if (e instanceof NoSuchFileException) {
-                    return FileVisitResult.CONTINUE;
-                }
-                throw e;
-            }
-
-            private String nameOf(Path file) {
-                String below = start.relativize(file).toString();
-                return below.isEmpty() ? name : name + "/" + below;
-            }
+        String name = RawPath.of(path.getFileName()).bytes();
+        int prefix = RawPath.of(start).bytes().length();
+        FileTrees.visit(start, (file, attributes) -> {
+            addFound(file, new RawPath(name + RawPath.of(file).bytes().substring(prefix)), attributes);
+            return true;
         });
-        if (!failed.reason.isEmpty()) {
-            throw new ActionFailure(StepCode.CHANGED, failed.reason);
-        }
     }
 
-    private static final class Failed {
-        private String reason = "";
-    }
-
-    /** Adds what was there with these attributes; an answer that is not empty says why the archive would be worth nothing. */
-    String addFound(Path file, String name, BasicFileAttributes a) throws IOException {
+    /** Adds one entry that was found with these attributes. Sockets, pipes and devices hold no data and are left out. */
+    void addFound(Path file, RawPath name, BasicFileAttributes found) throws IOException {
         try {
-            if (a.isSymbolicLink()) {
-                addLink(file, name, a);
-            } else if (a.isRegularFile()) {
-                return addFile(file, name, a);
+            Map<String, Object> unix = Files.readAttributes(file, "unix:mode,uid,gid,nlink", NOFOLLOW_LINKS);
+            if (found.isDirectory()) {
+                putEmpty(entry(name.bytes() + "/", TarConstants.LF_DIR, found, unix), new RawPath(""));
+                manifest.directory(name);
+            } else if (found.isSymbolicLink()) {
+                RawPath target = RawPath.of(Files.readSymbolicLink(file));
+                putEmpty(entry(name.bytes(), TarConstants.LF_SYMLINK, found, unix), target);
+                manifest.symbolicLink(name, target);
+            } else if (found.isRegularFile()) {
+                addFile(file, name, found, unix);
             }
-            return ""; // sockets and pipes hold no data
-        } catch (NoSuchFileException e) {
-            return "";
+        } catch (NoSuchFileException deleted) {
+            // Nothing of it has been written.
         }
     }
 
-    private void addLink(Path link, String name, BasicFileAttributes a) throws IOException {
-        TarArchiveEntry entry = new TarArchiveEntry(name, TarConstants.LF_SYMLINK);
-        String target = Files.readSymbolicLink(link).toString();
-        entry.setLinkName(target);
-        describe(entry, link, a);
-        put(entry);
-        tar.closeArchiveEntry();
-        manifest.link(name, target);
+    private void addFile(Path file, RawPath name, BasicFileAttributes found, Map<String, Object> unix) throws IOException {
+        Inode inode = new Inode(found.fileKey(), found.size(), found.lastModifiedTime());
+        int links = number(unix, "nlink");
+        FirstName first = links > 1 ? linked.remove(inode) : null;
+        if (first == null) {
+            addContent(file, name, entry(name.bytes(), TarConstants.LF_NORMAL, found, unix), found.size());
+            first = new FirstName(name, links);
+        } else {
+            putEmpty(entry(name.bytes(), TarConstants.LF_LINK, found, unix), first.name());
+            manifest.hardLink(name, first.name());
+        }
+        if (first.linksLeft() > 1 && linked.size() < MAX_OPEN_LINKS) {
+            linked.put(inode, new FirstName(first.name(), first.linksLeft() - 1));
+        }
     }
 
-    /** Adds a file as long as it was when it was found; what is appended meanwhile (logs) is left out. */
-    private String addFile(Path file, String name, BasicFileAttributes a) throws IOException {
-        try (InputStream in = Files.newInputStream(file, LinkOption.NOFOLLOW_LINKS)) {
-            put(entry(file, name, a));
-            MessageDigest digest = Digests.sha256();
-            long left = a.size();
-            while (left > 0) {
+    /** What is appended to the file meanwhile, as to a log, is left out. */
+    private void addContent(Path file, RawPath name, TarArchiveEntry entry, long size) throws IOException {
+        try (InputStream in = Files.newInputStream(file, NOFOLLOW_LINKS)) {
+            entry.setSize(size);
+            tar.putArchiveEntry(entry);
+            for (long left = size; left > 0; ) {
                 int n = in.read(buffer, 0, (int) Math.min(buffer.length, left));
                 if (n < 0) {
-                    return file + " became shorter while it was being archived";
+                    throw new ShrunkException(file);
                 }
-                space.use(n);
-                digest.update(buffer, 0, n);
+                progress.before(n);
+                Digests.update(digest, buffer, n);
                 tar.write(buffer, 0, n);
                 left -= n;
             }
             tar.closeArchiveEntry();
-            manifest.file(name, a.size(), Digests.hex(digest));
-            return "";
+            manifest.file(name, size, Digests.hex(digest));
         }
     }
 
-    private static TarArchiveEntry entry(Path path, String name, BasicFileAttributes a) throws IOException {
-        TarArchiveEntry entry = new TarArchiveEntry(name);
-        entry.setSize(a.isDirectory() ? 0 : a.size());
-        describe(entry, path, a);
-        return entry;
-    }
-
-    private static void describe(TarArchiveEntry entry, Path path, BasicFileAttributes a) throws IOException {
-        entry.setModTime(a.lastModifiedTime());
-        Set<PosixFilePermission> permissions = Files.getPosixFilePermissions(path, LinkOption.NOFOLLOW_LINKS);
-        entry.setMode(FileModes.bits(permissions));
-        entry.setUserId((int) Files.getAttribute(path, "unix:uid", LinkOption.NOFOLLOW_LINKS));
-        entry.setGroupId((int) Files.getAttribute(path, "unix:gid", LinkOption.NOFOLLOW_LINKS));
-    }
-
-    /** Adds the list as the last entry. */
-    void addManifest() throws IOException {
-        Path list = manifest.end();
-        TarArchiveEntry entry = new TarArchiveEntry(Manifest.NAME);
-        entry.setSize(Files.size(list));
-        entry.setMode(0600);
-        put(entry);
-        Files.copy(list, tar);
+    private void putEmpty(TarArchiveEntry entry, RawPath target) throws IOException {
+        entry.setLinkName(target.bytes());
+        tar.putArchiveEntry(entry);
         tar.closeArchiveEntry();
     }
 
-    private void put(TarArchiveEntry entry) throws IOException {
+    private static TarArchiveEntry entry(String name, byte type, BasicFileAttributes found, Map<String, Object> unix) {
+        TarArchiveEntry entry = new TarArchiveEntry(name, type);
+        entry.setModTime(found.lastModifiedTime());
+        entry.setMode(number(unix, "mode") & 07777);
+        entry.setUserId(Integer.toUnsignedLong(number(unix, "uid")));
+        entry.setGroupId(Integer.toUnsignedLong(number(unix, "gid")));
+        return entry;
+    }
+
+    private static int number(Map<String, Object> attributes, String name) {
+        return (int) Objects.requireNonNull(attributes.get(name));
+    }
+
+    void addManifest() throws IOException {
+        list.flush();
+        TarArchiveEntry entry = new TarArchiveEntry(Manifest.NAME);
+        entry.setSize(Files.size(listFile));
+        entry.setMode(0600);
         tar.putArchiveEntry(entry);
+        Files.copy(listFile, tar);
+        tar.closeArchiveEntry();
     }
 
     @Override
     public void close() throws IOException {
-        tar.close();
+        try (list; tar) {
+            Files.deleteIfExists(listFile);
+        }
     }
 }

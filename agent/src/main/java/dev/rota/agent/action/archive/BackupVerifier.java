@@ -1,9 +1,8 @@
 package dev.rota.agent.action.archive;
 
 import dev.rota.agent.action.api.ActionFailure;
-import dev.rota.agent.file.Digests;
+import dev.rota.agent.action.api.Progress;
 import dev.rota.agent.file.DurableFiles;
-import dev.rota.agent.file.FileTrees;
 import dev.rota.contract.BackupResult;
 import dev.rota.contract.StepCode;
 import java.io.IOException;
@@ -12,15 +11,24 @@ import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.NotDirectoryException;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/** Locates a backup by its recorded digest and verifies it by reading it completely. */
+/** Locates a backup by its recorded digest and verifies it by the rules of the restore. Thread-safe. */
 public final class BackupVerifier {
     private static final String SIDECAR = ".sha256";
 
-    private BackupVerifier() {}
+    private final Path data;
+
+    /** A rollback asks before the stop and again during it. The same bytes need only their digest compared. */
+    private volatile ArchiveJob.Result latest = new ArchiveJob.Result("", 0);
+
+    /** For the agent with this data directory. */
+    public BackupVerifier(Path data) {
+        this.data = data;
+    }
 
     /**
      * Reads a backup of a hop from its first to its last byte.
@@ -30,25 +38,20 @@ public final class BackupVerifier {
      * @return the facts of the archive, as {@link ArchiveAction} found them
      * @throws ActionFailure BACKUP_MISSING, BACKUP_CHANGED or BACKUP_UNREADABLE
      */
-    public static SortedMap<String, String> verify(Path directory, String sha256) throws IOException, ActionFailure {
+    public SortedMap<String, String> verify(Path directory, String sha256, Progress progress) throws IOException, ActionFailure, InterruptedException {
         Path archive = find(directory, sha256)
                 .orElseThrow(() -> new ActionFailure(
                         StepCode.BACKUP_MISSING,
                         "there is no backup with SHA-256 " + sha256 + " in " + directory
-                                + "; without it the data cannot be put back"));
-        String found = Digests.of(archive);
-        if (!found.equals(sha256)) {
-            throw new ActionFailure(
-                    StepCode.BACKUP_CHANGED,
-                    "backup " + archive + " has SHA-256 " + found + ", and had " + sha256 + " when it was made");
+                                + "; without it the data cannot be restored"));
+        ArchiveJob.Result known = latest;
+        if (known.sha256().equals(sha256)) {
+            ArchiveRunner.run(new ArchiveJob(ArchiveJob.Operation.COMPARE_DIGEST, archive, List.of(), sha256, data, 0), progress);
+        } else {
+            known = ArchiveRunner.run(new ArchiveJob(ArchiveJob.Operation.VERIFY, archive, List.of(), sha256, data, 0), progress);
+            latest = known;
         }
-        ArchiveContent content =
-                ArchiveContent.read(archive, FileTrees.beside(archive.resolveSibling(archive.getFileName() + "-list")));
-        if (content.list().isEmpty() || !content.list().equals(content.entries())) {
-            throw new ActionFailure(
-                    StepCode.BACKUP_UNREADABLE, "backup " + archive + " holds something else than its own list says");
-        }
-        return facts(archive, sha256, content.files());
+        return facts(archive, sha256, known.files());
     }
 
     static SortedMap<String, String> facts(Path archive, String sha256, long files) throws IOException {

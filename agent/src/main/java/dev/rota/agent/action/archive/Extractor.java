@@ -1,159 +1,128 @@
 package dev.rota.agent.action.archive;
 
-import dev.rota.agent.action.api.ActionFailure;
+import static java.nio.file.LinkOption.NOFOLLOW_LINKS;
+
+import dev.rota.agent.exec.RunAs;
+import dev.rota.agent.file.Digests;
 import dev.rota.agent.file.DiskSpace;
 import dev.rota.agent.file.FileModes;
 import dev.rota.agent.file.FileTrees;
-import dev.rota.contract.StepCode;
+import dev.rota.archive.EntryRules;
+import dev.rota.archive.EntrySink;
+import dev.rota.archive.RawPath;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
-import java.nio.file.FileAlreadyExistsException;
+import java.nio.file.FileSystemException;
 import java.nio.file.Files;
-import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.FileTime;
-import java.util.HashSet;
-import java.util.List;
-import java.util.Set;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import dev.rota.archive.ArchiveEntry;
 
-/**
- * Extracts archive entries into a new directory. Rejects absolute names, {@code ..}, links that point outside it and
- * paths through links. Keeps only permission bits, and always lets the owner write. Memory use does not depend on the
- * number of entries.
- */
-public final class Extractor {
-    private static final int MAX_ENTRIES = 1_000_000;
-    private static final int MAX_KNOWN = 1_000;
-
+/** Writes entries that have passed {@link EntryRules} into an empty directory in which nobody else writes. */
+final class Extractor implements EntrySink {
     private final Path root;
     private final DiskSpace space;
-    private final boolean trusted;
-    /** The latest directories of this extraction that are known not to be links; nobody else writes below the root. */
-    private final Set<Path> directories = new HashSet<>();
+    private final boolean backup;
+    private final boolean privileged = RunAs.agentIsRoot();
+    private final byte[] buffer = new byte[Digests.BUFFER];
 
-    private final byte[] buffer = new byte[32 * 1024];
-    private long entries;
+    /** The directories around the current entry. Writing into one changes its time, so that is set when it is left. */
+    private final Deque<Directory> open = new ArrayDeque<>();
 
-    private Extractor(Path root, DiskSpace space, boolean trusted) {
+    /** Directories that their owner may not write to get their mode last, the innermost first. */
+    private final Deque<Directory> restricted = new ArrayDeque<>();
+
+    private long files;
+
+    private record Directory(Path path, int mode, FileTime modified) {}
+
+    /** A backup keeps owners and exact modes. A release keeps the nine permission bits, and its owner may always write. */
+    Extractor(Path root, DiskSpace space, boolean backup) {
         this.root = root;
         this.space = space;
-        this.trusted = trusted;
+        this.backup = backup;
     }
 
-    /** Extracts what somebody else has made into an existing empty directory: at most a million entries. */
-    public static Extractor ofRelease(Path root, DiskSpace space) {
-        return new Extractor(root, space, false);
+    @Override
+    public void impliedDirectory(RawPath name) throws IOException {
+        Files.createDirectory(root.resolve(name.toPath()));
     }
 
-    /** Extracts what this agent has saved into an existing empty directory: any number of entries, and links wherever they led. */
-    static Extractor ofBackup(Path root, DiskSpace space) {
-        return new Extractor(root, space, true);
+    @Override
+    public void accept(ArchiveEntry entry, InputStream content) throws IOException {
+        Path path = root.resolve(entry.name().toPath());
+        if (backup && path.equals(root)) {
+            return; // the staging directory stays private
+        }
+        leaveDirectoriesFor(path);
+        switch (entry.kind()) {
+            case DIRECTORY -> directory(path, entry);
+            case FILE -> file(path, entry, content);
+            case HARD_LINK -> Files.createLink(path, root.resolve(entry.target().toPath()));
+            case SYMBOLIC_LINK -> restoreOwner(Files.createSymbolicLink(path, entry.target().toPath()), entry);
+        }
     }
 
-    /** Makes a directory. */
-    Path directory(String name, int mode) throws IOException, ActionFailure {
-        Path path = place(name);
-        if (!Files.isDirectory(path, LinkOption.NOFOLLOW_LINKS)) {
-            refuseExisting(path, name);
+    /** Completes the directories after the last entry, and returns the number of files written. */
+    long finish() throws IOException {
+        leaveDirectoriesFor(root);
+        for (Directory directory : restricted) {
+            FileModes.set(directory.path(), directory.mode());
+        }
+        return files;
+    }
+
+    private void leaveDirectoriesFor(Path next) throws IOException {
+        while (!open.isEmpty() && !next.startsWith(open.element().path())) {
+            Directory left = open.pop();
+            Files.setLastModifiedTime(left.path(), left.modified());
+        }
+    }
+
+    private void directory(Path path, ArchiveEntry entry) throws IOException {
+        if (!Files.isDirectory(path, NOFOLLOW_LINKS)) {
             Files.createDirectory(path);
         }
-        Files.setPosixFilePermissions(path, FileModes.permissions(mode | 0700));
-        return path;
+        int mode = restoreOwner(path, entry) ? entry.mode() : (entry.mode() & 0777) | 0700;
+        FileModes.set(path, mode | 0700);
+        if (backup) {
+            open.push(new Directory(path, mode, entry.modified()));
+            if ((mode & 0700) != 0700) {
+                restricted.push(open.element());
+            }
+        }
     }
 
-    /** Writes a file. */
-    Path file(String name, int mode, FileTime changed, InputStream content) throws IOException, ActionFailure {
-        Path path = place(name);
+    private void file(Path path, ArchiveEntry entry, InputStream content) throws IOException {
         try (OutputStream out = Files.newOutputStream(path, StandardOpenOption.CREATE_NEW)) {
             for (int n = content.read(buffer); n >= 0; n = content.read(buffer)) {
                 space.use(n);
                 out.write(buffer, 0, n);
             }
-        } catch (FileAlreadyExistsException e) {
-            throw twice(name + " (" + e.getFile() + ")");
         }
-        Files.setPosixFilePermissions(path, FileModes.permissions(mode | 0600));
-        Files.setLastModifiedTime(path, changed);
-        return path;
+        files++;
+        Files.setLastModifiedTime(path, entry.modified());
+        // The mode comes last, because chown clears setuid and setgid.
+        FileModes.set(path, restoreOwner(path, entry) ? entry.mode() : (entry.mode() & 0777) | 0600);
     }
 
-    /** Makes a symbolic link. */
-    Path symbolicLink(String name, String target) throws IOException, ActionFailure {
-        Path path = place(name);
-        refuseExisting(path, name);
-        Path parent = path.getParent();
-        boolean leadsOut = target.startsWith("/")
-                || parent == null
-                || !parent.resolve(target).normalize().startsWith(root);
-        if (leadsOut && !trusted) {
-            throw bad("link " + name + " leads outside, to " + target);
+    /** Whether the path has its archived owner now. With another owner, its mode would mean something else. */
+    private boolean restoreOwner(Path path, ArchiveEntry entry) throws IOException {
+        if (!backup || entry.owner().isEmpty()) {
+            return false;
         }
-        return Files.createSymbolicLink(path, Path.of(target));
-    }
-
-    /** Makes a hard link to an earlier entry. */
-    Path hardLink(String name, String target) throws IOException, ActionFailure {
-        Path path = place(name);
-        refuseExisting(path, name);
-        Path existing = place(target);
-        if (!Files.isRegularFile(existing, LinkOption.NOFOLLOW_LINKS)) {
-            throw bad("link " + name + " is to " + target + ", which is no earlier file of the archive");
-        }
-        return Files.createLink(path, existing);
-    }
-
-    /** How many entries were taken. */
-    long count() {
-        return entries;
-    }
-
-    static ActionFailure bad(String what) {
-        return new ActionFailure(StepCode.BAD_ARCHIVE, "the archive is refused: " + what);
-    }
-
-    private Path place(String name) throws IOException, ActionFailure {
-        if (++entries > MAX_ENTRIES && !trusted) {
-            throw bad("it has more than " + MAX_ENTRIES + " entries");
-        }
-        if (name.startsWith("/")
-                || name.indexOf('\0') >= 0
-                || List.of(name.split("/", -1)).contains("..")) {
-            throw bad("entry " + name + " reaches outside");
-        }
-        Path path = root.resolve(name).normalize();
-        if (path.equals(root)) {
-            return root;
-        }
-        Path at = root;
-        for (Path part : root.relativize(path.resolveSibling(""))) {
-            at = at.resolve(part);
-            if (directories.contains(at)) {
-                continue;
+        try {
+            FileTrees.chown(path, entry.owner().get().uid(), entry.owner().get().gid());
+            return true;
+        } catch (FileSystemException e) {
+            if (privileged) {
+                throw e;
             }
-            if (Files.isSymbolicLink(at)) {
-                throw bad("entry " + name + " goes through the link " + root.relativize(at));
-            }
-            if (!Files.isDirectory(at, LinkOption.NOFOLLOW_LINKS)
-                    && !part.toString().isEmpty()) {
-                Files.createDirectory(at);
-            }
-            if (directories.size() >= MAX_KNOWN) {
-                directories.clear();
-            }
-            directories.add(at);
+            return false;
         }
-        return path;
-    }
-
-    private static void refuseExisting(Path path, String name) throws ActionFailure {
-        if (FileTrees.exists(path)) {
-            throw twice(name);
-        }
-    }
-
-    private static ActionFailure twice(String name) {
-        return bad("entry " + name + " is there twice");
     }
 }

@@ -68,7 +68,7 @@ public final class ReleaseDirectories {
             Pattern sibling = Pattern.compile(Pattern.quote(parts.group(2)) + "(.+)" + Pattern.quote(parts.group(3)));
             for (Path entry : entries(Path.of(parts.group(1)))) {
                 Matcher name = sibling.matcher(String.valueOf(entry.getFileName()));
-                Path candidate = Path.of(entry + parts.group(4));
+                Path candidate = entry.resolve(parts.group(4).replaceFirst("^/", ""));
                 if (name.matches() && Files.exists(candidate)) {
                     // 1.0-old parses as 1.0, but is somebody's copy.
                     Version.tryParse(name.group(1))

@@ -5,9 +5,9 @@ import dev.rota.agent.action.api.ActionFailure;
 import dev.rota.agent.action.api.ActionResult;
 import dev.rota.agent.action.api.ActionTask;
 import dev.rota.agent.action.api.ArtifactRef;
+import dev.rota.agent.action.api.Progress;
 import dev.rota.agent.action.api.StepContext;
-import dev.rota.agent.action.archive.ArchiveReader;
-import dev.rota.agent.action.archive.Extractor;
+import dev.rota.agent.action.archive.ArchiveRunner;
 import dev.rota.agent.exec.FileSystemSync;
 import dev.rota.agent.exec.RunAs;
 import dev.rota.agent.file.DiskSpace;
@@ -56,7 +56,7 @@ public final class UnpackAction implements Action<Work.Unpack> {
             throw new ActionFailure(StepCode.TIMED_OUT, "another artifact was being unpacked until the deadline");
         }
         try {
-            unpack(from, digest, to, parent, task.context());
+            unpack(from, digest, to, parent, task.context(), task.progress());
         } finally {
             preparing.unlock();
         }
@@ -82,7 +82,7 @@ public final class UnpackAction implements Action<Work.Unpack> {
         }
     }
 
-    private static void unpack(Path from, String digest, Path to, Path parent, StepContext context)
+    private static void unpack(Path from, String digest, Path to, Path parent, StepContext context, Progress progress)
             throws ActionFailure, IOException, InterruptedException {
         if (marker(to).filter(digest::equals).isPresent()) {
             return;
@@ -96,7 +96,7 @@ public final class UnpackAction implements Action<Work.Unpack> {
         Path fresh = FileTrees.beside(to);
         try {
             if (!takePrepared(context, digest, fresh)) {
-                extract(from, digest, fresh, context);
+                extract(from, digest, fresh, context, progress);
             }
             FileSystemSync.sync(parent);
             FileTrees.replace(fresh, to);
@@ -115,7 +115,7 @@ public final class UnpackAction implements Action<Work.Unpack> {
                 FileTrees.sweep(tree);
                 Path fresh = FileTrees.beside(tree);
                 try {
-                    extract(context.places().artifact(artifact), artifact.sha256(), fresh, context);
+                    extract(context.places().artifact(artifact), artifact.sha256(), fresh, context, new Progress(context.clock(), sample -> {}));
                     FileTrees.replace(fresh, tree);
                 } finally {
                     FileTrees.delete(fresh);
@@ -126,11 +126,11 @@ public final class UnpackAction implements Action<Work.Unpack> {
         }
     }
 
-    private static void extract(Path from, String digest, Path fresh, StepContext context)
-            throws ActionFailure, IOException {
+    private static void extract(Path from, String digest, Path fresh, StepContext context, Progress progress)
+            throws ActionFailure, IOException, InterruptedException {
         try {
             Files.createDirectory(fresh);
-            ArchiveReader.extract(from, Extractor.ofRelease(fresh, context.space(fresh)), false);
+            ArchiveRunner.unpack(from, fresh, context, progress);
             FileTrees.delete(fresh.resolve(MARKER));
             Files.writeString(fresh.resolve(MARKER), digest + "\n");
             Optional<RunAs.Ids> owner = context.user().ids();

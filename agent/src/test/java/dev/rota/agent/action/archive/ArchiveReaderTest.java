@@ -7,8 +7,10 @@ import dev.rota.agent.action.Bench;
 import dev.rota.agent.action.api.ActionFailure;
 import dev.rota.agent.action.api.ActionResult;
 import dev.rota.agent.file.Digests;
-import dev.rota.agent.file.DiskSpace;
 import dev.rota.agent.file.FileTrees;
+import dev.rota.archive.ArchiveReader;
+import dev.rota.archive.EntryRules;
+import dev.rota.archive.RawPath;
 import dev.rota.contract.StepCode;
 import dev.rota.contract.Work;
 import java.io.IOException;
@@ -89,13 +91,23 @@ class ArchiveReaderTest {
         BasicFileAttributes attributes = Files.readAttributes(gone, BasicFileAttributes.class);
         Files.delete(gone);
         Path archive = dir.resolve("files.tar.gz");
-        try (Manifest manifest = new Manifest(dir.resolve("list"));
-                ArchiveWriter writer = new ArchiveWriter(archive, new DiskSpace(dir, 0), manifest)) {
-            assertThat(writer.addFound(gone, "gone", attributes)).isEmpty();
-            assertThat(writer.addFound(stays, "stays", attributes)).isEmpty();
+        try (ArchiveWriter writer = new ArchiveWriter(Files.newOutputStream(archive), dir.resolve("list"), bytes -> {})) {
+            writer.addFound(gone, new RawPath("gone"), attributes);
+            writer.addFound(stays, new RawPath("stays"), attributes);
             writer.addManifest();
         }
-        assertThat(ArchiveContent.read(archive, dir.resolve("again")).files()).isEqualTo(1);
+        ManifestCheck check = new ManifestCheck();
+        ArchiveReader.read(archive, EntryRules.ofBackup(check), bytes -> {});
+        assertThat(check.finish()).isEqualTo(1);
+    }
+
+    @Test
+    void whatCouldNotBeRestoredIsNotBackedUp() throws IOException {
+        bench.file("deep/" + ("d".repeat(240) + "/").repeat(16) + "file", "x");
+        assertFails(archive("${root}/deep"), StepCode.BACKUP_UNREADABLE, "too long");
+        bench.file(Manifest.NAME, "x");
+        assertFails(archive("${root}/" + Manifest.NAME), StepCode.BACKUP_UNREADABLE, "twice");
+        assertThat(dir.resolve("backup")).isEmptyDirectory();
     }
 
     /** They are whatever users and administrators have made of them. */
@@ -284,7 +296,7 @@ class ArchiveReaderTest {
         assertThat(dir.resolve("config.yml")).hasContent("setting: 1");
         assertThat(Files.readSymbolicLink(dir.resolve("data/latest"))).isEqualTo(Path.of("table"));
         assertThat(Files.getPosixFilePermissions(dir.resolve("data")))
-                .isEqualTo(PosixFilePermissions.fromString("rwxr-x---"));
+                .isEqualTo(PosixFilePermissions.fromString("r-xr-x---"));
         assertThat(Files.getPosixFilePermissions(dir.resolve("data/secret")))
                 .isEqualTo(PosixFilePermissions.fromString("rw-------"));
         assertThat(names(dir)).doesNotContain(".rota-manifest");

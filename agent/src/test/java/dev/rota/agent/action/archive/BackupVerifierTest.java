@@ -5,14 +5,17 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.rota.agent.action.Bench;
 import dev.rota.agent.action.api.ActionFailure;
+import dev.rota.agent.action.api.Progress;
 import dev.rota.agent.file.Digests;
 import dev.rota.contract.StepCode;
 import dev.rota.contract.Work;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Clock;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -23,9 +26,11 @@ class BackupVerifierTest {
 
     private Path archive;
     private String sha256;
+    private BackupVerifier verifier;
 
     @BeforeEach
     void backUp() throws ActionFailure, IOException, InterruptedException {
+        verifier = new BackupVerifier(dir);
         Bench bench = new Bench(dir);
         bench.file("data/table", "rows ".repeat(50_000));
         bench.file("data/other", "x");
@@ -36,11 +41,11 @@ class BackupVerifierTest {
     }
 
     @Test
-    void findsTheBackupByItsDigestAndReadsItBack() throws ActionFailure, IOException {
+    void findsTheBackupByItsDigestAndReadsItBack() throws ActionFailure, IOException, InterruptedException {
         Files.writeString(dir.resolve("backup/a.tar.gz"), "another one");
         Files.writeString(dir.resolve("backup/a.tar.gz.sha256"), "0".repeat(64) + "  a.tar.gz\n");
 
-        assertThat(BackupVerifier.verify(archive.resolveSibling(""), sha256))
+        assertThat(verify(archive.resolveSibling(""), sha256))
                 .containsEntry("backup.path", archive.toString())
                 .containsEntry("backup.sha256", sha256)
                 .containsEntry("backup.files", "2")
@@ -54,7 +59,7 @@ class BackupVerifierTest {
     void aBackupThatIsGoneIsMissing() throws IOException {
         Files.delete(archive);
         assertFails(sha256, StepCode.BACKUP_MISSING, "there is no backup with SHA-256 " + sha256);
-        assertThatThrownBy(() -> BackupVerifier.verify(dir.resolve("none"), sha256))
+        assertThatThrownBy(() -> verify(dir.resolve("none"), sha256))
                 .hasMessageContaining("no backup");
     }
 
@@ -63,7 +68,7 @@ class BackupVerifierTest {
         byte[] bytes = Files.readAllBytes(archive);
         bytes[bytes.length / 2] ^= 1;
         Files.write(archive, bytes);
-        assertFails(sha256, StepCode.BACKUP_CHANGED, "and had " + sha256);
+        assertFails(sha256, StepCode.BACKUP_CHANGED, "instead of " + sha256);
     }
 
     @Test
@@ -72,19 +77,30 @@ class BackupVerifierTest {
         Files.write(archive, Arrays.copyOf(bytes, bytes.length / 2));
         String cut = Digests.of(archive);
         Files.writeString(archive.resolveSibling("b.tar.gz.sha256"), cut + "  b.tar.gz\n");
-        assertFails(cut, StepCode.BACKUP_UNREADABLE, "cannot be read back");
+        assertFails(cut, StepCode.BACKUP_UNREADABLE, "cut short");
     }
 
     @Test
     void anArchiveWithoutItsListIsUnreadable() throws IOException {
-        Path empty = Files.write(archive, new byte[1024]);
-        String digest = Digests.of(empty);
+        Files.write(archive, Files.readAllBytes(VendorArchivesTest.FIXTURES.resolve("umlaut.tar.gz")));
+        String digest = Digests.of(archive);
         Files.writeString(archive.resolveSibling("b.tar.gz.sha256"), digest + "  b.tar.gz\n");
-        assertFails(digest, StepCode.BACKUP_UNREADABLE, "something else than its own list");
+        assertFails(digest, StepCode.BACKUP_UNREADABLE, "differs from its manifest");
+    }
+
+    @Test
+    void aChangeAfterAnEarlierVerificationIsFound() throws ActionFailure, IOException, InterruptedException {
+        Map<String, String> first = verify(archive.resolveSibling(""), sha256);
+        assertThat(verify(archive.resolveSibling(""), sha256)).isEqualTo(first);
+        aBackupWithOneOtherByteHasChanged();
+    }
+
+    private Map<String, String> verify(Path directory, String digest) throws ActionFailure, IOException, InterruptedException {
+        return verifier.verify(directory, digest, new Progress(Clock.systemUTC(), sample -> {}));
     }
 
     private void assertFails(String digest, StepCode code, String message) {
-        assertThatThrownBy(() -> BackupVerifier.verify(archive.resolveSibling(""), digest))
+        assertThatThrownBy(() -> verify(archive.resolveSibling(""), digest))
                 .hasMessageContaining(message)
                 .isInstanceOfSatisfying(
                         ActionFailure.class, e -> assertThat(e.code()).isEqualTo(code));

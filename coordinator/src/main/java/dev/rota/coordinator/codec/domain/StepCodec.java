@@ -1,5 +1,6 @@
 package dev.rota.coordinator.codec.domain;
 
+import dev.rota.contract.ArtifactName;
 import dev.rota.coordinator.domain.StepKey;
 import dev.rota.coordinator.domain.StepReport;
 import dev.rota.coordinator.domain.StepReport.Outcome;
@@ -33,12 +34,12 @@ public final class StepCodec {
                 .build();
     }
 
-    /** A release's artifact. */
+    /** A release's artifact. The catalogue may hold a file name that agents would refuse. */
     public static Artifact artifact(Release.ArtifactRef ref) {
         return Artifact.newBuilder()
                 .setSha256(ref.sha256())
                 .setSizeBytes(ref.sizeBytes())
-                .setFileName(ref.fileName())
+                .setFileName(ArtifactName.plain(ref.fileName()))
                 .build();
     }
 

@@ -3,12 +3,12 @@ package dev.rota.coordinator.service.validation;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.rota.archive.ArchiveReader;
+import dev.rota.archive.ArchiveSource;
+import dev.rota.archive.EntryRules;
 import dev.rota.coordinator.port.ArtifactStore.Content;
-import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
-import java.io.InputStream;
-import java.io.SequenceInputStream;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
@@ -18,8 +18,6 @@ import java.util.zip.ZipEntry;
 import java.util.zip.ZipOutputStream;
 import org.apache.commons.compress.archivers.tar.TarArchiveEntry;
 import org.apache.commons.compress.archivers.tar.TarArchiveOutputStream;
-import org.apache.commons.io.input.BrokenInputStream;
-import org.apache.commons.io.input.CloseShieldInputStream;
 import org.junit.jupiter.api.Test;
 
 class ArchiveCheckTest {
@@ -157,7 +155,7 @@ class ArchiveCheckTest {
         ByteArrayOutputStream out = new ByteArrayOutputStream();
         try (TarArchiveOutputStream tar = new TarArchiveOutputStream(out)) {
             tar.setLongFileMode(TarArchiveOutputStream.LONGFILE_GNU);
-            TarArchiveEntry entry = new TarArchiveEntry("n".repeat(300));
+            TarArchiveEntry entry = new TarArchiveEntry("n/".repeat(150) + "n");
             entry.addPaxHeader("comment", "c".repeat(length));
             tar.putArchiveEntry(entry);
             tar.closeArchiveEntry();
@@ -168,9 +166,14 @@ class ArchiveCheckTest {
     @Test
     void aFailingStoreIsNotReportedAsADamagedArchive() {
         IOException failure = new IOException("disk");
-        InputStream in =
-                new SequenceInputStream(new ByteArrayInputStream(tar(), 0, 600), new BrokenInputStream(() -> failure));
-        assertThatThrownBy(() -> ArchiveCheck.problem(CloseShieldInputStream.wrap(in)))
+        ArchiveSource broken = (into, offset) -> {
+            if (offset > 0) {
+                throw failure;
+            }
+            into.put(tar(), 0, 600);
+            return 600;
+        };
+        assertThatThrownBy(() -> ArchiveReader.read(broken, tar().length, EntryRules.ofRelease((entry, in) -> {})))
                 .isSameAs(failure);
     }
 

@@ -12,7 +12,9 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
+import java.util.List;
 import java.util.stream.Stream;
+import java.util.zip.CRC32;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipOutputStream;
 import org.junit.jupiter.api.Test;
@@ -63,6 +65,18 @@ class ReleaseCheckTest {
         assertThat(problem("ejabberd", "f.rota-bundle", bundle(DEB))).contains("f1 is missing");
     }
 
+    @Test
+    void theRulesOfUnpackingApplyAloneAndInABundle() throws IOException {
+        Path fixtures = Path.of("../agent/src/test/resources/archives");
+        byte[] link = Files.readAllBytes(fixtures.resolve("venv-link.tar.gz"));
+        assertThat(problem("sample", "f", link)).contains("leads outside");
+        for (String name : List.of("cp437.zip", "stream.zip", "backslash.zip", "shop.tar.xz")) {
+            byte[] good = Files.readAllBytes(fixtures.resolve(name));
+            assertThat(problem("sample", name, good)).isEmpty();
+            assertThat(problem("ejabberd", "f.rota-bundle", bundle(good, link))).startsWith("f1 cannot be unpacked");
+        }
+    }
+
     private static String problem(String product, String name, byte[] content) throws IOException {
         Recipe recipe = Recipes.load(null).find(product).orElseThrow();
         return new ReleaseCheck(recipe.phase(Phase.STAGE, false).orElseThrow().actions())
@@ -73,14 +87,23 @@ class ReleaseCheckTest {
     private static byte[] bundle(byte[]... files) throws IOException {
         ByteArrayOutputStream out = new ByteArrayOutputStream();
         try (ZipOutputStream zip = new ZipOutputStream(out)) {
-            zip.putNextEntry(new ZipEntry("manifest"));
-            zip.write(bytes("rota-bundle 1\npackage f0\npackage f1\n"));
+            store(zip, "manifest", bytes("rota-bundle 1\npackage f0\npackage f1\n"));
             for (int i = 0; i < files.length; i++) {
-                zip.putNextEntry(new ZipEntry("f" + i));
-                zip.write(files[i]);
+                store(zip, "f" + i, files[i]);
             }
         }
         return out.toByteArray();
+    }
+
+    private static void store(ZipOutputStream zip, String name, byte[] content) throws IOException {
+        CRC32 crc = new CRC32();
+        crc.update(content);
+        ZipEntry entry = new ZipEntry(name);
+        entry.setMethod(ZipEntry.STORED);
+        entry.setSize(content.length);
+        entry.setCrc(crc.getValue());
+        zip.putNextEntry(entry);
+        zip.write(content);
     }
 
     private static String member(String name, String content) {

@@ -1,0 +1,56 @@
+package dev.rota.agent.action.archive;
+
+import dev.rota.agent.action.api.StepContext;
+import java.net.URI;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Stream;
+
+/**
+ * The part of an action that reads or writes a whole archive. It is plain data, so that a worker process can run it.
+ *
+ * @param paths what to archive, or the empty directory to extract into
+ * @param sha256 the digest that an existing backup must have
+ * @param data the agent's data directory
+ */
+record ArchiveJob(Operation operation, Path archive, List<Path> paths, String sha256, Path data, long diskFloorBytes) {
+    enum Operation {
+        CREATE,
+        VERIFY,
+        COMPARE_DIGEST,
+        RESTORE,
+        UNPACK
+    }
+
+    /** What creating or verifying a backup has found. */
+    record Result(String sha256, long files) {}
+
+    /** Receives the progress of a job's passes, which follow one another. */
+    interface Listener {
+        void start(String activity, long totalBytes);
+
+        void add(long bytes);
+    }
+
+    static ArchiveJob of(Operation operation, Path archive, List<Path> paths, String sha256, StepContext context) {
+        return new ArchiveJob(operation, archive, paths, sha256, context.places().data(), context.diskFloorBytes());
+    }
+
+    /** Paths travel as URIs, which keep their bytes in any locale. */
+    List<String> arguments() {
+        return Stream.concat(
+                        Stream.of(operation.name(), sha256, Long.toString(diskFloorBytes)),
+                        Stream.concat(Stream.of(archive, data), paths.stream()).map(path -> path.toUri().toString()))
+                .toList();
+    }
+
+    static ArchiveJob parse(String[] arguments) {
+        List<Path> all = new ArrayList<>();
+        for (int i = 3; i < arguments.length; i++) {
+            all.add(Path.of(URI.create(arguments[i])));
+        }
+        return new ArchiveJob(
+                Operation.valueOf(arguments[0]), all.get(0), all.subList(2, all.size()), arguments[1], all.get(1), Long.parseLong(arguments[2]));
+    }
+}

@@ -1,0 +1,110 @@
+package dev.rota.agent.action.archive;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import dev.rota.agent.action.api.ActionFailure;
+import dev.rota.agent.action.api.Progress;
+import dev.rota.agent.action.api.ProgressMeter;
+import dev.rota.agent.action.api.StepContext;
+import dev.rota.agent.exec.WorkerProcess;
+import dev.rota.agent.file.FileTrees;
+import dev.rota.archive.ArchiveFormat;
+import dev.rota.contract.StepCode;
+import java.io.IOException;
+import java.net.URLDecoder;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.concurrent.atomic.AtomicLong;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Runs an archive job and meters it. A large one runs in a worker process: the agent's JVM has a small heap, hashes
+ * slowly without the optimizing compiler, and would keep the memory afterwards.
+ */
+public final class ArchiveRunner implements ArchiveJob.Listener {
+    /** Below this, starting a JVM takes longer than the job. */
+    private static final long SMALL_BYTES = 2 << 20;
+
+    private static final long BYTES_PER_ENTRY = 1024;
+    private static final int MAX_OUTPUT = 4000;
+
+    private final Progress progress;
+    private final StringBuilder output = new StringBuilder();
+    private volatile ProgressMeter meter;
+    private ArchiveJob.@Nullable Result result;
+    private @Nullable ActionFailure failure;
+
+    private ArchiveRunner(Progress progress) {
+        this.progress = progress;
+        this.meter = progress.start("", 0);
+    }
+
+    /** Unpacks a release into an empty directory. */
+    public static void unpack(Path archive, Path into, StepContext context, Progress progress)
+            throws ActionFailure, IOException, InterruptedException {
+        run(ArchiveJob.of(ArchiveJob.Operation.UNPACK, archive, List.of(into), "", context), progress);
+    }
+
+    static ArchiveJob.Result run(ArchiveJob job, Progress progress) throws ActionFailure, IOException, InterruptedException {
+        ArchiveRunner runner = new ArchiveRunner(progress);
+        try {
+            return isSmall(job) ? new ArchiveOperations(job, runner, false).run() : runner.runInWorker(job);
+        } finally {
+            runner.meter.close();
+        }
+    }
+
+    private static boolean isSmall(ArchiveJob job) throws IOException {
+        if (job.operation() != ArchiveJob.Operation.CREATE) {
+            // Even a tiny xz file may ask for a dictionary that exceeds the agent's heap.
+            return Files.size(job.archive()) < SMALL_BYTES && ArchiveFormat.of(job.archive()) != ArchiveFormat.TAR_XZ;
+        }
+        AtomicLong bytes = new AtomicLong();
+        for (Path path : job.paths()) {
+            FileTrees.visit(path.toRealPath(), (file, found) -> bytes.addAndGet(found.size() + BYTES_PER_ENTRY) < SMALL_BYTES);
+        }
+        return bytes.get() < SMALL_BYTES;
+    }
+
+    private ArchiveJob.Result runInWorker(ArchiveJob job) throws ActionFailure, IOException, InterruptedException {
+        int exit = WorkerProcess.run(ArchiveWorker.class, job.arguments(), this::receive);
+        if (failure != null) {
+            throw failure;
+        }
+        if (result == null) {
+            throw new ActionFailure(
+                    StepCode.IO_ERROR,
+                    "the worker process for " + job.archive() + " ended with exit code " + exit
+                            + "; check the node's free memory, and restart the agent if Rota or Java was updated since its start",
+                    output.toString());
+        }
+        return result;
+    }
+
+    private void receive(String line) {
+        String[] words = line.split(" ", -1);
+        switch (words.length == 3 ? words[0] : "") {
+            case ArchiveWorker.STARTED -> start(URLDecoder.decode(words[2], UTF_8), Long.parseLong(words[1]));
+            case ArchiveWorker.ADVANCED -> add(Long.parseLong(words[1]));
+            case ArchiveWorker.DONE -> result = new ArchiveJob.Result(words[2], Long.parseLong(words[1]));
+            case ArchiveWorker.FAILED -> failure = new ActionFailure(StepCode.valueOf(words[1]), URLDecoder.decode(words[2], UTF_8));
+            default -> {
+                if (output.length() < MAX_OUTPUT) {
+                    output.append(line).append('\n');
+                }
+            }
+        }
+    }
+
+    @Override
+    public void start(String activity, long totalBytes) {
+        meter.close();
+        meter = progress.start(activity, totalBytes);
+    }
+
+    @Override
+    public void add(long bytes) {
+        meter.add(bytes);
+    }
+}

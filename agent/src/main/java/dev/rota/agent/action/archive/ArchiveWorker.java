@@ -1,0 +1,64 @@
+package dev.rota.agent.action.archive;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import dev.rota.agent.action.api.ActionFailure;
+import dev.rota.agent.exec.WorkerProcess;
+import dev.rota.contract.StepCode;
+import java.io.IOException;
+import java.net.URLEncoder;
+
+/** The entry point of a worker process. It runs one job and reports on standard output, in lines of {@code TYPE WORD TEXT}. */
+public final class ArchiveWorker implements ArchiveJob.Listener {
+    static final String STARTED = "started";
+    static final String ADVANCED = "advanced";
+    static final String DONE = "done";
+    static final String FAILED = "failed";
+
+    private static final long REPORT_EVERY_NANOS = 250_000_000;
+
+    private long unreported;
+    private long reportedAt = System.nanoTime();
+
+    private ArchiveWorker() {}
+
+    public static void main(String[] arguments) throws InterruptedException {
+        WorkerProcess.endWithParent();
+        ArchiveWorker worker = new ArchiveWorker();
+        try {
+            ArchiveJob.Result result = new ArchiveOperations(ArchiveJob.parse(arguments), worker, true).run();
+            worker.flush();
+            send(DONE, result.files(), result.sha256());
+        } catch (ActionFailure e) {
+            send(FAILED, e.code().name(), e.message());
+        } catch (IOException e) {
+            send(FAILED, StepCode.IO_ERROR.name(), e.toString());
+        }
+    }
+
+    @Override
+    public void start(String activity, long totalBytes) {
+        flush();
+        send(STARTED, totalBytes, activity);
+    }
+
+    @Override
+    public void add(long bytes) {
+        unreported += bytes;
+        if (System.nanoTime() - reportedAt >= REPORT_EVERY_NANOS) {
+            flush();
+        }
+    }
+
+    private void flush() {
+        if (unreported > 0) {
+            send(ADVANCED, unreported, "");
+        }
+        unreported = 0;
+        reportedAt = System.nanoTime();
+    }
+
+    private static void send(String type, Object word, String text) {
+        System.out.println(String.join(" ", type, word.toString(), URLEncoder.encode(text, UTF_8)));
+    }
+}

@@ -1,0 +1,50 @@
+package dev.rota.agent.action.archive;
+
+import dev.rota.agent.file.Digests;
+import dev.rota.archive.BadArchiveException;
+import dev.rota.archive.EntrySink;
+import dev.rota.archive.RawPath;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.security.MessageDigest;
+import dev.rota.archive.ArchiveEntry;
+
+/** Compares the entries of a backup with the manifest inside it. */
+final class ManifestCheck implements EntrySink {
+    private final Manifest found = new Manifest(OutputStream.nullOutputStream());
+    private final MessageDigest digest = Digests.sha256();
+    private final byte[] buffer = new byte[Digests.BUFFER];
+    private String listed = "";
+
+    @Override
+    public void accept(ArchiveEntry entry, InputStream content) throws IOException {
+        switch (entry.kind()) {
+            case DIRECTORY -> found.directory(entry.name());
+            case SYMBOLIC_LINK -> found.symbolicLink(entry.name(), entry.target());
+            case HARD_LINK -> found.hardLink(entry.name(), entry.target());
+            case FILE -> file(entry.name(), content);
+        }
+    }
+
+    private void file(RawPath name, InputStream content) throws IOException {
+        long size = 0;
+        for (int n = content.read(buffer); n >= 0; n = content.read(buffer)) {
+            Digests.update(digest, buffer, n);
+            size += n;
+        }
+        if (name.bytes().equals(Manifest.NAME)) {
+            listed = Digests.hex(digest);
+        } else {
+            found.file(name, size, Digests.hex(digest));
+        }
+    }
+
+    /** Returns the number of files if everything matched. */
+    long finish() throws BadArchiveException {
+        if (!listed.equals(found.digest())) {
+            throw new BadArchiveException("its content differs from its manifest");
+        }
+        return found.files();
+    }
+}

@@ -1,0 +1,76 @@
+package dev.rota.agent.exec;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.FutureTask;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.Consumer;
+
+/** Runs a class of the agent in a short-lived JVM that has the optimizing compiler and does not outlive the agent. */
+public final class WorkerProcess {
+    private static final String PARENT = "rota.parent";
+    private static final long PARENT_POLL_MS = 50;
+    private static final List<String> INHERITED_PROPERTIES = List.of("java.io.tmpdir", "ZstdTempFolder", "ZstdNativePath");
+
+    /** The heap grows only with live data, such as an xz dictionary. */
+    private static final List<String> OPTIONS = List.of(
+            "-XX:+UseSerialGC", "-Xms16m", "-Xmn8m", "-XX:MaxRAMPercentage=50", "-XX:-UsePerfData", "-XX:+ExitOnOutOfMemoryError");
+
+    private WorkerProcess() {}
+
+    /** Passes each line of output to a consumer on another thread, and returns the exit code. An interrupt kills the worker. */
+    public static int run(Class<?> main, List<String> arguments, Consumer<String> lines) throws IOException, InterruptedException {
+        // In a session of its own, a Ctrl-C for the agent does not look like a failure of the worker.
+        List<String> command = new ArrayList<>(List.of("setsid", System.getProperty("java.home") + "/bin/java"));
+        command.addAll(OPTIONS);
+        for (String name : INHERITED_PROPERTIES) {
+            if (System.getProperty(name) != null) {
+                command.add("-D" + name + "=" + System.getProperty(name));
+            }
+        }
+        command.add("-D" + PARENT + "=" + ProcessHandle.current().pid());
+        command.addAll(List.of("-cp", System.getProperty("java.class.path"), main.getName()));
+        command.addAll(arguments);
+        ProcessBuilder builder = new ProcessBuilder(command).redirectErrorStream(true);
+        builder.environment().keySet().removeAll(Set.of("JAVA_TOOL_OPTIONS", "JDK_JAVA_OPTIONS", "_JAVA_OPTIONS"));
+        Process process = builder.start();
+        try {
+            // Reading a pipe cannot be interrupted.
+            FutureTask<Integer> exit = new FutureTask<>(() -> {
+                process.inputReader(UTF_8).lines().forEach(lines);
+                return process.waitFor();
+            });
+            startDaemon(exit, "worker-output");
+            return exit.get();
+        } catch (ExecutionException e) {
+            throw new IOException("cannot read the output of the worker process: " + e.getMessage(), e);
+        } finally {
+            process.destroyForcibly().waitFor();
+        }
+    }
+
+    /** Called by the worker. It polls, because a thread blocked on a pipe delays the exit of a JVM by 300 ms. */
+    public static void endWithParent() {
+        long agent = Long.getLong(PARENT, 0);
+        startDaemon(
+                () -> {
+                    while (ProcessHandle.current().parent().filter(parent -> parent.pid() == agent).isPresent()) {
+                        LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(PARENT_POLL_MS));
+                    }
+                    Runtime.getRuntime().halt(1);
+                },
+                "parent-watch");
+    }
+
+    private static void startDaemon(Runnable work, String name) {
+        Thread thread = new Thread(work, name);
+        thread.setDaemon(true);
+        thread.start();
+    }
+}
