@@ -1,6 +1,10 @@
 <?php
-// The services of the stand-in: /kv/KEY from the database in the containers' volumes, and /ready.
+// The services of the stand-in: /kv/KEY from the database in the containers' volumes, /ready, and a login page.
 $path = parse_url($_SERVER['REQUEST_URI'], PHP_URL_PATH);
+if ($path === '/') {
+    echo '<html>Log in</html>';
+    return true;
+}
 if ($path === '/ready') {
     echo 'ready';
     return true;

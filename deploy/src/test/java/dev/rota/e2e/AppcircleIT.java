@@ -49,7 +49,7 @@ class AppcircleIT {
         scene.product().startLoad();
         scene.apply(scene.upgrade("3.28.4"), StandinScene.HELD);
         assertThat(scene.heldAt()).isEqualTo("check@n1");
-        assertThat(scene.why()).contains("the archive is of that release");
+        assertThat(scene.why()).contains("the archive has the expected version");
         scene.answer("abort", StandinScene.ENDED_BADLY);
         assertThat(scene.stopLoad().failedRequests()).isZero();
         scene.assertRuns("3.28.3");

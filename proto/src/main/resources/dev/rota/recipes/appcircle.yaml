@@ -12,7 +12,7 @@ version:
     dir: "${root}"
     capture: '(?i)version\D*(?<version>\d+(?:\.\d+)+)'
 path:
-  # Any release to any later one. The archive decides which images are pulled: an older one would go back without a word, so never.
+  # Any release to any later one. The archive decides which images are pulled: an older one would silently downgrade.
   rule: direct
   stepping_stones:
     - via: "3.29.0"
@@ -37,26 +37,27 @@ path:
 procedure: full-stop
 full_stop: {strategy: stop-all}
 manual:
-  - {what: "edit projects/PROJECT/global.yaml where the notes of the releases on the way ask for it: the services are configured anew from it; leave external.scheme as it is, since changing it takes a reset, which deletes all data"}
+  - {what: "edit projects/PROJECT/global.yaml as the release notes require: the services are configured from it; do not change external.scheme, which needs a reset that deletes all data"}
   - {when: {dmz: "yes"}, what: update the DMZ server together with this one}
-  - {when: {proxy: "yes"}, what: "see that no_proxy names every service, also the new ones"}
+  - {when: {proxy: "yes"}, what: "check that no_proxy names every service, including new ones"}
   - {when: {snapshot: "no"}, what: "take a snapshot of the machine, or of the volumes of its containers: the backup has them only where the parameter snapshot names a program that saves them"}
   - {release: "3.14.0", due: installed, what: "migrate MinIO: './ac-self-hosted.sh -n PROJECT minio-migrate mnsd snsd' asks questions, and needs free space of half of the local volumes; to leave it as it is, write 'type: mnsd' below 'minio:' in global.yaml, and call export"}
   - {release: "3.18.0", what: "add the subdomain redis to DNS and to the certificate, open TCP 6379 to runners without HTTPS, and bring all runners to 1.7.0 or newer; those that are updated before the server need ASPNETCORE_SEND_BUILD_LOG_TO_REDIS and ASPNETCORE_WORKFLOW_UPDATES_DISABLED, both \"false\", in their appsettings.json until it is done"}
-  - {release: "3.29.1", what: "the identity service is migrated, which cannot be reverted: without a snapshot there is no way back"}
+  - {release: "3.29.1", what: "the identity service is migrated, which cannot be reverted: without a snapshot rollback is impossible"}
 parameters:
   root: {default: /opt/appcircle/appcircle-server, about: "Directory of ac-self-hosted.sh and projects; the archive is unpacked into it."}
   project: {about: "Name of the project, a directory in projects."}
   user: {default: appcircle, about: "User that runs the containers and may install packages by sudo without a password."}
   releases: {default: /var/lib/rota-appcircle/releases, about: Where releases are unpacked before they are installed.}
-  saved: {default: /var/lib/rota-appcircle/saved, about: "Where volumes are put before they are archived, and a backup before it is put back."}
-  engine: {default: "", about: "docker or podman, where both are installed: it knows whether the vault is healthy."}
+  saved: {default: /var/lib/rota-appcircle/saved, about: "Working directory for saved volumes and unpacked backups."}
+  engine: {default: "", about: "docker or podman, if both are installed."}
   snapshot: {default: "", about: "Program that saves the volumes of the containers: it is called with take or restore, and a directory."}
+  page: {default: "", about: "Address of the login page; empty: the subdomain my of external.mainDomain in global.yaml."}
 user: "${user}"
 health:
-  # Its exit code says nothing.
+  # Its exit code is undocumented.
   - {run: ["${root}/ac-self-hosted.sh", -n, "${project}", check], dir: "${root}", exit: any, expect: ['All services are running successfully\. Project name is ${project}'], reject: ['Services are not started']}
-  # It does not look at the vault, without which nobody gets at the secrets.
+  # That check ignores the vault, which holds the secrets.
   - {run: [sh, -c, 'engine=$0; [ -n "$engine" ] || engine=$(command -v docker || command -v podman); exec "$engine" ps --format "$1"', "${engine}", "{{.Names}} {{.Status}}"], expect: ['^${project}[-_]vault[-_]\d+ .*\(healthy\)']}
 installed: "${root}"
 phases:
@@ -68,7 +69,7 @@ phases:
   check:
     within: 5m
     do:
-      - title: the running release is as expected, and there is room
+      - title: the running release and the free space are as expected
         wait: true
         until:
           - {version: "${release.previous}"}
@@ -77,7 +78,7 @@ phases:
         every: 1s
         within: 1m
       # The archive decides which images are pulled, whatever its name says.
-      - title: the archive is of that release
+      - title: the archive has the expected version
         run:
           - sh
           - -c
@@ -88,11 +89,18 @@ phases:
           - "${releases}/${release.version}"
           - "${root}"
           - "${project}"
-        expect: ['(?i)version\D*${release.version}(?![.\d])']
+        expect: ['(?i)version\D*${release.version}(\.0)*(?![.\d])']
         unless: [{run: [test, "${release.previous}", "=", "${release.version}"]}]
-      - title: no automatic update comes in between
-        run: [crontab, -l]
-        exit: any
+      - title: no automatic update is scheduled
+        run:
+          - sh
+          - -c
+          - |
+            command -v crontab >/dev/null || exit 0
+            table=$(LC_ALL=C crontab -l 2>&1)
+            code=$?
+            printf '%s\n' "$table"
+            case $table in "no crontab for "* | *"not allowed to use"*) ;; *) exit $code ;; esac
         reject: ['^[^#]*auto-update\.sh']
       - title: the vault is healthy
         run: [sh, -c, 'engine=$0; [ -n "$engine" ] || engine=$(command -v docker || command -v podman); exec "$engine" ps --format "$1"', "${engine}", "{{.Names}} {{.Status}}"]
@@ -103,38 +111,40 @@ phases:
         exit: any
         expect: ['All services are running successfully\. Project name is ${project}']
         reject: ['Services are not started']
-      - title: there is a place for what is saved
-        run: [sh, -c, 'mkdir -p "$0" 2>/dev/null && [ -w "$0" ] || { echo "error: $(id -un) cannot write to $0: make it with install -d -o $(id -un) $0"; exit 1; }', "${saved}"]
+      - title: the login page is reachable
+        run: [sh, "${script.page}", reachable, "${root}/projects/${project}/global.yaml", "${page}"]
+      - title: the working directory is writable
+        run: [sh, -c, 'mkdir -p "$0" 2>/dev/null && [ -w "$0" ] || { echo "error: $(id -un) cannot write to $0; create it with install -d -o $(id -un) $0"; exit 1; }', "${saved}"]
       - title: packages can be installed without a password
         run: [sudo, -n, -l, "${root}/ac-self-hosted.sh"]
   backup:
-    stopped: true                       # in a full stop; nothing is written after it that going back would lose
+    stopped: true                       # so that the backup misses no write
     within: 1h
     do:
       - title: save the volumes of the containers
         run: [sh, "${script.volumes}", take, "${snapshot}", "${saved}/volumes", ""]
       - title: archive projects and volumes
-        archive: {paths: ["${root}/projects", "${root}/ac-self-hosted.sh", "${saved}/volumes"], to: "${backup.dir}/appcircle.tar.gz"}
+        archive: {paths: ["${root}/projects", "${root}/ac-self-hosted.sh", "${saved}/volumes"], to: "${backup.dir}/appcircle.tar.zst"}
       - remove: {paths: ["${saved}/volumes"]}
   stop:
     within: 15m
     do:
-      - title: say which images run
+      - title: record the running images
         run: ["${root}/ac-self-hosted.sh", -n, "${project}", version]
         dir: "${root}"
         exit: any
-      - title: take the services down
+      - title: stop the services
         run: ["${root}/ac-self-hosted.sh", -n, "${project}", down]
         dir: "${root}"
-        # Not by the script, which a try that broke off may have left in half.
+        # Asks the engine, because an interrupted installation may have truncated the script.
         until: [{run: [sh, -c, 'engine=$0; [ -n "$engine" ] || engine=$(command -v docker || command -v podman); exec "$engine" ps --format "$1"', "${engine}", "{{.Names}} {{.Status}}"], reject: ['^${project}[-_]']}]
         every: 1s
         within: 10m
   install:
     within: 2h
     do:
-      # Only what the archive brings is written over; the projects stay.
-      - title: put the new release over the old one
+      # The projects are kept.
+      - title: copy the new release over the old one
         run: [cp, -a, "${releases}/${release.version}/.", "${root}/"]
       - title: install the packages it needs
         run: [sudo, -n, "${root}/ac-self-hosted.sh", -i]
@@ -151,7 +161,7 @@ phases:
   start:
     within: 1h
     do:
-      - title: bring the services up
+      - title: start the services
         run: ["${root}/ac-self-hosted.sh", -n, "${project}", up]
         dir: "${root}"
         until:
@@ -167,7 +177,12 @@ phases:
         until: [{version: "${release.version}"}]
         every: 2s
         within: 5m
-      - title: say which images run now
+      - title: the login page works
+        wait: true
+        until: [{run: [sh, "${script.page}", works, "${root}/projects/${project}/global.yaml", "${page}"]}]
+        every: 2s
+        within: 4m
+      - title: record the new images
         run: ["${root}/ac-self-hosted.sh", -n, "${project}", version]
         dir: "${root}"
         exit: any
@@ -179,12 +194,12 @@ rollback:
   restore:
     within: 12h
     do:
-      - remove: {paths: ["${saved}/restored"]} # of a try before, which would take its room
+      - remove: {paths: ["${saved}/restored"]} # left by an earlier attempt
       - title: unpack the backup
-        restore: {from: "${backup.dir}/appcircle.tar.gz", to: "${saved}/restored"}
-      - title: put the volumes of the containers back
+        restore: {from: "${backup.dir}/appcircle.tar.zst", to: "${saved}/restored"}
+      - title: restore the volumes of the containers
         run: [sh, "${script.volumes}", restore, "${snapshot}", "${saved}/restored/volumes", "${saved}/volumes-are-back.${hop.id}"]
-      - title: put the projects back
+      - title: restore the projects
         run: [sh, -c, '[ -n "$0" ] && rm -rf "$0/projects.rota" && cp -a "$1/projects" "$0/projects.rota" && rm -rf "$0/projects" && mv "$0/projects.rota" "$0/projects"', "${root}", "${saved}/restored"]
       - title: write the settings of the services
         run: ["${root}/ac-self-hosted.sh", -n, "${project}", export]
@@ -192,4 +207,5 @@ rollback:
         within: 10m
       - remove: {paths: ["${saved}/restored", "${saved}/volumes-are-back.${hop.id}"]}
 scripts:
+  page: {file: appcircle/page.sh}
   volumes: {file: appcircle/volumes.sh}

@@ -39,7 +39,7 @@ class AppcircleScriptsTest {
         server.executable(
                 "releases/3.29.4/ac-self-hosted.sh",
                 "[ -e projects/$2/global.yaml ] && echo 'Appcircle script version: " + holds + "'");
-        assertThat(server.run(Phase.CHECK, "the archive is of that release").asWanted())
+        assertThat(server.run(Phase.CHECK, "the archive has the expected version").asWanted())
                 .isEqualTo(right);
         assertThat(top.resolve("releases/3.29.4/projects")).doesNotExist();
     }
@@ -48,7 +48,7 @@ class AppcircleScriptsTest {
     @CsvSource({"0 3 * * 6 /opt/auto-update.sh, false", "#0 3 * * 6 /opt/auto-update.sh, true", "0 3 * * 6 date, true"})
     void anAutomaticUpdateMustNotComeInBetween(String line, boolean right) throws IOException, InterruptedException {
         server.program("crontab", "echo '" + line + "'");
-        assertThat(server.run(Phase.CHECK, "no automatic update comes in between")
+        assertThat(server.run(Phase.CHECK, "no automatic update is scheduled")
                         .asWanted())
                 .isEqualTo(right);
     }
@@ -66,7 +66,7 @@ class AppcircleScriptsTest {
         server.executable("server/ac-self-hosted.sh", "echo '" + says + "'; exit " + code);
         assertThat(server.run(Phase.CHECK, "all services run").asWanted()).isEqualTo(well);
         server.program("docker", "echo 'spacetech-vault-1 Up 3 days (healthy)'");
-        assertThat(server.proven(Phase.START, "bring the services up")).isEqualTo(well);
+        assertThat(server.proven(Phase.START, "start the services")).isEqualTo(well);
     }
 
     /** Its secrets cannot be read then, and the product's own check says nothing of it. */
@@ -96,12 +96,36 @@ class AppcircleScriptsTest {
                         .asWanted())
                 .isTrue();
         assertThat(top.resolve("saved/volumes")).isEmptyDirectory();
-        String title = "put the volumes of the containers back";
+        String title = "restore the volumes of the containers";
         assertThat(server.run(Phase.RESTORE, true, title).output())
-                .isEqualTo("error: the volumes are not in this backup: put your snapshot of them back, run 'touch "
+                .isEqualTo("error: the volumes are not in this backup: restore your snapshot of them, run 'touch "
                         + top + "/saved/volumes-are-back.r1.1', and retry\n");
         server.text("saved/volumes-are-back.r1.1", "");
         assertThat(server.run(Phase.RESTORE, true, title).asWanted()).isTrue();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"no crontab for appcircle, true", "crontabs/appcircle: Input/output error, false"})
+    void anUnreadableCrontabIsNotAnEmptyOne(String message, boolean passes) throws IOException, InterruptedException {
+        server.program("crontab", "echo '" + message + "' >&2; exit 1");
+        assertThat(server.run(Phase.CHECK, "no automatic update is scheduled").asWanted()).isEqualTo(passes);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"printf 200, true, true", "printf 500, true, false", "printf 404, true, false", "exit 7, false, false"})
+    void theLoginPageMustBeReachableBeforeAndWorkAfterwards(String curl, boolean reachable, boolean works)
+            throws IOException, InterruptedException {
+        server.text("server/projects/spacetech/global.yaml", """
+                other:
+                  scheme: ftp
+                external:
+                # public
+                  scheme: https # since May
+                  mainDomain: ".ci.localhost"
+                """);
+        server.program("curl", "case $* in *' https://my.ci.localhost/') " + curl + " ;; *) exit 6 ;; esac");
+        assertThat(server.run(Phase.CHECK, "the login page is reachable").asWanted()).isEqualTo(reachable);
+        assertThat(server.proven(Phase.VERIFY, "the login page works")).isEqualTo(works);
     }
 
     @Test
@@ -111,7 +135,7 @@ class AppcircleScriptsTest {
         assertThat(server.run(Phase.BACKUP, "save the volumes of the containers")
                         .output())
                 .isEqualTo("take " + top + "/saved/volumes\n");
-        assertThat(server.run(Phase.RESTORE, true, "put the volumes of the containers back"))
+        assertThat(server.run(Phase.RESTORE, true, "restore the volumes of the containers"))
                 .isEqualTo(new RecipeRun.Ended(3, "restore " + top + "/saved/restored/volumes\n", false));
     }
 

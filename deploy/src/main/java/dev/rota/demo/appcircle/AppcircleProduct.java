@@ -177,6 +177,7 @@ public final class AppcircleProduct implements Product {
         return Map.of(
                 "root", root().toString(),
                 "project", PROJECT,
+                "page", url() + "/",
                 "user", System.getProperty("user.name"),
                 "releases", home.resolve("releases").toString(),
                 "saved", home.resolve("saved").toString(),

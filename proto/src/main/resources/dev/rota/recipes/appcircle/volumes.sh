@@ -1,5 +1,5 @@
 # shellcheck shell=sh
-# The volumes of the containers, where there is a program for them: sh volumes take|restore PROGRAM DIRECTORY DONE-BY-HAND
+# Saves or restores the volumes with the operator's program: sh volumes take|restore PROGRAM DIRECTORY MANUAL-RESTORE-MARKER
 verb=$1 program=$2 directory=$3 by_hand=$4
 
 if [ "$verb" = take ]; then
@@ -9,6 +9,6 @@ if [ "$verb" = take ]; then
 elif [ -n "$program" ]; then
   exec "$program" restore "$directory"
 elif [ ! -e "$by_hand" ]; then
-  echo "error: the volumes are not in this backup: put your snapshot of them back, run 'touch $by_hand', and retry"
+  echo "error: the volumes are not in this backup: restore your snapshot of them, run 'touch $by_hand', and retry"
   exit 1
 fi

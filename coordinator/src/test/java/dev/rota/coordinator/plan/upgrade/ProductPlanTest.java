@@ -250,7 +250,7 @@ class ProductPlanTest {
                 .contains(
                         "1 edit projects/PROJECT/global.yaml",
                         "1 update the DMZ server together with this one [only dmz=yes]")
-                .contains("1 see that no_proxy names every service, also the new ones [only proxy=yes]")
+                .contains("1 check that no_proxy names every service, including new ones [only proxy=yes]")
                 .contains("1 add the subdomain redis to DNS", "all runners to 1.7.0")
                 .as("it needs the new images, and the services must not have started without it")
                 .contains("4 migrate MinIO", "half of the local volumes")
