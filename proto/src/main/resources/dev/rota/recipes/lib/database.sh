@@ -49,6 +49,21 @@ database_check() {
   esac
 }
 
+# database_require_space DIRECTORY: fails if a dump cannot be expected to fit there. The directory need not exist.
+# Tables contain unused space, so only half their size is required: this catches a full disk, and guarantees nothing.
+database_require_space() {
+  case $type in
+    postgresql) query="SELECT div(coalesce(sum(pg_table_size(relid)), 0), 2048) FROM pg_stat_user_tables;" ;;
+    mysql) query="SELECT coalesce(sum(data_length), 0) DIV 2048 FROM information_schema.tables WHERE table_schema = database();" ;;
+    sqlite) query="SELECT page_count * page_size / 2048 FROM pragma_page_count, pragma_page_size;" ;;
+  esac
+  needed_kb=$(echo "$query" | database_sql) || fail "cannot query the size of $(database_label)"
+  until [ -d "$1" ]; do set -- "$(dirname "$1")"; done
+  available_kb=$(df -Pk "$1" | awk 'NR == 2 { print $4 } END { exit NR < 2 }') || fail "cannot determine the free space in $1"
+  [ "$available_kb" -ge "$needed_kb" ] ||
+    fail "$1 has $available_kb KB free, but the dump of $(database_label) needs at least $needed_kb KB; free some space"
+}
+
 # database_dump FILE [OPTION]...: FILE appears only when it is complete. SQLite is copied, or written as SQL with the option .dump.
 database_dump() (
   target=$1
@@ -115,14 +130,16 @@ postgresql_objects="
   WHERE namespace IN (SELECT oid FROM pg_namespace WHERE nspname = ANY (current_schemas(false)))
     AND NOT EXISTS (SELECT FROM pg_depend WHERE deptype = 'e' AND objid IN (id, (SELECT reltype FROM pg_class WHERE oid = id)))"
 
-# Prints a dump as SQL. Schemas are not dropped, so an archive must not create them.
+# Prints a dump as SQL. Schemas are not dropped, so they are not created again and keep their default privileges, which may be another role's.
 postgresql_statements() {
   if starts_with "$1" PGDMP; then
     contents=$(pg_restore --list "$1") || return
     printf '%s\n' "$contents" | sed -E '/^[0-9; ]+(SCHEMA|(ACL|COMMENT) - SCHEMA|DEFAULT ACL) /d' |
       pg_restore --use-list=/dev/stdin --file=- "$1"
   else
-    cat "$1"
+    LC_ALL=C sed -E '/^COPY .* FROM stdin;$/,/^\\\.$/b
+      /^ALTER DEFAULT PRIVILEGES FOR ROLE .*;$/d'"
+      s/^CREATE SCHEMA ([^']*);\$/DO 'BEGIN IF to_regnamespace(''\\1'') IS NULL THEN & END IF; END';/" "$1"
   fi
 }
 
