@@ -247,7 +247,7 @@ class DatabasesIT {
         carryOut("mattermost", false, "dump the database", values);
         unpackDump(Path.of(root + ".rota"));
         upgrade.make();
-        Change restore = () -> carryOut("mattermost", true, "put the database back, once for all nodes", values);
+        Change restore = () -> carryOut("mattermost", true, "restore the database, once for all nodes", values);
         restore.make();
         return restore;
     }
@@ -305,7 +305,7 @@ class DatabasesIT {
             run(List.of("cp", "-a", root.resolve(saved).toString(), restored.toString()));
         }
         upgrade.make();
-        String back = "put database, configuration, themes and files back, what is shared only once";
+        String back = "restore database, configuration, themes and files";
         // A node that has failed in the middle of it is not waited for.
         Path dump = restored.resolve("rota-dump/database.sql");
         String whole = Files.readString(dump);

@@ -46,7 +46,7 @@ class MattermostIT {
         Path team = scene.product().teamEdition("11.4.1");
         scene.installation().addRelease(ReleaseFile.of("11.4.1", team)).orThrow("rota releases add");
         scene.apply(scene.upgrade("11.4.1"), StandinScene.HELD);
-        assertThat(scene.why()).contains("the archive is of that release and of the right edition");
+        assertThat(scene.why()).contains("the release has the expected version and edition");
         assertThat(scene.heldAt()).startsWith("check@");
         scene.answer("abort", StandinScene.ENDED_BADLY);
         scene.assertRuns("11.3.2");
@@ -96,6 +96,7 @@ class MattermostIT {
         assertThat(scene.rota("plan", "show", plan).output()).contains(">> NOTES_BAN", "must be stopped");
         scene.failInTurn(
                 plan, "n1", "11.5.1", List.of("check", "announce", "drain", "stop", "backup", "install", "start"));
+        assertThat(scene.why()).contains("Failed to apply database migrations");
         scene.rota("rollouts", "abort", "talk").orThrow("rota rollouts abort");
         scene.product().heal();
 

@@ -1,14 +1,16 @@
-# Mattermost, Team or Enterprise edition, one node or a high-availability cluster, installed from its archive and run by systemd.
+# Mattermost, Team or Enterprise edition, one node or a high-availability cluster, installed from an archive or a package and run by systemd.
+# deploy/doc/mattermost.md explains the checks.
 format: 1
 recipe: mattermost
-about: Team chat; the nodes of a cluster share a database, whose schema the server itself brings up to date when it starts.
+about: Team chat; the nodes of a cluster share a database, which the server migrates when it starts.
 version:
   scheme: dotted
   series: 2                             # 11.4.1 to 11.4.2 is a dot release, 11.4 to 11.5 an upgrade
   detect:
-    # What runs; the program on the disk may be another one already.
+    # Asks the running server, because the program on disk may have been replaced.
     http: {get: "${url}/api/v4/config/client?format=old"}
-    capture: '"Version": ?"(?<version>\d[^"]*)"'
+    # 5.9.8 reports Version 5.9.0, so a BuildNumber of the same series decides. Newer releases have the id of a build job there.
+    capture: '(?s)\A(?=.*"Version": ?"(\d+\.\d+))(?:.*"BuildNumber": ?"(?=\1\.\d+(?:-rc\d+)?")|.*"Version": ?")(?<version>\d[^"]*)"'
 path:
   # Two versions may run side by side while they are at most one minor version apart; 11.4.1 and 11.4.2, or 11.3.2 and 11.4.2.
   rule: consecutive-for-soft
@@ -48,37 +50,53 @@ hazards:
 manual:
   - {release: "3.8", when: {proxy: nginx}, what: "change nginx's location for websockets as the notes of 3.8 show"}
   - {release: "5.33", when: {proxy: nginx}, what: "add proxy_http_version 1.1 to nginx's locations of Mattermost"}
-# Two releases next to each other may run side by side, unless the schema changes and the notes do not say that old nodes can live with
-# it. Releases without important notes say so, so a release nobody has notes of is not one of them.
-# Mattermost's own way is to upgrade all nodes but one while that one serves, then the last: --max-unavailable with one less than there
-# are nodes. One after the other, the default, has the same two releases on the same data, and more nodes in service.
+# Consecutive releases may run side by side, unless the schema changes and the notes do not say that old nodes tolerate it. The notes list
+# even releases that need no action, so missing notes prove nothing.
 procedure: soft
-# The server carries the statements out by itself; those that undo a migration stand beside them.
+# The server runs the SQL in the notes itself. The notes also contain statements that undo migrations.
 notes: {schema_changes_need_permission: true, required: true, sql_run_by_product: true}
 full_stop: {strategy: stop-all}
 shared_data: true
 parameters:
-  root: {default: /opt/mattermost, about: The installation; its archive holds a directory mattermost.}
+  # Discovered.
+  package: {default: "", about: The package that contains Mattermost; empty for an archive installation.}
+  log: {default: "${root}/logs/mattermost.log", about: "The server's log, whose end is shown when start or verify fails."}
+  # Optional.
+  root: {default: /opt/mattermost, about: The installation directory.}
   user: {default: mattermost, about: Owner of the installation.}
   unit: {default: mattermost, about: "The systemd unit; its TimeoutStartSec bounds how long migrations may take."}
   url: {default: "http://127.0.0.1:8065", about: "The node's own address."}
   enterprise: {default: "true", about: "true for the Enterprise archive, false for the Team archive."}
-  extra: {default: "", about: "Entries of the release that were changed here and stay as they are, separated by spaces."}
-  privileged_port: {default: "no", about: "yes when the server itself listens on a port below 1024; what the installed one may (setcap), the new one may too."}
-  data: {default: "${root}/data", about: "Directory of uploaded files; the path of the directory config leaves them out of the backup."}
+  extra: {default: "", about: "Locally modified entries of the archive that an upgrade keeps, separated by spaces."}
+  privileged_port: {default: "no", about: "yes when the server itself listens on a port below 1024; an existing capability is kept in any case."}
+  data: {default: "${root}/data", about: "Directory of uploaded files; set it to the config directory to leave them out of the backup."}
   database: {default: postgres, about: "postgres, or mysql before 11.0."}
   database_name: {default: mattermost, about: "What to dump: for PostgreSQL a connection string without the password, such as 'host=127.0.0.1 user=mmuser dbname=mattermost', for MySQL a name."}
   database_password: {default: "${root}/config/rota-dump.secret", about: "Password file of PostgreSQL, or option file of MySQL (a section [client] with user and password)."}
-  proxy: {default: "", about: "Program that is called with drain, drained, undrain or serves and the node's name; drained ends with 0 when it was taken out and no request is under way there, serves when the node gets new ones."}
-  announce: {default: "", about: "Incoming webhook that is told before the service stops; empty: nobody is."}
+  check_database: {default: "yes", about: "no: skip checking the database's identity, privileges, version and size."}
+  page: {default: "${url}/login", about: A page that must work before the node returns to service.}
+  proxy: {default: "", about: "Program that is called with drain, drained, undrain or serves and the node's name. drained exits with 0 when the node is out of the proxy and idle, serves when it receives requests."}
+  announce: {default: "", about: "Incoming webhook that is notified before the service stops; empty for none."}
   cluster: {default: "no", about: "yes when high availability is switched on, with two nodes or more."}
   token: {default: "", about: "Access token of a system administrator, to ask for the cluster's state."}
   releases: {default: "${root}.rota/releases", about: Where releases are unpacked before they are installed.}
-  reloads: {default: "${root}.rota/reloads", about: Where the bundles of plugins are kept that a reload replaces.}
+  reloads: {default: "${root}.rota/reloads", about: Where a reload saves the plugins that it replaces.}
 member: "${node.name}"
 members: none
 environment:
+  ROTA_ROOT: "${root}"
+  ROTA_UNIT: "${unit}"
+  ROTA_PACKAGE: "${package}"
+  ROTA_RELEASES: "${releases}"
+  ROTA_COMMON: "${script.common}"
+  ROTA_CAPABILITY: "${script.capability}"
+  ROTA_SETTING_AWK: "${script.setting-awk}"
+  ROTA_DATA_SOURCE_AWK: "${script.data-source-awk}"
   ROTA_DATABASE_LIB: "${script.database-lib}"
+discover: {run: [sh, "${script.layout}", discover], each: '^(?<name>\w+)=(?<value>.*)$'}
+survey:
+  run: [sh, "${script.installation}", survey, Mattermost, "${root}", bin, '(^|/)mattermost$', /mattermost/bin/mattermost]
+  each: '^(?<name>\w+)=(?<value>.*)$'
 health:
   - {http: {get: "${url}/api/v4/system/ping", expect: ['"status": ?"OK"']}}
 installed: "${root}"
@@ -86,13 +104,21 @@ phases:
   stage:
     within: 30m
     do:
-      - fetch: artifact
-      - unpack: {from: "${artifact.file}", to: "${releases}/${release.version}"}
+      - when: {package: .+}
+        package: {do: stage, name: "${package}", to: "${root}.rota/staged"}
+      - when: {package: ""}
+        fetch: artifact
+      - when: {package: ""}
+        unpack: {from: "${artifact.file}", to: "${releases}/${release.version}"}
   check:
     within: 1h                          # to add up many files
     estimate: 30s
     do:
-      - title: the running release is as expected, and there is room
+      - title: the installation is not a container or a snap
+        run: [sh, "${script.installation}", check, Mattermost, "${root}", bin, '(^|/)mattermost$', /mattermost/bin/mattermost]
+      - title: the parameters are valid
+        run: [sh, "${script.layout}", switches, "enterprise=${enterprise}", "cluster=${cluster}", "privileged_port=${privileged_port}", "check_database=${check_database}"]
+      - title: the running release and the free space are as expected
         wait: true
         until:
           - {version: "${release.previous}"}
@@ -102,42 +128,43 @@ phases:
         wait: true
         until: [{backup_fits: ["${root}/config", "${root}/plugins", "${data}"]}]
         within: 1s
-      - title: the archive is of that release and of the right edition
-        run: [sh, "${script.edition}", "${releases}/${release.version}/mattermost", "${release.version}"]
-        expect: ['^Version: v?${release.version}$', '^Build Enterprise Ready: ${enterprise}']
+      # A rollback to a release outside the catalogue has no phase stage.
+      - when: {package: .+, artifact.file: ""}
+        package: {do: stage, name: "${package}", to: "${root}.rota/staged"}
         unless: [{run: [test, "${release.previous}", "=", "${release.version}"]}]
-      - title: the new program can be allowed to use its low port
-        run: [sh, -c, '[ "$0" != yes ] || [ "$(id -u)" = 0 ] || { echo "error: setcap needs an agent that runs as root"; exit 1; }', "${privileged_port}"]
+      - title: the release can replace this installation
+        run: [sh, "${script.layout}", check, "${release.version}", "${extra}", "${user}"]
         unless: [{run: [test, "${release.previous}", "=", "${release.version}"]}]
-      # Until 5.36 it was also there as platform.
+      - title: the release has the expected version and edition
+        run: [sh, "${script.edition}", "${release.version}", "${enterprise}"]
+        expect: ['^Version: ${release.version}(\.0)*$']
+        unless: [{run: [test, "${release.previous}", "=", "${release.version}"]}]
+      - title: the agent can grant access to a privileged port
+        when: {privileged_port: "(?i)yes|true|on"}
+        run: [sh, -c, '[ "$(id -u)" = 0 ] || { echo "error: setcap needs an agent that runs as root"; exit 1; }']
+        unless: [{run: [test, "${release.previous}", "=", "${release.version}"]}]
+      # Releases up to 5.36 also have bin/platform.
       - title: the unit starts a program that the new release has
-        run:
-          - sh
-          - -c
-          - |
-            case $(systemctl --property=ExecStart show "$0") in
-              */bin/platform*) [ -e "$1/bin/platform" ] || { echo "error: $0 starts bin/platform, which $2 has no longer: let it start bin/mattermost"; exit 1; } ;;
-            esac
-          - "${unit}"
-          - "${releases}/${release.version}/mattermost"
-          - "${release.version}"
+        run: [sh, "${script.layout}", unit, "${release.version}"]
         unless: [{run: [test, "${release.previous}", "=", "${release.version}"]}]
       - title: systemd gives migrations an hour (TimeoutStartSec)
         run: [systemctl, "--property=Type,TimeoutStartUSec", show, "${unit}"]
         reject: ['Type=notify\s(?s:.*)TimeoutStartUSec=\d+(ms|s|min)\b', 'TimeoutStartUSec=\d+(ms|s|min)\b(?s:.*)Type=notify']
         unless: [{run: [test, "${release.previous}", "=", "${release.version}"]}]
-      - title: the database can be dumped, which may be needed when no node runs
+      - title: the database can be dumped
         run: [sh, "${script.database}", check, "${database}", "${database_name}", "${database_password}", "${release.version}"]
-      - title: the database and its files are reachable as they should be
+      - title: the database is the server's, and can be migrated and restored
+        when: {check_database: "(?i)(?!(no|false|off)$).*"}
+        run: [sh, "${script.preflight}", "${database}", "${database_name}", "${database_password}", "${url}", "${release.version}", "${release.previous}"]
+      - title: the server reaches its database and its files
         http: {get: "${url}/api/v4/system/ping?get_server_status=true", expect: ['"status": ?"OK"']}
-      - title: the token may ask for the state of the cluster
+      - title: the token can read the cluster status
         http:
           get: "${url}/api/v4/cluster/status"
           headers: {Authorization: "Bearer ${token}"}
           expect: ['"config_hash"']
-        unless: [{run: [test, "${cluster}", "!=", "yes"]}]
-      # It may take requests that failed for a dead node, and the next one in turn would be missing as well. One that was taken out by order is
-      # none of those.
+        when: {cluster: "(?i)yes|true|on"}
+      # A proxy may consider a healthy node dead; draining another would then remove two. A node that was drained on purpose is exempt.
       - title: the proxy sends requests to the node
         wait: true
         unless: [{run: [sh, -c, '[ -z "$0" ] || "$0" drained "$1"', "${proxy}", "${node.name}"]}]
@@ -147,21 +174,21 @@ phases:
   announce:
     within: 1m
     do:
-      - title: tell the users
+      - title: notify the users
         http:
           post: "${announce}"
           body: '{"text": "The chat is upgraded to ${release.version} now."}'
           headers: {Content-Type: application/json}
-        # Nobody hears a chat that is down.
+        # A stopped server cannot deliver the message.
         unless: [{run: [sh, -c, '[ -z "$WEBHOOK" ] || ! curl -sS --max-time 10 -o /dev/null "$0"', "${url}"], env: {WEBHOOK: "${announce}"}}]
   backup:
-    stopped: true                       # in a full stop; nothing is written after it that going back would lose
+    stopped: true                       # in a full stop, so that the backup misses no write
     within: 12h
     do:
       - title: dump the database
         run: [sh, "${script.database}", dump, "${database}", "${database_name}", "${database_password}", "${root}.rota/dump"]
       - title: archive database, configuration, plugins and files
-        archive: {paths: ["${root}.rota/dump", "${root}/config", "${root}/plugins", "${data}"], to: "${backup.dir}/mattermost.tar.gz"}
+        archive: {paths: ["${root}.rota/dump", "${root}/config", "${root}/plugins", "${data}"], to: "${backup.dir}/mattermost.tar.zst"}
       - remove: {paths: ["${root}.rota/dump"]}
   drain:
     within: 5m
@@ -181,14 +208,26 @@ phases:
   install:
     within: 15m
     do:
-      # The configuration, the data, the plugins and what else was added stay; nothing of them is written over.
-      - title: put the new release in the place of the old one
+      - title: record the program's capability
+        when: {package: .+}
+        run: [sh, "${script.capability}", save, "${privileged_port}"]
+      - when: {package: .+}
+        package: {do: install, name: "${package}"}
+      - title: restore the program's capability
+        when: {package: .+}
+        run: [sh, "${script.capability}", grant]
+      # Keeps configuration, data, plugins and local additions.
+      - title: replace the program files
+        when: {package: ""}
         run: [sh, "${script.install}", "${root}", "${releases}", "${release.previous}", "${release.version}", "${extra}", "${user}", "${privileged_port}"]
   start:
     within: 75m
     do:
-      # The first node brings the schema up to date, which can take long; it answers when that is done.
-      - service: {unit: "${unit}", do: start}
+      # The first node answers only after it has migrated the database.
+      - title: start the server
+        run: [sh, "${script.service}", start]
+        log: "${log}"
+        alive: [{run: [sh, "${script.service}", alive]}]
         until:
           - {http: {get: "${url}/api/v4/system/ping", expect: ['"status": ?"OK"']}}
           - {version: "${release.version}"}
@@ -198,16 +237,20 @@ phases:
     within: 5m
     do:
       - title: the new release answers, with its database and its files
-        wait: true
+        run: [systemctl, is-active, --, "${unit}"]
+        log: "${log}"
         until:
           - {version: "${release.version}"}
           - {http: {get: "${url}/api/v4/system/ping?get_server_status=true", expect: ['"status": ?"OK"']}}
         every: 1s
         within: 2m
+      - title: the login page works
+        http: {get: "${page}"}
+        unless: [{run: [sh, "${script.service}", headless]}]
   undrain:
     within: 5m
     do:
-      - title: put the node back into the proxy
+      - title: return the node to the proxy
         run: ["${proxy}", undrain, "${node.name}"]
         unless: [{run: [test, -z, "${proxy}"]}]
         until: [{run: ["${proxy}", serves, "${node.name}"]}]
@@ -216,10 +259,10 @@ phases:
   cleanup:
     within: 15m
     do:
-      # While versions differ, so do the hashes: only now must they agree. A ping says nothing about it.
+      # The hashes differ for as long as the versions do.
       - title: the nodes agree on their configuration
         wait: true
-        unless: [{run: [test, "${cluster}", "!=", "yes"]}]
+        when: {cluster: "(?i)yes|true|on"}
         until:
           - http:
               get: "${url}/api/v4/cluster/status"
@@ -230,21 +273,24 @@ phases:
         within: 5m
       - remove: {paths: ["${releases}"], keep: 2}
       - remove: {paths: ["${root}.rota/kept"], keep: 1}
+      - when: {package: .+}
+        package: {do: clean, name: "${package}", keep: 2}
+      - remove: {paths: ["${root}.rota/staged"]}
 rollback:
   # Only after a full stop, while no node runs.
   restore:
     within: 12h
     do:
-      - remove: {paths: ["${root}.rota/restored"]} # of a try before, which would take its room
+      - remove: {paths: ["${root}.rota/restored"]} # left by an earlier attempt
       - title: unpack the backup
-        restore: {from: "${backup.dir}/mattermost.tar.gz", to: "${root}.rota/restored"}
-      - title: put configuration, plugins and files back
+        restore: {from: "${backup.dir}/mattermost.tar.zst", to: "${root}.rota/restored"}
+      - title: restore configuration, plugins and files
         run: [sh, "${script.files}", "${root}.rota/restored", "${root}", "${data}", "${database_password}"]
-      - title: put the database back, once for all nodes
+      - title: restore the database, once for all nodes
         run: [sh, "${script.database}", restore, "${database}", "${database_name}", "${database_password}", "${root}.rota/restored/dump", "${hop.id}", "${script.claim}"]
       - remove: {paths: ["${root}.rota/restored"]}
-# Plugins are offered as the bundles (tar.gz) that their makers publish. A cluster hands a bundle on to all its nodes by itself, so there the
-# first node's turn changes all of them, and the turns of the others prove it.
+# A plugin's artifact is its published bundle (tar.gz). A cluster distributes bundles itself, so the first node's turn changes all nodes
+# and the other turns verify that.
 modules:
   noun: plugin
   list:
@@ -260,7 +306,7 @@ modules:
     check:
       within: 1m
       do:
-        - title: the server lists its plugins, and is well
+        - title: the server lists its plugins and is healthy
           run: [sh, "${script.plugins}", list, "${url}", "${root}", "${reloads}/none", "${module.names}", "${artifact.file}"]
           env: {TOKEN: "${token}"}
           expect: ['^done$']
@@ -268,14 +314,14 @@ modules:
     install:
       within: 5m
       do:
-        - title: keep the bundles of the plugins that run
+        - title: save the running plugins
           run: [sh, "${script.plugins}", keep, "${url}", "${root}", "${reloads}/${rollout.id}", "${module.names}", ""]
           env: {TOKEN: "${token}"}
     reload:
       within: 5m
       do:
         # The server unpacks a bundle, stops the old version and starts the new one.
-        - title: hand the new bundles to the server
+        - title: upload the new bundles
           run: [sh, "${script.plugins}", load, "${url}", "${root}", "${reloads}/${rollout.id}", "${module.names}", "${artifact.file}"]
           env: {TOKEN: "${token}"}
     verify:
@@ -292,12 +338,12 @@ modules:
     install:
       within: 1m
       do:
-        - title: the old bundles are there
+        - title: the old bundles exist
           run: [sh, "${script.plugins}", kept, "${url}", "${root}", "${reloads}/${rollout.id}", "${module.names}", ""]
     reload:
       within: 5m
       do:
-        - title: hand the old bundles to the server
+        - title: upload the old bundles
           run: [sh, "${script.plugins}", load, "${url}", "${root}", "${reloads}/${rollout.id}", "${module.names}", "${reloads}/${rollout.id}/bundles.tar.gz"]
           env: {TOKEN: "${token}"}
     verify:
@@ -307,6 +353,14 @@ modules:
           run: [sh, "${script.plugins}", prove, "${url}", "${root}", "${reloads}/${rollout.id}", "${module.names}", "${reloads}/${rollout.id}/bundles.tar.gz"]
           env: {TOKEN: "${token}"}
 scripts:
+  common: {file: mattermost/common.sh}
+  layout: {file: mattermost/layout.sh}
+  preflight: {file: mattermost/preflight.sh}
+  service: {file: mattermost/service.sh}
+  capability: {file: mattermost/capability.sh}
+  setting-awk: {file: mattermost/setting.awk}
+  data-source-awk: {file: mattermost/data-source.awk}
+  installation: {file: lib/installation.sh}
   install: {file: mattermost/install.sh}
   files: {file: mattermost/files.sh}
   database: {file: mattermost/database.sh}

@@ -9,6 +9,8 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -21,7 +23,7 @@ class MattermostScriptsTest {
             List.of("config/config.json", "data/a", "logs/l", "plugins/p", "client/plugins/p", "own/x", "uploads/u");
     private static final List<String> RELEASE =
             List.of("bin/mattermost", "client/root.html", "i18n/en.json", ".hidden", "README.md");
-    private static final String INSTALL = "put the new release in the place of the old one";
+    private static final String INSTALL = "replace the program files";
 
     @TempDir
     private Path top;
@@ -86,7 +88,7 @@ class MattermostScriptsTest {
             chat.text("dead", dead);
             assertThat(chat.proven(Phase.CHECK, "the proxy sends requests to the node"))
                     .isEqualTo(dead.equals("0"));
-            assertThat(chat.proven(Phase.UNDRAIN, "put the node back into the proxy"))
+            assertThat(chat.proven(Phase.UNDRAIN, "return the node to the proxy"))
                     .isEqualTo(dead.equals("0"));
         }
         String title = "the proxy sends requests to the node";
@@ -136,7 +138,7 @@ class MattermostScriptsTest {
         chat.text("chat.rota/restored/plugins/p", "as it was");
         chat.text("chat.rota/restored/data/a", "as it was");
         Path secret = chat.text("chat/config/rota-dump.secret", "new");
-        assertThat(chat.run(Phase.RESTORE, true, "put configuration, plugins and files back"))
+        assertThat(chat.run(Phase.RESTORE, true, "restore configuration, plugins and files"))
                 .isEqualTo(new Ended(0, "", true));
         assertThat(secret).hasContent("new");
         assertThat(top.resolve("chat/config/config.json")).hasContent("as it was");
@@ -193,7 +195,7 @@ class MattermostScriptsTest {
         chat.program("systemctl", "echo 'ExecStart={ path=/opt/mattermost/bin/platform ; }'");
         chat.with("release.version", "11.4.2");
         assertThat(chat.run(Phase.CHECK, title).output())
-                .contains("mattermost starts bin/platform, which 11.4.2 has no longer");
+                .contains("mattermost starts bin/platform, which 11.4.2 no longer has");
         chat.text("releases/11.4.2/mattermost/bin/platform", "");
         assertThat(chat.run(Phase.CHECK, title)).isEqualTo(new Ended(0, "", true));
     }
@@ -201,6 +203,7 @@ class MattermostScriptsTest {
     @ParameterizedTest
     @CsvSource({
         "11.4.2, true, true",
+        "11.4.2, Yes, true",
         "11.4.2, false, false",
         "11.4.1, true, false",
         "6.4.0, true, true",
@@ -215,7 +218,7 @@ class MattermostScriptsTest {
                         : "echo 'Version: 11.4.2'; echo 'Build Enterprise Ready: true'");
         chat.text("releases/" + version + "/mattermost/ENTERPRISE-EDITION-LICENSE.txt", "");
         chat.with("release.version", version).with("enterprise", enterprise);
-        assertThat(chat.run(Phase.CHECK, "the archive is of that release and of the right edition")
+        assertThat(chat.run(Phase.CHECK, "the release has the expected version and edition")
                         .asWanted())
                 .isEqualTo(right);
         assertThat(top.resolve("asked"))
@@ -242,7 +245,7 @@ class MattermostScriptsTest {
 
     @Test
     void aDatabaseThatCannotBeDumpedIsFoundOutBeforeAnythingStops() throws IOException, InterruptedException {
-        String title = "the database can be dumped, which may be needed when no node runs";
+        String title = "the database can be dumped";
         chat.program("pg_dump", "[ \"$1\" = --schema-only ]");
         chat.with("release.version", "11.4.2");
         assertThat(chat.run(Phase.CHECK, title).asWanted()).isTrue();
@@ -251,14 +254,82 @@ class MattermostScriptsTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"9.11.3, true", "10.11.4, true", "11.0.0, false", "11.4.2, false"})
+    @CsvSource({"9.11.3, true", "10, true", "10.11.4, true", "11.0.0, false", "11.4.2, false"})
     void mySqlIsLeftBefore11(String version, boolean fits) throws IOException, InterruptedException {
         chat.program("mysqldump", "exit 0");
         chat.with("database", "mysql").with("release.version", version);
-        Ended ended = chat.run(Phase.CHECK, "the database can be dumped, which may be needed when no node runs");
+        Ended ended = chat.run(Phase.CHECK, "the database can be dumped");
         assertThat(ended.asWanted()).isEqualTo(fits);
         assertThat(ended.output().contains(version + " does not run with MySQL"))
                 .isEqualTo(!fits);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "5.9.0, 5.9.8, 5.9.8",
+        "7.1.0, 7.1.12, 7.1.12",
+        "7.1.0, 7.1.0-rc2, 7.1.0-rc2",
+        "9.11.3, 11234567890, 9.11.3",
+        "7.1.2, dev, 7.1.2",
+        "7.1.2, '', 7.1.2",
+        "7.1.2, 7.10.3, 7.1.2"
+    })
+    void aBuildNumberOfTheSameSeriesDecidesTheVersion(String version, String build, String expected)
+            throws IOException, InterruptedException {
+        Pattern detect = Pattern.compile(Recipes.load(null).find("mattermost").orElseThrow().detect().pattern());
+        for (String answer : List.of("{'BuildNumber':'B!','IosMinVersion':'1.2.3','Version':'V!'}", "{'Version': 'V!',\n'BuildNumber': 'B!'}")) {
+            Matcher found = detect.matcher(answer.replace('\'', '"').replace("B!", build).replace("V!", version));
+            assertThat(found.find()).isTrue();
+            assertThat(found.group("version")).isEqualTo(expected);
+        }
+        chat.executable("releases/11.4.2/mattermost/bin/mattermost", "echo Version: " + version + "; echo Build Number: " + build);
+        assertThat(chat.with("release.version", "11.4.2").run(Phase.CHECK, "the release has the expected version and edition").output())
+                .startsWith("Version: " + expected + "\n");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"/var/snap/mattermost/1, a snap", "/var/lib/docker/volumes/mm/_data, a container", "/var/lib/kubelet/pods/1/mm, Kubernetes"})
+    void unsupportedInstallationsAreRefusedByName(String root, String name) throws IOException, InterruptedException {
+        Ended ended = chat.with("root", root).run(Phase.CHECK, "the installation is not a container or a snap");
+        assertThat(ended.code()).isOne();
+        assertThat(ended.output()).contains(name);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"echo mattermost: $2, belongs to the package mattermost", "exit 2, cannot query dpkg"})
+    void anArchiveIsNotUnpackedOverAPackage(String dpkg, String message) throws IOException, InterruptedException {
+        String title = "the release can replace this installation";
+        chat.with("release.version", "11.4.2").program("dpkg-query", dpkg);
+        Ended ended = chat.run(Phase.CHECK, title);
+        assertThat(ended.code()).isOne();
+        assertThat(ended.output()).contains(message);
+        chat.text("chat/.rota-artifact", "digest");
+        assertThat(chat.run(Phase.CHECK, title).code()).as("an earlier revision has done so already").isZero();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"gzip, '', false", "disabled, '', true", "gzip, MM_SERVICESETTINGS_WEBSERVERMODE=disabled, true"})
+    void theLoginPageIsRequiredUnlessTheWebServerIsDisabled(String mode, String environment, boolean skipped)
+            throws IOException, InterruptedException {
+        Path file = chat.text("unit environment", environment);
+        chat.program("systemctl", "echo MainPID=0; echo 'EnvironmentFiles=" + file + " (ignore_errors=no)'");
+        chat.text("chat/config/config.json", "{\"ServiceSettings\": {\"WebserverMode\": \"" + mode + "\"}}");
+        assertThat(chat.leftOut(Phase.VERIFY, "the login page works")).isEqualTo(skipped);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"True, 0", "off, 0", "ja, 1"})
+    void anUnknownValueOfASwitchIsRefused(String value, int code) throws IOException, InterruptedException {
+        assertThat(chat.with("cluster", value).run(Phase.CHECK, "the parameters are valid").code()).isEqualTo(code);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"6.5, 6.5.0, true", "11, 11.0.0, true", "6.5, 6.5.1, false"})
+    void aReleaseMayBeNamedWithoutTrailingZeros(String name, String reported, boolean accepted)
+            throws IOException, InterruptedException {
+        chat.executable("releases/" + name + "/mattermost/bin/mattermost", "echo Version: " + reported);
+        chat.with("release.version", name).with("enterprise", "no");
+        assertThat(chat.run(Phase.CHECK, "the release has the expected version and edition").asWanted()).isEqualTo(accepted);
     }
 
     @Test
@@ -287,7 +358,7 @@ class MattermostScriptsTest {
         assertThat(dump).content().contains("--add-drop-database --databases -- mattermost");
         chat.text("chat.rota/restored/dump/database.sql", Files.readString(dump));
         chat.program("mysql", "cat >'" + top + "/received' && echo restored");
-        assertThat(chat.run(Phase.RESTORE, true, "put the database back, once for all nodes")
+        assertThat(chat.run(Phase.RESTORE, true, "restore the database, once for all nodes")
                         .code())
                 .isZero();
         assertThat(top.resolve("received"))
@@ -302,7 +373,7 @@ class MattermostScriptsTest {
         chat.text("chat.rota/restored/plugins/p", "before");
         chat.text("chat.rota/restored/data/lost", "before");
         chat.text("chat/plugins/newer", "new");
-        assertThat(chat.run(Phase.RESTORE, true, "put configuration, plugins and files back")
+        assertThat(chat.run(Phase.RESTORE, true, "restore configuration, plugins and files")
                         .code())
                 .isZero();
         assertThat(installed())

@@ -14,7 +14,7 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /** Small archives with the layout of Mattermost's, whose program is the stand-in. */
-final class MattermostReleases {
+public final class MattermostReleases {
     /** The installed one first. */
     static final List<String> VERSIONS = List.of("11.3.2", "11.4.2", "11.5.1");
 
@@ -23,7 +23,7 @@ final class MattermostReleases {
     private MattermostReleases() {}
 
     /** The Enterprise archives of all releases. */
-    static List<ReleaseFile> build(Site site) throws IOException {
+    public static List<ReleaseFile> build(Site site) throws IOException {
         List<ReleaseFile> releases = new ArrayList<>();
         for (String version : VERSIONS) {
             String name = "mattermost-%s-linux-amd64.tar.gz".formatted(version);

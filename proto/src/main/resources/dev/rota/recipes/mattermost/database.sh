@@ -12,7 +12,7 @@ fail() { printf 'error: %s\n' "$*"; exit 1; }
 
 case $command-$type in
   check-mysql)
-    case $5 in
+    case $5. in
       [0-9].* | 10.*) database_check ;;
       *) fail "Mattermost $5 does not run with MySQL: move the database to PostgreSQL first" ;;
     esac
@@ -25,7 +25,7 @@ case $command-$type in
   restore-mysql) database_restore "$5/database.sql" "SELECT GET_LOCK('rota', 36000);" ;;
   restore-postgresql)
     claim=$(printf '%s\n' "\\set mark 'restored by $6'" && cat "$7") || exit 1
-    database_restore "$5/database.sql" "$claim" "COMMENT ON TABLE public.systems IS :'mark';"
+    database_restore "$5/database.sql" "$claim" "RESET search_path; COMMENT ON TABLE systems IS :'mark';"
     ;;
   *) fail "unknown command $command" ;;
 esac

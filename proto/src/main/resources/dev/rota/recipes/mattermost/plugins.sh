@@ -5,11 +5,13 @@ work=$(mktemp -d) || exit 1
 trap 'rm -rf "${work:?}"' EXIT
 
 fail() { echo "error: $*"; exit 1; }
-# The token is not to be seen in the list of processes.
+# Keeps the token out of the process list.
 api() { printf 'header = "Authorization: Bearer %s"\n' "$TOKEN" | curl -sSf -K - "$@"; }
 # ID VERSION of each plugin that runs (state 2), on whichever node.
 running() {
   answer=$(api "$url/api/v4/plugins/statuses") || return 1
+  # A redirect or a proxy's page is not an empty list.
+  case $answer in \[* | null) ;; *) return 1 ;; esac
   printf '%s' "$answer" | tr -d '\n' | sed 's/{"plugin_id"/\n&/g' |
     sed -n 's/^{"plugin_id": *"\([^"]*\)".*"state": *2,.*"version": *"\([^"]*\)".*/\1 \2/p' | sort -u
 }
@@ -22,12 +24,13 @@ bundles() {
     tar -xzOf "$bundle" --wildcards '*plugin.json' | tr -d '\n' |
       sed -n 's/^[^{]*{[^{]*"id": *"\([^"]*\)".*/\1/p' >"$work/id"
     version=$(tar -xzOf "$bundle" --wildcards '*plugin.json' | sed -n 's/^ *"version": *"\([^"]*\)".*/\1/p' | head -n 1)
+    { [ -s "$work/id" ] && [ -n "$version" ]; } || fail "cannot read the id and version from plugin.json in ${bundle##*/}"
     echo "$(cat "$work/id") $version $bundle"
   done
 }
 
 now=$(running) || fail "$url does not list its plugins"
-new=$(bundles) || fail "$new"
+new=$(bundles) || fail "${new##*error: }"
 of() { printf '%s\n' "$1" | sed -n "s/^$2 //p" | head -n 1; }
 case $command in
   list)
@@ -52,8 +55,8 @@ case $command in
       [ -n "$bundle" ] || fail "there is no bundle of $id: give it with --from"
       [ "$(of "$now" "$id")" = "${bundle%% *}" ] && continue
       echo "fact: module.$id.before=$(of "$now" "$id")"
-      api -F force=true -F "plugin=@${bundle#* }" "$url/api/v4/plugins" >"$work/answer" || fail "$id was refused, see the server's log"
-      api -X POST "$url/api/v4/plugins/$id/enable" >"$work/answer" || fail "$id was refused, see the server's log"
+      api -F force=true -F "plugin=@${bundle#* }" "$url/api/v4/plugins" >"$work/answer" || fail "the server rejected the plugin $id; see its log"
+      api -X POST "$url/api/v4/plugins/$id/enable" >"$work/answer" || fail "the server rejected the plugin $id; see its log"
     done
     ;;
   prove)
