@@ -116,6 +116,13 @@ class ArchitectureTest {
             .dependOnClassesThat()
             .resideInAPackage("org.dmfs..");
 
+    /** These parts of ical4j register zones for the whole JVM, can download them, or change its global settings. */
+    @ArchTest
+    static final ArchRule ical4jKeepsNoGlobalState = noClasses()
+            .should()
+            .dependOnClassesThat()
+            .haveNameMatching("net\\.fortuna\\..*(CalendarBuilder|DefaultContentHandler|Zone|CompatibilityHints).*");
+
     @ArchTest
     static final ArchRule theStateDependsOnNoZone = noClasses()
             .that()

@@ -3,6 +3,8 @@ package dev.rota.coordinator.calendar;
 import dev.rota.coordinator.domain.calendar.Window;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.LocalDate;
+import java.time.ZonedDateTime;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
@@ -49,6 +51,14 @@ public final class Openings {
         return ahead(w, from);
     }
 
+    /** The end of one occurrence. Whole days end at local midnight, even if a clock change makes one shorter or longer. */
+    public static Instant end(ZonedDateTime start, Duration duration, boolean wholeDays) {
+        LocalDate day = start.toLocalDate();
+        return wholeDays && start.isEqual(day.atStartOfDay(start.getZone()))
+                ? day.plusDays(duration.toDays()).atStartOfDay(start.getZone()).toInstant()
+                : start.toInstant().plus(duration);
+    }
+
     static LookaheadIterator<Opening> ahead(Window w, Instant from) {
         try {
             return after(WindowSchedule.of(w), w, from);
@@ -62,7 +72,8 @@ public final class Openings {
             return LookaheadIterator.of(List.of());
         }
         Instant asked = from.isBefore(FIRST) ? FIRST : from;
-        Duration back = w.duration().multipliedBy(2);
+        Duration longest = w.duration().plusDays(w.wholeDays() ? 1 : 0);
+        Duration back = longest.multipliedBy(2);
         while (true) {
             Instant first = asked.minus(back);
             LookaheadIterator<Opening> all = schedule.openings(first);
@@ -73,7 +84,7 @@ public final class Openings {
             }
             Opening next = all.peek();
             // What began before `first` may reach into the opening it begins with.
-            if (whole || next == null || next.from().isAfter(first.plus(w.duration()))) {
+            if (whole || next == null || next.from().isAfter(first.plus(longest))) {
                 return all;
             }
             back = back.multipliedBy(4);

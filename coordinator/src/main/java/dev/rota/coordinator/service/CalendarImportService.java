@@ -76,12 +76,12 @@ public final class CalendarImportService {
             throw usage(
                     "there is no time zone '" + q.getZone() + "'; name one as the IANA does, such as Europe/Berlin");
         }
-        CalendarFile file = CalendarFile.read(q.getFile().toByteArray(), q.getZone());
+        CalendarFile file = CalendarFile.read(q.getFile().toByteArray(), q.getZone(), now);
         if (file.events().size() > MAX_EVENTS) {
-            throw usage("a calendar file has at most " + MAX_EVENTS + " events, not "
+            throw usage("a calendar file has at most " + MAX_EVENTS + " events that are not over, not "
                     + file.events().size() + "; export the calendar of maintenance alone");
         }
-        if (q.getPrune() && file.events().isEmpty() && file.problems().isEmpty()) {
+        if (q.getPrune() && file.events().isEmpty() && file.skipped().isEmpty() && file.problems().isEmpty()) {
             throw usage(
                     "the file has no events at all, which looks like a slip; without --prune it changes nothing, and 'rota "
                             + (q.getFreezes() ? "freezes" : "windows") + " remove' removes what should go");

@@ -158,4 +158,11 @@ class CalendarImportServiceTest {
         assertThatThrownBy(() -> take(file("X:" + "y".repeat(1 << 20) + "\n")))
                 .hasMessageContaining("at most 1048576 bytes");
     }
+
+    @Test
+    void anAllDaySeriesIsStoredAsImported() {
+        String days = "BEGIN:VEVENT\nUID:d\nSUMMARY:Days\nDTSTART;VALUE=DATE:20360330\nRRULE:FREQ=WEEKLY\nEND:VEVENT\n";
+        assertThat(take(file(days).setZone("Europe/Berlin"))).containsExactly("added days");
+        assertThat(take(file(days).setZone("Europe/Berlin"))).containsExactly("unchanged days");
+    }
 }

@@ -1,8 +1,12 @@
 package dev.rota.coordinator.calendar.ics;
 
+import dev.rota.coordinator.calendar.Openings;
+import dev.rota.coordinator.domain.calendar.Scope;
+import dev.rota.coordinator.domain.calendar.Window;
 import java.time.Duration;
+import java.time.Instant;
 import java.time.LocalDateTime;
-import java.util.ArrayList;
+import java.time.ZoneId;
 import java.util.List;
 
 /**
@@ -10,20 +14,18 @@ import java.util.List;
  *
  * @param line where it begins
  * @param title may be empty
- * @param instance which start of the event with the same {@code uid} it takes the place of, in its own local time; empty: none
- * @param cancelled it does not take place
- * @param zone by its IANA name
- * @param start in local time, as {@code dates} and {@code except}
- * @param rule an RRULE without its name; empty: it does not recur
- * @param duration as time that passes
- * @param days whole days it lasts, by the clocks of the zone; 0: it does not begin and end at midnight
+ * @param instance the local start of the occurrence that it replaces in the series with the same {@code uid}; empty if none
+ * @param zone an IANA name
+ * @param start in local time, like {@code dates} and {@code except}
+ * @param rule an RRULE without its name; empty if there is none
+ * @param duration elapsed time, counting a whole day as 24 hours
+ * @param days the number of whole days; 0 unless it runs from midnight to midnight
  */
 public record CalendarEvent(
         int line,
         String uid,
         String title,
         String instance,
-        boolean cancelled,
         String zone,
         LocalDateTime start,
         String rule,
@@ -42,10 +44,13 @@ public record CalendarEvent(
         return !rule.isEmpty() || !dates.isEmpty();
     }
 
-    /** The same without one of its starts. */
-    CalendarEvent without(LocalDateTime other) {
-        List<LocalDateTime> all = new ArrayList<>(except);
-        all.add(other);
-        return new CalendarEvent(line, uid, title, instance, cancelled, zone, start, rule, dates, all, duration, days);
+    /** A window that opens for one minute at each start, so that adjacent occurrences are not merged. */
+    Window starts() {
+        return new Window("", zone, start, rule, dates, except, Duration.ofMinutes(1), Scope.ALL, "", Instant.EPOCH);
+    }
+
+    /** The end of the occurrence that begins at {@code from}. */
+    Instant end(Instant from) {
+        return Openings.end(from.atZone(ZoneId.of(zone)), duration, days > 0);
     }
 }

@@ -1,125 +1,118 @@
 package dev.rota.coordinator.calendar.ics;
 
-import java.time.LocalDateTime;
-import java.util.ArrayDeque;
+import dev.rota.coordinator.calendar.ics.Component.Property;
+import java.time.Instant;
 import java.util.ArrayList;
-import java.util.Deque;
+import java.util.Comparator;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 
 /**
- * The parsed events and errors of an iCalendar file.
+ * The events and errors of an iCalendar file.
  *
- * @param events in the order of the file; what is wrong is left out
+ * @param events the valid events that may still take place, in file order
+ * @param skipped the UID of each event that is over, cancelled or superseded
  */
-public record CalendarFile(List<CalendarEvent> events, List<ImportProblem> problems) {
+public record CalendarFile(List<CalendarEvent> events, List<String> skipped, List<ImportProblem> problems) {
     /** Copies the lists. */
     public CalendarFile {
         events = List.copyOf(events);
+        skipped = List.copyOf(skipped);
         problems = List.copyOf(problems);
     }
 
     /**
-     * Reads a file. What is neither an event nor about time zones is passed over.
+     * Reads a file. Components other than events and time zones are ignored.
      *
-     * @param zone by its IANA name, for times that name none; empty: the file's own
+     * @param zone the IANA zone of times that name none; empty for the file's default
+     * @param now events that have ended by then are skipped without validation
      */
-    public static CalendarFile read(byte[] file, String zone) {
-        return new Reading(zone).of(ContentLine.read(file));
+    public static CalendarFile read(byte[] file, String zone, Instant now) {
+        Builder builder = new Builder();
+        try {
+            for (Component calendar : ComponentCollector.parse(file).children()) {
+                builder.addCalendar(calendar, new FileZones(calendar, zone, now), now);
+            }
+        } catch (InvalidEventException e) {
+            return new CalendarFile(List.of(), List.of(), List.of(e.problem("")));
+        }
+        return builder.build();
     }
 
-    private static final class Reading {
-        private final String zone;
-        private final List<ImportProblem> problems = new ArrayList<>();
-        private final List<List<ContentLine>> events = new ArrayList<>();
-        private final Map<String, String> zones = new TreeMap<>();
-        private String own = "";
+    private record SourceEvent(Component component, EventReader reader) {}
 
-        Reading(String zone) {
-            this.zone = zone;
+    private static final class Builder {
+        private final Map<String, List<SourceEvent>> byUid = new TreeMap<>();
+        private final List<CalendarEvent> events = new ArrayList<>();
+        private final List<String> skipped = new ArrayList<>();
+        private final Set<ImportProblem> problems = new LinkedHashSet<>();
+
+        void addCalendar(Component calendar, FileZones zones, Instant now) throws InvalidEventException {
+            if (calendar.value("METHOD").equalsIgnoreCase("CANCEL")) {
+                throw new InvalidEventException(
+                        calendar.require("METHOD").line(), "is a cancellation; remove the windows or freezes by name");
+            }
+            EventReader reader = new EventReader(zones, new PastEvents(zones, now));
+            for (Component event : calendar.descendants("VEVENT")) {
+                String uid = event.value("UID");
+                byUid.computeIfAbsent(uid.isEmpty() ? "\n" + event.line() : uid, unused -> new ArrayList<>())
+                        .add(new SourceEvent(event, reader));
+            }
         }
 
-        CalendarFile of(List<ContentLine> lines) {
-            if (lines.isEmpty() || !is(lines.get(0), "BEGIN", "VCALENDAR")) {
-                problems.add(
-                        new ImportProblem(1, "", "it is no calendar file: it does not begin with BEGIN:VCALENDAR"));
-                return new CalendarFile(List.of(), problems);
-            }
-            sort(lines);
-            EventReader reader = new EventReader(zone.isEmpty() ? own : zone, zones);
-            Map<String, CalendarEvent> read = new TreeMap<>();
-            for (List<ContentLine> event : events) {
+        CalendarFile build() {
+            byUid.values().forEach(this::addSeries);
+            events.sort(Comparator.comparingInt(CalendarEvent::line));
+            return new CalendarFile(
+                    events, skipped, problems.stream().sorted(Comparator.comparingInt(ImportProblem::line)).toList());
+        }
+
+        /** Adds the events with one UID: a series and the replacements of its occurrences. */
+        private void addSeries(List<SourceEvent> series) {
+            List<Component> all = series.stream().map(SourceEvent::component).toList();
+            List<Property> replaced = all.stream().flatMap(e -> e.find("RECURRENCE-ID").stream()).toList();
+            Map<String, Integer> revisions =
+                    all.stream().collect(Collectors.toMap(e -> e.value("RECURRENCE-ID"), Builder::revision, Math::max));
+            // Outlook omits the title of a moved occurrence.
+            String inherited = all.stream().filter(e -> e.find("RECURRENCE-ID").isEmpty())
+                    .map(e -> e.text("SUMMARY")).findFirst().orElse("");
+            Map<String, Integer> lines = new TreeMap<>();
+            for (SourceEvent source : series) {
+                Component event = source.component();
+                String id = event.value("RECURRENCE-ID");
+                String title = event.find("SUMMARY").map(Property::text).orElse(inherited);
                 try {
-                    CalendarEvent e = reader.read(event);
-                    CalendarEvent other = read.putIfAbsent(e.uid() + "\n" + e.instance(), e);
-                    if (other != null) {
-                        throw new InvalidEventException(e.line(), "has the UID of the event in line " + other.line());
+                    if (revision(event) < revisions.getOrDefault(id, 0) || source.reader().past().isOver(event)) {
+                        skipped.add(event.value("UID"));
+                    } else if (event.value("STATUS").equalsIgnoreCase("CANCELLED")) {
+                        requireUnique(lines, id, event);
+                        skipped.add(event.value("UID"));
+                    } else {
+                        CalendarEvent read = source.reader().read(event, title, id.isEmpty() ? replaced : List.of());
+                        requireUnique(lines, read.instance(), event);
+                        events.add(read);
                     }
                 } catch (InvalidEventException e) {
-                    problems.add(new ImportProblem(e.line(), EventReader.title(event), "it " + e.sentence()));
+                    problems.add(e.problem(title));
                 }
-            }
-            return new CalendarFile(replaced(read), problems);
-        }
-
-        /** Finds the lines of each event, without those of alarms in it. */
-        private void sort(List<ContentLine> lines) {
-            Deque<ContentLine> open = new ArrayDeque<>();
-            String named = "";
-            for (ContentLine line : lines) {
-                String in = open.isEmpty() ? "" : open.element().value();
-                if (line.name().equals("BEGIN")) {
-                    open.push(line);
-                    if (is(line, "BEGIN", "VEVENT")) {
-                        events.add(new ArrayList<>());
-                    }
-                } else if (line.name().equals("END")) {
-                    if (!in.equalsIgnoreCase(line.value())) {
-                        problems.add(new ImportProblem(
-                                line.number(), "", "END:" + line.value() + " ends nothing that is open"));
-                        return;
-                    }
-                    open.pop();
-                } else if (is(line, "METHOD", "CANCEL")) {
-                    problems.add(new ImportProblem(
-                            line.number(), "", "it calls events off; remove what was made of them by name"));
-                } else if (in.equalsIgnoreCase("VCALENDAR") && line.name().equals("X-WR-TIMEZONE")) {
-                    own = ZoneNames.find(line.value()).orElse("");
-                } else if (in.equalsIgnoreCase("VTIMEZONE")) {
-                    named = line.name().equals("TZID") ? line.value() : named;
-                    if (line.name().equals("X-LIC-LOCATION")) {
-                        zones.put(named, line.value());
-                    }
-                }
-                if (open.stream().limit(1).anyMatch(l -> is(l, "BEGIN", "VEVENT"))) {
-                    events.get(events.size() - 1).add(line);
-                }
-            }
-            if (!open.isEmpty()) {
-                ContentLine last = open.element();
-                problems.add(new ImportProblem(
-                        last.number(), "", "the file ends before END:" + last.value() + "; was it cut off?"));
             }
         }
 
-        private static boolean is(ContentLine line, String name, String value) {
-            return line.name().equals(name) && line.value().strip().equalsIgnoreCase(value);
+        private static int revision(Component event) {
+            String sequence = event.value("SEQUENCE");
+            return sequence.matches("\\d{1,9}") ? Integer.parseInt(sequence) : 0;
         }
 
-        /** An event that takes the place of one time of another takes it away from that one. */
-        private static List<CalendarEvent> replaced(Map<String, CalendarEvent> read) {
-            Map<String, CalendarEvent> all = new TreeMap<>(read);
-            for (CalendarEvent e : read.values()) {
-                CalendarEvent whole = all.get(e.uid() + "\n");
-                if (!e.instance().isEmpty() && whole != null) {
-                    EventTime place = new EventTime(LocalDateTime.parse(e.instance()), e.zone(), false);
-                    all.put(e.uid() + "\n", whole.without(place.in(whole.zone())));
-                }
+        private static void requireUnique(Map<String, Integer> lines, String instance, Component event)
+                throws InvalidEventException {
+            Integer other = lines.putIfAbsent(instance, event.line());
+            if (other != null) {
+                throw new InvalidEventException(event.line(), "has the UID of the event in line " + other);
             }
-            return all.values().stream()
-                    .sorted((a, b) -> Integer.compare(a.line(), b.line()))
-                    .toList();
         }
     }
 }

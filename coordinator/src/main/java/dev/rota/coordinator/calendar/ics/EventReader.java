@@ -1,195 +1,177 @@
 package dev.rota.coordinator.calendar.ics;
 
+import dev.rota.coordinator.calendar.Opening;
+import dev.rota.coordinator.calendar.Openings;
+import dev.rota.coordinator.calendar.ics.Component.Property;
 import java.time.Duration;
+import java.time.Instant;
 import java.time.LocalDateTime;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
+import java.util.Iterator;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
-/**
- * Parses the events of an iCalendar file.
- *
- * @param zone by its IANA name, for times that name none; may be empty
- * @param zones what the file says about zones, by their names in it
- */
-record EventReader(String zone, Map<String, String> zones) {
+/** Validates an event that is not over and converts it to the fields of a window. */
+record EventReader(FileZones zones, PastEvents past) {
     private static final int MAX_DATES = 500;
-    private static final Pattern LENGTH = Pattern.compile(
-            "\\+?P(?:(\\d{1,3})W)?(?:(\\d{1,4})D)?(?:T(?:(\\d{1,5})H)?(?:(\\d{1,6})M)?(?:(\\d{1,8})S)?)?");
 
-    /** What the event is called; empty where it does not say. */
-    static String title(List<ContentLine> event) {
-        return find(event, "SUMMARY").map(ContentLine::text).orElse("");
-    }
-
-    private static Optional<ContentLine> find(List<ContentLine> event, String name) {
-        return event.stream().filter(l -> l.name().equals(name)).findFirst();
-    }
-
-    /** Reads the lines of an event, the first of which is its beginning. */
-    CalendarEvent read(List<ContentLine> event) throws InvalidEventException {
-        int line = event.get(0).number();
-        for (ContentLine l : event) {
-            if (l.name().isEmpty()) {
-                throw new InvalidEventException(
-                        l.number(), "has a line without a name and a colon: '" + shown(l.value()) + "'");
-            } else if (l.name().equals("EXRULE")) {
-                throw new InvalidEventException(
-                        l.number(), "has an EXRULE, which programs no longer read; leave days out by EXDATE");
-            }
+    /** {@code replaced} holds the RECURRENCE-IDs of the events that move or cancel single occurrences of this one. */
+    CalendarEvent read(Component event, String title, List<Property> replaced) throws InvalidEventException {
+        requireSupported(event, replaced);
+        // Some exporters copy the series' rule into an event that replaces one occurrence.
+        boolean single = event.find("RECURRENCE-ID").isPresent();
+        Optional<EventRule> rule = event.find("RRULE").filter(p -> !single && !p.value().isEmpty()).map(EventRule::new);
+        List<Property> dates = single ? List.of() : event.items("RDATE");
+        boolean recurs = rule.isPresent() || !dates.isEmpty();
+        EventTime written = zones.time(event.require("DTSTART"));
+        // A series must stay in UTC, or it would follow the local clock changes.
+        EventTime start = written.zone().equals(EventZone.UTC) && !recurs && !written.day()
+                ? zones.defaultZone().map(written::to).orElse(written)
+                : written;
+        int days = days(event, start);
+        Duration length = days > 0 ? Duration.ofDays(days) : duration(event, start, recurs);
+        List<Property> excluded =
+                single ? List.of() : Stream.concat(event.items("EXDATE").stream(), replaced.stream()).toList();
+        boolean custom = start.zone().id().isEmpty();
+        String text = "";
+        if (rule.isPresent()) {
+            text = custom ? rule.get().localText(start.zone()) : rule.get().text();
         }
-        ContentLine uid = find(event, "UID")
-                .filter(l -> !l.value().isBlank())
-                .orElseThrow(() -> new InvalidEventException(line, "has no UID, by which it would be known again"));
-        ContentLine begins =
-                find(event, "DTSTART").orElseThrow(() -> new InvalidEventException(line, "has no DTSTART"));
-        List<ContentLine> rules =
-                event.stream().filter(l -> l.name().equals("RRULE")).toList();
-        if (rules.size() > 1) {
-            throw new InvalidEventException(rules.get(1).number(), "has two RRULEs; make it two events");
-        }
-        boolean recurs = !rules.isEmpty() || find(event, "RDATE").isPresent();
-        EventTime start = start(begins, recurs);
-        int days = start.day() ? days(event, start) : 0;
-        return new CalendarEvent(
-                line,
-                uid.value().strip(),
-                title(event),
-                instance(event, start),
-                find(event, "STATUS")
-                        .filter(l -> l.value().equalsIgnoreCase("CANCELLED"))
-                        .isPresent(),
-                start.zone(),
+        CalendarEvent result = new CalendarEvent(
+                event.line(),
+                event.value("UID"),
+                title,
+                single ? zones.time(event.require("RECURRENCE-ID"), start.zone()).in(start.zone()).toString() : "",
+                custom ? EventZone.UTC.id() : start.zone().id(),
                 start.local(),
-                rules.isEmpty() ? "" : rules.get(0).value().strip(),
-                starts(event, "RDATE", start),
-                starts(event, "EXDATE", start),
-                start.day() ? Duration.ofDays(days) : duration(event, start, recurs),
+                text,
+                starts(dates, start, length),
+                starts(excluded, start, length),
+                length,
                 days);
+        return custom ? listedInUtc(result, start.zone()) : result;
     }
 
-    private static String shown(String text) {
-        return text.length() > 60 ? text.substring(0, 60) + "..." : text;
-    }
-
-    /** What happens once may as well be told by the clocks of the calendar; what recurs must stay where it is. */
-    private EventTime start(ContentLine begins, boolean recurs) throws InvalidEventException {
-        EventTime start = moment(begins, begins.value());
-        if (start.zone().isEmpty()) {
-            if (zone.isEmpty()) {
-                throw new InvalidEventException(
-                        begins.number(),
-                        "does not say whose clocks it goes by, and neither does the file; name a zone with --zone");
+    private static void requireSupported(Component event, List<Property> replaced) throws InvalidEventException {
+        for (Property p : Stream.concat(event.properties().stream(), replaced.stream()).toList()) {
+            if (p.name().equals(SourceLine.MALFORMED)) {
+                throw new InvalidEventException(p.line(), "has a line that is not NAME:VALUE: " + p.quoted());
+            } else if (p.name().equals("EXRULE")) {
+                throw new InvalidEventException(p.line(), "has an EXRULE, which is obsolete; exclude days with EXDATE");
+            } else if (!p.parameter("RANGE").isEmpty()) {
+                throw new InvalidEventException(p.line(), "changes all following occurrences; make them a new series");
             }
-            return start.to(zone);
         }
-        return start.zone().equals(EventTime.UTC) && !recurs && !zone.isEmpty() ? start.to(zone) : start;
+        if (event.value("UID").isEmpty()) {
+            throw new InvalidEventException(event.line(), "has no UID to identify it in later imports");
+        }
+        List<Property> rules = event.all("RRULE");
+        if (rules.stream().map(Property::value).distinct().count() > 1) {
+            throw new InvalidEventException(rules.get(1).line(), "has two RRULEs; make it two events");
+        }
     }
 
-    private EventTime moment(ContentLine line, String value) throws InvalidEventException {
-        String name = line.parameter("TZID");
-        if (name.isEmpty()) {
-            return EventTime.read(line, value.strip(), "");
-        }
-        String known = ZoneNames.find(zones.getOrDefault(name, name))
-                .or(() -> ZoneNames.find(name))
-                .orElseThrow(() -> new InvalidEventException(
-                        line.number(),
-                        "goes by the clocks of '" + name
-                                + "', and nobody can tell where that is; choose a place such as"
-                                + " Europe/Berlin in the calendar"));
-        return EventTime.read(line, value.strip(), known);
-    }
-
-    /** Which start of the event with the same UID it takes the place of. */
-    private String instance(List<ContentLine> event, EventTime start) throws InvalidEventException {
-        Optional<ContentLine> line = find(event, "RECURRENCE-ID");
-        if (line.isEmpty()) {
-            return "";
-        } else if (!line.get().parameter("RANGE").isEmpty()) {
-            throw new InvalidEventException(
-                    line.get().number(), "changes all that follow, too; make it an event of its own");
-        }
-        return moment(line.get(), line.get().value()).in(start.zone()).toString();
-    }
-
-    private List<LocalDateTime> starts(List<ContentLine> event, String name, EventTime start)
+    /** The local starts that these values name, without those that are over. */
+    private List<LocalDateTime> starts(List<Property> values, EventTime start, Duration length)
             throws InvalidEventException {
-        List<LocalDateTime> all = new ArrayList<>();
-        for (ContentLine line : event) {
-            if (!line.name().equals(name)) {
+        List<LocalDateTime> starts = new ArrayList<>();
+        for (Property value : values) {
+            if (past.isOver(value, length)) {
                 continue;
-            } else if (line.parameter("VALUE").equalsIgnoreCase("PERIOD")) {
+            } else if (value.parameter("VALUE").equalsIgnoreCase("PERIOD")) {
                 throw new InvalidEventException(
-                        line.number(), "has times of another length; make them events of their own");
+                        value.line(), "has occurrences with their own length; make them separate events");
+            } else if (starts.size() == MAX_DATES) {
+                throw new InvalidEventException(
+                        value.line(), "has more than " + MAX_DATES + " future dates in " + value.name());
             }
-            for (String value : line.value().split(",", -1)) {
-                if (!value.isBlank()) {
-                    EventTime m = moment(line, value);
-                    LocalDateTime local = m.in(start.zone());
-                    all.add(m.day() ? local.toLocalDate().atTime(start.local().toLocalTime()) : local);
-                }
-            }
-            if (all.size() > MAX_DATES) {
-                throw new InvalidEventException(line.number(), "has more than " + MAX_DATES + " of " + name);
-            }
+            EventTime time = zones.time(value, start.zone());
+            // Exchange names an occurrence of an all-day series by midnight in the organizer's zone.
+            boolean date = time.day() || (start.day() && time.midnight());
+            starts.add(date ? time.local().with(start.local().toLocalTime()) : time.in(start.zone()));
         }
-        return all;
+        return starts;
     }
 
-    /** Some programs let a day end when it begins. */
-    private int days(List<ContentLine> event, EventTime start) throws InvalidEventException {
-        Optional<ContentLine> ends = find(event, "DTEND");
-        if (ends.isEmpty()) {
-            Optional<ContentLine> length = find(event, "DURATION");
-            return length.isEmpty() ? 1 : Math.max(1, (int) length(length.get()).toDays());
+    /** The number of whole days; 0 unless the event runs from midnight to midnight. A date is at least one day. */
+    private int days(Component event, EventTime start) throws InvalidEventException {
+        Optional<Property> property = event.find("DTEND");
+        if (property.isEmpty()) {
+            if (start.day() && event.find("DURATION").isPresent()) {
+                return Math.max(1, (int) length(event.require("DURATION")).toDays());
+            }
+            return start.day() ? 1 : 0;
         }
-        long days = ChronoUnit.DAYS.between(
-                start.local(), moment(ends.get(), ends.get().value()).in(start.zone()));
+        LocalDateTime end = zones.time(property.get(), start.zone()).in(start.zone());
+        int days = (int) ChronoUnit.DAYS.between(start.local(), end);
         if (days < 0) {
-            throw new InvalidEventException(ends.get().number(), "ends before it begins");
+            throw new InvalidEventException(property.get().line(), "ends before it begins");
+        } else if (start.day()) {
+            return Math.max(1, days);
         }
-        return (int) Math.max(1, days);
+        return start.midnight() && start.local().plusDays(days).equals(end) ? days : 0;
     }
 
-    /** What recurs is as long as the clocks say: its first time may be in the night in which they are changed. */
-    private Duration duration(List<ContentLine> event, EventTime start, boolean recurs) throws InvalidEventException {
-        Optional<ContentLine> ends = find(event, "DTEND");
-        if (ends.isEmpty()) {
-            ContentLine length = find(event, "DURATION")
-                    .orElseThrow(() -> new InvalidEventException(
-                            event.get(0).number(), "has neither DTEND nor DURATION, and so no length"));
-            return length(length);
+    /** A series uses the difference of the local times, because its first occurrence may span a clock change. */
+    private Duration duration(Component event, EventTime start, boolean recurs) throws InvalidEventException {
+        Optional<Property> property = event.find("DTEND");
+        if (property.isEmpty()) {
+            return length(event.find("DURATION")
+                    .orElseThrow(() -> new InvalidEventException(event.line(), "has neither DTEND nor DURATION")));
         }
-        EventTime end = moment(ends.get(), ends.get().value());
-        boolean same = end.zone().isEmpty() || end.zone().equals(start.zone());
-        Duration length = recurs && same
+        EventTime end = zones.time(property.get(), start.zone());
+        Duration length = recurs && end.zone().equals(start.zone())
                 ? Duration.between(start.local(), end.local())
-                : Duration.between(start.instant(), (same ? end.to(start.zone()) : end).instant());
+                : Duration.between(start.instant(), end.instant());
         if (length.isNegative() || length.isZero()) {
-            throw new InvalidEventException(ends.get().number(), "ends before it begins, or as it does");
+            throw new InvalidEventException(property.get().line(), "does not end after it begins");
         }
         return length;
     }
 
-    private static Duration length(ContentLine line) throws InvalidEventException {
-        Matcher parts = LENGTH.matcher(line.value().strip());
-        if (!parts.matches() || line.value().strip().endsWith("P")) {
-            throw new InvalidEventException(
-                    line.number(), "has a DURATION that is none: '" + shown(line.value()) + "'");
+    private static Duration length(Property property) throws InvalidEventException {
+        Duration length = EventTime.duration(property);
+        if (length.isNegative() || property.value().endsWith("P")) {
+            throw property.invalid();
         }
-        return Duration.ofDays(7 * part(parts, 1) + part(parts, 2))
-                .plusHours(part(parts, 3))
-                .plusMinutes(part(parts, 4))
-                .plusSeconds(part(parts, 5));
+        return length;
     }
 
-    private static long part(Matcher parts, int group) {
-        String digits = parts.group(group);
-        return digits == null ? 0 : Long.parseLong(digits);
+    /** A window can only name an IANA zone, so an event in any other zone becomes a list of its next starts in UTC. */
+    private CalendarEvent listedInUtc(CalendarEvent local, EventZone zone) throws InvalidEventException {
+        Instant horizon = past.now().plus(ZoneDefinition.HORIZON);
+        if (zone.instant(local.start()).isAfter(horizon)) {
+            throw new InvalidEventException(local.line(), "begins more than 50 years from now in a custom time zone");
+        } else if (WindowImport.problem(local.starts(), local, past.now()).isPresent()) {
+            return local; // The import reports this problem.
+        }
+        LocalDateTime from = zone.local(past.now()).minus(local.duration()).minus(PastEvents.CLOCK_CHANGE);
+        Iterator<Opening> openings = Openings.after(local.starts(), EventZone.UTC.instant(from));
+        List<LocalDateTime> starts = new ArrayList<>();
+        while (openings.hasNext() && starts.size() < MAX_DATES) {
+            Instant start = zone.instant(EventZone.UTC.local(openings.next().from()));
+            if (start.isAfter(horizon)) {
+                break;
+            }
+            starts.add(EventZone.UTC.local(start));
+        }
+        Instant first = zone.instant(local.start());
+        LocalDateTime start = EventZone.UTC.local(first);
+        return new CalendarEvent(
+                local.line(),
+                local.uid(),
+                local.title(),
+                local.instance(),
+                local.zone(),
+                start,
+                "",
+                local.recurs() ? starts : List.of(),
+                local.except().contains(local.start()) ? List.of(start) : List.of(),
+                local.days() > 0 && !local.recurs()
+                        ? Duration.between(first, zone.instant(local.start().plusDays(local.days())))
+                        : local.duration(),
+                0);
     }
 }

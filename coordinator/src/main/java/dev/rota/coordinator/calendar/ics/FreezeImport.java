@@ -5,8 +5,6 @@ import dev.rota.coordinator.calendar.Openings;
 import dev.rota.coordinator.domain.calendar.Calendar;
 import dev.rota.coordinator.domain.calendar.Freeze;
 import dev.rota.coordinator.domain.calendar.ImportOrigin;
-import dev.rota.coordinator.domain.calendar.Scope;
-import dev.rota.coordinator.domain.calendar.Window;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneId;
@@ -19,7 +17,7 @@ import java.util.stream.Collectors;
 
 /** Converts events to freezes. A recurring event yields one freeze per occurrence in the next year. */
 public final class FreezeImport {
-    private static final Duration LONGEST = Duration.ofDays(400);
+    static final Duration LONGEST = Duration.ofDays(400);
     /** How far one that recurs is looked after; the rest comes with the next import. */
     private static final Duration AHEAD = Duration.ofDays(400);
 
@@ -46,10 +44,10 @@ public final class FreezeImport {
                 new ImportNames(source.calendar(), known, calendar.freezes().keySet()));
         List<ImportProblem> problems = new ArrayList<>(source.events().problems());
         List<Freeze> freezes = new ArrayList<>();
-        int passed = 0;
+        int passed = source.events().skipped().size();
         for (CalendarEvent e : source.events().events()) {
-            Optional<String> problem = e.cancelled() ? Optional.empty() : problem(e);
-            List<Freeze> times = e.cancelled() || problem.isPresent() ? List.of() : all.times(e);
+            Optional<String> problem = problem(e, source.at());
+            List<Freeze> times = problem.isPresent() ? List.of() : all.times(e);
             if (times.size() > MAX_TIMES) {
                 problem = Optional.of("it begins more than " + MAX_TIMES + " times in " + AHEAD.toDays()
                         + " days; what recurs that often is better said by windows");
@@ -64,25 +62,13 @@ public final class FreezeImport {
         return problems.isEmpty() ? ImportDiff.of(source, before, freezes, passed, LENS) : ImportDiff.none(problems);
     }
 
-    private static Optional<String> problem(CalendarEvent e) {
+    private static Optional<String> problem(CalendarEvent e, Instant now) {
+        if (e.duration().isZero()) {
+            return Optional.of("it does not end after it begins");
+        }
         return e.duration().compareTo(LONGEST) > 0
                 ? Optional.of("it lasts " + e.duration().toDays() + " days; a freeze lasts at most " + LONGEST.toDays())
-                : WindowImport.problem(starts(e), e);
-    }
-
-    /** A window that is as good as only its beginnings. */
-    private static Window starts(CalendarEvent e) {
-        return new Window(
-                "",
-                e.zone(),
-                e.start(),
-                e.rule(),
-                e.dates(),
-                e.except(),
-                Duration.ofMinutes(1),
-                Scope.ALL,
-                "",
-                Instant.EPOCH);
+                : WindowImport.problem(e.starts(), e, now);
     }
 
     /** Those that are not over; one too many shows that there are more than may be. */
@@ -90,7 +76,7 @@ public final class FreezeImport {
         List<Freeze> times = new ArrayList<>();
         Instant end = e.recurs() ? source.at().plus(AHEAD) : Instant.MAX;
         Instant from = source.at().minus(e.duration()).minus(Duration.ofDays(1));
-        Iterator<Opening> starts = Openings.after(starts(e), from);
+        Iterator<Opening> starts = Openings.after(e.starts(), from);
         while (starts.hasNext() && times.size() <= MAX_TIMES) {
             Freeze next = freeze(e, starts.next().from());
             if (!next.from().isBefore(end)) {
@@ -106,16 +92,10 @@ public final class FreezeImport {
         var begins = from.atZone(ZoneId.of(e.zone()));
         String instance = e.recurs() ? begins.toLocalDateTime().toString() : e.instance();
         ImportOrigin origin = new ImportOrigin(source.calendar(), e.uid(), instance);
-        Instant to = e.days() == 0
-                ? from.plus(e.duration())
-                : begins.toLocalDate()
-                        .plusDays(e.days())
-                        .atStartOfDay(begins.getZone())
-                        .toInstant();
         return new Freeze(
                 names.of(origin, e.title(), begins.toLocalDate(), !instance.isEmpty()),
                 from,
-                to,
+                e.end(from),
                 source.scope(),
                 e.title().substring(0, Math.min(e.title().length(), MAX_REASON)),
                 source.by(),

@@ -77,6 +77,7 @@ public record ImportDiff<T>(List<ImportProblem> problems, List<Change<T>> change
         Set<String> events = source.events().events().stream()
                 .map(CalendarEvent::uid)
                 .collect(Collectors.toCollection(TreeSet::new));
+        events.addAll(source.events().skipped());
         for (T one : there.values()) {
             ImportOrigin origin = lens.origin().apply(one);
             if (origin.known()

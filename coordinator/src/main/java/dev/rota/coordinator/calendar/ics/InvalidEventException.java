@@ -1,6 +1,6 @@
 package dev.rota.coordinator.calendar.ics;
 
-/** Thrown within this package for an event that cannot be imported. */
+/** Thrown within this package for an event or file that cannot be imported. */
 final class InvalidEventException extends Exception {
     private static final long serialVersionUID = 1;
 
@@ -12,11 +12,12 @@ final class InvalidEventException extends Exception {
         this.line = line;
     }
 
-    int line() {
-        return line;
+    InvalidEventException causedBy(Exception cause) {
+        initCause(cause);
+        return this;
     }
 
-    String sentence() {
-        return String.valueOf(getMessage());
+    ImportProblem problem(String title) {
+        return new ImportProblem(line, title, "it " + getMessage());
     }
 }

@@ -136,6 +136,7 @@ public final class CalendarCodec {
                 .addAllDates(w.dates().stream().map(LocalDateTime::toString).toList())
                 .addAllExcept(w.except().stream().map(LocalDateTime::toString).toList())
                 .setDurationMs(w.duration().toMillis())
+                .setWholeDays(w.wholeDays())
                 .setScope(encode(w.scope()))
                 .setBy(w.by())
                 .setAtUs(TimeCodec.micros(w.at()));
@@ -151,6 +152,7 @@ public final class CalendarCodec {
                 r.getDatesList().stream().map(CalendarCodec::local).toList(),
                 r.getExceptList().stream().map(CalendarCodec::local).toList(),
                 Duration.ofMillis(r.getDurationMs()),
+                r.getWholeDays(),
                 decode(r.getScope()),
                 r.getBy(),
                 TimeCodec.instant(r.getAtUs()),

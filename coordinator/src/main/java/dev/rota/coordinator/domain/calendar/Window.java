@@ -15,6 +15,7 @@ import java.util.List;
  * @param dates further starts, in local time
  * @param except starts that do not count, in local time
  * @param duration of a stretch, as time that passes
+ * @param wholeDays whether {@code duration} counts calendar days instead, so that an opening ends at local midnight
  * @param origin where it was imported from
  */
 public record Window(
@@ -25,6 +26,7 @@ public record Window(
         List<LocalDateTime> dates,
         List<LocalDateTime> except,
         Duration duration,
+        boolean wholeDays,
         Scope scope,
         String by,
         Instant at,
@@ -47,11 +49,16 @@ public record Window(
             Scope scope,
             String by,
             Instant at) {
-        this(name, zone, start, rule, dates, except, duration, scope, by, at, ImportOrigin.NONE);
+        this(name, zone, start, rule, dates, except, duration, false, scope, by, at, ImportOrigin.NONE);
     }
 
     /** The same, added by somebody else at another time. */
     public Window added(String who, Instant when) {
-        return new Window(name, zone, start, rule, dates, except, duration, scope, who, when, origin);
+        return new Window(name, zone, start, rule, dates, except, duration, wholeDays, scope, who, when, origin);
+    }
+
+    /** The same with other additional and excluded starts. */
+    public Window withStarts(List<LocalDateTime> added, List<LocalDateTime> excluded) {
+        return new Window(name, zone, start, rule, added, excluded, duration, wholeDays, scope, by, at, origin);
     }
 }

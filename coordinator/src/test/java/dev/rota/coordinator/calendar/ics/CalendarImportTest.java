@@ -50,7 +50,7 @@ class CalendarImportTest {
     }
 
     private static ImportSource source(byte[] file, String prefix, boolean prune) {
-        return new ImportSource(CalendarFile.read(file, ""), prefix, Scope.ALL, prune, "ann", NOW);
+        return new ImportSource(CalendarFile.read(file, "", NOW), prefix, Scope.ALL, prune, "ann", NOW);
     }
 
     private static ImportDiff<Window> windows(Calendar before, byte[] file) {
@@ -136,7 +136,7 @@ class CalendarImportTest {
 
         ImportDiff<Window> again = WindowImport.of(
                 new ImportSource(
-                        CalendarFile.read(file("google.ics"), ""), "", Scope.ALL, true, "bob", NOW.plusSeconds(86_400)),
+                        CalendarFile.read(file("google.ics"), "", NOW), "", Scope.ALL, true, "bob", NOW.plusSeconds(86_400)),
                 after);
 
         assertThat(again.changes()).hasSize(3).allMatch(c -> c.kind() == Kind.UNCHANGED);
@@ -220,22 +220,22 @@ class CalendarImportTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-                    DTSTART:20270301T200000                                          | 6 | does not say whose clocks it goes by
-                    DTSTART;TZID=Customized Time Zone:20270301T200000                | 6 | nobody can tell where that is
-                    DTSTART;VALUE=DATE:20270230                                      | 6 | has a DTSTART that is no time: '20270230'
-                    DTSTART:2027                                                     | 6 | has a DTSTART that is no time
+                    DTSTART:20270301T200000                                          | 6 | has no time zone
+                    DTSTART;TZID=Customized Time Zone:20270301T200000                | 6 | uses the unknown time zone
+                    DTSTART;VALUE=DATE:20270230                                      | 6 | has an invalid DTSTART: '20270230'
+                    DTSTART:2027                                                     | 6 | has an invalid DTSTART
                     DTSTART:20270301T200000Z                                         | 3 | has neither DTEND nor DURATION
-                    DTSTART:20270301T200000Z/DTEND:20270301T200000Z                  | 7 | ends before it begins, or as it does
-                    DTSTART:20270301T200000Z/DURATION:-PT1H                          | 7 | has a DURATION that is none
-                    DTSTART:20270301T200000Z/DURATION:P                              | 7 | has a DURATION that is none
+                    DTSTART:20270301T200000Z/DTEND:20270301T200000Z                  | 7 | does not end after it begins
+                    DTSTART:20270301T200000Z/DURATION:-PT1H                          | 7 | has an invalid DURATION
+                    DTSTART:20270301T200000Z/DURATION:P                              | 7 | has an invalid DURATION
                     DTSTART:20270301T200000Z/DURATION:P40D                           | 3 | it is open for 40d
                     DTSTART:20270301T200000Z/DURATION:PT1H/RRULE:FREQ=HOURLY         | 3 | FREQ is one of
                     DTSTART:20270301T200000Z/DURATION:PT1H/RRULE:FREQ=WEEKLY;BYDAY=SU | 3 | it begins at 2027-03-01T20:00, which its rule
                     DTSTART:20270301T200000Z/DURATION:PT1H/RRULE:FREQ=DAILY/RRULE:FREQ=WEEKLY | 9 | has two RRULEs
-                    DTSTART:20270301T200000Z/DURATION:PT1H/EXRULE:FREQ=DAILY         | 8 | leave days out by EXDATE
-                    DTSTART:20270301T200000Z/DURATION:PT1H/RDATE;VALUE=PERIOD:20270302T200000Z | 8 | has times of another length
-                    DTSTART:20270301T200000Z/DURATION:PT1H/RECURRENCE-ID;RANGE=THISANDFUTURE:20270301T200000Z | 8 | changes all that follow
-                    DTSTART:20270301T200000Z/DURATION:PT1H/nonsense                  | 8 | has a line without a name and a colon: 'nonsense'
+                    DTSTART:20270301T200000Z/DURATION:PT1H/EXRULE:FREQ=DAILY         | 8 | exclude days with EXDATE
+                    DTSTART:20270301T200000Z/DURATION:PT1H/RDATE;VALUE=PERIOD:20270302T200000Z | 8 | has occurrences with their own length
+                    DTSTART:20270301T200000Z/DURATION:PT1H/RECURRENCE-ID;RANGE=THISANDFUTURE:20270301T200000Z | 8 | changes all following
+                    DTSTART:20270301T200000Z/DURATION:PT1H/nonsense                  | 8 | has a line that is not NAME:VALUE: 'nonsense'
                     """)
     void aBadEventIsNamed(String lines, int line, String why) {
         ImportDiff<Window> found = windows(
@@ -263,10 +263,10 @@ class CalendarImportTest {
         assertThat(windows(Calendar.empty(), file).problems())
                 .extracting(ImportProblem::sentence)
                 .containsExactlyInAnyOrder(
-                        "it has neither DTEND nor DURATION, and so no length",
-                        "it has no SUMMARY to be called by",
+                        "it has neither DTEND nor DURATION",
+                        "it has no SUMMARY to use as its name",
                         "it has the UID of the event in line 8",
-                        "it has no UID, by which it would be known again");
+                        "it has no UID to identify it in later imports");
     }
 
     @Test
@@ -281,7 +281,7 @@ class CalendarImportTest {
         assertThat(windows(Calendar.empty(), "<html>".getBytes(StandardCharsets.UTF_8))
                         .problems())
                 .extracting(ImportProblem::sentence)
-                .containsExactly("it is no calendar file: it does not begin with BEGIN:VCALENDAR");
+                .containsExactly("it is not a calendar file: it does not begin with BEGIN:VCALENDAR");
     }
 
     /** Some programs break lines after so many bytes, whatever these are. */

@@ -32,6 +32,7 @@ public class CalendarCodecTest {
                 List.of(START.plusDays(1)),
                 List.of(START.plusDays(7)),
                 Duration.ofHours(4),
+                false,
                 SCOPE,
                 "ann",
                 AT,
