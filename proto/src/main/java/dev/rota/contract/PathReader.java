@@ -129,6 +129,7 @@ final class PathReader {
         if (version.isEmpty() && !text.isEmpty()) {
             node.problem("'" + text + "' is not a version: expected numbers separated by dots, such as 23.01");
         }
+        Version.truncation(text).ifPresent(node::problem);
         return version;
     }
 

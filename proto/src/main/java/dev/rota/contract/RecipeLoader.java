@@ -3,14 +3,11 @@ package dev.rota.contract;
 import dev.rota.contract.yaml.ConfigException;
 import dev.rota.contract.yaml.YamlDocument;
 import dev.rota.contract.yaml.YamlNode;
+import dev.rota.input.InputFiles;
 import java.io.IOException;
-import java.nio.ByteBuffer;
-import java.nio.charset.CharacterCodingException;
-import java.nio.charset.StandardCharsets;
-import java.nio.file.AccessDeniedException;
+import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
-import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 
 /** Loads recipes; a recipe that is loaded keeps every rule of {@code deploy/doc/recipes.md}. */
@@ -81,19 +78,9 @@ public final class RecipeLoader {
 
     private static String read(Path file) throws IOException {
         try {
-            if (Files.size(file) <= MAX_BYTES) {
-                ByteBuffer bytes = ByteBuffer.wrap(Files.readAllBytes(file));
-                return StandardCharsets.UTF_8.newDecoder().decode(bytes).toString();
-            }
-        } catch (CharacterCodingException e) {
-            throw new IOException("the file is not UTF-8 text", e);
-        } catch (NoSuchFileException e) {
-            throw new IOException("there is no such file", e);
-        } catch (AccessDeniedException e) {
-            throw new IOException("the file cannot be read by this user", e);
-        } catch (IOException e) {
-            throw new IOException("the file cannot be read: " + e, e);
+            return InputFiles.verbatimText(file, MAX_BYTES);
+        } catch (FileSystemException e) {
+            throw new IOException(e.getReason(), e);
         }
-        throw new IOException("the file is larger than 1 MB");
     }
 }

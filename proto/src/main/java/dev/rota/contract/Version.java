@@ -26,6 +26,13 @@ public record Version(String text, List<Integer> parts, Optional<Prerelease> pre
     private static final Pattern STAGE = Pattern.compile(
             "(?:-(?<after>" + Prerelease.FORM + ")(?![A-Za-z0-9])|[~.]?(?<stage>" + Prerelease.FORM + ")(?=[-~]|$))");
 
+    /** What may be dropped from a typed version: an edition label, a package revision, or both. */
+    private static final Pattern DROPPABLE = Pattern.compile(
+            "(?i)(-(ce|ee|oss|pro|community|enterprise|final|ga|release|stable|lts|esr))?"
+                    + "(-(0|[1-9]\\d{0,4})([a-z.+~_][\\w.+~]*)?|~[\\w.+~]+)?");
+
+    private static final Pattern YEAR_AND_MONTH = Pattern.compile("(19|20)\\d\\d-\\d\\d(\\D.*)?");
+
     private static final Comparator<Version> ORDER = Comparator.comparing(Version::parts, Numbers::compare)
             .thenComparing(
                     Version::prerelease,
@@ -75,6 +82,30 @@ public record Version(String text, List<Integer> parts, Optional<Prerelease> pre
         return tryParse(text)
                 .orElseThrow(() -> new IllegalArgumentException("'" + text
                         + "' is not a version: expected numbers separated by dots, such as 23.01 or 18.12.1"));
+    }
+
+    /**
+     * Reads a version that a user typed. Stored and observed versions use {@link #parse}, which drops any suffix.
+     *
+     * @throws IllegalArgumentException if it is not a version, or has a {@link #truncation}
+     */
+    public static Version parseInput(String text) {
+        Optional<String> loss = truncation(text);
+        if (loss.isPresent()) {
+            throw new IllegalArgumentException(loss.get());
+        }
+        return parse(text);
+    }
+
+    /** An error message if parsing would drop a part that tells releases apart, as in {@code 2024-01-16} or {@code 2.0-hotfix1}. */
+    public static Optional<String> truncation(String text) {
+        String written = text.strip().replaceFirst("^[vV]", "");
+        String dotted = written.matches("[\\d.-]+") ? written.replace('-', '.') : "";
+        return tryParse(text)
+                .filter(v -> YEAR_AND_MONTH.matcher(written).matches()
+                        || !DROPPABLE.matcher(written.substring(v.text.length())).matches())
+                .map(v -> "'" + text + "' would be read as version " + v + "; use numbers separated by dots"
+                        + tryParse(dotted).map(better -> ", such as " + better).orElse(""));
     }
 
     /** Whether both belong to one series, that is, agree in their first {@code seriesParts} numbers. */

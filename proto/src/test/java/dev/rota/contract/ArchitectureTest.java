@@ -36,6 +36,7 @@ class ArchitectureTest {
             .onlyDependOnClassesThat()
             .resideInAnyPackage(
                     "dev.rota.contract..",
+                    "dev.rota.input",
                     "java.lang..",
                     "java.util..",
                     "java.time",
@@ -66,7 +67,7 @@ class ArchitectureTest {
                             c.getEnclosingClass().orElse(c).getSimpleName())))
             .should()
             .dependOnClassesThat()
-            .resideInAnyPackage("java.nio.file..", "java.io");
+            .resideInAnyPackage("java.nio.file..", "java.io", "dev.rota.input");
 
     @ArchTest
     static final ArchRule NO_CLOCK_AND_NO_ENVIRONMENT = noClasses()

@@ -1,10 +1,12 @@
 package dev.rota.agent.app;
 
 import dev.rota.contract.yaml.ConfigException;
+import dev.rota.input.CommandLines;
 import java.io.OutputStreamWriter;
 import java.io.PrintStream;
 import java.io.PrintWriter;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.InvalidPathException;
 import java.util.Optional;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
@@ -49,11 +51,11 @@ public final class RotaAgent implements Runnable {
 
     /** Runs the program with its output going to these writers; returns the exit code. */
     static int run(String[] args, PrintWriter out, PrintWriter err) {
-        return new CommandLine(new RotaAgent())
+        CommandLine program = new CommandLine(new RotaAgent())
                 .setOut(out)
                 .setErr(err)
-                .setExecutionExceptionHandler(new Faults())
-                .execute(args);
+                .setExecutionExceptionHandler(new Faults());
+        return CommandLines.execute(program, args);
     }
 
     @Override
@@ -75,7 +77,7 @@ public final class RotaAgent implements Runnable {
             if (root.verbose) {
                 e.printStackTrace(err);
             }
-            return (e instanceof ConfigException ? ExitCode.USAGE : ExitCode.INTERNAL).code();
+            return (e instanceof ConfigException || e instanceof InvalidPathException ? ExitCode.USAGE : ExitCode.INTERNAL).code();
         }
     }
 

@@ -2,6 +2,7 @@ package dev.rota.agent.app;
 
 import dev.rota.agent.action.api.ArtifactSource;
 import dev.rota.agent.action.api.DataLayout;
+import dev.rota.agent.config.HomeParameters;
 import dev.rota.agent.config.HostChecks;
 import dev.rota.agent.config.Settings;
 import dev.rota.agent.config.SettingsLoader;
@@ -17,6 +18,7 @@ import dev.rota.contract.Values;
 import dev.rota.contract.yaml.ConfigException;
 import dev.rota.contract.yaml.Nearest;
 import dev.rota.contract.yaml.Problems;
+import dev.rota.input.UserPaths;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.nio.file.Files;
@@ -27,6 +29,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.UnaryOperator;
 
 /**
  * The settings for {@code rota-agent try}, from the agent's configuration or from the command line alone.
@@ -41,7 +44,7 @@ record TrySetup(Recipe recipe, Optional<Path> config, Map<String, String> given)
     /** A recipe file, or the name of a built-in recipe. */
     static Recipe recipe(String named) {
         if (named.contains("/") || named.endsWith(".yaml") || Files.isRegularFile(Path.of(named))) {
-            return RecipeLoader.load(Path.of(named));
+            return RecipeLoader.load(UserPaths.of(named));
         }
         return Recipes.load(null)
                 .find(named)
@@ -132,7 +135,9 @@ record TrySetup(Recipe recipe, Optional<Path> config, Map<String, String> given)
         Map<String, String> own = new TreeMap<>(given);
         own.keySet().retainAll(recipe.parameters().keySet());
         Problems problems = new Problems();
-        var unused = Parameters.resolve(recipe, node, own, name -> AT + " " + name + "=VALUE", problems);
+        UnaryOperator<String> at = name -> AT + " " + name + "=VALUE";
+        own = HomeParameters.expand(recipe, node, own, at, problems);
+        var unused = Parameters.resolve(recipe, node, own, at, problems);
         problems.throwIfAny();
         return new NodeParameters(recipe, node, own);
     }

@@ -8,14 +8,10 @@ import dev.rota.contract.Recipe;
 import dev.rota.contract.Recipes;
 import dev.rota.contract.yaml.ConfigException;
 import dev.rota.contract.yaml.Problems;
-import dev.rota.contract.yaml.YamlDocument;
 import dev.rota.contract.yaml.YamlMap;
 import dev.rota.contract.yaml.YamlNode;
-import java.io.IOException;
-import java.nio.charset.CharacterCodingException;
-import java.nio.file.AccessDeniedException;
+import dev.rota.input.YamlFiles;
 import java.nio.file.Files;
-import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -52,7 +48,7 @@ public final class SettingsLoader {
      * @throws ConfigException listing every problem with file, line and column
      */
     public static Settings load(Path file, HostChecks checks) {
-        return new SettingsLoader(file, Optional.empty()).read(YamlDocument.parse(text(file), file.toString()), checks);
+        return new SettingsLoader(file, Optional.empty()).read(YamlFiles.read(file), checks);
     }
 
     /**
@@ -62,25 +58,7 @@ public final class SettingsLoader {
      */
     public static Settings load(Path file, HostChecks checks, Recipe recipe) {
         return new SettingsLoader(file, Optional.of(recipe))
-                .read(YamlDocument.parse(text(file), file.toString()), checks);
-    }
-
-    private static String text(Path file) {
-        String at = file + ":1:1";
-        if (Files.isDirectory(file)) {
-            throw new ConfigException(at, "this is a directory, not a file");
-        }
-        try {
-            return Files.readString(file);
-        } catch (NoSuchFileException e) {
-            throw new ConfigException(at, "there is no such file", e);
-        } catch (CharacterCodingException e) {
-            throw new ConfigException(at, "the file is not UTF-8 text", e);
-        } catch (AccessDeniedException e) {
-            throw new ConfigException(at, "the file cannot be read by this user", e);
-        } catch (IOException e) {
-            throw new ConfigException(at, "the file cannot be read: " + e.getMessage(), e);
-        }
+                .read(YamlFiles.read(file), checks);
     }
 
     private Settings read(YamlNode root, HostChecks checks) {
@@ -118,10 +96,11 @@ public final class SettingsLoader {
         recipe.filter(r -> parameters.keySet().containsAll(r.parameters().keySet()))
                 .ifPresent(r -> checks.user(map.at("recipe"), Settings.user(r, node, parameters), problems));
         throwAll(problems, others);
+        Map<String, String> configured = configured(recipe.orElseThrow(), node, "parameters", map);
         List<Handling> earlier =
-                earlier(recipes.orElseThrow(), recipe.orElseThrow().name(), node, configured("parameters", map));
+                earlier(recipes.orElseThrow(), recipe.orElseThrow().name(), node, configured);
         if (!recipe.orElseThrow().name().equals(Recipes.SYSTEM)) {
-            earlier.addAll(earlier(recipes.orElseThrow(), Recipes.SYSTEM, node, configured("system", map)));
+            earlier.addAll(earlier(recipes.orElseThrow(), Recipes.SYSTEM, node, configured(recipes.orElseThrow().system(), node, "system", map)));
         }
         return new Settings(
                 node,
@@ -130,7 +109,7 @@ public final class SettingsLoader {
                 tls,
                 recipe.orElseThrow(),
                 parameters,
-                configured("parameters", map),
+                configured,
                 system.orElseThrow(),
                 List.copyOf(earlier),
                 limits,
@@ -197,7 +176,7 @@ public final class SettingsLoader {
     }
 
     private Path path(YamlNode node) {
-        return base.resolve(node.word()).normalize();
+        return YamlFiles.path(base, node);
     }
 
     private Tls tls(YamlNode node, String name, HostChecks checks) {
@@ -259,20 +238,22 @@ public final class SettingsLoader {
         return found;
     }
 
-    private static Map<String, String> configured(String key, YamlMap map) {
+    private static Map<String, String> configured(Recipe recipe, String node, String key, YamlMap map) {
         Map<String, String> configured = new LinkedHashMap<>();
         map.get(key)
                 .map(YamlNode::map)
                 .ifPresent(p -> p.keys()
                         .forEach(name -> configured.put(name, p.require(name).string())));
-        return configured;
+        return HomeParameters.expand(recipe, node, configured, positions(key, map), map.problems());
     }
 
     /** The values of a recipe's parameters; {@code key} has those that are configured. */
     private static Map<String, String> resolve(Recipe recipe, String node, String key, YamlMap map) {
-        Map<String, String> configured = configured(key, map);
+        return Parameters.resolve(recipe, node, configured(recipe, node, key, map), positions(key, map), map.problems());
+    }
+
+    private static UnaryOperator<String> positions(String key, YamlMap map) {
         Optional<YamlMap> written = map.get(key).filter(YamlNode::isMap).map(YamlNode::map);
-        UnaryOperator<String> at = name -> written.map(p -> p.at(name)).orElse(map.at(key));
-        return Parameters.resolve(recipe, node, configured, at, map.problems());
+        return name -> written.map(p -> p.at(name)).orElse(map.at(key));
     }
 }

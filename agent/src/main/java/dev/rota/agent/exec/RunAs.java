@@ -1,5 +1,6 @@
 package dev.rota.agent.exec;
 
+import dev.rota.input.UserPaths;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -94,6 +95,11 @@ public final class RunAs {
     /** Who the files the agent makes for the product should belong to; empty: the agent's own user. */
     public Optional<Ids> ids() {
         return ids;
+    }
+
+    /** The user's home directory. */
+    public String home() {
+        return environment.getOrDefault("HOME", UserPaths.home());
     }
 
     List<String> wrap(List<String> argv) {

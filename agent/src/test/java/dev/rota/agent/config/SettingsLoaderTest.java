@@ -1,10 +1,12 @@
 package dev.rota.agent.config;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
 import dev.rota.agent.TestAuthority;
 import dev.rota.contract.yaml.ConfigException;
+import dev.rota.input.UserPaths;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -14,6 +16,9 @@ import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class SettingsLoaderTest {
     private static final String GOOD = """
@@ -221,5 +226,37 @@ class SettingsLoaderTest {
     void aDirectoryMustBeOne() throws IOException {
         Files.writeString(dir.resolve("var"), "a file");
         assertThat(problems(GOOD)).singleElement().asString().contains("var is no directory");
+    }
+
+    @Test
+    void aTildeIsTheHomeDirectory() throws IOException {
+        Settings settings = load(GOOD.replace("data: var", "data: ~/rota-agent").replace("/srv/shop", "~/shop"));
+        assertThat(settings.data()).isEqualTo(Path.of(UserPaths.home(), "rota-agent"));
+        assertThat(settings.parameters()).containsEntry("root", UserPaths.home() + "/shop");
+    }
+
+    @Test
+    void dataInADirectoryNamedTildeStaysInUse() throws IOException {
+        Path stored = Files.createDirectories(dir.resolve("~/rota-agent"));
+        assertThat(load(GOOD.replace("data: var", "data: ~/rota-agent")).data()).isEqualTo(stored);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"~, no value", "null, no value", "~ann/var, not expanded", "$HOME/var, not expanded", "/srv/${USER}, not expanded"})
+    void shellSyntaxDoesNotBecomeADirectoryName(String path, String reason) {
+        assertThat(problems(GOOD.replace("data: var", "data: " + path))).singleElement().asString().startsWith("agent.yaml:3:7").contains(reason);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"1.10", "010", "no", "1e3", "0x1F", "2024-01-16", "22:30"})
+    void aParameterKeepsItsSpelling(String value) throws IOException {
+        assertThat(load(GOOD.replace("/srv/shop", value)).parameters()).containsEntry("root", value);
+    }
+
+    @Test
+    void anEndlessFileIsRefused() {
+        assertThatThrownBy(() -> SettingsLoader.load(Path.of("/dev/zero"), new HostChecks(Clock.systemUTC())))
+                .isInstanceOf(ConfigException.class)
+                .hasMessageEndingWith("larger than 4 MB");
     }
 }

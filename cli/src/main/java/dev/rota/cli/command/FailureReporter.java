@@ -4,6 +4,7 @@ import dev.rota.cli.command.base.CommandContext;
 import dev.rota.cli.exit.CommandFailure;
 import dev.rota.cli.exit.ExitCode;
 import dev.rota.cli.view.TimeFormat;
+import java.nio.file.InvalidPathException;
 import java.util.List;
 import java.util.Optional;
 import picocli.CommandLine;
@@ -24,7 +25,7 @@ final class FailureReporter implements IExecutionExceptionHandler, IParameterExc
 
     @Override
     public int handleExecutionException(Exception thrown, CommandLine commandLine, ParseResult parseResult) {
-        CommandFailure failure = thrown instanceof CommandFailure known ? known : internal(thrown);
+        CommandFailure failure = thrown instanceof CommandFailure known ? known : classify(thrown);
         String code = failure.rotaCode().isEmpty() ? "" : " [" + failure.rotaCode() + "]";
         context.console()
                 .note("rota: "
@@ -75,7 +76,10 @@ final class FailureReporter implements IExecutionExceptionHandler, IParameterExc
                 + (suggestions.isEmpty() ? "" : "; did you mean " + String.join(" or ", suggestions) + "?");
     }
 
-    private static CommandFailure internal(Exception thrown) {
+    private static CommandFailure classify(Exception thrown) {
+        if (thrown instanceof InvalidPathException) {
+            return CommandFailure.of(ExitCode.USAGE, String.valueOf(thrown.getMessage()));
+        }
         String what = thrown.getMessage() == null ? thrown.getClass().getSimpleName() : thrown.getMessage();
         return CommandFailure.of(
                 ExitCode.INTERNAL, "internal error: " + what, "run it again with --verbose for the stack trace");

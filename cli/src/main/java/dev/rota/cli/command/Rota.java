@@ -36,6 +36,7 @@ import dev.rota.cli.command.rollout.RolloutsCommand;
 import dev.rota.cli.command.rollout.WhyCommand;
 import dev.rota.cli.command.script.RunCommand;
 import dev.rota.cli.exit.ExitCode;
+import dev.rota.input.CommandLines;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import picocli.CommandLine;
@@ -47,7 +48,7 @@ public final class Rota {
 
     /** Runs one command line; returns the exit code. */
     public static int run(Session session, String version, String... arguments) {
-        return commandLine(session, version).execute(arguments);
+        return CommandLines.execute(commandLine(session, version), arguments);
     }
 
     /** The tree of commands. */

@@ -4,6 +4,7 @@ import dev.rota.contract.yaml.ConfigException;
 import dev.rota.coordinator.app.common.ExitCode;
 import dev.rota.coordinator.app.common.ProgramVersion;
 import dev.rota.coordinator.app.notes.NotesCommand;
+import dev.rota.input.CommandLines;
 import java.io.PrintWriter;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.AccessDeniedException;
@@ -59,11 +60,11 @@ public final class Main implements Runnable {
 
     /** Runs the program with its output going to these writers; returns the exit code. */
     static int run(String[] args, PrintWriter out, PrintWriter err) {
-        return new CommandLine(new Main())
+        CommandLine program = new CommandLine(new Main())
                 .setOut(out)
                 .setErr(err)
-                .setExecutionExceptionHandler(new Faults())
-                .execute(args);
+                .setExecutionExceptionHandler(new Faults());
+        return CommandLines.execute(program, args);
     }
 
     boolean verbose() {

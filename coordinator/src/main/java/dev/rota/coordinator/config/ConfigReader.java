@@ -2,7 +2,6 @@ package dev.rota.coordinator.config;
 
 import dev.rota.contract.Recipes;
 import dev.rota.contract.yaml.ConfigException;
-import dev.rota.contract.yaml.YamlDocument;
 import dev.rota.contract.yaml.YamlMap;
 import dev.rota.contract.yaml.YamlNode;
 import dev.rota.coordinator.config.CoordinatorConfig.FailureDetection;
@@ -13,8 +12,7 @@ import dev.rota.coordinator.domain.inventory.Inventory;
 import dev.rota.coordinator.port.check.NamedCommand;
 import dev.rota.coordinator.port.notification.NotificationTarget;
 import dev.rota.coordinator.security.Names;
-import java.io.IOException;
-import java.nio.charset.CharacterCodingException;
+import dev.rota.input.YamlFiles;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -26,9 +24,6 @@ import java.util.regex.Pattern;
 
 /** Reads one configuration file. */
 final class ConfigReader {
-    /** As {@link YamlDocument}: 10,000 nodes with long names fit. */
-    private static final long MAX_BYTES = 4 << 20;
-
     private static final Duration DEFAULT_HEARTBEAT = Duration.ofSeconds(5);
     private static final Duration DEFAULT_OBSERVE = Duration.ofSeconds(30);
     private static final Duration DEFAULT_SKEW = Duration.ofSeconds(5);
@@ -42,7 +37,7 @@ final class ConfigReader {
     }
 
     CoordinatorConfig read() {
-        YamlNode root = YamlDocument.parse(text(), file.toString());
+        YamlNode root = YamlFiles.read(file);
         YamlMap map = root.map();
         map.allowOnly(
                 "name",
@@ -97,19 +92,6 @@ final class ConfigReader {
                 notifications);
     }
 
-    private String text() {
-        try {
-            if (Files.size(file) > MAX_BYTES) {
-                throw new ConfigException(file + ":1:1", "the file is larger than 4 MB");
-            }
-            return Files.readString(file);
-        } catch (CharacterCodingException e) {
-            throw new ConfigException(file + ":1:1", "the file is not UTF-8 text", e);
-        } catch (IOException e) {
-            throw new ConfigException(file + ":1:1", "the file cannot be read: " + e, e);
-        }
-    }
-
     static String name(YamlNode node) {
         String name = node.word();
         if (!name.isEmpty() && !Names.valid(name)) {
@@ -119,7 +101,7 @@ final class ConfigReader {
     }
 
     private Path path(YamlNode node) {
-        return file.resolveSibling(node.word()).normalize();
+        return YamlFiles.path(file.resolveSibling(""), node);
     }
 
     private static FailureDetection detection(YamlNode node) {

@@ -3,8 +3,8 @@ package dev.rota.coordinator.config;
 import dev.rota.contract.yaml.YamlMap;
 import dev.rota.contract.yaml.YamlNode;
 import dev.rota.coordinator.security.PrivateFiles;
+import dev.rota.input.InputFiles;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.function.Function;
 
@@ -43,11 +43,7 @@ final class SecretReader {
         Path from = path.apply(file);
         try {
             PrivateFiles.requirePrivate(from);
-            if (Files.size(from) > MAX_BYTES) {
-                file.problem(from + " has more than " + MAX_BYTES + " bytes");
-                return "";
-            }
-            String text = Files.readString(from).strip();
+            String text = InputFiles.text(from, MAX_BYTES).strip();
             if (text.isEmpty()) {
                 file.problem(from + " is empty");
             }

@@ -12,6 +12,7 @@ import dev.rota.cli.exit.CommandFailure;
 import dev.rota.cli.exit.ExitCode;
 import dev.rota.cli.view.Json;
 import dev.rota.cli.view.layout.Page;
+import dev.rota.input.UserPaths;
 import dev.rota.wire.operator.v1.Binding;
 import dev.rota.wire.operator.v1.Plan;
 import dev.rota.wire.operator.v1.Rollout;
@@ -139,7 +140,7 @@ public final class CommandContext {
             return options.identity;
         }
         String variable = variable("ROTA_IDENTITY");
-        return variable.isBlank() ? session.home().resolve(".config/rota/identity") : Path.of(variable);
+        return variable.isBlank() ? session.home().resolve(".config/rota/identity") : UserPaths.of(variable);
     }
 
     private String variable(String name) {

@@ -7,11 +7,11 @@ import dev.rota.cli.command.base.RemoteCommand;
 import dev.rota.cli.exit.CommandFailure;
 import dev.rota.cli.exit.ExitCode;
 import dev.rota.cli.view.calendar.ImportView;
+import dev.rota.input.InputFiles;
 import dev.rota.wire.operator.v1.CalendarImport;
 import dev.rota.wire.operator.v1.CalendarProblem;
 import dev.rota.wire.operator.v1.ImportCalendarRequest;
-import java.io.IOException;
-import java.io.InputStream;
+import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -62,17 +62,15 @@ public abstract class ImportCalendarCommand extends RemoteCommand {
     }
 
     @Override
-    public void validate() throws IOException {
+    public void validate() {
         if (!Files.exists(file) || Files.isDirectory(file)) {
             throw CommandFailure.of(
                     ExitCode.USAGE, file + (Files.isDirectory(file) ? " is a folder" : " does not exist"));
         }
-        try (InputStream in = Files.newInputStream(file)) {
-            content = ByteString.copyFrom(in.readNBytes(MAX_BYTES + 1));
-        }
-        if (content.size() > MAX_BYTES) {
-            throw CommandFailure.of(
-                    ExitCode.USAGE, file + " is bigger than 1 MiB", "export the calendar of maintenance alone");
+        try {
+            content = ByteString.copyFrom(InputFiles.bytes(file, MAX_BYTES));
+        } catch (FileSystemException e) {
+            throw CommandFailure.of(ExitCode.USAGE, String.valueOf(e.getMessage()));
         }
     }
 

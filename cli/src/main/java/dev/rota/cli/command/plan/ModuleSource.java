@@ -8,6 +8,7 @@ import dev.rota.cli.command.catalogue.ModuleArchive;
 import dev.rota.cli.command.console.ProgressLine;
 import dev.rota.cli.exit.CommandFailure;
 import dev.rota.cli.exit.ExitCode;
+import dev.rota.input.UserPaths;
 import dev.rota.wire.operator.v1.ModuleChoice;
 import dev.rota.wire.operator.v1.ModulesHeader;
 import java.io.IOException;
@@ -58,7 +59,7 @@ record ModuleSource(Optional<Path> archive, List<Path> files, String release, St
 
     private static Optional<Path> existing(String from) {
         try {
-            return Optional.of(Path.of(from)).filter(Files::exists);
+            return Optional.of(UserPaths.of(from)).filter(Files::exists);
         } catch (InvalidPathException e) {
             return Optional.empty();
         }

@@ -116,7 +116,7 @@ final class OperationReader {
                     case ROLLBACK, RESTORE, REPAIR ->
                         throw new IllegalArgumentException("a script cannot run a " + operation.label());
                 });
-        command.getCommandSpec().parser().collectErrors(true);
+        command.getCommandSpec().parser().collectErrors(true).expandAtFiles(false);
         return Converters.register(command);
     }
 

@@ -5,15 +5,14 @@ import dev.rota.cli.exit.ExitCode;
 import dev.rota.contract.OperationKind;
 import dev.rota.contract.yaml.ConfigException;
 import dev.rota.contract.yaml.Problems;
-import dev.rota.contract.yaml.YamlDocument;
 import dev.rota.contract.yaml.YamlMap;
 import dev.rota.contract.yaml.YamlNode;
+import dev.rota.input.YamlFiles;
 import dev.rota.wire.operator.v1.HttpCheck;
 import dev.rota.wire.operator.v1.Script;
 import dev.rota.wire.operator.v1.ScriptCheck;
 import dev.rota.wire.operator.v1.ScriptProblem;
 import dev.rota.wire.operator.v1.ScriptStep;
-import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -44,7 +43,7 @@ record ScriptFile(Script script, List<ScriptProblem> problems, Set<Integer> unre
     private static final Pattern PLACED = Pattern.compile("(?s)(?:.*?:)?(\\d+):(\\d+): (.*)");
 
     /** Reads a file; what is wrong in it is for the caller to tell. */
-    static ScriptFile read(Path path, OperationReader operations) throws IOException {
+    static ScriptFile read(Path path, OperationReader operations) {
         if (!Files.exists(path) || Files.isDirectory(path)) {
             throw CommandFailure.of(
                     ExitCode.USAGE,
@@ -52,7 +51,7 @@ record ScriptFile(Script script, List<ScriptProblem> problems, Set<Integer> unre
                     "a script is a YAML file; more about it: rota help run");
         }
         try {
-            return read(YamlDocument.parse(Files.readString(path), path.toString()), operations);
+            return read(YamlFiles.read(path), operations);
         } catch (ConfigException e) {
             throw CommandFailure.of(ExitCode.USAGE, String.valueOf(e.getMessage()));
         }

@@ -112,7 +112,7 @@ class ImportCalendarTest {
 
         assertThat(rota.run("windows", "import", "nowhere.ics").err()).startsWith("rota: nowhere.ics does not exist");
         assertThat(rota.run("windows", "import", directory.toString()).err()).contains("is a folder");
-        assertThat(rota.run("windows", "import", big.toString()).err()).contains("is bigger than 1 MiB");
+        assertThat(rota.run("windows", "import", big.toString()).err()).contains("larger than 1 MB");
         assertThat(rota.operator.requests()).isEmpty();
     }
 }

@@ -1,9 +1,10 @@
 package dev.rota.coordinator.app.notes;
 
 import dev.rota.coordinator.app.common.ExitCode;
+import dev.rota.input.InputFiles;
 import java.io.IOException;
 import java.io.PrintWriter;
-import java.nio.charset.StandardCharsets;
+import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.concurrent.Callable;
@@ -32,6 +33,8 @@ import picocli.CommandLine.Spec;
         footerHeading = "%nExamples:%n",
         footer = "  rota-coordinator notes evaluate --rows labels.tsv --root notes/ > answers.tsv")
 final class NotesEvaluateCommand implements Callable<Integer> {
+    private static final int MAX_ROWS_BYTES = 16 << 20;
+
     @Option(
             names = "--rows",
             required = true,
@@ -65,10 +68,18 @@ final class NotesEvaluateCommand implements Callable<Integer> {
         }
         PrintWriter out = spec.commandLine().getOut();
         NotesEvaluation evaluation = new NotesEvaluation(root, recipes.load());
-        for (NotesRow row : NotesRow.table(Files.readString(rows, StandardCharsets.UTF_8))) {
+        for (NotesRow row : NotesRow.table(rowsText())) {
             out.println(evaluation.answer(row).line());
         }
         out.flush();
         return ExitCode.OK.code();
+    }
+
+    private String rowsText() {
+        try {
+            return InputFiles.text(rows, MAX_ROWS_BYTES);
+        } catch (FileSystemException e) {
+            throw new IllegalArgumentException(e.getMessage(), e);
+        }
     }
 }

@@ -65,7 +65,7 @@ final class NotesReadCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws IOException {
-        VersionHop hop = new VersionHop(Version.parse(from), Version.parse(to));
+        VersionHop hop = new VersionHop(Version.parseInput(from), Version.parseInput(to));
         HopDecision decision = HopDecision.of(
                 NotesProduct.of(input.product(), recipes.load()),
                 hop,

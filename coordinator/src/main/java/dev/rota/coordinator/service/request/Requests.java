@@ -4,6 +4,7 @@ import dev.rota.contract.Recipes;
 import dev.rota.contract.RefusalCode;
 import dev.rota.contract.Version;
 import dev.rota.coordinator.runtime.loop.Refusal;
+import java.util.Optional;
 
 /** Validates the fields that operator requests have in common. */
 public final class Requests {
@@ -17,6 +18,10 @@ public final class Requests {
 
     public static Version version(String text) throws Refusal {
         text("a version", text, MAX_VERSION);
+        Optional<String> loss = Version.truncation(text);
+        if (loss.isPresent()) {
+            throw usage(loss.get());
+        }
         return Version.tryParse(text)
                 .orElseThrow(() -> usage("'" + text + "' is not a version: expected numbers separated by dots"));
     }
