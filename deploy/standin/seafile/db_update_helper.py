@@ -1,7 +1,6 @@
 <?php
 // Stands in for the helper of that name, run by the stand-in of python3. A statement that fails is a warning and the exit code stays 0;
 // what is wrong with configuration or connection is an error and ends it with 1.
-const SECTIONS = ['ccnet' => ['ccnet.conf', 'Database', 'DB'], 'seafile' => ['seafile.conf', 'database', 'db_name']];
 
 function say(string $colour, string $kind, string $text): void
 {
@@ -29,17 +28,27 @@ if (in_array($skip, ['1', 'true', 'on'], true)) {
     exit(0);
 }
 $conf = getenv('SEAFILE_CENTRAL_CONF_DIR');
-$server = section("$conf/seafile.conf", 'database');
-preg_match("/'NAME': '(\w+)'/", (string) @file_get_contents("$conf/seahub_settings.py"), $seahub)
-    || fail('Failed to import seahub_settings.py: it has no DATABASES');
-$names = ['seahub' => $seahub[1]];
-foreach (SECTIONS as $part => [$file, $section, $key]) {
-    $names[$part] = section("$conf/$file", $section)[$key];
+$install = dirname(__DIR__);
+$series = (int) substr(strrchr($install, '-'), 1);
+$variable = fn (string $name, string $default) => getenv("SEAFILE_MYSQL_DB_$name") ?: $default;
+// The release of the helper decides where settings come from, whichever script calls it.
+if ($series >= 13) {
+    // The real default is the host "db", which tests must not contact.
+    $host = $variable('HOST', '') ?: fail("Failed to connect to mysql database ccnet_db: no server on 'db'");
+    $server = ['host' => $host, 'port' => $variable('PORT', '3306'), 'user' => $variable('USER', 'seafile'), 'password' => $variable('PASSWORD', '')];
+    $names = ['seafile' => $variable('SEAFILE_DB_NAME', 'seafile_db'), 'seahub' => $variable('SEAHUB_DB_NAME', 'seahub_db')];
+} else {
+    $server = section("$conf/seafile.conf", 'database');
+    preg_match("/'NAME': '([\w-]+)'/", (string) @file_get_contents("$conf/seahub_settings.py"), $seahub)
+        || fail('Failed to import seahub_settings.py: it has no DATABASES');
+    $names = ['seafile' => $server['db_name'], 'seahub' => $seahub[1]];
 }
+$names['ccnet'] = $series >= 12 ? $variable('CCNET_DB_NAME', 'ccnet_db') : section("$conf/ccnet.conf", 'Database')['DB'];
+$names['seafevents'] = $names['seahub'];
 say('32', 'INFO', 'You are using MySQL');
-foreach (['ccnet', 'seafile', 'seahub'] as $part) {
+foreach (['ccnet', 'seafile', 'seahub', 'seafevents'] as $part) {
     $file = __DIR__ . "/sql/{$argv[1]}/mysql/$part.sql";
-    if (!is_file($file)) {
+    if (!is_file($file) || ($part === 'seafevents' && !is_dir("$install/pro"))) {
         continue;
     }
     say('32', 'INFO', "updating $part database...");

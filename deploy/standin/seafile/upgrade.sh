@@ -26,6 +26,14 @@ if pgrep -f seahub.wsgi:application >/dev/null; then
   exit 1
 fi
 
+# The older scripts do not load this file, even in a release whose helper needs it.
+if [ "${after%.*}" -ge 13 ]; then
+  set -a
+  # shellcheck source=/dev/null
+  . "$top/conf/.env" || exit 255
+  set +a
+fi
+
 echo "Updating seafile/seahub database ..."
 if ! python3 "$install/upgrade/db_update_helper.py" "$after.0"; then
   echo
@@ -36,6 +44,7 @@ echo "Done"
 case $after in
   9.0) echo "SERVICE_URL = 'http://127.0.0.1'" >>"$top/conf/seahub_settings.py" ;;
   10.0) printf '[notification]\nenabled = false\nhost = 127.0.0.1\nport = 8083\n' >>"$top/conf/seafile.conf" ;;
+  11.0) touch "$top/conf/seafevents.conf" ;;
 esac
 for part in avatars custom; do
   rm -rf "$install/seahub/media/$part"

@@ -1,4 +1,4 @@
-# Seafile, community or professional edition, one node or a cluster, driven through the scripts of its own packages.
+# Seafile Community or Professional from the binary archives, on one node or a cluster. See deploy/doc/seafile.md.
 format: 1
 recipe: seafile
 about: File hosting; the nodes of a cluster share databases and storage, and do not know each other.
@@ -6,8 +6,8 @@ version:
   scheme: dotted
   series: 2                             # 10.0.1 to 10.0.2 is maintenance, 9.0 to 10.0 runs migrations
   detect:
-    # A backend of a cluster has no web part to ask: it runs what the link points at. Seafile has no command for its version. Its scripts look
-    # for "seaf-server" in all command lines of the host, so that none of ours may have it.
+    # Seafile has no version command, and a cluster's backend has no web interface, so the link gives its version. Seafile's scripts search
+    # all command lines of the host for "seaf-server": no command of this recipe may contain that word.
     run:
       - sh
       - -c
@@ -16,14 +16,14 @@ version:
       - "${url}"
     capture: '(?:"version": ?"|server-)(?<version>\d+(?:\.\d+)+)'
 path:
-  # The packages between are not needed: the newest one brings the scripts, which run in the order of their numbers.
+  # Intermediate releases are not needed: the target contains all scripts, which run in version order.
   rule: chain-migrations
   minimum: "0.9.2"
   stepping_stones:
     - {via: "7.0", why: 7.1 cannot be reached from 6.x or older without 7.0}
   migrations:
     pattern: 'upgrade_(?<from>\d+(?:\.\d+){1,2})_(?<to>\d+(?:\.\d+){1,2})(?:_server)?\.sh'
-    # Where two names lead from and to the same, packages of different age have it under the one or the other.
+    # Some scripts were renamed between releases and are listed under each name.
     scripts:
       - upgrade_0.9.2_0.9.3_server.sh
       - upgrade_0.9.3_0.9.4_server.sh
@@ -73,41 +73,47 @@ full_stop: {strategy: stop-all}
 manual:
   # Without them the web part does not start, on databases that have been migrated.
   - {change: upgrade, what: "install the Python libraries that the notes of the new release list, on every node"}
-  - {release: "5.0", due: end, what: "take the parameter conf out of the agents' configuration: 5.0 has moved the files to the directory conf"}
-  - {release: "7.1", when: {seafdav: "yes"}, what: "have the proxy hand seafdav's path to http://127.0.0.1:8080: it no longer speaks FastCGI"}
-  - {release: "13.0", what: "leave [database] in seafile.conf and DATABASES in seahub_settings.py until the rollout has ended, whatever the notes say: the upgrade scripts read them"}
+  - {release: "5.0", due: end, what: "take the parameter conf out of the agents' configuration: 5.0 moved the files to the directory conf"}
+  - {release: "7.1", when: {seafdav: "yes"}, what: "forward seafdav's path to http://127.0.0.1:8080 in the proxy: seafdav no longer supports FastCGI"}
+  - {release: "13.0", what: "leave [database] in seafile.conf and DATABASES in seahub_settings.py until the rollout has ended, although the notes say to remove them: the old release and the upgrade still read them"}
   - {release: "11.0", when: {proxy: "yes"}, what: "add CSRF_TRUSTED_ORIGINS with the address clients use to seahub_settings.py, or logging in may fail"}
-  - {release: "11.0", when: {ldap: "yes"}, what: "write the settings of LDAP to seahub_settings.py, as the notes of 11.0 say"}
-  - {release: "11.0", when: {ldap: "yes"}, due: end, what: "run seafile-server-latest/migrate_ldapusers.py with python3 on one node, at once: users from LDAP are unknown until then"}
-  - {change: upgrade, when: {edition: pro}, due: end, what: "build the search index anew on the backend, if the notes ask for it"}
+  - {release: "11.0", when: {ldap: "yes"}, what: "move the LDAP settings to seahub_settings.py, as the notes of 11.0 say"}
+  - {release: "11.0", when: {ldap: "yes"}, due: end, what: "run seafile-server-latest/migrate_ldapusers.py with python3 on one node now: LDAP users are unknown until then"}
+  - {change: upgrade, when: {edition: pro}, due: end, what: "rebuild the search index on the backend, if the notes ask for it"}
 parameters:
   top: {default: /opt/seafile, about: "Directory of the packages, of conf, seafile-data and seahub-data."}
-  user: {default: seafile, about: Owner of seafile-data; its scripts refuse to work for anybody else.}
+  user: {default: seafile, about: Owner of seafile-data; Seafile's scripts refuse any other user.}
   package: {default: seafile-server, about: "seafile-server, or seafile-pro-server for the professional edition."}
   web: {default: seahub.sh, about: "seahub.sh, or seafile-background-tasks.sh on the backend node of a cluster."}
   unit: {default: "", about: "The systemd unit of the server, such as seafile; empty: its scripts are called."}
   web_unit: {default: "", about: "The systemd unit of the web part, such as seahub."}
   url: {default: "http://127.0.0.1:8000", about: "The node's own web address; empty on a backend node."}
   conf: {default: "${top}/conf", about: "Directory of the configuration; before 5.0 the directory ccnet."}
-  libraries: {default: "${top}/seafile-data", about: "What to back up beside databases and configuration; the path of conf leaves the libraries out."}
-  search_index: {default: "${conf}", about: "The path of pro-data backs up the search index of the professional edition too; otherwise it has to be built anew after a restore."}
+  libraries: {default: "${top}/seafile-data", about: "Directory of the libraries to back up; set it to the path of conf to omit them."}
+  search_index: {default: "${conf}", about: "Set it to the path of pro-data to back up the Professional search index; otherwise rebuild the index after a restore."}
   web_config: {default: /etc/nginx/sites-enabled /etc/nginx/conf.d /etc/apache2/sites-enabled /etc/httpd/conf.d, about: "Where a web server on this host has its configuration, separated by spaces."}
   databases: {default: ccnet_db seafile_db seahub_db, about: "Databases to dump, separated by spaces, with 11.0 also sdoc_db if there is one; empty with SQLite."}
   dump: {default: mysqldump, about: "mysqldump or mariadb-dump."}
-  client: {default: mysql, about: "mysql or mariadb, which puts a dump back."}
+  client: {default: mysql, about: "mysql or mariadb, which reads the schema and restores dumps."}
   dump_options: {default: "${top}/conf/rota-dump.cnf", about: "Option file of both: a section [client] with user and password."}
   releases: {default: "/var/lib/rota-seafile/releases", about: Where releases are unpacked before they are installed.}
-  balancer: {default: "", about: "Address of haproxy's statistics page, which must allow administration; empty: nobody takes the node out."}
+  balancer: {default: "", about: "URL of haproxy's statistics page with administration enabled, or its admin socket; empty: the node is not drained."}
   balancer_authorization: {default: "", about: "Authorization header for that page, such as 'Basic cm90YTpzZWNyZXQ='."}
   balancer_backend: {default: seafile, about: haproxy's backend with the frontend nodes.}
   balancer_server: {default: "${node.name}", about: The node's name in it.}
 discover: {run: [sh, "${script.units}", "${top}", "${web}"], each: '^(?<name>\w+)=(?<value>.*)$'}
+survey:
+  run: [sh, "${script.installation}", survey, Seafile, "${top}", seafile-server-latest/seafile.sh, "seaf-[s]erver", /scripts/enterpoint.sh]
+  each: '^(?<name>\w+)=(?<value>.*)$'
 user: "${user}"
 member: "${node.name}"
 members: none
 environment:
   ROTA_DATABASE_LIB: "${script.database-lib}"
   ROTA_RESTORE_LIB: "${script.restore-lib}"
+  ROTA_SETTINGS_LIB: "${script.settings-lib}"
+  ROTA_SCHEMA_LIB: "${script.schema-lib}"
+  ROTA_STATEMENTS_AWK: "${script.statements}"
 health:
   - {process: {command: '(^|/)seaf-server( |$)'}}
   - {process: {command: 'gunicorn.*seahub|background_tasks'}}
@@ -123,6 +129,10 @@ phases:
     within: 1h                          # to add up many files
     estimate: 30s
     do:
+      - title: the installation is not a container or a snap
+        run: [sh, "${script.installation}", check, Seafile, "${top}", seafile-server-latest/seafile.sh, "seaf-[s]erver", /scripts/enterpoint.sh]
+      - title: the scripts find what they need
+        run: [sh, "${script.needs}", "${top}", "${conf}", "${databases}", "${release.previous}", "${release.version}", "${web_config}", "${package}"]
       - title: the running release is as expected, and there is room
         wait: true
         until:
@@ -137,7 +147,7 @@ phases:
       - title: the backup could be put back
         run: [sh, "${script.backups}", check, "", "", "", "${top}/rota/restored", "", "", "${conf}", "${top}/seahub-data", "${search_index}", "${libraries}"]
         unless: [{run: [sh, -c, '[ -z "$0" ] || [ "$1" = minor-upgrade.sh ]', "${hop.backup}", "${hop.migrations}"]}]
-      - title: the new release brings every script of the way
+      - title: the new release has every upgrade script
         run:
           - sh
           - -c
@@ -147,49 +157,63 @@ phases:
               for name in $(echo "$step" | tr '|' ' '); do
                 if [ -f "$0/$name" ]; then found=yes; fi
               done
-              if [ -z "$found" ]; then echo "$0 has no $step"; exit 1; fi
+              if [ -z "$found" ]; then echo "error: $0 has no $step: check that the archive is the right release and edition"; exit 1; fi
             done
           - "${releases}/${release.version}/${package}-${release.version}/upgrade"
           - "${hop.migrations}"
-      - title: the databases can be dumped, which is needed when no node runs
+      - title: the databases can be dumped
         run: [sh, "${script.backups}", dumpable, "${dump}", "${dump_options}", "${databases}"]
-      - title: the scripts find what they need
-        run: [sh, "${script.needs}", "${top}", "${conf}", "${databases}", "${release.previous}", "${release.version}", "${web_config}", "${package}"]
+      - title: the upgrade SQL fits the databases
+        when: {hop.migrations: upgrade_.+, databases: .+}
+        run:
+          - sh
+          - "${script.preflight}"
+          - "${releases}/${release.version}/${package}-${release.version}/upgrade"
+          - "${hop.migrations}"
+          - "${conf}"
+          - "${release.previous}"
+          - "${release.version}"
+          - "${client}"
+          - "${dump_options}"
+          - "${databases}"
   backup:
-    stopped: true                       # in a full stop; nothing is written after it that going back would lose
+    stopped: true                       # in a full stop, so that a rollback loses no earlier write
     within: 12h
     do:
       # The databases before the files: libraries may be newer than what the databases know of them, never older.
       - title: dump the databases
         run: [sh, "${script.backups}", dump, "${dump}", "${dump_options}", "${databases}", "${top}"]
       - title: archive databases, configuration and libraries
-        archive: {paths: ["${top}/rota/dump", "${conf}", "${top}/seahub-data", "${search_index}", "${libraries}"], to: "${backup.dir}/seafile.tar.gz"}
+        archive: {paths: ["${top}/rota/dump", "${conf}", "${top}/seahub-data", "${search_index}", "${libraries}"], to: "${backup.dir}/seafile.tar.zst"}
         unless: [{run: [test, "${hop.migrations}", "=", minor-upgrade.sh]}]
-      # The other nodes go on writing to the libraries, and nothing is done to them.
+      # A maintenance release does not touch the libraries, and the other nodes keep writing to them.
       - title: archive databases and configuration
-        archive: {paths: ["${top}/rota/dump", "${conf}"], to: "${backup.dir}/seafile.tar.gz"}
+        archive: {paths: ["${top}/rota/dump", "${conf}"], to: "${backup.dir}/seafile.tar.zst"}
         unless: [{run: [test, "${hop.migrations}", "!=", minor-upgrade.sh]}]
       - remove: {paths: ["${top}/rota/dump"]}
   drain:
     within: 5m
     do:
-      # Since the first look somebody may have followed the notes, which have settings deleted too early.
+      # The manual steps come after check, and the release notes advise deleting settings too early.
       - title: the scripts still find what they need
         run: [sh, "${script.needs}", "${top}", "${conf}", "${databases}", "${release.previous}", "${release.version}", "${web_config}", "${package}"]
         unless: [{run: [sh, -c, '[ -z "$0" ] || [ "$0" = minor-upgrade.sh ]', "${hop.migrations}"]}]
-      - title: take the node out of the balancer, and let it answer what is under way
-        http:
-          post: "${balancer}"
-          body: "s=${balancer_server}&action=drain&b=${balancer_backend}"
-          headers: {Content-Type: application/x-www-form-urlencoded, Authorization: "${balancer_authorization}"}
-          status: [303]
-        unless: [{run: [test, -z, "${balancer}"]}]
-        until:
-          # Fields 5 and 18 are the requests under way and the status.
-          - http:
-              get: "${balancer};csv"
-              headers: {Authorization: "${balancer_authorization}"}
-              expect: ['^${balancer_backend},${balancer_server},\d*,\d*,0,(?:[^,]*,){12}(?:DRAIN|MAINT)']
+      - title: the upgrade SQL still fits the databases
+        when: {hop.migrations: upgrade_.+, databases: .+}
+        run:
+          - sh
+          - "${script.preflight}"
+          - "${releases}/${release.version}/${package}-${release.version}/upgrade"
+          - "${hop.migrations}"
+          - "${conf}"
+          - "${release.previous}"
+          - "${release.version}"
+          - "${client}"
+          - "${dump_options}"
+          - "${databases}"
+      - title: drain the node in the balancer, including sticky sessions
+        when: {balancer: .+}
+        proxy: {haproxy: "${balancer}", authorization: "${balancer_authorization}", backend: "${balancer_backend}", server: "${balancer_server}", do: drain}
   stop:
     within: 5m
     do:
@@ -206,7 +230,7 @@ phases:
         until: [{process: {command: 'gunicorn.*seahub|background_tasks', runs: false}}]
         every: 200ms
         within: 2m
-      # It says Done and ends with 0 whatever happened, does not wait, and ends every Seafile of the host.
+      # The script always exits with 0, does not wait, and stops every Seafile on the host.
       - title: stop the server
         run: ["${top}/seafile-server-latest/seafile.sh", stop]
         exit: any
@@ -218,20 +242,32 @@ phases:
     within: 15m
     do:
       - copy: {from: "${releases}/${release.version}/${package}-${release.version}", to: "${top}/${package}-${release.version}"}
-      - title: say which artifact the package came from
+      - title: record which artifact the package came from
         copy: {from: "${releases}/${release.version}/.rota-artifact", to: "${top}/${package}-${release.version}/.rota-artifact"}
   migrate:
     once: true
     within: 12h
     do:
       - title: run the migrations in order
-        run: [sh, "${script.migrations}", "${top}", "${package}-${release.version}", "${hop.migrations}", "migrations.${hop.id}", "${conf}"]
+        run:
+          - sh
+          - "${script.migrations}"
+          - "${top}"
+          - "${package}-${release.version}"
+          - "${hop.migrations}"
+          - "migrations.${hop.id}"
+          - "${conf}"
+          - "${release.previous}"
+          - "${client}"
+          - "${dump_options}"
+          - "${databases}"
+          - "${migration.accepted}"
         reject: ['\[ERROR\]']
   restore:
     within: 1h
     do:
-      # The databases are shared and done; links and files are each node's own. The node that ran the migrations has written all of them down.
-      - title: bring this node's links and files to the new release
+      # The shared databases are migrated. The node that migrated them has recorded the scripts, and skips them here.
+      - title: update this node's links and configuration
         run: [sh, "${script.migrations}", "${top}", "${package}-${release.version}", "${hop.migrations}", "migrations.${hop.id}", "${conf}"]
         env: {SEAFILE_SKIP_DB_UPGRADE: "1"}
         reject: ['\[ERROR\]']
@@ -250,7 +286,7 @@ phases:
         until: [{process: {command: 'gunicorn.*seahub|background_tasks'}}]
         every: 500ms
         within: 5m
-      # A part that runs already ends with 0 too.
+      # The script also exits with 0 if the server is already running.
       - title: start the server
         run: ["${top}/seafile-server-latest/seafile.sh", start]
         expect: [Seafile server started]
@@ -260,7 +296,7 @@ phases:
         within: 3m
       - title: start the web part
         run: ["${top}/seafile-server-latest/${web}", start]
-        exit: [0, 1]                    # 1 when it runs already, too
+        exit: [0, 1]                    # 1 also if it is already running
         reject: ['failed to start', 'server not running']
         unless: [{process: {command: 'gunicorn.*seahub|background_tasks'}}, {version: "${release.version}"}]
         until: [{process: {command: 'gunicorn.*seahub|background_tasks'}}, {version: "${release.version}"}]
@@ -276,27 +312,23 @@ phases:
           - {link: "${top}/seafile-server-latest", to: "${package}-${release.version}"}
         every: 500ms
         within: 2m
+      # The API's ping and version answer without rendering a page. A redirect, as to single sign-on, is accepted but not followed.
+      - title: the login page answers
+        when: {url: .+}
+        run: [curl, -fsS, --max-time, "20", --retry, "3", --retry-delay, "1", -o, /dev/null, "${url}/accounts/login/"]
+        log: "${top}/logs/seahub.log"
   undrain:
     within: 5m
     do:
-      - title: put the node back into the balancer
-        http:
-          post: "${balancer}"
-          body: "s=${balancer_server}&action=ready&b=${balancer_backend}"
-          headers: {Content-Type: application/x-www-form-urlencoded, Authorization: "${balancer_authorization}"}
-          status: [303]
-        unless: [{run: [test, -z, "${balancer}"]}]
-        until:
-          - http:
-              get: "${balancer};csv"
-              headers: {Authorization: "${balancer_authorization}"}
-              expect: ['^${balancer_backend},${balancer_server},(?:[^,]*,){15}(?:UP|no check)']
+      - title: return the node to the balancer
+        when: {balancer: .+}
+        proxy: {haproxy: "${balancer}", authorization: "${balancer_authorization}", backend: "${balancer_backend}", server: "${balancer_server}", do: ready}
   cleanup:
     within: 15m
     do:
-      # Installed packages stay: they lie beside the data, and the older ones are the way back.
+      # Installed packages are kept for rollback.
       - remove: {paths: ["${releases}"], keep: 2}
-      - title: forget who has put the databases back
+      - title: remove the restore markers
         run: [sh, "${script.backups}", forget, "${client}", "${dump_options}", "${databases}", "", "", "", "${conf}", "${top}/seahub-data", "${search_index}", "${libraries}"]
 rollback:
   install:
@@ -312,11 +344,11 @@ rollback:
   restore:
     within: 12h
     do:
-      # A node that goes back alone would take the others' data away under their feet. Only in its own rollout there are migrations.
-      - title: the whole rollout is taken back, since all nodes share the databases (rota plan --rollback-of)
+      # Restoring one node would replace data that the others use. hop.migrations is empty only when a whole rollout is rolled back.
+      - title: the whole rollout is rolled back, because all nodes share the databases (rota plan --rollback-of)
         run: [test, -z, "${hop.migrations}"]
-      - remove: {paths: ["${top}/rota/restored"]} # of a try before, which would take its room
-      - restore: {from: "${backup.dir}/seafile.tar.gz", to: "${top}/rota/restored"}
+      - remove: {paths: ["${top}/rota/restored"]} # left by an earlier attempt
+      - restore: {from: "${backup.dir}/seafile.tar.zst", to: "${top}/rota/restored"}
       - title: put databases, configuration and libraries back, what is shared only once
         run:
           - sh
@@ -332,13 +364,18 @@ rollback:
           - "${top}/seahub-data"
           - "${search_index}"
           - "${libraries}"
-      - title: say how the libraries are checked
-        run: [echo, "the data of the backup are back; once the server runs, ${top}/seafile-server-latest/seaf-fsck.sh tells whether every library is whole. Professional edition: build the search index anew, unless pro-data was in the backup (search_index)"]
+      - title: print how to check the libraries
+        run: [echo, "the backup is restored. When the server runs, check the libraries with ${top}/seafile-server-latest/seaf-fsck.sh. Professional edition: rebuild the search index unless pro-data was in the backup (search_index)"]
       - remove: {paths: ["${top}/rota/restored"]}
 scripts:
   units: {file: seafile/units.sh}
   needs: {file: seafile/needs.sh}
   migrations: {file: seafile/migrations.sh}
   backups: {file: seafile/backups.sh}
+  preflight: {file: seafile/preflight.sh}
+  statements: {file: seafile/statements.awk}
+  settings-lib: {file: seafile/settings.sh}
+  schema-lib: {file: seafile/schema.sh}
+  installation: {file: lib/installation.sh}
   database-lib: {file: lib/database.sh}
   restore-lib: {file: lib/restore.sh}

@@ -27,6 +27,8 @@ class SeafileScriptsTest {
         seafile = new RecipeRun("seafile", top)
                 .with("top", top.toString())
                 .with("release.version", "10.0.1")
+                .with("release.previous", "8.0.5")
+                .with("migration.accepted", "")
                 .with("hop.id", "r1.1")
                 .with("node.name", "n1");
         Files.createDirectories(top.resolve("conf"));
@@ -79,7 +81,7 @@ class SeafileScriptsTest {
         script("upgrade_9.0_10.0.sh", note("10.0"));
         Ended ended = migrate("upgrade_8.0_9.0.sh upgrade_9.0_10.0.sh");
         assertThat(ended.code()).isEqualTo(1);
-        assertThat(ended.output()).endsWith("Failed to execute sql: x\n");
+        assertThat(ended.output()).endsWith("Failed to execute sql: x\nfailed-migration: upgrade_8.0_9.0.sh\n");
         assertThat(ran()).isEmpty();
     }
 
@@ -91,6 +93,9 @@ class SeafileScriptsTest {
                     (1146, "Table 'seahub_db.TotalStorageStat' doesn't exist")         | 0
                     (1064, "You have an error near 'IF EXISTS ix_FileAudit_user' at line 1") | 0
                     (1064, "You have an error near 'CREAT TABLE' at line 1")           | 1
+                    (1146, "Table 'seahub-db.FileAudit' doesn't exist")                | 0
+                    (1054, "Unknown column 'domain' in 'org_saml_config'")             | 1
+                    (1064, "You have an error near 'IF NOT EXISTS a' at line 1")       | 1
                     (1146, "Table 'seafile_db.Repo' doesn't exist")                    | 1
                     (1062, "Duplicate entry 'a' for key 'name'")                       | 1
                     """)
@@ -157,6 +162,37 @@ class SeafileScriptsTest {
                 .contains("this recipe is for packages");
     }
 
+    @ParameterizedTest
+    @CsvSource({"/var/snap/seafile/common, snap", "/var/lib/docker/volumes/seafile/_data, container"})
+    void unsupportedInstallationsAreRefusedByName(String directory, String kind) throws IOException, InterruptedException {
+        Ended ended = seafile.with("top", directory).run(Phase.CHECK, "the installation is not a container or a snap");
+        assertThat(ended.code()).isEqualTo(1);
+        assertThat(ended.output()).contains("Seafile is a " + kind + " installation");
+    }
+
+    @Test
+    void community13IsRefusedByName() throws IOException, InterruptedException {
+        Ended ended = needs("12.0.14", "13.0.2");
+        assertThat(ended.code()).isEqualTo(1);
+        assertThat(ended.output()).contains("Seafile Community 13 and later have no binary release");
+    }
+
+    @Test
+    void anAcceptedMigrationRunsWithoutItsSqlAndTheNextWithIt() throws IOException, InterruptedException {
+        script("upgrade_8.0_9.0.sh", note("9.0:$SEAFILE_SKIP_DB_UPGRADE"));
+        script("upgrade_9.0_10.0.sh", note("10.0:$SEAFILE_SKIP_DB_UPGRADE"));
+        seafile.with("migration.accepted", "upgrade_8.0_9.0.sh");
+        assertThat(migrate("upgrade_8.0_9.0.sh upgrade_9.0_10.0.sh").code()).isZero();
+        assertThat(ran()).containsExactly("9.0:1", "10.0:");
+    }
+
+    @Test
+    void aBackupWithoutAnyDatabaseFails() throws IOException, InterruptedException {
+        Ended ended = seafile.with("databases", "").run(Phase.BACKUP, "dump the databases");
+        assertThat(ended.code()).isEqualTo(1);
+        assertThat(ended.output()).contains("has no SQLite database");
+    }
+
     @Test
     void oneEditionDoesNotReplaceTheOther() throws IOException, InterruptedException {
         Files.createDirectories(top.resolve("seafile-data"));
@@ -177,7 +213,7 @@ class SeafileScriptsTest {
 
     @Test
     void aDatabaseThatCannotBeDumpedIsFoundOutBeforeAnythingStops() throws IOException, InterruptedException {
-        String title = "the databases can be dumped, which is needed when no node runs";
+        String title = "the databases can be dumped";
         seafile.program("mysqldump", "case \"$*\" in *seahub_db) exit 2 ;; esac");
         assertThat(seafile.run(Phase.CHECK, title).asWanted()).isFalse();
         seafile.with("databases", "ccnet_db seafile_db");
@@ -194,6 +230,8 @@ class SeafileScriptsTest {
 
     @Test
     void whatTheScriptsReadMustNotBeDeletedBeforeTheyHaveRun() throws IOException, InterruptedException {
+        seafile.with("package", "seafile-pro-server");
+        Files.createSymbolicLink(top.resolve("seafile-server-latest"), Path.of("seafile-pro-server-6.3.4"));
         Files.createDirectories(top.resolve("seafile-data"));
         assertThat(needs("6.3.4", "7.0.5").code()).isZero();
         assertThat(needs("9.0.2", "11.0.13").output()).contains("seahub-data/avatars is missing");
@@ -284,9 +322,9 @@ class SeafileScriptsTest {
 
     @Test
     void afterARestoreTheCheckOfTheLibrariesIsNamed() throws IOException, InterruptedException {
-        assertThat(seafile.run(Phase.RESTORE, true, "say how the libraries are checked")
+        assertThat(seafile.run(Phase.RESTORE, true, "print how to check the libraries")
                         .output())
-                .contains(top + "/seafile-server-latest/seaf-fsck.sh", "build the search index anew");
+                .contains(top + "/seafile-server-latest/seaf-fsck.sh", "rebuild the search index");
     }
 
     @Test
@@ -302,7 +340,7 @@ class SeafileScriptsTest {
         file("10.0.1/seafile-server-10.0.1/upgrade/upgrade_9.0_10.0.sh", "");
         seafile.with("hop.migrations", "upgrade_8.0_9.0.sh|upgrade_8_9.sh upgrade_9.0_10.0.sh")
                 .with("releases", top.toString());
-        String title = "the new release brings every script of the way";
+        String title = "the new release has every upgrade script";
         Ended ended = seafile.run(Phase.CHECK, title);
         assertThat(ended.code()).isEqualTo(1);
         assertThat(ended.output()).contains("has no upgrade_8.0_9.0.sh|upgrade_8_9.sh");
@@ -311,7 +349,7 @@ class SeafileScriptsTest {
     }
 
     private Ended catchUp(String migrations) throws IOException, InterruptedException {
-        String title = "bring this node's links and files to the new release";
+        String title = "update this node's links and configuration";
         return seafile.with("hop.migrations", migrations).run(Phase.RESTORE, title);
     }
 

@@ -29,18 +29,14 @@ final class Faults {
             case "check" -> away(node.top().resolve("seahub-data/avatars"));
             case "backup" -> inTheWay(node.top().resolve("rota/dump"));
             case "migrate" -> {
-                if (!target.startsWith("11.")) {
-                    throw new IllegalArgumentException("the way to " + target + " changes no database that could fail");
+                if (target.startsWith("9.")) {
+                    throw new IllegalArgumentException("the upgrade to " + target + " has no SQL that could fail");
                 }
-                // A table has another name. What follows in the same script is done nevertheless, and one of its
-                // statements cannot be repeated.
-                database.change("ccnet_db", "RENAME TABLE EmailUser TO EmailUser_old");
-                mending.add(database.command(
-                        "ccnet_db",
-                        "RENAME TABLE EmailUser_old TO EmailUser;"
-                                + " ALTER TABLE seafile_db.FileText CHANGE COLUMN IF EXISTS body content VARCHAR(64)"));
+                // Rows that violate a new unique key: no check of the schema can find them in advance.
+                database.change("seahub_db", "INSERT INTO base_filecomment VALUES (1, 7), (2, 7)");
+                mending.add(database.command("seahub_db", "DELETE FROM base_filecomment"));
             }
-            case "start", "stop" -> {
+            case "start", "stop", "verify" -> {
                 Path file = Files.writeString(node.top().resolve("fault").resolve(phase), "");
                 mending.add("rm " + file);
             }

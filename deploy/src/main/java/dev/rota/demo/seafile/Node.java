@@ -18,14 +18,16 @@ final class Node {
     private static final String LATEST = "seafile-server-latest";
 
     private final Site site;
+    private final SeafileSetup setup;
     private final String name;
     private final boolean backend;
     private final int port;
     private final Host host;
     private final Path home;
 
-    Node(Site site, String name, boolean backend) {
+    Node(Site site, SeafileSetup setup, String name, boolean backend) {
         this.site = site;
+        this.setup = setup;
         this.name = name;
         this.backend = backend;
         this.port = site.ports().next();
@@ -79,6 +81,8 @@ final class Node {
     Map<String, String> parameters() {
         return Map.of(
                 "top", top().toString(),
+                "package", setup.packageName(),
+                "databases", String.join(" ", setup.databases()),
                 "user", System.getProperty("user.name"),
                 "web", backend ? "seafile-background-tasks.sh" : "seahub.sh",
                 "url", backend ? "" : "http://" + address(),
@@ -88,24 +92,35 @@ final class Node {
     /** Makes programs, configuration and an installed release, as Seafile's own setup leaves them. */
     void make(Tools tools, MariaDb database, Path artifact, String version) throws IOException, InterruptedException {
         Path bin = home.resolve("bin");
-        Tools.program(bin, "python3", tools.php());
-        for (String program : List.of("mysql", "mysqldump", "curl")) {
-            Tools.program(bin, program, tools.command(program));
-        }
+        setup.installPrograms(tools, bin);
         for (String part : List.of("conf", "fault", "seafile-data", "seahub-data/avatars", "seahub-data/custom")) {
             Files.createDirectories(top().resolve(part));
         }
         Files.writeString(top().resolve("seafile-data/library"), "of " + name + "\n");
         Files.copy(database.options(), conf("rota-dump.cnf"), StandardCopyOption.COPY_ATTRIBUTES);
         Files.writeString(conf("gunicorn.conf.py"), "daemon = True\nworkers = 4\nbind = \"" + address() + "\"\n");
-        Files.writeString(conf("ccnet.conf"), "[Database]\nENGINE = mysql\nDB = ccnet_db\n");
+        String login = "host = 127.0.0.1\nport = %d\nuser = %s\n".formatted(database.port(), MariaDb.USER);
+        Files.writeString(
+                conf("ccnet.conf"),
+                "[Database]\nENGINE = mysql\n%sPASSWD = %s\nDB = %s\n".formatted(login, MariaDb.PASSWORD, setup.databases().get(0)));
         Files.writeString(
                 conf("seafile.conf"),
-                "[fileserver]\nport = 8082\n[database]\ntype = mysql\nhost = 127.0.0.1\nport = %d\nuser = %s\npassword = %s\ndb_name = seafile_db\n"
-                        .formatted(database.port(), MariaDb.USER, MariaDb.PASSWORD));
-        Files.writeString(conf("seahub_settings.py"), "DATABASES = {'default': {'NAME': 'seahub_db'}}\n");
+                "[fileserver]\nport = 8082\n[database]\ntype = mysql\n%spassword = %s\ndb_name = seafile_db\n"
+                        .formatted(login, MariaDb.PASSWORD));
+        Files.writeString(conf("seahub_settings.py"), """
+                DATABASES = {
+                    'default': {
+                        'ENGINE': 'django.db.backends.mysql',
+                        'NAME': 'seahub_db',
+                        'USER': '%s',
+                        'PASSWORD': '%s',
+                        'HOST': '127.0.0.1',
+                        'PORT': '%d',
+                    }
+                }
+                """.formatted(MariaDb.USER, MariaDb.PASSWORD, database.port()));
         run(List.of("tar", "-xzf", artifact.toString(), "-C", top().toString()));
-        Files.createSymbolicLink(top().resolve(LATEST), Path.of("seafile-server-" + version));
+        Files.createSymbolicLink(top().resolve(LATEST), Path.of(setup.packageName() + "-" + version));
     }
 
     private void run(List<String> command) throws IOException, InterruptedException {

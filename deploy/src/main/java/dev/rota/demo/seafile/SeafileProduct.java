@@ -13,6 +13,7 @@ import dev.rota.demo.standin.Mending;
 import dev.rota.demo.standin.Tools;
 import dev.rota.load.KeyValueLoad;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -26,11 +27,14 @@ import java.util.TreeSet;
 
 /** A Seafile cluster on its stand-in: frontends behind haproxy, the last node a backend, all with the databases of one MariaDB. */
 public final class SeafileProduct implements Product {
-    private static final List<String> DATABASES = List.of("ccnet_db", "seafile_db", "seahub_db");
+    /** The installed release, its next maintenance release, and one that needs two migrations. */
+    private static final List<String> VERSIONS = List.of("9.0.2", "9.0.16", "11.0.13");
+
     private static final KeyValueLoad.Settings LOAD = new KeyValueLoad.Settings(5, 50, Duration.ofMinutes(15));
     private static final Duration SERVES_WITHIN = Duration.ofSeconds(20);
 
     private final Site site;
+    private final SeafileSetup setup;
     private final Tools tools;
     private final MariaDb database;
     private final Haproxy balancer;
@@ -43,13 +47,19 @@ public final class SeafileProduct implements Product {
 
     /** Plans the cluster; nothing is made yet. */
     public SeafileProduct(Site site) {
+        this(site, new SeafileSetup("seafile-server", VERSIONS, "ccnet_db"));
+    }
+
+    /** Plans a cluster with other releases or databases than the demonstration's. */
+    public SeafileProduct(Site site, SeafileSetup setup) {
+        this.setup = setup;
         this.site = site;
         this.tools = new Tools(site);
         this.database = new MariaDb(site, tools, site.directory().resolve("mariadb"));
         this.balancer = new Haproxy(site, tools);
         for (int i = 1; i <= site.nodeCount(); i++) {
             String name = "n" + i;
-            nodes.put(name, new Node(site, name, i > 1 && i == site.nodeCount()));
+            nodes.put(name, new Node(site, setup, name, i > 1 && i == site.nodeCount()));
         }
         this.mending = new Mending(site);
         this.faults = new Faults(database, mending);
@@ -57,7 +67,7 @@ public final class SeafileProduct implements Product {
 
     /** Versions the cluster can be upgraded to, oldest first. */
     public static List<String> targets() {
-        return Releases.VERSIONS.subList(1, Releases.VERSIONS.size());
+        return VERSIONS.subList(1, VERSIONS.size());
     }
 
     /** Phases it can be made to fail in, in the order of the alphabet. */
@@ -82,12 +92,17 @@ public final class SeafileProduct implements Product {
 
     @Override
     public String installedVersion() {
-        return Releases.VERSIONS.get(0);
+        return setup.versions().get(0);
     }
 
     @Override
     public String defaultTarget() {
-        return Releases.VERSIONS.get(2);
+        return setup.versions().get(setup.versions().size() - 1);
+    }
+
+    /** Where the cluster runs. */
+    public Site site() {
+        return site;
     }
 
     /** The databases all nodes share. */
@@ -102,7 +117,21 @@ public final class SeafileProduct implements Product {
 
     /** All that is in the databases, layout included, as statements. */
     public String data() throws IOException, InterruptedException {
-        return database.dump(DATABASES);
+        return database.dump(setup.databases());
+    }
+
+    /** Writes the {@code conf/.env} that 12.0 and later need on every node, with or without the database variables. */
+    public void writeEnvironment(boolean complete) throws IOException {
+        String variables = """
+                SEAFILE_MYSQL_DB_HOST=127.0.0.1
+                SEAFILE_MYSQL_DB_PORT=%d
+                SEAFILE_MYSQL_DB_USER=%s
+                SEAFILE_MYSQL_DB_PASSWORD='%s'
+                SEAFILE_MYSQL_DB_CCNET_DB_NAME=%s
+                """.formatted(database.port(), MariaDb.USER, MariaDb.PASSWORD, setup.databases().get(0));
+        for (Node node : nodes.values()) {
+            Files.writeString(node.conf(".env"), "JWT_PRIVATE_KEY=demo\n" + (complete ? variables : ""));
+        }
     }
 
     /** Writes a key as a client does; whether that was accepted. */
@@ -121,8 +150,8 @@ public final class SeafileProduct implements Product {
         for (Node node : nodes.values()) {
             node.host().start();
         }
-        releases = Releases.build(site);
-        database.start();
+        releases = setup.buildReleases(site);
+        setup.startDatabase(site, tools, database);
         for (Node node : nodes.values()) {
             node.make(tools, database, releases.get(0).artifact(), installedVersion());
         }
@@ -145,13 +174,6 @@ public final class SeafileProduct implements Product {
 
     @Override
     public void startCluster() throws IOException, InterruptedException {
-        database.sql(
-                "",
-                "create database ccnet_db; create database seafile_db; create database seahub_db;"
-                        + " create table ccnet_db.EmailUser (email varchar(190) primary key);"
-                        + " insert into ccnet_db.EmailUser values ('admin@example.com');"
-                        + " create table seafile_db.FileText (name varchar(190) primary key, content varchar(64));"
-                        + " create table seahub_db.base_filecomment (id int primary key)");
         Map<String, String> servers = new LinkedHashMap<>();
         for (Node node : nodes.values()) {
             node.start();
@@ -235,7 +257,7 @@ public final class SeafileProduct implements Product {
         Set<String> frontends = new TreeSet<>();
         for (Node node : nodes.values()) {
             String version = Objects.requireNonNull(versions.get(node.name()));
-            if (!node.installed().equals("seafile-server-" + version)) {
+            if (!node.installed().equals(setup.packageName() + "-" + version)) {
                 wrong.add(node.name() + " ought to have " + version + ", has " + node.installed());
             }
             if (!node.backend()) {

@@ -23,7 +23,10 @@ dump() {
   mkdir -p "$dumps" || exit 1
   for database in $databases; do database_dump "$dumps/$database.sql" || exit 1; done
   if [ "$type" = sqlite ]; then
-    (cd "$top" && find seahub.db ccnet seafile-data/seafile.db -name '*.db' 2>/dev/null) | while read -r file; do
+    files=$(cd "$top" && for place in seahub.db ccnet/ seafile-data/seafile.db; do [ ! -e "$place" ] || find "$place" -name '*.db' || exit; done) ||
+      fail "cannot list the SQLite databases in $top: check their permissions"
+    [ -n "$files" ] || fail "$top has no SQLite database: name the MySQL databases in the parameter databases"
+    printf '%s\n' "$files" | while read -r file; do
       database=$(readlink -m "$top/$file") database_dump "$dumps/sqlite/$file" </dev/null || exit 1
     done || exit 1
   fi
@@ -43,12 +46,16 @@ restore() {
   dumps=$restored/dump
   for name in $databases; do database=$name require_dump "$dumps/$name.sql"; done
   database=${databases%% *}
+  if [ "$type" = sqlite ]; then
+    files=$(cd "$dumps/sqlite" && find . -name '*.db') || fail "the backup has no readable SQLite databases: check the parameter databases"
+  fi
   keep_secret
   [ ! -e "$dumps/seahub_settings.py" ] || cp -fp "$dumps/seahub_settings.py" "$top/" || exit 1
   if [ "$type" = mysql ]; then restore_once restore_shared "$@"; fi
   restore_directories "$@"
   if [ "$type" = sqlite ]; then
-    (cd "$dumps/sqlite" && find . -name '*.db') | while read -r file; do
+    printf '%s\n' "$files" | while read -r file; do
+      [ -n "$file" ] || continue
       database=$(readlink -m "$top/$file") database_restore "$dumps/sqlite/$file"
     done
   fi

@@ -1,38 +1,65 @@
 # shellcheck shell=sh
-# sh migrations TOP PACKAGE SCRIPTS RECORD CONF: runs those that have not run yet, in order, and writes down which have
-done=$1/rota/$4 conf=${5:?the parameter conf is empty}
-# Table, column or index are there already, or gone already; an empty statement; a table that only some installations have; an index that
-# MySQL keeps, as only MariaDB knows DROP INDEX IF EXISTS.
-harmless='sql: \((1050|1060|1061|1065|1091),|sql: \(1146,.*TotalStorageStat|sql: \(1064,.*near .IF EXISTS'
-mkdir -p "$1/rota" && touch "$done" && cd "$1/$2/upgrade" || exit 1
+# sh migrations TOP PACKAGE SCRIPTS RECORD CONF [FROM CLIENT OPTIONS DATABASES ACCEPTED]
+# Runs the upgrade scripts that RECORD does not list yet, in order. Those in ACCEPTED run without their SQL, and so do all if
+# SEAFILE_SKIP_DB_UPGRADE is set.
+upgrade=$1/$2/upgrade to=${2##*server-} steps=$3 done=$1/rota/$4 conf=${5:?the parameter conf is empty}
+from=$6 client=$7 secret=$8 databases=$9 accepted=${10}
+# shellcheck source=../lib/database.sh
+. "$ROTA_DATABASE_LIB"
+# shellcheck source=settings.sh
+. "$ROTA_SETTINGS_LIB"
+# shellcheck source=schema.sh
+. "$ROTA_SCHEMA_LIB"
 
-# They add to the configuration each time they run. After a failure it is what it was, and can be mended.
-configuration_back() {
-  find "$conf/" -mindepth 1 -delete && cp -a "$done.conf/." "$conf/" && sync -f "$conf" && forget_configuration
+# A table, column or index already exists or is already gone; an empty statement; an optional table; an index that MySQL keeps, because
+# only MariaDB has DROP INDEX IF EXISTS.
+harmless="sql: \((1050|1060|1061|1065|1091),|sql: \(1146,.*\.($optional_tables)'|sql: \(1064,.*near .IF EXISTS"
+
+fail() { printf 'error: %s\n' "$*"; exit 1; }
+
+# The scripts append to the configuration on every run, so a failed or killed one must leave it unchanged.
+save_configuration() {
+  discard_copy && cp -a "$conf/" "$done.part" && echo "$step" >"$done.step" && sync -f "$done.part" && mv "$done.part" "$done.conf"
 }
-# A copy that is deleted in part must not be taken for one.
-forget_configuration() { rm -rf "${done:?}.part" && { [ ! -e "$done.conf" ] || mv "$done.conf" "$done.part"; } && rm -rf "${done:?}.part"; }
-if [ -d "$done.conf" ] && ! grep -qxF "$(cat "$done.step")" "$done"; then configuration_back || exit 1; fi
-for step in $3; do
+restore_configuration() { find "$conf/" -mindepth 1 -delete && cp -a "$done.conf/." "$conf/" && sync -f "$conf" && discard_copy; }
+# Renames first, so that a partly deleted copy is never restored.
+discard_copy() { rm -rf "${done:?}.part" && { [ ! -e "$done.conf" ] || mv "$done.conf" "$done.part"; } && rm -rf "${done:?}.part"; }
+
+# The scripts wait for the return key, and report success even after a failed statement.
+run_script() {
+  yes '' | SEAFILE_SKIP_DB_UPGRADE=$skip_sql "./$name" >"$done.out" 2>&1
+  code=$?
+  cat "$done.out" || return
+  causes=$(grep -aE '\[ERROR\]|Failed to execute sql' "$done.out" | grep -aviE "$harmless" | sed "s/$(printf '\033')\[[0-9;]*m//g; s/^/error: $name: /")
+  [ -n "$causes" ] || return $code
+  printf '%s\n' "$causes"
+  return 1
+}
+
+mkdir -p "$1/rota" && touch "$done" && cd "$upgrade" || exit 1
+if [ -d "$done.conf" ] && ! grep -qxF "$(cat "$done.step")" "$done"; then restore_configuration || exit 1; fi
+restore_sql
+if [ "${to%%.*}" -ge 12 ] && [ "${steps:-minor-upgrade.sh}" != minor-upgrade.sh ]; then export_database_variables; fi
+for step in $steps; do
   if grep -qxF "$step" "$done"; then continue; fi
   for name in $(echo "$step" | tr '|' ' '); do
     if [ -f "$name" ]; then break; fi
   done
-  forget_configuration && cp -a "$conf/" "$done.part" && echo "$step" >"$done.step" && sync -f "$done.part" && mv "$done.part" "$done.conf" || exit 1
-  # Before 5.0 the scripts cannot leave the databases alone.
-  if [ -n "$SEAFILE_SKIP_DB_UPGRADE" ] && [ -f db_update_helper.py ] && ! grep -q SEAFILE_SKIP_DB_UPGRADE db_update_helper.py; then name=minor-upgrade.sh; fi
+  skip_sql=${SEAFILE_SKIP_DB_UPGRADE:-}
+  case " $accepted " in *" $step "*) skip_sql=1 ;; esac
+  # Before 5.0 the scripts cannot skip their SQL.
+  if [ -n "$skip_sql" ] && [ -f db_update_helper.py ] && ! grep -q SEAFILE_SKIP_DB_UPGRADE db_update_helper.py; then name=minor-upgrade.sh; fi
   echo "== $name"
-  # They ask for the return key, and a statement that fails is only a warning to them.
-  yes '' | "./$name" >"$done.out" 2>&1
+  if [ -z "$skip_sql" ] && [ -n "$databases" ]; then correct_sql "$name"; fi
+  save_configuration || exit 1
+  run_script
   code=$?
-  cat "$done.out"
-  cause=$({ grep -a '\[ERROR\]' "$done.out"; grep -a 'Failed to execute sql' "$done.out" | grep -avE "$harmless"; } | head -n 1)
-  # Their own last words are that all went well.
-  if [ -n "$cause" ]; then printf 'error: %s: %s\n' "$name" "$cause"; code=1; fi
+  restore_sql
   if [ $code != 0 ]; then
-    configuration_back
+    restore_configuration
+    [ -n "$skip_sql" ] || [ "$step" = minor-upgrade.sh ] || echo "failed-migration: $step"
     exit $code
   fi
   echo "$step" >>"$done" && sync "$done" || exit 1
 done
-forget_configuration && rm -f "$done.out" "$done.step"
+discard_copy && rm -f "$done.out" "$done.step"

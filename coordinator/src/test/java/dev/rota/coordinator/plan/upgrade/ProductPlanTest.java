@@ -218,7 +218,7 @@ class ProductPlanTest {
                         "1 install the Python libraries",
                         "1 add CSRF_TRUSTED_ORIGINS",
                         last + " run seafile-server-latest/migrate_ldapusers.py",
-                        last + " build the search index anew on the backend");
+                        last + " rebuild the search index on the backend");
         assertThat(byHand(files.assume("ldap", "true"))).contains("migrate_ldapusers.py");
         assertThat(byHand(files.assume("ldap", "false"))).doesNotContain("ldap");
         assertThat(byHand(files.assume("ldap", "no").assume("edition", "community")))

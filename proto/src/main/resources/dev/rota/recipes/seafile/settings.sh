@@ -1,0 +1,60 @@
+# shellcheck shell=sh disable=SC2154,SC2034 # shares variables with the caller
+# Reads Seafile's database settings. The caller defines fail, and sets conf, databases and from (the installed version).
+
+# ini_value FILE KEY: a value of the section [database], or nothing. KEY is in lower case.
+ini_value() {
+  [ ! -e "$conf/$1" ] || awk -v key="$2" '
+    /^\[/ { inside = tolower($0) ~ /^\[database\]/ }
+    inside && tolower($0) ~ "^[ \t]*" key "[ \t]*[=:]" { sub(/^[^=:]*[=:][ \t]*/, ""); sub(/[ \t\r]+$/, ""); print; exit }' "$conf/$1"
+}
+
+# The name of Seahub's default database, or nothing unless it is a literal.
+seahub_database_name() {
+  [ ! -e "$conf/seahub_settings.py" ] || awk '
+    /^DATABASES[ \t]*=/ { text = ""; inside = 1 }
+    inside && !/^[ \t]*#/ { text = text $0 }
+    END {
+      gsub(/\047/, "\"", text); gsub(/[ \t\r]/, "", text)
+      if (!match(text, /"default":/)) exit
+      text = substr(text, RSTART)
+      text = substr(text, index(text, "\"NAME\":"))
+      if (match(text, /^"NAME":"[^"]+"[,}#]/)) print substr(text, 9, RLENGTH - 10)
+    }' "$conf/seahub_settings.py"
+}
+
+# Exports SEAFILE_MYSQL_DB_* from .env, read by bash as in Seafile's own scripts. The database helper of 12.0 and later needs them for
+# every script of a chain, but the scripts before upgrade_12.0_13.0.sh do not load the file.
+export_database_variables() {
+  [ -e "$conf/.env" ] || return 0
+  # The messages of bash would quote the line, which may contain a password.
+  assignments=$(bash -n "$conf/.env" 2>/dev/null && bash -s "$conf/.env" 2>/dev/null <<'END'
+. "$1" >/dev/null </dev/null
+quote="'\\''"
+for name in "${!SEAFILE_MYSQL_DB_@}"; do printf "export %s='%s'\n" "$name" "${!name//\'/"$quote"}"; done
+END
+  ) || fail "bash cannot read $conf/.env as $(id -un): check its permissions, and its syntax with bash -n"
+  case $assignments in
+    *"$(printf '\r')"*) fail "$conf/.env has Windows line ends, which become part of the values: convert it to LF" ;;
+  esac
+  eval "$assignments"
+  export SEAFILE_MYSQL_DB_CCNET_DB_NAME="${SEAFILE_MYSQL_DB_CCNET_DB_NAME:-ccnet_db}"
+  export SEAFILE_MYSQL_DB_SEAFILE_DB_NAME="${SEAFILE_MYSQL_DB_SEAFILE_DB_NAME:-seafile_db}"
+  export SEAFILE_MYSQL_DB_SEAHUB_DB_NAME="${SEAFILE_MYSQL_DB_SEAHUB_DB_NAME:-seahub_db}"
+}
+
+# Sets ccnet_db, seafile_db and seahub_db to the databases that the installed release uses.
+find_databases() {
+  ccnet_db='' seafile_db='' seahub_db=''
+  if [ "${from%%.*}" -lt 12 ]; then ccnet_db=$(ini_value ccnet.conf db) || fail "cannot read $conf/ccnet.conf"; fi
+  if [ "${from%%.*}" -lt 13 ]; then
+    seafile_db=$(ini_value seafile.conf db_name) || fail "cannot read $conf/seafile.conf"
+    seahub_db=$(seahub_database_name) || fail "cannot read $conf/seahub_settings.py"
+  fi
+  : "${ccnet_db:=${SEAFILE_MYSQL_DB_CCNET_DB_NAME:-ccnet_db}}" "${seafile_db:=${SEAFILE_MYSQL_DB_SEAFILE_DB_NAME:-seafile_db}}"
+  : "${seahub_db:=${SEAFILE_MYSQL_DB_SEAHUB_DB_NAME:-}}"
+  # seahub_settings.py may compute the name.
+  for other in $databases; do
+    case $other in "$ccnet_db" | "$seafile_db" | sdoc?db) ;; *) : "${seahub_db:=$other}" ;; esac
+  done
+  : "${seahub_db:=seahub_db}"
+}
