@@ -58,7 +58,11 @@ final class SeafileArchives extends SeafileSetup {
     @Override
     protected void addUpgradeScripts(Site site, ReleaseArchive archive, String version)
             throws IOException, InterruptedException {
-        run(site, List.of("tar", "-xf"), archives.get(versions().indexOf(version)).toString()).orThrow("tar");
+        run(
+                        site,
+                        List.of("tar", "-xf"),
+                        archives.get(versions().indexOf(version)).toString())
+                .orThrow("tar");
         Path release = site.directory().resolve(packageName() + "-" + version);
         for (String part : List.of("upgrade", "pro/pro.py", "seahub/tools", "seahub/thirdpart/pymysql")) {
             if (Files.exists(release.resolve(part))) {
@@ -74,8 +78,14 @@ final class SeafileArchives extends SeafileSetup {
     @Override
     protected void installPrograms(Tools tools, Path bin) throws IOException {
         Tools.program(bin, "php", tools.php());
-        Tools.program(bin, "python3", List.of("sh", "-c",
-                "case $1 in */gunicorn) exec php \"$@\" ;; *) exec /usr/bin/python3 \"$@\" ;; esac", "sh"));
+        Tools.program(
+                bin,
+                "python3",
+                List.of(
+                        "sh",
+                        "-c",
+                        "case $1 in */gunicorn) exec php \"$@\" ;; *) exec /usr/bin/python3 \"$@\" ;; esac",
+                        "sh"));
         Tools.program(bin, "curl", tools.command("curl"));
         for (String name : List.of("mysql", "mysqldump")) {
             Tools.program(bin, name, program(tools, name));
@@ -104,15 +114,25 @@ final class SeafileArchives extends SeafileSetup {
     /** Starts MySQL with the port and the user that were planned for MariaDB. */
     private void startMySql(Site site, Tools tools, MariaDb planned) throws IOException, InterruptedException {
         Path home = Files.createDirectories(site.directory().resolve("mariadb"));
-        Path grants = Files.writeString(home.resolve("grants.sql"),
-                "CREATE USER %1$s IDENTIFIED BY '%2$s';\nGRANT ALL ON *.* TO %1$s;\n".formatted(MariaDb.USER, MariaDb.PASSWORD));
+        Path grants = Files.writeString(
+                home.resolve("grants.sql"),
+                "CREATE USER %1$s IDENTIFIED BY '%2$s';\nGRANT ALL ON *.* TO %1$s;\n"
+                        .formatted(MariaDb.USER, MariaDb.PASSWORD));
         List<String> server = new ArrayList<>(program(tools, "mysqld"));
-        server.addAll(List.of("--no-defaults", "--user=" + System.getProperty("user.name"), "--datadir=" + home.resolve("data")));
+        server.addAll(List.of(
+                "--no-defaults", "--user=" + System.getProperty("user.name"), "--datadir=" + home.resolve("data")));
         run(site, server, "--initialize", "--init-file=" + grants).orThrow("initializing MySQL");
-        server.addAll(List.of("--bind-address=127.0.0.1", "--port=" + planned.port(), "--socket=" + home.resolve("sock"), "--mysqlx=OFF"));
+        server.addAll(List.of(
+                "--bind-address=127.0.0.1",
+                "--port=" + planned.port(),
+                "--socket=" + home.resolve("sock"),
+                "--mysqlx=OFF"));
         site.processes().start("mysql", server, Map.of(), home);
         String login = "--defaults-file=" + planned.options();
-        Until.holds("MySQL answers", WITHIN, () -> run(site, program(tools, "mysql"), login, "-e", "DO 1").exit() == 0);
+        Until.holds(
+                "MySQL answers",
+                WITHIN,
+                () -> run(site, program(tools, "mysql"), login, "-e", "DO 1").exit() == 0);
     }
 
     /** Runs statements with the server's own client, and returns the rows. */
@@ -120,15 +140,18 @@ final class SeafileArchives extends SeafileSetup {
         Files.writeString(site.directory().resolve("input.sql"), statements);
         List<String> client = new ArrayList<>(List.of("sh", "-c", "exec \"$@\" <input.sql", "sh"));
         client.addAll(program(new Tools(site), "mysql"));
-        return run(site, client, "--defaults-file=" + server.options(), "-NB", database).orThrow("mysql");
+        return run(site, client, "--defaults-file=" + server.options(), "-NB", database)
+                .orThrow("mysql");
     }
 
     private List<String> program(Tools tools, String name) {
         return mysql.map(bin -> List.of(bin.resolve(name).toString())).orElseGet(() -> tools.command(name));
     }
 
-    private static Outcome run(Site site, List<String> command, String... arguments) throws IOException, InterruptedException {
-        List<String> words = Stream.concat(command.stream(), Stream.of(arguments)).toList();
+    private static Outcome run(Site site, List<String> command, String... arguments)
+            throws IOException, InterruptedException {
+        List<String> words =
+                Stream.concat(command.stream(), Stream.of(arguments)).toList();
         return site.processes().run(words, Map.of(), site.directory(), WITHIN, line -> {});
     }
 }

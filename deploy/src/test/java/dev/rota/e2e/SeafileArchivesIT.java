@@ -68,8 +68,12 @@ class SeafileArchivesIT {
     private List<String> upgrade(String edition, int from, int to, Optional<Path> mysql)
             throws IOException, InterruptedException {
         var setup = new SeafileArchives(
-                edition, List.of(SeafileArchives.find(edition, from), SeafileArchives.find(edition, to)), "ccnet-db", mysql);
-        try (var scene = new StandinScene<>(directory, "seafile", 1, SeafileProduct.class, recipe -> recipe, site -> new SeafileProduct(site, setup))) {
+                edition,
+                List.of(SeafileArchives.find(edition, from), SeafileArchives.find(edition, to)),
+                "ccnet-db",
+                mysql);
+        try (var scene = new StandinScene<>(
+                directory, "seafile", 1, site -> new SeafileProduct(site, setup), SeafileProduct.class)) {
             SeafileProduct seafile = scene.product();
             if (to >= 12) {
                 seafile.writeEnvironment(true);
@@ -85,7 +89,10 @@ class SeafileArchivesIT {
         }
     }
 
-    private static List<String> schema(SeafileArchives setup, SeafileProduct seafile) throws IOException, InterruptedException {
-        return setup.sql(seafile.site(), seafile.database(), "mysql", SCHEMA).lines().toList();
+    private static List<String> schema(SeafileArchives setup, SeafileProduct seafile)
+            throws IOException, InterruptedException {
+        return setup.sql(seafile.site(), seafile.database(), "mysql", SCHEMA)
+                .lines()
+                .toList();
     }
 }

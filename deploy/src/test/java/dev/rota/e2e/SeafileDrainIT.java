@@ -47,7 +47,10 @@ class SeafileDrainIT {
         haproxy.addAll(List.of("-db", "-f", "haproxy.cfg"));
         try (Processes processes = site.processes()) {
             processes.start("haproxy", haproxy, Map.of(), site.directory());
-            Until.holds("haproxy answers", Duration.ofSeconds(30), () -> commands.run(request).exit() == 0);
+            Until.holds(
+                    "haproxy answers",
+                    Duration.ofSeconds(30),
+                    () -> commands.run(request).exit() == 0);
             runPhase(commands, "drain", address);
             assertThat(commands.run(request).orThrow("curl").strip()).isEqualTo("n2");
             runPhase(commands, "undrain", address);
@@ -55,10 +58,17 @@ class SeafileDrainIT {
         }
     }
 
-    private static void runPhase(RecipeCommands commands, String phase, String address) throws IOException, InterruptedException {
+    private static void runPhase(RecipeCommands commands, String phase, String address)
+            throws IOException, InterruptedException {
         commands.run(List.of(
-                        commands.site().repository().resolve("deploy/bin/rota-agent").toString(),
-                        "try", "seafile", "--yes", "--phase=" + phase,
+                        commands.site()
+                                .repository()
+                                .resolve("deploy/bin/rota-agent")
+                                .toString(),
+                        "try",
+                        "seafile",
+                        "--yes",
+                        "--phase=" + phase,
                         "--set=node.name=n1",
                         "--set=release.previous=9.0.2",
                         "--set=release.version=9.0.16",

@@ -20,11 +20,13 @@ class SeafileRepairIT {
     @Test
     void theChainContinuesAfterAnAcceptedMigration(@TempDir Path directory) throws IOException, InterruptedException {
         var setup = new SeafileSetup("seafile-pro-server", List.of("9.0.2", TARGET), "ccnet-db");
-        try (var scene = new StandinScene<>(directory, "seafile", 2, SeafileProduct.class, recipe -> recipe, site -> new SeafileProduct(site, setup))) {
+        try (var scene = new StandinScene<>(
+                directory, "seafile", 2, site -> new SeafileProduct(site, setup), SeafileProduct.class)) {
             SeafileProduct seafile = scene.product();
             MariaDb database = seafile.database();
             seafile.writeEnvironment(false);
-            assertThat(scene.applyUntilHeld(scene.upgrade(TARGET), "check")).contains("SEAFILE_MYSQL_DB_CCNET_DB_NAME=ccnet-db");
+            assertThat(scene.applyUntilHeld(scene.upgrade(TARGET), "check"))
+                    .contains("SEAFILE_MYSQL_DB_CCNET_DB_NAME=ccnet-db");
             assertThat(seafile.put("kept", "1")).as("nothing has stopped").isTrue();
             scene.abortWhenAllRest();
 
@@ -49,9 +51,12 @@ class SeafileRepairIT {
             assertThat(seafile.data()).contains("UNIQUE KEY `domain`", "`kind` int", "`department` int");
             for (String node : seafile.nodes()) {
                 Path top = seafile.top(node);
-                assertThat(top.resolve("conf/seafevents.conf")).as("written by the accepted script").exists();
+                assertThat(top.resolve("conf/seafevents.conf"))
+                        .as("written by the accepted script")
+                        .exists();
                 assertThat(top.resolve("conf/seafile.conf")).content().containsOnlyOnce("[notification]");
-                assertThat(top.resolve("seafile-server-latest/seahub/media/avatars")).isSymbolicLink();
+                assertThat(top.resolve("seafile-server-latest/seahub/media/avatars"))
+                        .isSymbolicLink();
             }
         }
     }

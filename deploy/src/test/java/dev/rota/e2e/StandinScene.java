@@ -8,8 +8,10 @@ import dev.rota.crash.Points;
 import dev.rota.demo.Installation;
 import dev.rota.demo.Json;
 import dev.rota.demo.LoadFigures;
+import dev.rota.demo.Network;
 import dev.rota.demo.Processes.Outcome;
 import dev.rota.demo.Product;
+import dev.rota.demo.Site;
 import dev.rota.demo.Stage;
 import dev.rota.demo.Unavailable;
 import java.io.IOException;
@@ -18,6 +20,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.function.UnaryOperator;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Assumptions;
@@ -44,9 +47,29 @@ final class StandinScene<P extends Product> implements AutoCloseable {
     /** The same; {@code recipe} changes the built-in recipe, such as deadlines a test has to wait for. */
     StandinScene(Path directory, String name, int nodes, Class<P> type, UnaryOperator<String> recipe)
             throws IOException, InterruptedException {
+        this(directory, name, nodes, type, recipe, Optional.empty());
+    }
+
+    /** The same, with a product that the test configures. */
+    StandinScene(Path directory, String name, int nodes, Function<Site, Product> factory, Class<P> type)
+            throws IOException, InterruptedException {
+        this(directory, name, nodes, type, UnaryOperator.identity(), Optional.of(factory));
+    }
+
+    private StandinScene(
+            Path directory,
+            String name,
+            int nodes,
+            Class<P> type,
+            UnaryOperator<String> recipe,
+            Optional<Function<Site, Product>> factory)
+            throws IOException, InterruptedException {
         Path repository = Path.of(System.getProperty("rota.repository")).toRealPath();
         this.points = new Points(repository, directory.toRealPath(), name, "${node.name}", recipe);
-        this.stage = new Stage(repository, directory.toRealPath(), name, nodes, Optional.of(points.recipes()));
+        Optional<Path> recipes = Optional.of(points.recipes());
+        this.stage = factory.isPresent()
+                ? new Stage(repository, directory.toRealPath(), factory.get(), nodes, recipes, 1, Network.LOOPBACK)
+                : new Stage(repository, directory.toRealPath(), name, nodes, recipes);
         this.product = type.cast(stage.product());
         try {
             stage.bringUp();
@@ -228,7 +251,8 @@ final class StandinScene<P extends Product> implements AutoCloseable {
         String[] back = {"plan", product.cluster(), "--rollback-of", upgrade, "--accept-loss"};
         String node = product.nodes().get(0);
         Path backup = stage.directory()
-                .resolve("rota/" + node + "-data/backups/" + upgrade + ".1/" + node + "/" + product.name() + ".tar.zst");
+                .resolve(
+                        "rota/" + node + "-data/backups/" + upgrade + ".1/" + node + "/" + product.name() + ".tar.zst");
         points.fail("stop", node, Points.END);
         applyUntilHeld(planned(back), "stop");
         Path away = Files.move(backup, stage.directory().resolve("away"));

@@ -144,7 +144,7 @@ phases:
         until: [{backup_fits: ["${conf}", "${top}/seahub-data", "${search_index}", "${libraries}"]}]
         unless: [{run: [test, "${hop.migrations}", "=", minor-upgrade.sh]}]
         within: 1s
-      - title: the backup could be put back
+      - title: the backup can be restored
         run: [sh, "${script.backups}", check, "", "", "", "${top}/rota/restored", "", "", "${conf}", "${top}/seahub-data", "${search_index}", "${libraries}"]
         unless: [{run: [sh, -c, '[ -z "$0" ] || [ "$1" = minor-upgrade.sh ]', "${hop.backup}", "${hop.migrations}"]}]
       - title: the new release has every upgrade script

@@ -164,7 +164,8 @@ class SeafileScriptsTest {
 
     @ParameterizedTest
     @CsvSource({"/var/snap/seafile/common, snap", "/var/lib/docker/volumes/seafile/_data, container"})
-    void unsupportedInstallationsAreRefusedByName(String directory, String kind) throws IOException, InterruptedException {
+    void unsupportedInstallationsAreRefusedByName(String directory, String kind)
+            throws IOException, InterruptedException {
         Ended ended = seafile.with("top", directory).run(Phase.CHECK, "the installation is not a container or a snap");
         assertThat(ended.code()).isEqualTo(1);
         assertThat(ended.output()).contains("Seafile is a " + kind + " installation");

@@ -112,7 +112,9 @@ class SeafileSqlTest {
     @Test
     void aDatabaseOutsideTheBackupFailsTheCheck() throws IOException, InterruptedException {
         seafile.with("release.version", "11.0.8")
-                .text("conf/seahub_settings.py", "DATABASES = {\n 'default': {\n # 'NAME': 'old',\n \"NAME\": 'hub-2'}}");
+                .text(
+                        "conf/seahub_settings.py",
+                        "DATABASES = {\n 'default': {\n # 'NAME': 'old',\n \"NAME\": 'hub-2'}}");
         assertRefused("the database hub-2, which would not be backed up");
     }
 
@@ -143,7 +145,9 @@ class SeafileSqlTest {
 
     @Test
     void theCheckKnowsWhatEarlierScriptsCreate() throws IOException, InterruptedException {
-        sql(11, "-- it's new\r\nCREATE TABLE u (\r\n a DECIMAL(4,2) COMMENT 'a, b)',\r\n `key` INT, key_id INT, KEY k (a));");
+        sql(
+                11,
+                "-- it's new\r\nCREATE TABLE u (\r\n a DECIMAL(4,2) COMMENT 'a, b)',\r\n `key` INT, key_id INT, KEY k (a));");
         sql(12, "ALTER TABLE u MODIFY `key` INT, ADD INDEX (KEY_ID); ALTER TABLE FileAudit MODIFY eid INT;");
         seafile.with("hop.migrations", "upgrade_10.0_11.0.sh upgrade_11.0_12.0.sh");
         assertThat(check()).isEqualTo(new Ended(0, "", true));

@@ -102,7 +102,8 @@ final class Node {
         String login = "host = 127.0.0.1\nport = %d\nuser = %s\n".formatted(database.port(), MariaDb.USER);
         Files.writeString(
                 conf("ccnet.conf"),
-                "[Database]\nENGINE = mysql\n%sPASSWD = %s\nDB = %s\n".formatted(login, MariaDb.PASSWORD, setup.databases().get(0)));
+                "[Database]\nENGINE = mysql\n%sPASSWD = %s\nDB = %s\n"
+                        .formatted(login, MariaDb.PASSWORD, setup.databases().get(0)));
         Files.writeString(
                 conf("seafile.conf"),
                 "[fileserver]\nport = 8082\n[database]\ntype = mysql\n%spassword = %s\ndb_name = seafile_db\n"

@@ -128,7 +128,11 @@ public final class SeafileProduct implements Product {
                 SEAFILE_MYSQL_DB_USER=%s
                 SEAFILE_MYSQL_DB_PASSWORD='%s'
                 SEAFILE_MYSQL_DB_CCNET_DB_NAME=%s
-                """.formatted(database.port(), MariaDb.USER, MariaDb.PASSWORD, setup.databases().get(0));
+                """.formatted(
+                        database.port(),
+                        MariaDb.USER,
+                        MariaDb.PASSWORD,
+                        setup.databases().get(0));
         for (Node node : nodes.values()) {
             Files.writeString(node.conf(".env"), "JWT_PRIVATE_KEY=demo\n" + (complete ? variables : ""));
         }

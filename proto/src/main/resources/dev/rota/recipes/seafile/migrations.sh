@@ -29,7 +29,7 @@ discard_copy() { rm -rf "${done:?}.part" && { [ ! -e "$done.conf" ] || mv "$done
 run_script() {
   yes '' | SEAFILE_SKIP_DB_UPGRADE=$skip_sql "./$name" >"$done.out" 2>&1
   code=$?
-  cat "$done.out" || return
+  sed '/^Upgraded your seafile server successfully/d; /^-----*$/d' "$done.out" || return
   causes=$(grep -aE '\[ERROR\]|Failed to execute sql' "$done.out" | grep -aviE "$harmless" | sed "s/$(printf '\033')\[[0-9;]*m//g; s/^/error: $name: /")
   [ -n "$causes" ] || return $code
   printf '%s\n' "$causes"
