@@ -220,7 +220,7 @@ class DatabasesIT {
         Files.writeString(top.resolve("seahub.db-journal"), "of the newer release");
         Files.writeString(settings, "# moved to conf by 5.0\n");
         assertThat(settings.toFile().setReadOnly()).isTrue();
-        carryOut("seafile", true, "put databases, configuration and libraries back, what is shared only once", values);
+        carryOut("seafile", true, "restore databases, configuration and libraries", values);
         for (Path file : files) {
             assertThat(sqlite(file, ".dump")).as("%s", file).contains("Käse").doesNotContain("mtime", "oc_added");
         }
@@ -259,7 +259,7 @@ class DatabasesIT {
         carryOut("seafile", false, "dump the databases", values);
         unpackDump(top.resolve("rota"));
         upgrade.make();
-        carryOut("seafile", true, "put databases, configuration and libraries back, what is shared only once", values);
+        carryOut("seafile", true, "restore databases, configuration and libraries", values);
     }
 
     private static void unpackDump(Path work) throws IOException {

@@ -23,7 +23,7 @@ import org.junit.jupiter.params.provider.CsvSource;
         delimiter = '|',
         value = {
             "nextcloud | restore database, configuration, themes and files | the backup can be restored",
-            "seafile   | put databases, configuration and libraries back, what is shared only once | the backup can be restored"
+            "seafile   | restore databases, configuration and libraries | the backup can be restored"
         })
 @Tag("e2e")
 class PuttingBackIT {

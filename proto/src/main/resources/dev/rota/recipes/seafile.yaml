@@ -337,6 +337,8 @@ rollback:
       - title: unpack the old package, if it is gone
         copy: {from: "${releases}/${release.version}/${package}-${release.version}", to: "${top}/${package}-${release.version}"}
         unless: [{file: "${top}/${package}-${release.version}/seafile.sh"}]
+      - title: reinstall the old package, if its artifact is unknown
+        run: [sh, "${script.reinstall}", "${releases}/${release.version}", "${top}", "${package}-${release.version}"]
       - title: point the links at the old release
         run: [sh, -c, 'cd "$0/upgrade" && yes "" | ./minor-upgrade.sh', "${top}/${package}-${release.version}"]
         unless: [{link: "${top}/seafile-server-latest", to: "${package}-${release.version}"}]
@@ -349,7 +351,7 @@ rollback:
         run: [test, -z, "${hop.migrations}"]
       - remove: {paths: ["${top}/rota/restored"]} # left by an earlier attempt
       - restore: {from: "${backup.dir}/seafile.tar.zst", to: "${top}/rota/restored"}
-      - title: put databases, configuration and libraries back, what is shared only once
+      - title: restore databases, configuration and libraries
         run:
           - sh
           - "${script.backups}"
@@ -372,6 +374,7 @@ scripts:
   needs: {file: seafile/needs.sh}
   migrations: {file: seafile/migrations.sh}
   backups: {file: seafile/backups.sh}
+  reinstall: {file: seafile/reinstall.sh}
   preflight: {file: seafile/preflight.sh}
   statements: {file: seafile/statements.awk}
   settings-lib: {file: seafile/settings.sh}

@@ -195,6 +195,19 @@ class SeafileScriptsTest {
     }
 
     @Test
+    void aRollbackToAPackageInstalledByHandEndsOnTheArtifact() throws IOException, InterruptedException {
+        file("10.0.1/.rota-artifact", "digest");
+        file("10.0.1/seafile-server-10.0.1/seafile.sh", "shipped");
+        file("seafile-server-10.0.1/seafile.sh", "edited");
+        file("seafile-server-10.0.1/library.py", "added");
+        seafile.with("releases", top.toString());
+        Ended ended = seafile.run(Phase.INSTALL, true, "reinstall the old package, if its artifact is unknown");
+        assertThat(ended.code()).isZero();
+        assertThat(RecipeRun.tree(top.resolve("seafile-server-10.0.1")).values()).containsExactly("digest", "added", "shipped");
+        assertThat(top.resolve("rota/seafile-server-10.0.1.before-rollback/seafile.sh")).hasContent("edited");
+    }
+
+    @Test
     void oneEditionDoesNotReplaceTheOther() throws IOException, InterruptedException {
         Files.createDirectories(top.resolve("seafile-data"));
         Files.createSymbolicLink(top.resolve("seafile-server-latest"), Path.of("seafile-pro-server-6.3.4"));
