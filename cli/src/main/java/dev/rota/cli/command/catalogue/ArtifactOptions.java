@@ -4,6 +4,7 @@ import dev.rota.cli.client.Download;
 import dev.rota.cli.command.base.TransferProgress;
 import dev.rota.cli.exit.CommandFailure;
 import dev.rota.cli.exit.ExitCode;
+import dev.rota.input.UserPaths;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;
@@ -86,7 +87,7 @@ final class ArtifactOptions {
     /** Has the artifact as a local file for as long as it is used; what was fetched is removed afterwards. */
     <T> T with(String release, TransferProgress progress, Use<T> use) throws IOException, InterruptedException {
         if (url == null && bundle == null) {
-            Path local = Path.of(files.get(0));
+            Path local = UserPaths.of(files.get(0));
             return use.of(local, ReleaseBundle.plain(ModuleArchive.name(local)));
         }
         Path temporary = Files.createTempFile("rota-", ".part");

@@ -5,6 +5,7 @@ import dev.rota.cli.exit.ExitCode;
 import dev.rota.contract.Architecture;
 import dev.rota.contract.ArtifactFormat;
 import dev.rota.contract.BundleManifest;
+import dev.rota.input.UserPaths;
 import java.io.BufferedOutputStream;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
@@ -46,7 +47,7 @@ final class ReleaseBundle {
             Optional<Architecture> architecture = equals < 0 || Files.exists(Path.of(text))
                     ? Optional.empty()
                     : Architecture.named(text.substring(0, equals));
-            return new Input(Path.of(architecture.isPresent() ? text.substring(equals + 1) : text), architecture);
+            return new Input(UserPaths.of(architecture.isPresent() ? text.substring(equals + 1) : text), architecture);
         }
     }
 
