@@ -53,6 +53,7 @@ class NextcloudPhpIT {
                 $OC_VersionCanBeUpgradedFrom = ['nextcloud' => ['30.0' => true, '31.0' => true]];
                 """);
         assertThat(accepts("30.0.9").exit()).isZero();
+        assertThat(accepts("30").exit()).isZero();
         assertThat(accepts("31.0.1").exit()).isZero();
         Processes.Outcome tooOld = accepts("29.0.16");
         assertThat(tooOld.exit()).isEqualTo(1);

@@ -85,7 +85,7 @@ class NextcloudRealIT {
         assertThat(cloud.verify(cloud.defaultTarget())).isEmpty();
         assertThat(rota.rota("logs", "cloud").output())
                 .contains("crashing is still disabled", "outdated is still disabled", "kept the local edits")
-                .doesNotContain("cannot merge", "without these lines");
+                .doesNotContain("cannot merge", "X-Below");
         assertThat(cloud.root().resolve(".user.ini")).content().contains("upload_max_filesize=16G");
         assertThat(cloud.shell("dav M%C3%BCller.txt -i")).contains("X-Above: local", "X-Below: local", "before");
     }

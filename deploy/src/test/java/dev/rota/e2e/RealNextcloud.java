@@ -64,7 +64,7 @@ final class RealNextcloud implements Product {
             case $1 in *.zip) (cd www && "$JDK/bin/jar" xf "$1") ;; *) tar -C www -xf "$1" ;; esac
             cp "$2" "$ROOT/config/rota-dump.secret"
             cat >"$ROOT/config/config.php" <<END
-            <?php \\$CONFIG = ['appstoreenabled' => false, 'has_internet_connection' => false, 'updatechecker' => false,
+            <?php \\$CONFIG = ['appstoreenabled' => false, 'has_internet_connection' => false, 'updatechecker' => false, 'setup_create_db_user' => false,
               'proxy' => '127.0.0.1:$PORT', 'skeletondirectory' => '', 'overwrite.cli.url' => '$URL', 'htaccess.RewriteBase' => '/nextcloud'];
             END
             chown -R www-data: www tmp reloads

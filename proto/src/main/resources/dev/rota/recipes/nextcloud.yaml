@@ -92,7 +92,7 @@ phases:
           - -r
           - |
             include $argv[1];
-            $from = implode('.', array_slice(explode('.', $argv[2]), 0, 2));
+            $from = implode('.', array_slice(explode('.', "$argv[2].0"), 0, 2));
             $accepted = $OC_VersionCanBeUpgradedFrom['nextcloud'] ?? [];
             $same = explode('.', $argv[2])[0] == $OC_Version[0];
             if ($accepted && !$same && !isset($accepted[$from])) {
@@ -136,6 +136,9 @@ phases:
             done
           - "${reloads}"
           - "${root}"
+      - title: there is space for the dump
+        run: [sh, "${script.backups}", space, "${database}", "${database_name}", "${database_password}", "${dump}"]
+        unless: [{run: [test, -z, "${hop.backup}"]}]
       - title: the file list of the installed release is readable
         run: [sh, "${script.install}", "${root}", check, "${php}", "${state.dir}"]
       - title: .htaccess and .user.ini are readable

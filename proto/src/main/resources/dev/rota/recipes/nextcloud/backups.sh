@@ -1,7 +1,7 @@
 # shellcheck shell=sh
 # shellcheck disable=SC2119 # the options of database_check are optional
 # sh backups dumpable KIND DATABASE SECRET
-# sh backups dump KIND DATABASE SECRET DIRECTORY
+# sh backups space|dump KIND DATABASE SECRET DIRECTORY
 # sh backups check|restore|forget KIND DATABASE SECRET RESTORED DUMP HOP NODE DIRECTORY...
 command=$1 database=$3 secret=$4 restored=$5 dumps=$5/$(basename "$6") hop=$7 node=$8
 case $2 in
@@ -31,6 +31,7 @@ restore_shared() { database_restore "$dumps/database.sql" && restore_files "$@";
 
 case $command-$type in
   dumpable-*) database_check ;;
+  space-*) database_require_space "$5" ;;
   dump-postgresql) database_dump "$5/database.sql" --no-owner --no-comments ;;
   dump-mysql) database_dump "$5/database.sql" ;;
   dump-sqlite) database_dump "$5/database.sql" .dump ;;

@@ -162,7 +162,7 @@ function append($file, $copy)
     }
     $dropped = array_diff(array_filter(array_map('trim', lines(parts(read($copy))[1]))), array_map('trim', lines((string) read($file))));
     if ($dropped) {
-        echo "warning: Nextcloud generated $file without these lines of $copy:\n", implode("\n", $dropped), "\n";
+        echo "Nextcloud regenerated $file without these lines of $copy. Add any that were your own again:\n", implode("\n", $dropped), "\n";
     }
 }
 
