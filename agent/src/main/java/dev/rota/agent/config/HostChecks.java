@@ -4,16 +4,16 @@ import dev.rota.agent.config.Settings.Tls;
 import dev.rota.agent.exec.RunAs;
 import dev.rota.contract.yaml.Problems;
 import dev.rota.contract.yaml.YamlNode;
+import dev.rota.net.TlsCredentials;
+import dev.rota.net.TlsFileException;
 import java.io.IOException;
 import java.nio.file.Files;
-import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermission;
-import java.security.GeneralSecurityException;
-import java.security.PrivateKey;
+import java.security.cert.CertificateParsingException;
 import java.security.cert.X509Certificate;
 import java.time.Clock;
-import java.time.Instant;
+import java.util.Collection;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Optional;
@@ -23,6 +23,9 @@ import java.util.Set;
 public final class HostChecks {
     private static final Set<PosixFilePermission> KEY_MODE =
             EnumSet.of(PosixFilePermission.OWNER_READ, PosixFilePermission.OWNER_WRITE);
+    private static final String AGENT = "rota://agent/";
+    /** Kind of an alternative name that is a URI (RFC 5280, GeneralName). */
+    private static final int URI = 6;
 
     private final Clock clock;
 
@@ -57,58 +60,40 @@ public final class HostChecks {
 
     /** The certificate files can be used together, now. */
     void tls(YamlNode ca, YamlNode cert, YamlNode key, Tls tls, String node) {
-        List<X509Certificate> authority = certificates(ca, tls.ca());
-        List<X509Certificate> own = certificates(cert, tls.cert());
-        Optional<PrivateKey> privateKey = key(key, tls.key());
-        if (!own.isEmpty()) {
-            X509Certificate certificate = own.get(0);
-            valid(cert, tls.cert(), certificate);
-            if (authority.stream().noneMatch(a -> Pem.signed(certificate, a)) && !authority.isEmpty()) {
-                cert.problem(tls.cert() + " was not issued by the authority of " + tls.ca());
+        try {
+            TlsCredentials credentials = new TlsCredentials(tls.ca(), tls.cert(), tls.key(), clock.instant());
+            if (!KEY_MODE.containsAll(Files.getPosixFilePermissions(tls.key()))) {
+                key.problem(tls.key() + " can be read by others: its mode must be 0600 (chmod 600 " + tls.key() + ")");
             }
-            if (privateKey.isPresent() && !Pem.belong(privateKey.get(), certificate.getPublicKey())) {
-                key.problem(tls.key() + " is not the key of certificate " + tls.cert());
-            }
-            String name = Pem.nodeName(certificate);
-            if (!name.equals(node)) {
+            String name = nodeName(credentials.chain().get(0));
+            if (name.isEmpty()) {
+                cert.problem("the certificate names no node; it needs the alternative name URI:" + AGENT + node);
+            } else if (!name.equals(node)) {
                 cert.problem("the certificate is for node '" + name + "', not for node '" + node + "'");
             }
+            credentials.verify(TlsCredentials.Usage.CLIENT);
+        } catch (TlsFileException e) {
+            YamlNode at = e.file().equals(tls.cert()) ? cert : e.file().equals(tls.ca()) ? ca : key;
+            at.problem(String.valueOf(e.getMessage()));
+        } catch (IOException e) {
+            key.problem("the mode of " + tls.key() + " cannot be read: " + e.getMessage());
         }
     }
 
-    private void valid(YamlNode at, Path file, X509Certificate certificate) {
-        Instant now = clock.instant();
-        if (now.isAfter(certificate.getNotAfter().toInstant())) {
-            at.problem(file + " has expired on " + certificate.getNotAfter().toInstant());
-        } else if (now.isBefore(certificate.getNotBefore().toInstant())) {
-            at.problem(file + " is not valid before "
-                    + certificate.getNotBefore().toInstant() + "; is this host's clock right?");
-        }
-    }
-
-    private static List<X509Certificate> certificates(YamlNode at, Path file) {
+    /** The node an agent's certificate is for: a URI {@code rota://agent/NODE} among its alternative names; empty if there is none. */
+    private static String nodeName(X509Certificate certificate) {
         try {
-            return Pem.certificates(file);
-        } catch (IOException | GeneralSecurityException e) {
-            at.problem(file + " is no readable PEM certificate: " + reason(e));
-            return List.of();
+            Collection<List<?>> names = Optional.ofNullable(certificate.getSubjectAlternativeNames())
+                    .orElse(List.of());
+            return names.stream()
+                    .filter(name -> Integer.valueOf(URI).equals(name.get(0)))
+                    .map(name -> String.valueOf(name.get(1)))
+                    .filter(uri -> uri.startsWith(AGENT))
+                    .map(uri -> uri.substring(AGENT.length()))
+                    .findFirst()
+                    .orElse("");
+        } catch (CertificateParsingException e) {
+            return "";
         }
-    }
-
-    private static Optional<PrivateKey> key(YamlNode at, Path file) {
-        try {
-            Set<PosixFilePermission> mode = Files.getPosixFilePermissions(file);
-            if (!KEY_MODE.containsAll(mode)) {
-                at.problem(file + " can be read by others: its mode must be 0600 (chmod 600 " + file + ")");
-            }
-            return Optional.of(Pem.key(file));
-        } catch (IOException | GeneralSecurityException e) {
-            at.problem(file + " is no readable PEM private key: " + reason(e));
-            return Optional.empty();
-        }
-    }
-
-    private static String reason(Exception e) {
-        return e instanceof NoSuchFileException ? "there is no such file" : String.valueOf(e.getMessage());
     }
 }

@@ -1,5 +1,6 @@
 package dev.rota.agent.link;
 
+import dev.rota.net.TlsCredentials;
 import io.grpc.ManagedChannel;
 import io.grpc.netty.shaded.io.grpc.netty.GrpcSslContexts;
 import io.grpc.netty.shaded.io.grpc.netty.NettyChannelBuilder;
@@ -15,12 +16,13 @@ import io.grpc.netty.shaded.io.netty.handler.ssl.SslProvider;
 import io.grpc.netty.shaded.io.netty.util.concurrent.DefaultThreadFactory;
 import java.io.File;
 import java.io.IOException;
+import java.time.Instant;
 import java.util.List;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
-/** Channels over mutual TLS 1.3, all on one event loop. Certificates that were renewed on disk are used from the next connection on. */
+/** Direct channels over mutual TLS 1.3, all on one event loop. Certificates that were renewed on disk are used from the next connection on. */
 public final class TlsChannels implements ChannelFactory, AutoCloseable {
     /** Bytes a coordinator may have sent that were not read yet. */
     public static final int FLOW_CONTROL_WINDOW = 1024 * 1024;
@@ -46,6 +48,7 @@ public final class TlsChannels implements ChannelFactory, AutoCloseable {
     @Override
     public ManagedChannel open(String coordinator, Executor executor) throws IOException {
         return NettyChannelBuilder.forTarget("dns:///" + coordinator)
+                .proxyDetector(server -> null)
                 .eventLoopGroup(eventLoop)
                 .channelType(NioSocketChannel.class)
                 .withOption(ChannelOption.CONNECT_TIMEOUT_MILLIS, CONNECT_LIMIT_MS)
@@ -61,6 +64,9 @@ public final class TlsChannels implements ChannelFactory, AutoCloseable {
 
     private synchronized SslContext context() throws IOException {
         List<Long> changed = List.of(ca.lastModified(), certificate.lastModified(), key.lastModified());
+        // Every time, because a certificate may expire while the agent runs, and a failed handshake does not say why.
+        TlsCredentials credentials = new TlsCredentials(ca.toPath(), certificate.toPath(), key.toPath(), Instant.now());
+        credentials.verify(TlsCredentials.Usage.CLIENT);
         SslContext known = context;
         if (known != null && contextOf.equals(changed)) {
             return known;
@@ -69,7 +75,7 @@ public final class TlsChannels implements ChannelFactory, AutoCloseable {
             // the JDK's own TLS is several times slower to connect
             SslProvider provider = OpenSsl.isAvailable() ? SslProvider.OPENSSL : SslProvider.JDK;
             SslContextBuilder builder =
-                    SslContextBuilder.forClient().trustManager(ca).keyManager(certificate, key);
+                    SslContextBuilder.forClient().trustManager(credentials.authorities()).keyManager(credentials.key(), credentials.chain());
             SslContext fresh = GrpcSslContexts.configure(builder, provider)
                     .protocols("TLSv1.3")
                     .build();

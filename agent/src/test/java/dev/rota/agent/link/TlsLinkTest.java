@@ -1,6 +1,7 @@
 package dev.rota.agent.link;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import dev.rota.agent.TestAuthority;
@@ -129,9 +130,7 @@ class TlsLinkTest {
         TestAuthority.PemFiles good = authority.agent(dir.resolve("n1"), "n1");
         heard.clear();
         try (TlsChannels channels = channels(new TestAuthority.PemFiles(good.ca(), strange.cert(), strange.key()))) {
-            connect(channels, "127.0.0.1");
-            await().until(() -> !heard.isEmpty());
-            assertThat(heard.get(0)).isEqualTo("UNAVAILABLE");
+            assertThatThrownBy(() -> channels.open("127.0.0.1:1", Runnable::run)).hasMessageContaining("was not issued by the authority");
         }
     }
 

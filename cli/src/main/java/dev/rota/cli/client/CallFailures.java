@@ -108,7 +108,7 @@ final class CallFailures {
             sentence = all.toString();
         }
         return CommandFailure.passing(ExitCode.NO_COORDINATOR, sentence, last.rotaCode(), last.getCause())
-                .hint(hint(addresses, identity));
+                .hint(ClientCredentials.diagnose(Path.of(identity)).orElseGet(() -> hint(addresses, identity)));
     }
 
     private static String hint(List<String> addresses, String identity) {

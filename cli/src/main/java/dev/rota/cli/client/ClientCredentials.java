@@ -2,11 +2,15 @@ package dev.rota.cli.client;
 
 import dev.rota.cli.exit.CommandFailure;
 import dev.rota.cli.exit.ExitCode;
+import dev.rota.net.TlsCredentials;
+import dev.rota.net.TlsFileException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermission;
+import java.time.Clock;
 import java.util.EnumSet;
+import java.util.Optional;
 import java.util.Set;
 
 /**
@@ -14,7 +18,7 @@ import java.util.Set;
  *
  * @param ca certificate of the authority
  * @param cert the operator's certificate
- * @param key the operator's private key, PKCS#8; readable by its owner only
+ * @param key the operator's private key; readable by its owner only
  */
 record ClientCredentials(Path ca, Path cert, Path key) {
     private static final Set<PosixFilePermission> OWNER_ONLY =
@@ -35,6 +39,26 @@ record ClientCredentials(Path ca, Path cert, Path key) {
             throw unusable(directory, "key.pem cannot be examined: " + e.getMessage());
         }
         return identity;
+    }
+
+    /** By the host's real clock, which the handshake uses too. */
+    TlsCredentials read() throws TlsFileException {
+        return new TlsCredentials(ca, cert, key, Clock.systemUTC().instant());
+    }
+
+    /**
+     * Why a coordinator would refuse the identity in a directory. Checked only after a failure: it takes time, and a
+     * coordinator may trust more authorities than ca.pem lists.
+     */
+    static Optional<String> diagnose(Path directory) {
+        try {
+            in(directory).read().verify(TlsCredentials.Usage.CLIENT);
+            return Optional.empty();
+        } catch (TlsFileException e) {
+            return Optional.ofNullable(e.getMessage());
+        } catch (CommandFailure removedMeanwhile) {
+            return Optional.empty();
+        }
     }
 
     /** The identity cannot be used. */

@@ -1,5 +1,6 @@
 package dev.rota.cli.client;
 
+import dev.rota.net.TlsCredentials;
 import io.grpc.ManagedChannel;
 import io.grpc.netty.shaded.io.grpc.netty.GrpcSslContexts;
 import io.grpc.netty.shaded.io.grpc.netty.NettyChannelBuilder;
@@ -12,12 +13,12 @@ import io.grpc.netty.shaded.io.netty.handler.ssl.OpenSsl;
 import io.grpc.netty.shaded.io.netty.handler.ssl.SslContext;
 import io.grpc.netty.shaded.io.netty.handler.ssl.SslProvider;
 import io.grpc.netty.shaded.io.netty.util.concurrent.DefaultThreadFactory;
+import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
-import javax.net.ssl.SSLException;
 
-/** Creates clients that use mutual TLS 1.3. */
+/** Creates clients that use mutual TLS 1.3, and never a proxy. */
 public final class NettyClientFactory implements ClientFactory {
     private final Pacer pacer;
 
@@ -51,6 +52,7 @@ public final class NettyClientFactory implements ClientFactory {
 
     private static ManagedChannel channel(Address address, SslContext tls, EventLoopGroup loop) {
         return NettyChannelBuilder.forAddress(address.host(), address.port())
+                .proxyDetector(server -> null)
                 .sslContext(tls)
                 .eventLoopGroup(loop)
                 .channelType(NioSocketChannel.class)
@@ -66,13 +68,14 @@ public final class NettyClientFactory implements ClientFactory {
     private static SslContext tls(ConnectionSettings target) {
         ClientCredentials identity = ClientCredentials.in(target.identity());
         try {
+            TlsCredentials credentials = identity.read();
             return GrpcSslContexts.configure(
                             GrpcSslContexts.forClient(), OpenSsl.isAvailable() ? SslProvider.OPENSSL : SslProvider.JDK)
                     .protocols("TLSv1.3")
-                    .trustManager(identity.ca().toFile())
-                    .keyManager(identity.cert().toFile(), identity.key().toFile())
+                    .trustManager(credentials.authorities())
+                    .keyManager(credentials.key(), credentials.chain())
                     .build();
-        } catch (SSLException | IllegalArgumentException e) {
+        } catch (IOException | IllegalArgumentException e) {
             throw ClientCredentials.unusable(target.identity(), String.valueOf(e.getMessage()));
         }
     }

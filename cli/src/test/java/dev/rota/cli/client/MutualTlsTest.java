@@ -25,6 +25,7 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -158,7 +159,10 @@ class MutualTlsTest {
         try (OperatorClient client = open(coordinator)) {
             assertThatExceptionOfType(CommandFailure.class)
                     .isThrownBy(client::status)
-                    .satisfies(failure -> assertThat(failure.exitCode()).isEqualTo(ExitCode.NO_COORDINATOR));
+                    .satisfies(failure -> {
+                        assertThat(failure.exitCode()).isEqualTo(ExitCode.NO_COORDINATOR);
+                        assertThat(failure.hints()).singleElement().asString().contains("was not issued by the authority");
+                    });
         }
         assertThat(operator.requests()).isEmpty();
     }
@@ -233,6 +237,18 @@ class MutualTlsTest {
     private static int closedPort() throws IOException {
         try (ServerSocket socket = new ServerSocket(0)) {
             return socket.getLocalPort();
+        }
+    }
+
+    @Test
+    void theProxyPropertiesOfTheJvmDoNotApply() throws IOException {
+        Map<String, String> properties = Map.of(
+                "https.proxyHost", "127.0.0.1", "https.proxyPort", String.valueOf(closedPort()), "http.nonProxyHosts", "");
+        properties.forEach(System::setProperty);
+        try (OperatorClient client = open(coordinator)) {
+            assertThat(client.status()).isEqualTo(Samples.status());
+        } finally {
+            properties.keySet().forEach(System::clearProperty);
         }
     }
 }

@@ -1,6 +1,7 @@
 package dev.rota.coordinator.security;
 
 import dev.rota.coordinator.port.Clock;
+import dev.rota.input.InputFiles;
 import java.io.IOException;
 import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Files;
@@ -22,6 +23,7 @@ public final class Authority {
     private static final Duration AUTHORITY_VALIDITY = Duration.ofDays(3652);
     private static final String CERTIFICATE_FILE = "ca.pem";
     private static final String KEY_FILE = "ca-key.pem";
+    private static final int MAX_FILE_BYTES = 1 << 20;
 
     private final X509Certificate certificate;
     private final PrivateKey key;
@@ -69,8 +71,8 @@ public final class Authority {
         }
         PrivateFiles.requirePrivate(keyFile);
         return new Authority(
-                Pem.certificate(Files.readString(certificateFile), certificateFile.toString()),
-                Pem.ecKey(Files.readString(keyFile), keyFile.toString()),
+                Pem.certificate(InputFiles.text(certificateFile, MAX_FILE_BYTES), certificateFile.toString()),
+                Pem.ecKey(InputFiles.text(keyFile, MAX_FILE_BYTES), keyFile.toString()),
                 clock);
     }
 

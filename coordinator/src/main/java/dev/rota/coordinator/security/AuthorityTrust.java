@@ -1,17 +1,16 @@
 package dev.rota.coordinator.security;
 
+import dev.rota.net.TlsCredentials;
 import java.io.IOException;
-import java.io.InputStream;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.security.KeyStore;
 import java.security.Provider;
 import java.security.Security;
 import java.security.cert.Certificate;
-import java.security.cert.CertificateFactory;
 import java.security.cert.PKIXBuilderParameters;
 import java.security.cert.X509CertSelector;
+import java.time.Instant;
 import javax.net.ssl.CertPathTrustManagerParameters;
 import javax.net.ssl.TrustManagerFactory;
 import javax.net.ssl.X509ExtendedTrustManager;
@@ -29,11 +28,10 @@ public final class AuthorityTrust {
      * @throws IOException naming the file when it has none or cannot be read
      */
     public static X509ExtendedTrustManager in(Path ca) throws IOException {
-        try (InputStream certificates = Files.newInputStream(ca)) {
+        try {
             KeyStore authorities = KeyStore.getInstance(KeyStore.getDefaultType());
             authorities.load(null, null);
-            for (Certificate certificate :
-                    CertificateFactory.getInstance("X.509").generateCertificates(certificates)) {
+            for (Certificate certificate : TlsCredentials.authoritiesIn(ca, Instant.now())) {
                 authorities.setCertificateEntry("ca-" + authorities.size(), certificate);
             }
             PKIXBuilderParameters checks = new PKIXBuilderParameters(authorities, new X509CertSelector());

@@ -1,8 +1,9 @@
 package dev.rota.coordinator.security;
 
+import dev.rota.net.CertificateChains;
+import dev.rota.net.PemFiles;
 import java.io.IOException;
 import java.nio.file.FileAlreadyExistsException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
 
@@ -42,6 +43,6 @@ public record Credentials(String ca, String certificate, String key) {
      * @throws IOException when it cannot be read
      */
     public static Optional<Identity> owner(Path certificate) throws IOException {
-        return Identity.of(Pem.certificate(Files.readString(certificate), certificate.toString()));
+        return Identity.of(CertificateChains.leaf(PemFiles.certificates(certificate)));
     }
 }

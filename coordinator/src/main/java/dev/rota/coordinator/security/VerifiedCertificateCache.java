@@ -1,6 +1,9 @@
 package dev.rota.coordinator.security;
 
 import dev.rota.contract.Digest;
+import dev.rota.net.CertificateChains;
+import dev.rota.net.TlsCredentials;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -8,6 +11,8 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.security.cert.CertificateException;
 import java.security.cert.X509Certificate;
+import java.time.Instant;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -17,7 +22,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Caches the SHA-256 of client certificates whose signature was verified, which is the main cost when a fleet
+ * Caches the SHA-256 of client certificate chains that were verified, which is the main cost when a fleet
  * reconnects. Key possession, expiry and identity are still checked on every connection.
  */
 public final class VerifiedCertificateCache {
@@ -48,7 +53,12 @@ public final class VerifiedCertificateCache {
      * @throws IOException when that one cannot be read
      */
     public static VerifiedCertificateCache in(Path file, Path ca) throws IOException {
-        String rules = Runtime.version() + "\n" + Files.readString(ca);
+        String rules;
+        try {
+            rules = Runtime.version() + "\n" + digest(TlsCredentials.authoritiesIn(ca, Instant.now()));
+        } catch (CertificateException e) {
+            throw new IOException(ca + " cannot be used: " + e.getMessage(), e);
+        }
         VerifiedCertificateCache known = new VerifiedCertificateCache(Optional.of(file), Digest.sha256(rules));
         try {
             known.read(file);
@@ -73,10 +83,12 @@ public final class VerifiedCertificateCache {
         return new DelegatingTrustManager(trust) {
             @Override
             protected void check(X509Certificate[] chain, boolean client, Check authority) throws CertificateException {
-                String digest = Digest.sha256(chain[0].getEncoded());
+                String digest = digest(List.of(chain));
                 if (client && digests.contains(digest)) {
                     chain[0].checkValidity();
-                    return;
+                    if (Arrays.stream(chain).allMatch(link -> CertificateChains.isValid(link, Instant.now()))) {
+                        return;
+                    }
                 }
                 authority.run();
                 if (client) {
@@ -84,6 +96,14 @@ public final class VerifiedCertificateCache {
                 }
             }
         };
+    }
+
+    private static String digest(List<X509Certificate> certificates) throws CertificateException {
+        ByteArrayOutputStream all = new ByteArrayOutputStream();
+        for (X509Certificate certificate : certificates) {
+            all.writeBytes(certificate.getEncoded());
+        }
+        return Digest.sha256(all.toByteArray());
     }
 
     private synchronized void add(String digest) {

@@ -2,6 +2,7 @@ package dev.rota.coordinator.grpc.peer;
 
 import dev.rota.coordinator.grpc.transport.GrpcServer;
 import dev.rota.coordinator.grpc.transport.TlsFiles;
+import dev.rota.net.TlsCredentials;
 import io.grpc.ManagedChannel;
 import io.grpc.netty.shaded.io.grpc.netty.GrpcSslContexts;
 import io.grpc.netty.shaded.io.grpc.netty.NettyChannelBuilder;
@@ -11,10 +12,11 @@ import io.grpc.netty.shaded.io.netty.handler.ssl.SslContext;
 import io.grpc.netty.shaded.io.netty.handler.ssl.SslContextBuilder;
 import io.grpc.netty.shaded.io.netty.handler.ssl.SslProvider;
 import java.io.IOException;
+import java.time.Instant;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Opens mutual TLS 1.3 channels to other coordinators. The server certificate must come from the authority and match
+ * Opens direct mutual TLS 1.3 channels to other coordinators. The server certificate must come from the authority and match
  * the address.
  */
 public final class PeerChannels implements PeerClients.Connector {
@@ -30,10 +32,11 @@ public final class PeerChannels implements PeerClients.Connector {
      * @throws IOException when they cannot be used
      */
     public PeerChannels(TlsFiles tls) throws IOException {
+        TlsCredentials credentials = new TlsCredentials(tls.ca(), tls.certificate(), tls.key(), Instant.now());
         try {
             SslContextBuilder builder = SslContextBuilder.forClient()
-                    .trustManager(tls.ca().toFile())
-                    .keyManager(tls.certificate().toFile(), tls.key().toFile());
+                    .trustManager(credentials.authorities())
+                    .keyManager(credentials.key(), credentials.chain());
             this.context = GrpcSslContexts.configure(
                             builder, OpenSsl.isAvailable() ? SslProvider.OPENSSL : SslProvider.JDK)
                     .protocols("TLSv1.3")
@@ -46,6 +49,7 @@ public final class PeerChannels implements PeerClients.Connector {
     @Override
     public ManagedChannel connect(String address) {
         return NettyChannelBuilder.forTarget("dns:///" + address)
+                .proxyDetector(server -> null)
                 .sslContext(context)
                 .withOption(ChannelOption.CONNECT_TIMEOUT_MILLIS, CONNECT_LIMIT_MS)
                 .keepAliveTime(KEEP_ALIVE_SECONDS, TimeUnit.SECONDS)

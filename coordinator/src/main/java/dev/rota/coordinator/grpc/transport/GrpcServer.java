@@ -1,9 +1,9 @@
 package dev.rota.coordinator.grpc.transport;
 
 import dev.rota.coordinator.security.AuthorityTrust;
-import dev.rota.coordinator.security.CertificateSelfCheck;
 import dev.rota.coordinator.security.PrivateFiles;
 import dev.rota.coordinator.security.VerifiedCertificateCache;
+import dev.rota.net.TlsCredentials;
 import io.grpc.BindableService;
 import io.grpc.Server;
 import io.grpc.ServerInterceptors;
@@ -16,6 +16,7 @@ import io.grpc.netty.shaded.io.netty.handler.ssl.SslContextBuilder;
 import io.grpc.netty.shaded.io.netty.handler.ssl.SslProvider;
 import java.io.IOException;
 import java.net.InetSocketAddress;
+import java.time.Instant;
 import java.util.List;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.LinkedBlockingQueue;
@@ -131,15 +132,14 @@ public final class GrpcServer implements AutoCloseable {
     }
 
     private static SslContext context(TlsFiles tls, VerifiedCertificateCache known) throws IOException {
+        TlsCredentials credentials = new TlsCredentials(tls.ca(), tls.certificate(), tls.key(), Instant.now());
+        credentials.verify(TlsCredentials.Usage.SERVER);
         try {
-            SslContextBuilder builder = SslContextBuilder.forServer(
-                            tls.certificate().toFile(), tls.key().toFile())
+            SslContextBuilder builder = SslContextBuilder.forServer(credentials.key(), credentials.chain())
                     .trustManager(AuthorityTrust.in(tls.ca(), known))
                     .clientAuth(ClientAuth.REQUIRE);
             GrpcSslContexts.configure(builder, OpenSsl.isAvailable() ? SslProvider.OPENSSL : SslProvider.JDK);
-            SslContext context = builder.protocols("TLSv1.3").build();
-            CertificateSelfCheck.check(tls.ca(), tls.certificate(), tls.key());
-            return context;
+            return builder.protocols("TLSv1.3").build();
         } catch (IllegalArgumentException e) {
             throw new IOException(
                     "the TLS files " + tls.ca() + ", " + tls.certificate() + ", " + tls.key() + " cannot be used: "
