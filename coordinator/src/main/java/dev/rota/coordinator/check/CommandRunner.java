@@ -1,6 +1,7 @@
 package dev.rota.coordinator.check;
 
 import dev.rota.coordinator.port.check.CheckResult;
+import dev.rota.net.ProxySettings;
 import java.io.File;
 import java.io.IOException;
 import java.io.InputStream;
@@ -24,9 +25,11 @@ final class CommandRunner {
 
     private CommandRunner() {}
 
-    /** Runs it without input; it is well when its exit status is 0. */
+    /** Runs a check without input or proxy variables; it passes when its exit status is 0. */
     static CheckResult run(List<String> command, Duration timeout) {
-        return run(new ProcessBuilder(command).redirectInput(new File("/dev/null")), "", timeout);
+        ProcessBuilder program = new ProcessBuilder(command).redirectInput(new File("/dev/null"));
+        program.environment().keySet().removeIf(ProxySettings::isVariable);
+        return run(program, "", timeout);
     }
 
     /**

@@ -6,15 +6,21 @@ import dev.rota.coordinator.domain.notification.Notification;
 import dev.rota.coordinator.port.check.CheckResult;
 import dev.rota.coordinator.port.notification.NotificationTarget;
 import dev.rota.coordinator.port.notification.NotificationTransport;
+import dev.rota.net.ProxySettings;
+import java.io.IOException;
+import java.net.Proxy;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.SynchronousQueue;
 import java.util.concurrent.ThreadPoolExecutor;
@@ -25,16 +31,25 @@ import java.util.function.Consumer;
 public final class ExternalNotificationTransport implements NotificationTransport, AutoCloseable {
     /** More than there can be targets, each of which is told one thing at a time. */
     private static final int THREADS_MAX = 64;
-    /** Nobody is left alone for longer because he asks for it. */
-    private static final Duration MAX_PAUSE = Duration.ofMinutes(10);
     /** Refusals that may pass; all others of the 400s mean that the same request would be refused again. */
-    private static final Set<Integer> MAY_PASS = Set.of(408, 425, 429);
+    private static final Set<Integer> MAY_PASS = Set.of(407, 408, 425, 429);
 
     private static final int SHORTEST_SECRET = 6;
 
     private final ThreadPoolExecutor threads = new ThreadPoolExecutor(
             0, THREADS_MAX, 30, TimeUnit.SECONDS, new SynchronousQueue<>(), ExternalNotificationTransport::thread);
-    private final WebClient web = new WebClient(threads);
+    private final Map<Proxy, WebClient> clients = new ConcurrentHashMap<>();
+    private final ProxySettings proxies;
+
+    /** Uses the proxies of this process's environment. */
+    public ExternalNotificationTransport() {
+        this(new ProxySettings(System.getenv()));
+    }
+
+    /** Sends webhooks through these proxies. */
+    public ExternalNotificationTransport(ProxySettings proxies) {
+        this.proxies = proxies;
+    }
 
     private static Thread thread(Runnable task) {
         Thread thread = new Thread(task, "rota-messenger");
@@ -51,6 +66,9 @@ public final class ExternalNotificationTransport implements NotificationTranspor
                 NotificationTarget.Run run = (NotificationTarget.Run) target.way();
                 threads.execute(() -> answer.accept(run(run, notice, target.timeout())));
             }
+        } catch (IOException e) {
+            // Worth retrying: the notification then survives until a restart with a valid proxy.
+            answer.accept(new Receipt(false, true, Duration.ZERO, String.valueOf(e.getMessage())));
         } catch (RejectedExecutionException e) {
             answer.accept(new Receipt(false, true, Duration.ZERO, "the coordinator is about to end"));
         } catch (IllegalArgumentException e) {
@@ -60,29 +78,36 @@ public final class ExternalNotificationTransport implements NotificationTranspor
         }
     }
 
-    private void post(NotificationTarget.Web to, Notification notice, Duration timeout, Consumer<Receipt> answer) {
+    private void post(NotificationTarget.Web to, Notification notice, Duration timeout, Consumer<Receipt> answer) throws IOException {
+        ProxySettings.Route route = proxies.route(to.url());
+        // Before the request is built: WebClient makes the JDK allow the Host header.
+        WebClient web = clients.computeIfAbsent(route.proxy(), proxy -> new WebClient(threads, proxy));
         HttpRequest.Builder request = HttpRequest.newBuilder(to.url())
                 .header("Content-Type", to.template().contentType())
                 .header("Idempotency-Key", notice.id().toString())
                 .POST(HttpRequest.BodyPublishers.ofString(to.template().body(notice)));
         to.headers().forEach(request::header);
+        route.authorization().ifPresent(value -> request.setHeader("Proxy-Authorization", value));
         web.ask(
                 request,
                 timeout,
-                response -> answer.accept(receipt(to, response)),
-                why -> answer.accept(new Receipt(false, true, Duration.ZERO, why)));
+                response -> answer.accept(receipt(to, route, response)),
+                why -> answer.accept(new Receipt(false, true, Duration.ZERO, why + route.suffix())));
     }
 
-    private static Receipt receipt(NotificationTarget.Web to, HttpResponse<String> response) {
+    private static Receipt receipt(NotificationTarget.Web to, ProxySettings.Route route, HttpResponse<String> response) {
         int status = response.statusCode();
         if (status >= 200 && status < 300) {
             return new Receipt(true, false, Duration.ZERO, "status " + status);
         }
         boolean again = status >= 500 || MAY_PASS.contains(status);
-        String said = "answered with status " + status
-                + (status >= 300 && status < 400 ? ", which sends elsewhere; nobody is followed there" : "")
-                + (response.body().isBlank() ? "" : ": " + response.body().strip());
-        return new Receipt(false, again, pause(response), withoutSecrets(to, said));
+        // The JDK gives no body when a proxy refuses a tunnel. A proxy's error page may quote its credentials.
+        String body = Objects.requireNonNullElse(response.body(), "").strip();
+        String page = route.authorization().map(secret -> body.replace(secret, "...")).orElse(body);
+        String said = "answered with status " + status + route.suffix()
+                + (status >= 300 && status < 400 ? ", a redirect, which webhooks do not follow" : "")
+                + (page.isEmpty() ? "" : ": " + page);
+        return new Receipt(false, again, RetryAfter.delay(response.headers(), Instant.now()), withoutSecrets(to, said));
     }
 
     /** Error pages like to repeat what was asked for; what they say is shown to everybody who may look. */
@@ -95,15 +120,6 @@ public final class ExternalNotificationTransport implements NotificationTranspor
             rest = secret == null || secret.length() < SHORTEST_SECRET ? rest : rest.replace(secret, "...");
         }
         return rest;
-    }
-
-    private static Duration pause(HttpResponse<String> response) {
-        return response.headers()
-                .firstValue("Retry-After")
-                .filter(s -> s.matches("\\d{1,9}"))
-                .map(s -> Duration.ofSeconds(Long.parseLong(s)))
-                .map(d -> d.compareTo(MAX_PAUSE) > 0 ? MAX_PAUSE : d)
-                .orElse(Duration.ZERO);
     }
 
     private static Receipt run(NotificationTarget.Run to, Notification n, Duration timeout) {

@@ -2,6 +2,7 @@ package dev.rota.coordinator.check;
 
 import dev.rota.coordinator.port.check.Check;
 import dev.rota.coordinator.port.check.CheckResult;
+import java.net.Proxy;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.time.Duration;
@@ -15,12 +16,14 @@ final class HttpCheck {
     private final WebClient web;
 
     HttpCheck(Executor threads) {
-        this.web = new WebClient(threads);
+        this.web = new WebClient(threads, Proxy.NO_PROXY);
     }
 
     void ask(Check.Http check, Duration timeout, Consumer<CheckResult> answer) {
+        HttpRequest.Builder request = HttpRequest.newBuilder(check.url()).GET();
+        check.headers().forEach(request::header);
         web.ask(
-                HttpRequest.newBuilder(check.url()).GET(),
+                request,
                 timeout,
                 response -> answer.accept(judge(check, response)),
                 why -> answer.accept(new CheckResult(false, why)));

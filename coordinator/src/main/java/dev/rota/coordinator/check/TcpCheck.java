@@ -4,6 +4,7 @@ import dev.rota.coordinator.port.check.Check;
 import dev.rota.coordinator.port.check.CheckResult;
 import java.io.IOException;
 import java.net.InetSocketAddress;
+import java.net.Proxy;
 import java.net.Socket;
 import java.net.SocketTimeoutException;
 import java.time.Duration;
@@ -17,7 +18,7 @@ final class TcpCheck {
         if (address.isUnresolved()) {
             return new CheckResult(false, "host '" + check.host() + "' is not known");
         }
-        try (Socket socket = new Socket()) {
+        try (Socket socket = new Socket(Proxy.NO_PROXY)) {
             socket.connect(address, (int) Math.max(1, timeout.toMillis()));
             return new CheckResult(true, "");
         } catch (SocketTimeoutException e) {

@@ -1,8 +1,12 @@
 package dev.rota.coordinator.check;
 
+import dev.rota.net.ProxySettings;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.net.ConnectException;
+import java.net.InetSocketAddress;
+import java.net.Proxy;
+import java.net.ProxySelector;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
@@ -24,22 +28,21 @@ import org.jspecify.annotations.Nullable;
 /** Sends each HTTP request over a new connection. Follows no redirects and reads at most 64 KB of a response. */
 final class WebClient {
     private static final int MAX_BYTES = 64 * 1024;
-    private static final String KEEP_NOTHING = "jdk.httpclient.allowRestrictedHeaders";
 
     static {
-        if (System.getProperty(KEEP_NOTHING) == null) {
-            System.setProperty(KEEP_NOTHING, "connection");
-        }
+        System.getProperties().merge("jdk.httpclient.allowRestrictedHeaders", "connection,host", (set, own) -> set + "," + own);
+        ProxySettings.allowTunnelAuthentication();
     }
 
     private final HttpClient client;
     private final Executor threads;
 
     /** {@code threads} look at the answers. */
-    WebClient(Executor threads) {
+    WebClient(Executor threads, Proxy proxy) {
         this.threads = threads;
         this.client = HttpClient.newBuilder()
                 .version(HttpClient.Version.HTTP_1_1)
+                .proxy(proxy.type() == Proxy.Type.HTTP ? ProxySelector.of((InetSocketAddress) proxy.address()) : HttpClient.Builder.NO_PROXY)
                 .followRedirects(HttpClient.Redirect.NEVER)
                 .build();
     }

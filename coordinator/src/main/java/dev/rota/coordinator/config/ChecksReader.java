@@ -11,8 +11,10 @@ import java.net.URI;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
 import java.util.regex.PatternSyntaxException;
@@ -37,10 +39,10 @@ final class ChecksReader {
 
     private static Probe probe(YamlNode node) {
         YamlMap map = node.map();
-        map.allowOnly("http", "tcp", "run", "expect", "reject", "status", "every", "timeout");
+        map.allowOnly("http", "tcp", "run", "expect", "reject", "status", "headers", "every", "timeout");
         oneKind("a probe", node, map);
         if (!map.has("http")) {
-            List.of("expect", "reject", "status").stream()
+            List.of("expect", "reject", "status", "headers").stream()
                     .filter(map::has)
                     .forEach(key -> map.problems().add(map.at(key), "'" + key + "' belongs to a probe with http"));
         }
@@ -92,7 +94,7 @@ final class ChecksReader {
             return run(map.require("run"));
         }
         Optional<YamlMap> http = map.get("http").map(YamlNode::map);
-        http.ifPresent(h -> h.allowOnly("get", "expect", "reject", "status"));
+        http.ifPresent(h -> h.allowOnly("get", "expect", "reject", "status", "headers"));
         return http.map(h -> http(Optional.of(h.require("get")), h)).orElseGet(ChecksReader::nothing);
     }
 
@@ -101,7 +103,8 @@ final class ChecksReader {
         Optional<Pattern> expect = map.get("expect").flatMap(ChecksReader::pattern);
         Optional<Pattern> reject = map.get("reject").flatMap(ChecksReader::pattern);
         List<Check.Status> status = map.get("status").map(ChecksReader::status).orElse(Check.Status.SUCCESS);
-        return url.<Check>map(u -> new Check.Http(u, expect, reject, status)).orElseGet(ChecksReader::nothing);
+        Map<String, String> headers = map.get("headers").map(n -> HeadersReader.read(n, YamlNode::word)).orElseGet(TreeMap::new);
+        return url.<Check>map(u -> new Check.Http(u, expect, reject, status, headers)).orElseGet(ChecksReader::nothing);
     }
 
     /** In the place of one that has a problem: the configuration is not used. */

@@ -19,7 +19,6 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
@@ -27,30 +26,14 @@ import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Function;
-import java.util.regex.Pattern;
 
 /** Reads the notification targets under {@code notifications}. */
 final class NotificationsReader {
     private static final int MAX_TARGETS = 20;
-    private static final int MAX_HEADERS = 20;
     private static final Duration DEFAULT_TIMEOUT = Duration.ofSeconds(10);
     private static final Duration MIN_TIMEOUT = Duration.ofMillis(100);
     /** Who sends a test waits for its end. */
     private static final Duration MAX_TIMEOUT = Duration.ofSeconds(20);
-
-    private static final Pattern HEADER = Pattern.compile("[A-Za-z0-9!#$%&'*+.^_`|~-]{1,100}");
-    private static final Pattern HEADER_VALUE = Pattern.compile("[\\x20-\\x7e]+");
-    /** What the request says by itself. */
-    private static final Set<String> TAKEN = Set.of(
-            "connection",
-            "content-length",
-            "content-type",
-            "expect",
-            "host",
-            "idempotency-key",
-            "transfer-encoding",
-            "upgrade",
-            "user-agent");
 
     private final SecretReader secrets;
     private final Inventory inventory;
@@ -109,7 +92,7 @@ final class NotificationsReader {
                         .flatMap(BuiltInTemplate::of))
                 .orElse(BuiltInTemplate.JSON);
         SortedMap<String, String> headers =
-                map.get("headers").map(this::headers).orElseGet(TreeMap::new);
+                map.get("headers").map(n -> HeadersReader.read(n, secrets::line)).orElseGet(TreeMap::new);
         // In the place of one that has a problem: the configuration is not used.
         return url.<NotificationTarget.Way>map(u -> new NotificationTarget.Web(u, headers, template))
                 .orElseGet(() -> new NotificationTarget.Run(List.of()));
@@ -124,6 +107,9 @@ final class NotificationsReader {
                     .filter(name -> !parts.contains(name))
                     .forEach(name -> node.problem("unknown value '${" + name + "}'" + Nearest.hint(name, parts)
                             + " Known here: " + String.join(", ", parts)));
+            if (!text.isEmpty() && parts.containsAll(Template.names(text))) {
+                new CustomTemplate(text).problem().ifPresent(node::problem);
+            }
         } catch (IllegalArgumentException e) {
             node.problem(String.valueOf(e.getMessage()));
         }
@@ -137,28 +123,6 @@ final class NotificationsReader {
             return Optional.empty();
         }
         return url;
-    }
-
-    private SortedMap<String, String> headers(YamlNode node) {
-        YamlMap map = node.map();
-        SortedMap<String, String> all = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
-        if (map.keys().size() > MAX_HEADERS) {
-            node.problem("at most " + MAX_HEADERS + " headers");
-        }
-        for (String name : map.keys()) {
-            if (!HEADER.matcher(name).matches()) {
-                map.problems().add(map.at(name), "'" + name + "' is no name of a header");
-            } else if (TAKEN.contains(name.toLowerCase(Locale.ROOT)) || all.containsKey(name)) {
-                map.problems().add(map.at(name), "header '" + name + "' is there already");
-            }
-            YamlNode valueNode = map.require(name);
-            String value = secrets.line(valueNode);
-            if (!value.isEmpty() && !HEADER_VALUE.matcher(value).matches()) {
-                valueNode.problem("the value of a header has ASCII characters only, on one line");
-            }
-            all.put(name, value);
-        }
-        return all;
     }
 
     private static SortedSet<NotificationKind> events(YamlNode node) {

@@ -16,6 +16,7 @@ import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
@@ -237,5 +238,19 @@ class ExternalCheckRunnerTest {
 
     private static Check run(String... words) {
         return new Check.Run(List.of(words));
+    }
+
+    @Test
+    void aCheckReachesAVirtualHostAndShowsNoSecret() {
+        server.createContext("/vhost", e -> {
+            e.sendResponseHeaders("cloud".equals(e.getRequestHeaders().getFirst("Host")) ? 204 : 400, -1);
+            e.close();
+        });
+        Check check = new Check.Http(
+                URI.create("http://127.0.0.1:" + server.getAddress().getPort() + "/vhost"),
+                Optional.empty(), Optional.empty(), Check.Status.SUCCESS, Map.of("Host", "cloud", "Authorization", "s3cret"));
+
+        assertThat(ask(check, Duration.ofSeconds(30)).ok()).isTrue();
+        assertThat(check.what()).endsWith("/vhost, header Authorization, Host cloud");
     }
 }

@@ -8,9 +8,14 @@ import dev.rota.coordinator.codec.notification.BuiltInTemplate;
 import dev.rota.coordinator.domain.notification.Notification;
 import dev.rota.coordinator.port.notification.NotificationTarget;
 import dev.rota.coordinator.port.notification.NotificationTransport.Receipt;
+import dev.rota.net.ProxySettings;
+import java.io.BufferedReader;
 import java.io.IOException;
+import java.io.InputStreamReader;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.net.ServerSocket;
+import java.net.Socket;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -29,6 +34,8 @@ import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Sends to a real server on loopback, and runs real commands. */
 class ExternalNotificationTransportTest {
@@ -36,7 +43,7 @@ class ExternalNotificationTransportTest {
             Notification.test("it's \"only\" a test", Instant.parse("2027-03-28T01:02:03Z"));
     private static final String SECRET = "/hooks/T0/xoxb-s3cret";
 
-    private final ExternalNotificationTransport messenger = new ExternalNotificationTransport();
+    private ExternalNotificationTransport messenger = new ExternalNotificationTransport(new ProxySettings(Map.of()));
     private final ExecutorService requests = Executors.newCachedThreadPool();
     private final BlockingQueue<String> received = new LinkedBlockingQueue<>();
     private final CountDownLatch over = new CountDownLatch(1);
@@ -159,5 +166,40 @@ class ExternalNotificationTransportTest {
         assertThat(send(new NotificationTarget.Run(List.of("true"))).taken()).isTrue();
         assertThat(send(new NotificationTarget.Run(List.of("sh", "-c", "echo no modem; exit 3"))))
                 .isEqualTo(new Receipt(false, true, Duration.ZERO, "exit status 3: no modem"));
+    }
+
+    @Test
+    void sendsTheHostHeaderAndHonoursARetryDate() {
+        server.createContext("/busy", e -> {
+            received.add(e.getRequestHeaders().getFirst("Host"));
+            e.getResponseHeaders().add("Retry-After", "Fri, 01 Jan 2100 00:00:00 GMT");
+            answer(e, 429, "");
+        });
+        URI url = URI.create("http://127.0.0.1:" + server.getAddress().getPort() + "/busy");
+
+        Receipt receipt = send(new NotificationTarget.Web(url, new TreeMap<>(Map.of("Host", "chat.example.org")), BuiltInTemplate.TEXT));
+
+        assertThat(received).startsWith("chat.example.org");
+        assertThat(receipt.pause()).hasMinutes(10);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"http, POST http://127.0.0.1:1/hook HTTP/1.1", "https, CONNECT 127.0.0.1:1 HTTP/1.1"})
+    void aProxyGetsItsCredentialsAndIsNamedWhenItRefuses(String scheme, String requestLine) throws IOException {
+        try (ServerSocket proxy = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
+            String address = "127.0.0.1:" + proxy.getLocalPort();
+            messenger.close();
+            messenger = new ExternalNotificationTransport(new ProxySettings(Map.of(scheme + "_proxy", "rota:secret@" + address)));
+            var webhook = new NotificationTarget.Web(URI.create(scheme + "://127.0.0.1:1/hook"), new TreeMap<>(), BuiltInTemplate.TEXT);
+            CompletableFuture<Receipt> receipt = CompletableFuture.supplyAsync(() -> send(webhook), requests);
+            proxy.setSoTimeout(30_000);
+            try (Socket client = proxy.accept()) {
+                BufferedReader in = new BufferedReader(new InputStreamReader(client.getInputStream(), StandardCharsets.UTF_8));
+                assertThat(in.lines().takeWhile(line -> !line.isEmpty())).contains(requestLine, "Proxy-Authorization: Basic cm90YTpzZWNyZXQ=");
+                client.getOutputStream().write("HTTP/1.1 407 No\r\nProxy-Authenticate: Basic realm=\"p\"\r\nContent-Length: 0\r\n\r\n".getBytes(StandardCharsets.UTF_8));
+
+                assertThat(receipt.join()).isEqualTo(new Receipt(false, true, Duration.ZERO, "answered with status 407 (through the proxy " + address + ")"));
+            }
+        }
     }
 }

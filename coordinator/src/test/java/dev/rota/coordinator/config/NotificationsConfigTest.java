@@ -14,6 +14,8 @@ import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class NotificationsConfigTest {
     @TempDir
@@ -94,7 +96,7 @@ class NotificationsConfigTest {
                         c: {url: "https://u:s3cret@example.org/", run: [x]}
                         d: {url: "https://u:s3cret@example.org/", template: slak}
                         e: {url: "https://example.org/", template: slack, body: '{"text": "${sentense}"}'}
-                        f: {url: "https://example.org/", headers: {Host: x, "b:": x}, body: '${'}
+                        f: {url: "https://example.org/", headers: {Expect: x, "b:": x}, body: '${'}
                         g: {events: []}
                         """))
                 .isInstanceOf(ConfigException.class)
@@ -110,10 +112,23 @@ class NotificationsConfigTest {
                         "found 'slak', did you mean 'slack'?",
                         "there is a template already: give one of template, body",
                         "unknown value '${sentense}', did you mean 'sentence'? Known here: id, event, code, ",
-                        "header 'Host' is there already",
-                        "'b:' is no name of a header",
+                        "header 'Expect' is controlled by Rota",
+                        "'b:' is not a valid header name",
                         "'${' has no '}'",
                         "'g' is told by exactly one of url, run")
                 .hasMessageNotContaining("s3cret");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"{\"s3cret\": ${sentence}}", "{text: \"s3cret\"}", "{\"a\": 1,}", "{} {}", "{\"a\": \"b\"", "[${node}]", "text=${text}", "[\"a\tb\"]"})
+    void aBodyMustBeJson(String body) {
+        assertThatThrownBy(() -> load("a: {url: 'http://127.0.0.1/', body: '" + body + "'}"))
+                .hasMessageContaining("body is not valid JSON")
+                .hasMessageNotContaining("s3cret");
+    }
+
+    @Test
+    void aHostHeaderAndANumericIdAreAccepted() throws IOException {
+        assertThat(load("a: {url: 'http://127.0.0.1/', headers: {Host: chat}, body: '{\"id\": ${id}}'}")).hasSize(1);
     }
 }

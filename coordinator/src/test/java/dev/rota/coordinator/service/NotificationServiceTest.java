@@ -13,6 +13,7 @@ import dev.rota.coordinator.logs.DirectoryNotificationStore;
 import dev.rota.coordinator.port.notification.NotificationTarget;
 import dev.rota.coordinator.security.Identity;
 import dev.rota.coordinator.security.Role;
+import dev.rota.net.ProxySettings;
 import dev.rota.wire.operator.v1.DiagnoseRequest;
 import dev.rota.wire.operator.v1.HoldAllRequest;
 import dev.rota.wire.operator.v1.ListNotificationsRequest;
@@ -28,6 +29,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeMap;
@@ -49,7 +51,7 @@ class NotificationServiceTest {
     Path directory;
 
     private final BlockingQueue<String> received = new LinkedBlockingQueue<>();
-    private final ExternalNotificationTransport messenger = new ExternalNotificationTransport();
+    private final ExternalNotificationTransport messenger = new ExternalNotificationTransport(new ProxySettings(Map.of()));
     private final ExecutorService requests = Executors.newCachedThreadPool();
     private final CountDownLatch over = new CountDownLatch(1);
     private HttpServer server;

@@ -2,8 +2,11 @@ package dev.rota.coordinator.port.check;
 
 import java.net.URI;
 import java.net.URISyntaxException;
+import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -20,12 +23,18 @@ public sealed interface Check {
      * @param reject must not be found in it
      * @param status those that are accepted
      */
-    record Http(URI url, Optional<Pattern> expect, Optional<Pattern> reject, List<Status> status) implements Check {
+    record Http(URI url, Optional<Pattern> expect, Optional<Pattern> reject, List<Status> status, Map<String, String> headers) implements Check {
         private static final int MAX_ADDRESS = 2000;
 
-        /** Copies the list. */
+        /** Copies the collections. */
         public Http {
             status = List.copyOf(status);
+            headers = Collections.unmodifiableMap(new TreeMap<>(headers));
+        }
+
+        /** A check without headers of its own. */
+        public Http(URI url, Optional<Pattern> expect, Optional<Pattern> reject, List<Status> status) {
+            this(url, expect, reject, status, Map.of());
         }
 
         /** What is wrong with an address, in one sentence; empty: nothing. */
@@ -55,6 +64,10 @@ public sealed interface Check {
         public String what() {
             String accepted = status.stream().map(Status::toString).collect(Collectors.joining(", "));
             return "GET " + url
+                    // The values of other headers may be secrets.
+                    + headers.entrySet().stream()
+                            .map(h -> h.getKey().equalsIgnoreCase("Host") ? ", Host " + h.getValue() : ", header " + h.getKey())
+                            .collect(Collectors.joining())
                     + (status.equals(Status.SUCCESS) ? "" : ", status " + accepted)
                     + expect.map(p -> ", expect '" + p + "'").orElse("")
                     + reject.map(p -> ", reject '" + p + "'").orElse("");
