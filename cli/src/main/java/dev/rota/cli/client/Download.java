@@ -2,16 +2,21 @@ package dev.rota.cli.client;
 
 import dev.rota.cli.exit.CommandFailure;
 import dev.rota.cli.exit.ExitCode;
+import dev.rota.net.ProxySettings;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
+import java.net.Authenticator;
 import java.net.HttpURLConnection;
+import java.net.PasswordAuthentication;
 import java.net.URI;
 import java.net.URISyntaxException;
+import java.net.UnknownHostException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.function.LongFunction;
+import org.jspecify.annotations.Nullable;
 
 /** Downloads a file over HTTP. The caller verifies its content. */
 public final class Download {
@@ -22,6 +27,10 @@ public final class Download {
     private static final Duration STALL_LIMIT = Duration.ofSeconds(60);
     private static final int MAX_REDIRECTS = 5;
     private static final int PIECE = 1 << 18;
+
+    static {
+        ProxySettings.allowTunnelAuthentication();
+    }
 
     private Download() {}
 
@@ -36,6 +45,9 @@ public final class Download {
             boolean web = "https".equalsIgnoreCase(url.getScheme()) || "http".equalsIgnoreCase(url.getScheme());
             if (!web || url.getHost() == null) {
                 throw new IllegalArgumentException("'" + text + "' is no http or https URL");
+            }
+            if (url.getPort() > Redirects.MAX_PORT) {
+                throw new IllegalArgumentException("'" + text + "' has an invalid port");
             }
             if (url.getUserInfo() != null) {
                 throw new IllegalArgumentException("a URL with a password in it is not taken: everybody can see it");
@@ -60,42 +72,75 @@ public final class Download {
      *
      * @param progress given the size that is expected, 0 if the server does not say it, makes who is told
      */
-    public static void fetch(URI url, Path into, LongFunction<TransferListener> progress) {
+    public static void fetch(URI url, Path into, ProxySettings proxies, LongFunction<TransferListener> progress) {
         try {
-            HttpURLConnection connection = open(url);
+            HttpURLConnection connection = open(url, proxies);
             long announced = connection.getContentLengthLong();
             long received = copy(connection, into, progress.apply(Math.max(0, announced)));
             if (announced >= 0 && received != announced) {
                 throw failed(url, "it broke off after " + received + " of " + announced + " bytes");
             }
         } catch (IOException e) {
-            String why = e.getMessage() == null ? e.getClass().getSimpleName() : e.getMessage();
-            throw failed(url, why);
+            throw failed(url, reason(e));
         }
     }
 
-    private static HttpURLConnection open(URI url) throws IOException {
+    private static HttpURLConnection open(URI url, ProxySettings proxies) throws IOException {
         URI at = url;
         for (int i = 0; i <= MAX_REDIRECTS; i++) {
-            HttpURLConnection connection = (HttpURLConnection) at.toURL().openConnection();
-            connection.setConnectTimeout((int) CONNECT_LIMIT.toMillis());
-            connection.setReadTimeout((int) STALL_LIMIT.toMillis());
-            connection.setInstanceFollowRedirects(false);
-            int status = connection.getResponseCode();
-            if (status == HttpURLConnection.HTTP_OK) {
-                return connection;
+            ProxySettings.Route route = proxies.route(at);
+            HttpURLConnection connection = connection(at, route);
+            try {
+                int status = connection.getResponseCode();
+                if (status == HttpURLConnection.HTTP_OK) {
+                    return connection;
+                }
+                String location = connection.getHeaderField("Location");
+                connection.disconnect();
+                if (!Redirects.STATUSES.contains(status) || location == null) {
+                    throw new IOException("the server answers " + status);
+                }
+                at = Redirects.target(at, location);
+            } catch (IOException e) {
+                throw new IOException(reason(e) + route.suffix(), e);
             }
-            String location = connection.getHeaderField("Location");
-            if (status < 300 || status > 399 || location == null) {
-                throw failed(url, "the server answers " + status);
-            }
-            URI next = at.resolve(location);
-            if ("https".equalsIgnoreCase(at.getScheme()) && !"https".equalsIgnoreCase(next.getScheme())) {
-                throw failed(url, "it leads from https to " + next);
-            }
-            at = next;
         }
-        throw failed(url, "it leads elsewhere more than " + MAX_REDIRECTS + " times");
+        throw failed(url, "it redirects more than " + MAX_REDIRECTS + " times");
+    }
+
+    private static HttpURLConnection connection(URI url, ProxySettings.Route route) throws IOException {
+        HttpURLConnection connection = (HttpURLConnection) url.toURL().openConnection(route.proxy());
+        connection.setConnectTimeout((int) CONNECT_LIMIT.toMillis());
+        connection.setReadTimeout((int) STALL_LIMIT.toMillis());
+        connection.setInstanceFollowRedirects(false);
+        if (url.getScheme().equalsIgnoreCase("http")) {
+            route.authorization().ifPresent(value -> connection.setRequestProperty("Proxy-Authorization", value));
+        } else if (route.credentials().isPresent()) {
+            // As a header, the credentials would travel through the tunnel to the server.
+            connection.setAuthenticator(new TunnelLogin(route.credentials().get()));
+        }
+        return connection;
+    }
+
+    /** Answers a proxy's challenge once. The JDK would repeat a wrong password 20 times, which locks accounts. */
+    private static final class TunnelLogin extends Authenticator {
+        private @Nullable PasswordAuthentication credentials;
+
+        TunnelLogin(PasswordAuthentication credentials) {
+            this.credentials = credentials;
+        }
+
+        @Override
+        protected @Nullable PasswordAuthentication getPasswordAuthentication() {
+            PasswordAuthentication answer = getRequestorType() == RequestorType.PROXY ? credentials : null;
+            credentials = null;
+            return answer;
+        }
+    }
+
+    private static String reason(IOException e) {
+        String message = e.getMessage() == null ? e.getClass().getSimpleName() : e.getMessage();
+        return e instanceof UnknownHostException ? "unknown host " + message : message;
     }
 
     private static long copy(HttpURLConnection connection, Path into, TransferListener listener) throws IOException {

@@ -18,10 +18,13 @@ public final class ProgressBar {
                 + String.format(Locale.ROOT, "%3d%%", (int) (share * 100));
     }
 
-    /** A transfer: bar, amounts and rate. */
-    public static String transfer(String verb, long done, long total, Duration elapsed) {
-        long ms = Math.max(1, elapsed.toMillis());
-        return verb + " " + of(done, total) + "  " + Units.size(done) + " of " + Units.size(total) + "  "
-                + Units.size((long) (done * 1000.0 / ms)) + "/s";
+    /** The bytes done, the time left and the rate of a transfer. A total of 0 is unknown. */
+    public static String transfer(long done, long total, Duration elapsed) {
+        double seconds = Math.max(1, elapsed.toMillis()) / 1000.0;
+        String amounts = Units.size(done) + (total > 0 ? " of " + Units.size(total) : "");
+        if (done > 0 && done < total && seconds >= 1) {
+            amounts += ", " + Units.setting(1000 * (long) Math.ceil(seconds * (total - done) / done)) + " left";
+        }
+        return amounts + ", " + Units.size((long) (done / seconds)) + "/s";
     }
 }

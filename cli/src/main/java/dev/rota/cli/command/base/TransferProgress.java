@@ -9,6 +9,7 @@ import java.time.Duration;
 /** Displays the progress of uploads and downloads. */
 public final class TransferProgress {
     private static final Duration REDRAW = Duration.ofMillis(100);
+    private static final Duration LOG_INTERVAL = Duration.ofSeconds(2);
 
     private final ProgressLine line;
     private final Pacer pacer;
@@ -18,15 +19,16 @@ public final class TransferProgress {
         this.pacer = pacer;
     }
 
-    /** Is told about one transfer. */
+    /** The listener for one transfer. Without a terminal, a short transfer prints nothing. */
     public TransferListener of(String verb, long total) {
         Duration start = pacer.uptime();
-        Duration[] next = {start};
+        Duration[] next = {line.overwrites() ? start : start.plus(LOG_INTERVAL)};
         return bytes -> {
             Duration now = pacer.uptime();
             if (now.compareTo(next[0]) >= 0) {
-                next[0] = now.plus(REDRAW);
-                line.show(ProgressBar.transfer(verb, bytes, total, now.minus(start)));
+                next[0] = now.plus(line.overwrites() ? REDRAW : LOG_INTERVAL);
+                String bar = line.overwrites() && total > 0 ? ProgressBar.of(bytes, total) + "  " : "";
+                line.show(verb + " " + bar + ProgressBar.transfer(bytes, total, now.minus(start)));
             }
         };
     }

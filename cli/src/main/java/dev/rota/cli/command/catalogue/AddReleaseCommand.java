@@ -9,6 +9,7 @@ import dev.rota.cli.command.console.ProgressLine;
 import dev.rota.cli.exit.CommandFailure;
 import dev.rota.cli.exit.ExitCode;
 import dev.rota.cli.view.catalogue.ReleasesView;
+import dev.rota.net.ProxySettings;
 import dev.rota.wire.operator.v1.GetReleaseRequest;
 import dev.rota.wire.operator.v1.NotesHeader;
 import dev.rota.wire.operator.v1.Release;
@@ -143,7 +144,7 @@ public final class AddReleaseCommand extends RemoteCommand {
             TransferProgress progress =
                     new TransferProgress(line, context().session().pacer());
             release =
-                    source.with(product + "-" + version, progress, (file, name) -> send(client, progress, file, name));
+                    source.with(product + "-" + version, new ProxySettings(context().session().environment()), progress, (file, name) -> send(client, progress, file, name));
         }
         return context().show(toSend.isEmpty() ? release : withNotes(client, release), ReleasesView::text);
     }

@@ -5,6 +5,7 @@ import dev.rota.cli.command.base.TransferProgress;
 import dev.rota.cli.exit.CommandFailure;
 import dev.rota.cli.exit.ExitCode;
 import dev.rota.input.UserPaths;
+import dev.rota.net.ProxySettings;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;
@@ -85,7 +86,7 @@ final class ArtifactOptions {
     }
 
     /** Has the artifact as a local file for as long as it is used; what was fetched is removed afterwards. */
-    <T> T with(String release, TransferProgress progress, Use<T> use) throws IOException, InterruptedException {
+    <T> T with(String release, ProxySettings proxies, TransferProgress progress, Use<T> use) throws IOException, InterruptedException {
         if (url == null && bundle == null) {
             Path local = UserPaths.of(files.get(0));
             return use.of(local, ReleaseBundle.plain(ModuleArchive.name(local)));
@@ -97,7 +98,7 @@ final class ArtifactOptions {
                 return use.of(temporary, ReleaseBundle.fileName(release));
             }
             URI from = Download.url(Objects.requireNonNull(url));
-            Download.fetch(from, temporary, size -> progress.of("fetching", size));
+            Download.fetch(from, temporary, proxies, size -> progress.of("fetching", size));
             return use.of(temporary, ReleaseBundle.plain(Download.fileName(from)));
         } finally {
             Files.deleteIfExists(temporary);

@@ -105,7 +105,7 @@ class DownloadReleaseTest {
     @Test
     void whatCannotBeFetchedIsNamed() {
         notFetched("missing.tar", "the server answers 404");
-        notFetched("round.tar", "it leads elsewhere more than 5 times");
+        notFetched("round.tar", "it redirects more than 5 times");
         notFetched("short.tar", "short.tar: ");
     }
 
