@@ -4,9 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.rota.agent.action.api.ActionFailure;
+import dev.rota.agent.action.api.ActionTask;
 import dev.rota.agent.action.api.ArtifactRef;
 import dev.rota.agent.action.api.ArtifactSource;
 import dev.rota.agent.action.api.DataLayout;
+import dev.rota.agent.action.api.Progress;
 import dev.rota.agent.file.Digests;
 import dev.rota.contract.StepCode;
 import dev.rota.contract.Work;
@@ -16,9 +18,13 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.MessageDigest;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -166,5 +172,20 @@ class FetchTest {
         }
         assertThatThrownBy(() -> new ArtifactRef("../" + "a".repeat(61), 1, "x"))
                 .hasMessageContaining("SHA-256");
+    }
+
+    @Test
+    void progressIncludesResumedBytes() throws ActionFailure, IOException, InterruptedException {
+        byte[] content = new byte[500];
+        ArtifactRef ref = ref(content);
+        Bench bench = bench(ref, 0, serving(content));
+        Files.write(bench.file(part(ref).toString(), ""), new byte[200]);
+        AtomicLong seconds = new AtomicLong();
+        List<Progress.Sample> samples = new ArrayList<>();
+        Progress progress = new Progress(() -> Instant.ofEpochSecond(seconds.addAndGet(10)), sample -> sample.ifPresent(samples::add));
+
+        new ActionDispatcher().perform(new Work.Fetch(), new ActionTask(bench.context, dir.resolve("action"), bench.deadline(), text -> {}, progress));
+
+        assertThat(samples).startsWith(new Progress.Sample("fetching shop-1.2.tgz", 300, 500, Duration.ofSeconds(20)));
     }
 }

@@ -216,4 +216,25 @@ class HttpTest {
     private Work.Http withHeader(String name, String value) {
         return new Work.Http("POST", url("/header"), Optional.of("{}"), Map.of(name, value), List.of(), List.of(), List.of());
     }
+
+    @Test
+    void anIncompleteBodyProvesNothing() throws ActionFailure, IOException, InterruptedException {
+        server.createContext("/short", exchange -> {
+            exchange.sendResponseHeaders(200, 10);
+            exchange.getResponseBody().write('x');
+            exchange.getResponseBody().flush();
+            exchange.close();
+        });
+        server.createContext("/long", exchange -> {
+            exchange.sendResponseHeaders(200, 2 << 20);
+            exchange.getResponseBody().write(new byte[2 << 20]);
+            exchange.close();
+        });
+
+        assertFails(Bench.get(url("/short")), StepCode.HTTP_STATUS, "was not answered");
+        bench.perform(Bench.get(url("/long")));
+        assertFails(
+                new Work.Http("GET", url("/long"), Optional.empty(), Map.of(), List.of(), List.of(), List.of("error")),
+                StepCode.HTTP_STATUS, "more than 1 MB");
+    }
 }

@@ -37,8 +37,8 @@ public final class HttpClient {
 
     private HttpClient() {}
 
-    /** What came back. */
-    public record Answer(int status, String body, String location) {}
+    /** A response; {@code truncated} if its body was cut off at 1 MB. */
+    public record Answer(int status, String body, String location, boolean truncated) {}
 
     /**
      * Sends an expanded request and reads the answer.
@@ -63,10 +63,17 @@ public final class HttpClient {
             sendBody(connection, request.body());
             int status = connection.getResponseCode();
             @Nullable InputStream stream = status >= 400 ? connection.getErrorStream() : connection.getInputStream();
+            byte[] body = stream == null ? new byte[0] : read(stream, end);
+            boolean truncated = body.length > MAX_BODY_BYTES;
+            long announced = connection.getContentLengthLong();
+            if (stream != null && !truncated && body.length < announced && status != 204 && status != 304) {
+                throw new IOException("the response ended after " + body.length + " of " + announced + " bytes");
+            }
             return new Answer(
                     status,
-                    stream == null ? "" : read(stream, end),
-                    Objects.requireNonNullElse(connection.getHeaderField("Location"), ""));
+                    new String(body, 0, Math.min(body.length, MAX_BODY_BYTES), StandardCharsets.UTF_8),
+                    Objects.requireNonNullElse(connection.getHeaderField("Location"), ""),
+                    truncated);
         } finally {
             connection.disconnect();
         }
@@ -117,18 +124,18 @@ public final class HttpClient {
         }
     }
 
-    private static String read(InputStream in, long end) throws IOException {
+    private static byte[] read(InputStream in, long end) throws IOException {
         ByteArrayOutputStream body = new ByteArrayOutputStream();
         byte[] buffer = new byte[8192];
         try (in) {
-            for (int n = in.read(buffer); n >= 0 && body.size() < MAX_BODY_BYTES; n = in.read(buffer)) {
-                body.write(buffer, 0, Math.min(n, MAX_BODY_BYTES - body.size()));
+            for (int n = in.read(buffer); n >= 0 && body.size() <= MAX_BODY_BYTES; n = in.read(buffer)) {
+                body.write(buffer, 0, n);
                 if (System.nanoTime() - end > 0) {
                     throw new SocketTimeoutException("the answer was not complete in time");
                 }
             }
         }
-        return body.toString(StandardCharsets.UTF_8);
+        return body.toByteArray();
     }
 
     private static int millis(Duration duration) {
@@ -143,6 +150,9 @@ public final class HttpClient {
         String said = answer.body().isBlank() ? "" : ": " + OutputExpectations.excerpt(answer.body());
         if (!accepted) {
             return Optional.of("was answered with status " + answer.status() + said);
+        }
+        if (answer.truncated() && !request.reject().isEmpty()) {
+            return Optional.of("was answered with more than 1 MB, too much to check for the 'reject' patterns");
         }
         return OutputExpectations.broken(answer.body(), request.expect(), request.reject())
                 .map(text -> "was answered, but the answer " + text + said);

@@ -19,6 +19,7 @@ import dev.rota.agent.file.FileTrees;
 import dev.rota.contract.ProxyState;
 import dev.rota.contract.StepCode;
 import dev.rota.contract.Work;
+import dev.rota.input.InputFiles;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -42,6 +43,7 @@ public final class NginxAction implements Action<Work.Nginx> {
     private static final Duration COMMAND_LIMIT = Duration.ofSeconds(30);
     private static final Duration LOOK_EVERY = Duration.ofMillis(20);
     private static final Set<PosixFilePermission> MODE = PosixFilePermissions.fromString("rw-r--r--");
+    private static final int MAX_FILE_BYTES = 4 << 20;
     private static final String WORKER = "nginx: worker process";
     private static final String LEAVING = WORKER + " is shutting down";
 
@@ -117,7 +119,7 @@ public final class NginxAction implements Action<Work.Nginx> {
 
     /** One character per byte, so that comments in any encoding survive. */
     private static String read(Path file) throws IOException {
-        return new String(DurableFiles.read(file).orElse(new byte[0]), ISO_8859_1);
+        return Files.notExists(file) ? "" : new String(InputFiles.bytes(file, MAX_FILE_BYTES), ISO_8859_1);
     }
 
     private static String asBytes(String text) {

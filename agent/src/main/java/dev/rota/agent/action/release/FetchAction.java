@@ -7,6 +7,7 @@ import dev.rota.agent.action.api.ActionTask;
 import dev.rota.agent.action.api.ArtifactRef;
 import dev.rota.agent.action.api.ArtifactSource;
 import dev.rota.agent.action.api.DataLayout;
+import dev.rota.agent.action.api.ProgressMeter;
 import dev.rota.agent.file.Digests;
 import dev.rota.agent.file.DiskSpace;
 import dev.rota.agent.file.DurableFiles;
@@ -134,7 +135,6 @@ public final class FetchAction implements Action<Work.Fetch> {
         private final Path part;
         private final MessageDigest digest = Digests.sha256();
         private long received;
-        private long shown;
 
         Transfer(ArtifactRef artifact, ActionTask task) {
             this.artifact = artifact;
@@ -146,7 +146,9 @@ public final class FetchAction implements Action<Work.Fetch> {
             resume();
             DiskSpace space = task.context().space(part);
             space.require(artifact.sizeBytes() - received);
-            try (FileChannel out = FileChannel.open(part, StandardOpenOption.CREATE, StandardOpenOption.WRITE)) {
+            try (FileChannel out = FileChannel.open(part, StandardOpenOption.CREATE, StandardOpenOption.WRITE);
+                    ProgressMeter meter = task.progress().start("fetching " + artifact.fileName(), artifact.sizeBytes())) {
+                meter.skip(received);
                 out.position(received);
                 Duration pause = FIRST_PAUSE;
                 while (received < artifact.sizeBytes()) {
@@ -158,7 +160,7 @@ public final class FetchAction implements Action<Work.Fetch> {
                                         artifact.sha256(),
                                         received,
                                         task.deadline().remaining(),
-                                        b -> take(b, out, space));
+                                        b -> take(b, out, space, meter));
                         break;
                     } catch (ArtifactSource.UnavailableException e) {
                         awaitSource(e, pause);
@@ -167,6 +169,7 @@ public final class FetchAction implements Action<Work.Fetch> {
                 }
             }
             check();
+            task.output().accept("fetched " + received + " of " + artifact.sizeBytes() + " bytes\n");
         }
 
         private void resume() throws IOException {
@@ -187,7 +190,7 @@ public final class FetchAction implements Action<Work.Fetch> {
             task.deadline().pause(pause);
         }
 
-        private void take(ByteBuffer bytes, FileChannel out, DiskSpace space) throws IOException, ActionFailure {
+        private void take(ByteBuffer bytes, FileChannel out, DiskSpace space, ProgressMeter meter) throws IOException, ActionFailure {
             if (received + bytes.remaining() > artifact.sizeBytes()) {
                 throw mismatch("it is longer than the " + artifact.sizeBytes() + " bytes that were announced");
             }
@@ -195,12 +198,7 @@ public final class FetchAction implements Action<Work.Fetch> {
             digest.update(bytes.duplicate());
             received += bytes.remaining();
             while (bytes.hasRemaining()) {
-                out.write(bytes);
-            }
-            long tenth = Math.max(1, artifact.sizeBytes() / 10);
-            if (received / tenth > shown) {
-                shown = received / tenth;
-                task.output().accept("fetched " + received + " of " + artifact.sizeBytes() + " bytes\n");
+                meter.add(out.write(bytes));
             }
         }
 
