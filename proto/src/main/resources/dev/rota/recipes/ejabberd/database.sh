@@ -365,8 +365,14 @@ refresh_connections() {
   fi
 }
 
+# A node that runs without answering may use other databases than the saved ones, and may write to them.
+refuse_silent_node() {
+  [ "$node_runs" = yes ] || ! vm_pid >/dev/null || fail "ejabberd runs but does not report its SQL settings: repair or stop it, and retry"
+}
+
 require_connections() {
   refresh_connections
+  refuse_silent_node
   [ -f "$connections" ] || fail "the SQL settings are unknown, because ejabberd does not answer: start it and retry"
 }
 
@@ -394,6 +400,7 @@ case ${1:-}/$# in
   restorable/[23]) prepare_restore ;;
   restore/[23])
     prepare_restore
+    refuse_silent_node
     if [ "$node_runs" = yes ] && [ -f "$directory/connections" ]; then fail "stop ejabberd before restoring its SQL database"; fi
     for_each_database restore_database
     ;;

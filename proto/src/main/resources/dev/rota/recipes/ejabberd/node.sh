@@ -11,6 +11,13 @@ tables() { evaluate "$ROTA_TABLES_ERL" "Command=$1" "Member=${2:-$ROTA_NODE}" "I
 clients() { evaluate "$ROTA_CLIENTS_ERL" "Command=$1"; }
 joined() { evaluate "$ROTA_CLUSTER_ERL" Command=joined "Member=$1" Spool=; }
 
+# A failure is only a warning, because a rollback must be able to drain a broken node. A peer checks the tables again in leave.
+can_drain() {
+  cause=$(status version 2>&1) && return
+  echo "warning: cannot check the tables or move the clients of this node: ${cause#error: }"
+  return 1
+}
+
 # Keeps a reboot, a restart policy or a package from starting a node whose database is no longer the cluster's.
 add_fence() {
   [ -n "$ROTA_UNIT" ] || return 0
@@ -106,10 +113,10 @@ case $1 in
     sh "$ROTA_DATABASE" facts
     ;;
   secure)
-    if serves; then tables drain; fi
+    if can_drain; then tables drain; fi
     add_fence
     ;;
-  close | move) if serves; then clients "$1"; fi ;;
+  close | move) if can_drain; then clients "$1"; fi ;;
   leave | rollback)
     tables "$1" "$2"
     evaluate "$ROTA_CLUSTER_ERL" Command=leave "Member=$2" Spool=

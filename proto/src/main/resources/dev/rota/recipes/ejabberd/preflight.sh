@@ -70,7 +70,8 @@ check_install_takes_effect() {
 }
 
 refuse_pinned() {
-  for file in $(unit_property DropInPaths); do
+  drop_ins=$(unit_property DropInPaths)
+  for file in $drop_ins; do
     ! grep -qF "$1" "$file" || fail "$file names $1, so the unit would not start release $version"
   done
 }
