@@ -9,7 +9,7 @@ build() {
     payload "$tree" "$1" "$2"
     mkdir "$tree/DEBIAN"
     printf '%s\n' "Package: $1" "Version: $2-1" "Architecture: ${ARCH:-all}" 'Maintainer: Test <test@example.org>' 'Description: test' \
-        "Pre-Depends: ${3:-}" "Conflicts: ${4:-}" "Replaces: ${5:-}" | sed '/: $/d' > "$tree/DEBIAN/control"
+        "Multi-Arch: ${ARCH:+same}" "Pre-Depends: ${3:-}" "Conflicts: ${4:-}" "Replaces: ${5:-}" | sed '/: $/d' > "$tree/DEBIAN/control"
     if [ "$1" = shop ]; then
         echo /etc/shop.conf > "$tree/DEBIAN/conffiles"
         { echo '#!/bin/sh' && after_install; } > "$tree/DEBIAN/postinst"
@@ -40,3 +40,27 @@ hold() { apt-mark hold "$1"; }
 held() { apt-mark showhold | xargs -r dpkg-query -W -f '${Package}-${Version}\n'; }
 automatic() { apt-mark showauto shop lib extra | xargs; }
 versions() { dpkg-query -W -f '${Package}-${Version} ${Status}\n' shop lib extra other 2> /dev/null | sed -n 's/-1 .* ok installed//p'; }
+
+# shellcheck disable=SC2034 # fixture.sh reads it
+manager=apt
+
+add_unreachable_repository() { echo 'deb [trusted=yes] http://127.0.0.1:23009/debian stable main' > /etc/apt/sources.list.d/down.list; }
+
+add_unreachable_mirror() {
+    printf '%s\tpriority:%s\n' http://127.0.0.1:23009/debian 1 file:/srv/repository 2 > /srv/mirrors
+    echo 'deb [trusted=yes] mirror+file:/srv/mirrors ./' > /etc/apt/sources.list
+}
+
+require_signed_metadata() {
+    echo invalid > /srv/repository/Release.gpg
+    sed -i 's/\[trusted=yes\]//' /etc/apt/sources.list
+}
+
+# advise NAME VERSION: publishes a built version as a security fix.
+advise() {
+    publish "$1-${2#*:}.deb"
+    cp -r /srv/repository /srv/security
+    sed -i s/backports/security/ /srv/security/Release
+    echo 'deb [trusted=yes] file:/srv/security ./' > /etc/apt/sources.list.d/security.list
+    publish ./*
+}

@@ -38,3 +38,26 @@ hold() { dnf -q versionlock add "$1"; }
 held() { dnf -q versionlock list | sed 's/0://; s/\.\*$//'; }
 automatic() { dnf -q repoquery --installed --qf '%{name} %{reason}' | sed -n 's/ dependency//p' | xargs; }
 versions() { rpm -qa --qf '%{NAME}-%{EVR}\n' | sed 's/-1$//'; }
+
+# shellcheck disable=SC2034 # fixture.sh reads it
+manager=dnf
+
+add_unreachable_repository() {
+    printf '[down]\nname=down\nbaseurl=http://127.0.0.1:23009/\ngpgcheck=0\nskip_if_unavailable=True\n' > /etc/yum.repos.d/down.repo
+}
+
+add_unreachable_mirror() { sed -i 's,^baseurl=,&http://127.0.0.1:23009/ ,' /etc/yum.repos.d/test.repo; }
+
+require_signed_metadata() {
+    echo invalid > /srv/repository/repodata/repomd.xml.asc
+    echo repo_gpgcheck=1 >> /etc/yum.repos.d/test.repo
+}
+
+# advise NAME EPOCH:VERSION: publishes a built version as a security fix.
+advise() {
+    publish ./*
+    echo "<updates><update type='security'><id>TEST-1</id><pkglist><collection>
+        <package name='$1' epoch='${2%:*}' version='${2#*:}' release='1' arch='noarch'/>
+        </collection></pkglist></update></updates>" > /srv/updateinfo.xml
+    modifyrepo_c /srv/updateinfo.xml /srv/repository/repodata
+}

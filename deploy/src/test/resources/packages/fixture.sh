@@ -13,7 +13,8 @@ step() {
 # payload TREE NAME VERSION
 payload() {
     mkdir -p "$1/usr/share/$2"
-    echo "$3" > "$1/usr/share/$2/version"
+    # Versions of a kernel are installed side by side.
+    [ "$2" = kernel ] || echo "$3" > "$1/usr/share/$2/version"
     [ "$2" = shop ] || return 0
     mkdir -p "$1/etc" "$1/lib/systemd/system"
     echo "default $3" > "$1/etc/shop.conf"
@@ -49,3 +50,20 @@ begin_install() {
 state() {
     echo "$(versions | sort | xargs); $(cat /etc/shop.conf) $(systemctl is-enabled shop) $(systemctl is-active shop)"
 }
+
+# system COMMAND ARGUMENT...: the script of the recipe "system".
+system() {
+    PACKAGE_MANAGER=${manager:?} sh /opt/rota/proto/src/main/resources/dev/rota/recipes/system/packages.sh "$1" /srv/state "${@:2}" > /srv/output 2>&1 ||
+        { echo "failed: $(cat /srv/output)" && return 1; }
+}
+
+# updates [KEEP]: prints "NAME INSTALLED AVAILABLE CHANGE DETAIL" for each package.
+updates() {
+    system list "${1:-}" /run/reboot-required /etc
+    sed -E '/^done$/d; s/^package //; s/ owner=[^ ]*//; s/loaded= /- /; s/[a-z]+=//g; s/ $//' /srv/output | sort | tee /srv/updates
+}
+
+# planned [DETAIL]: the plan that the coordinator makes of the last list.
+planned() { awk -v detail="${1:-}" '$4 == "code" && $1 != "reboot" && $5 ~ detail { print $1 "=" $3 }' /srv/updates | xargs; }
+
+apply() { system fetch "$1" && system install "$1" && system prove "$1"; }

@@ -1,6 +1,5 @@
-# The operating system of a host: its packages are updated by apt or dnf while the product on it is stopped, and it is started anew where
-# that is needed. 'rota patch' has these phases take the place of the product's own in the turn of each node. Parameters are set in the
-# agent's configuration under 'system'.
+# Updates a host's packages with apt or dnf while its product is stopped, and reboots the host if needed. In 'rota patch' these phases
+# replace the product's. Parameters are set under 'system' in the agent's configuration. See deploy/doc/patching.md.
 format: 1
 recipe: system
 about: Packages of the operating system, by apt or dnf; for hosts without a product also a recipe of their own.
@@ -14,13 +13,13 @@ members: none
 parameters:
   manager: {default: "", about: "apt or dnf; empty: the one the host has."}
   keep: {default: "", about: "Packages that are never touched, as shell patterns separated by spaces, such as those of the product."}
-  state: {default: /var/lib/rota-system, about: Where it is noted what was suspended and which boot it was.}
-  reboot: {default: systemctl reboot, about: The command that starts the host anew.}
+  state: {default: /var/lib/rota-system, about: Directory that records the suspended updaters and the boot id.}
+  reboot: {default: systemctl reboot, about: The command that reboots the host.}
   boot: {default: /proc/sys/kernel/random/boot_id, about: A file whose content differs from boot to boot.}
   reboot_required: {default: /var/run/reboot-required, about: A file that is there while packages wait for the next boot.}
   kernels: {default: /boot, about: Where the kernels of the host are.}
   cron: {default: /etc, about: "Directory of cron.d, cron.daily and the like, where automatic updaters are looked for."}
-environment: {PACKAGE_MANAGER: "${manager}"}
+environment: {PACKAGE_MANAGER: "${manager}", KERNEL_DIRECTORY: "${kernels}", ROTA_USE_PROXY: "yes"}
 health:
   - {run: ["true"]}
 installed: /
@@ -35,7 +34,7 @@ phases:
     within: 1h
     estimate: 1m
     do:
-      # Whoever updates by himself would take the product from under the cluster's feet.
+      # An automatic update could restart the product while another node is out of service.
       - title: suspend automatic updates
         run: [sh, "${script.packages}", suspend, "${state}", "${cron}"]
       - title: fetch the packages
@@ -52,13 +51,13 @@ phases:
         until: [{run: [sh, "${script.packages}", prove, "${state}", "${patch.packages}"]}]
         every: 1s
         within: 2h
-      - title: see whether the host must be started anew
+      - title: check whether a reboot is needed
         run: [sh, "${script.packages}", judge, "${state}", "${patch.reboot}", "${boot}", "${reboot_required}", "${rollout.id}", "${kernels}"]
-      # The command ends with the host, and so does the agent: it goes on here when both are back.
-      - title: start the host anew
+      # The reboot ends the agent too, which continues here after the boot.
+      - title: reboot the host
         run: [sh, "${script.packages}", reboot, "${state}", "${reboot}"]
         exit: any
-        reject: ['^error: the host is not started anew']
+        reject: ['^error: the reboot command']
         unless: [{run: [sh, "${script.packages}", rebooted, "${state}", "${boot}"]}]
         until: [{run: [sh, "${script.packages}", rebooted, "${state}", "${boot}"]}]
         every: 1s

@@ -14,8 +14,10 @@ import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
-/** The script that updates packages, with programs that answer as dnf 4.14 and rpm 4.18 do; the real apt has a test of its own. */
+/** The script that updates packages, with programs that answer as dnf 4.14 and rpm 4.18 do; PatchDnfIT and PatchAptIT use the real ones. */
 class SystemScriptTest {
     private static final String KERNEL = "kernel-core=6.1.2-200.fc40";
 
@@ -39,15 +41,25 @@ class SystemScriptTest {
                     printf 'openssl-libs.x86_64        1:3.0.9-1.fc40        updates\\n'
                     printf 'Obsoleting Packages\\nnew.noarch  2-1  updates\\n    old.noarch  1-1  @System\\n'
                     exit 100 ;;
-                  *updateinfo*) echo 'FEDORA-2024-1 Important/Sec. openssl-libs-3.0.9-1.fc40.x86_64' ;;
+                  *--assumeno*)
+                    echo Upgrading:
+                    case "$*" in *kernel*) printf ' kernel-core\\n      x86_64 6.1.2-200.fc40 updates 1 M\\n' ;; esac
+                    case "$*" in *openssl*) echo ' openssl-libs x86_64 1:3.0.9-1.fc40 updates 1 M' ;; esac
+                    case "$*" in *old*) printf ' new noarch 2-1 updates 1 k\\n     replacing  old.noarch 1-1\\n' ;; esac
+                    echo Transaction Summary
+                    exit 1 ;;
+                  *updateinfo*) echo 'FEDORA-2024-1 Important/Sec. openssl-libs-1:3.0.9-1.fc40.x86_64' ;;
                   *needs-restarting*) cat "$(dirname "$0")/reboot" ;;
                   *upgrade*) echo "$*" >>"$(dirname "$0")/asked"; touch "$(dirname "$0")/upgraded" ;;
                 esac
                 """);
+        program("uname", "echo x86_64");
         program("rpm", """
                 case "$*" in
                   *--last*) echo "kernel-core-6.1.2-200.fc40.x86_64    Mon 01 Jan 2024" ;;
                   *kernel-core) if [ -e "$(dirname "$0")/upgraded" ]; then echo 6.1.2-200.fc40; else echo 6.1.1-200.fc40; fi ;;
+                  -qa*) ;;
+                  *old) echo 1-1 ;;
                   *openssl-libs) echo 1:3.0.8-1.fc40 ;;
                   *) echo "package $3 is not installed"; exit 1 ;;
                 esac
@@ -83,6 +95,8 @@ class SystemScriptTest {
         assertThat(run("list", "", path("required"), path("etc")).output()).isEqualTo("""
                         package kernel-core loaded=6.1.1-200.fc40 installed=6.1.2-200.fc40 change=code owner=updates detail=
                         package openssl-libs loaded=1:3.0.8-1.fc40 installed=1:3.0.9-1.fc40 change=code owner=updates detail=security
+                        package new loaded= installed=2-1 change=code owner=updates detail=
+                        package old loaded=1-1 installed=removed change=code owner=dnf detail=
                         done
                         """);
         assertThat(run("list", "kernel*", path("required"), path("etc")).output())
@@ -139,5 +153,59 @@ class SystemScriptTest {
         assertThat(run("resume", path("etc")).output()).contains("resumed " + job);
         assertThat(run("resume", path("etc"))).isEqualTo(new Ended(0, ""));
         assertThat(job).exists();
+    }
+
+    private Ended list() throws IOException, InterruptedException {
+        return run("list", "", path("required"), path("etc"));
+    }
+
+    @Test
+    void aSecurityUpdateWithAnEpochIsListedBesideTheQueriesThatFailed() throws IOException, InterruptedException {
+        program("dnf", """
+                case "$*" in
+                  *check-update*) printf '\\nopenssl-libs.x86_64\\n      1:3.0.9-1.fc40   baseos\\n'; exit 100 ;;
+                  *updateinfo*) echo 'XSA-1 Important/Sec. openssl-libs-1:3.0.9-1.fc40.x86_64' ;;
+                  *) exit 1 ;;
+                esac
+                """);
+        assertThat(list().output())
+                .contains(
+                        "installed=1:3.0.9-1.fc40 change=code owner=baseos detail=security",
+                        "problem: cannot resolve the dependencies",
+                        "problem: cannot check whether a reboot is needed")
+                .endsWith("done\n");
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "dnf, check-update, 1, cannot list the updates",
+        "dnf, check-update, 100, list of updates",
+        "dnf, updateinfo, 137, security advisories",
+        "rpm, -qa, 0, package database",
+        "rpm, openssl, 1, package database"
+    })
+    void aFailedQueryFailsTheList(String name, String query, int exit, String message)
+            throws IOException, InterruptedException {
+        program(name, """
+                case "$*" in *%s*) echo 'error: http://ann:secret@mirror' >&2; exit %d ;; esac
+                """.formatted(query, exit) + Files.readString(top.resolve("bin").resolve(name)));
+        Ended ended = list();
+        assertThat(ended.code()).isEqualTo(1);
+        assertThat(ended.output()).contains(message, "http://mirror").doesNotContain("done");
+    }
+
+    @Test
+    void aFailedRebootQueryDecidesNothing() throws IOException, InterruptedException {
+        String boot = Files.writeString(top.resolve("boot"), "first\n").toString();
+        Files.delete(top.resolve("bin/reboot"));
+        Ended failed = run("judge", "when-needed", boot, path("required"), "r1");
+        assertThat(failed.code()).isEqualTo(1);
+        assertThat(failed.output()).contains("cannot check whether a reboot is needed");
+        assertThat(run("rebooted", boot).code()).isEqualTo(1);
+
+        Files.createFile(top.resolve("required"));
+        assertThat(run("judge", "when-needed", path("missing"), path("required"), "r1").code()).isEqualTo(1);
+        assertThat(run("judge", "when-needed", boot, path("required"), "r1").output()).contains("rebooted=yes");
+        assertThat(run("rebooted", path("missing")).code()).isEqualTo(1);
     }
 }

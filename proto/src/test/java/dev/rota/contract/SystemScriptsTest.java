@@ -57,7 +57,7 @@ class SystemScriptsTest {
     @CsvSource({"true, true", "kill $$, true", "false, false", "no-such-program, false"})
     void aRebootThatIsRefusedFailsAtOnce(String command, boolean wanted) throws IOException, InterruptedException {
         assertThat(system.with("reboot", command)
-                        .run(Phase.INSTALL, "start the host anew")
+                        .run(Phase.INSTALL, "reboot the host")
                         .asWanted())
                 .isEqualTo(wanted);
     }
@@ -67,7 +67,7 @@ class SystemScriptsTest {
         system.with("patch.reboot", "when-needed").with("rollout.id", "r1");
         system.with("boot", system.text("boot", "1").toString());
         system.with("reboot_required", host.resolve("none").toString());
-        Ended ended = system.run(Phase.INSTALL, "see whether the host must be started anew");
+        Ended ended = system.run(Phase.INSTALL, "check whether a reboot is needed");
         assertThat(ended.code()).isZero();
         return ended.output();
     }

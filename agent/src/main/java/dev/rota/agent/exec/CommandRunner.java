@@ -29,8 +29,9 @@ public final class CommandRunner {
      *
      * @param exit its exit code; meaningless when it timed out
      * @param output standard output and error together, as they came
+     * @param truncated whether the output reached the limit, so that its end may be missing
      */
-    public record Result(int exit, String output, boolean timedOut) {}
+    public record Result(int exit, String output, boolean timedOut, boolean truncated) {}
 
     /**
      * Runs a command to its end or its time limit; then its process group is killed. What a command leaves behind in the
@@ -81,10 +82,10 @@ public final class CommandRunner {
             if (!ended && System.nanoTime() - end >= 0) {
                 Signals.endGroup(process.pid(), GRACE);
                 drain(output, kept);
-                return new Result(-1, text(kept), true);
+                return new Result(-1, text(kept), true, kept.size() == MAX_OUTPUT_BYTES);
             }
         }
-        return new Result(process.exitValue(), text(kept), false);
+        return new Result(process.exitValue(), text(kept), false, kept.size() == MAX_OUTPUT_BYTES);
     }
 
     private static void drain(InputStream in, ByteArrayOutputStream kept) throws IOException {

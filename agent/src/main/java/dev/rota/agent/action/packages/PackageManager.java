@@ -128,9 +128,9 @@ public final class PackageManager {
                 .toList());
     }
 
-    /** Updates the repository metadata where the repositories are reachable, and returns the tool's output. */
-    String refresh() throws ActionFailure, IOException, InterruptedException {
-        return output("update the package lists", List.of("refresh"));
+    /** Updates the repository metadata; fails unless every repository answered. */
+    void refresh() throws ActionFailure, IOException, InterruptedException {
+        output("update the package lists", List.of("refresh"));
     }
 
     /** The versions of a package in the repositories, newest first. */
@@ -176,12 +176,13 @@ public final class PackageManager {
     CommandLine command(List<String> arguments) {
         List<String> argv = new ArrayList<>(List.of("bash", "-c", script, "rota-package"));
         argv.addAll(arguments);
-        return new CommandLine(argv, Map.of(), Optional.empty(), Optional.empty(), RunAs.self());
+        return new CommandLine(argv, Map.of("ROTA_USE_PROXY", "yes"), Optional.empty(), Optional.empty(), RunAs.self());
     }
 
     /** A failure that quotes the end of the output, where package managers give their reason. */
     static ActionFailure failure(String purpose, String output) {
         String reason = output.replaceAll("(?m)^(" + RESULT + "|Reading |Building ).*$", "")
+                .replaceAll("://[^/\\s]*@", "://")
                 .strip()
                 .replaceAll("\\s+", " ");
         return new ActionFailure(
@@ -216,6 +217,9 @@ public final class PackageManager {
         }
         if (result.exit() != 0) {
             throw failure(purpose, result.output());
+        }
+        if (result.truncated()) {
+            throw new ActionFailure(StepCode.UNEXPECTED_OUTPUT, "cannot " + purpose + ": the output is too long");
         }
         return result.output();
     }

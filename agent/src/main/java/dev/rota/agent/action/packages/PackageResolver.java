@@ -34,6 +34,7 @@ final class PackageResolver {
     private final Map<String, String> files = new HashMap<>();
 
     private boolean refreshed;
+    private Optional<String> refreshFailure = Optional.empty();
 
     PackageResolver(String product, Version release, PackageManager manager, PackageStore store, ActionTask task) {
         this.product = product;
@@ -104,6 +105,7 @@ final class PackageResolver {
         Optional<Version> plain =
                 Version.tryParse(wanted).filter(version -> version.text().equals(wanted));
         Predicate<String> fits = version -> version.equals(wanted)
+                || wanted.equals("0:" + version)
                 || version.endsWith(":" + wanted)
                 || (plain.isPresent() && plain.equals(PackageManager.release(version)));
         for (PackageSet.Entry entry :
@@ -117,10 +119,10 @@ final class PackageResolver {
         return available.stream()
                 .filter(fits)
                 .findFirst()
-                .orElseThrow(() -> new ActionFailure(
+                .orElseThrow(() -> withRefreshFailure(new ActionFailure(
                         StepCode.NO_ARTIFACT,
                         "this node's repositories do not offer " + name + "=" + wanted + "; they offer "
-                                + (available.isEmpty() ? "no version of it" : String.join(", ", available))));
+                                + (available.isEmpty() ? "no version of it" : String.join(", ", available)))));
     }
 
     /** Whether a set already has every requested version. */
@@ -193,7 +195,11 @@ final class PackageResolver {
             }
         }
         refresh();
-        return manager.resolve(specs);
+        try {
+            return manager.resolve(specs);
+        } catch (ActionFailure e) {
+            throw withRefreshFailure(e);
+        }
     }
 
     private void download(Map<String, String> versions, PackageManager.Transaction transaction)
@@ -245,10 +251,23 @@ final class PackageResolver {
                         new ActionFailure(StepCode.NO_ARTIFACT, "the package manager downloaded no file of " + name));
     }
 
-    private void refresh() throws ActionFailure, IOException, InterruptedException {
+    /** A repository that fails is no obstacle as long as the others have the requested versions. */
+    private void refresh() throws IOException, InterruptedException {
         if (!refreshed) {
-            task.output().accept(manager.refresh());
             refreshed = true;
+            try {
+                manager.refresh();
+            } catch (ActionFailure e) {
+                refreshFailure = Optional.of(e.message());
+                task.output().accept("warning: " + e.message() + "; using the existing lists\n");
+            }
         }
+    }
+
+    /** A package that seems to be missing may be in the repository that failed. */
+    private ActionFailure withRefreshFailure(ActionFailure e) {
+        return refreshFailure
+                .map(cause -> new ActionFailure(e.code(), cause + "; with the existing lists: " + e.message(), e.output()))
+                .orElse(e);
     }
 }

@@ -6,7 +6,7 @@ offline=(-o Dir::Etc::SourceList=/dev/null -o Dir::Etc::SourceParts=/dev/null -o
 
 op_installed() {
     [ -n "$native" ] || return 0
-    { dpkg-query -W -f '${Package} ${Architecture} ${Version} ${Status} ${Installed-Size}\n' -- "$@" 2> /dev/null || [ $? = 1 ]; } |
+    { dpkg-query -W -f '${Package} ${Architecture} ${Version} ${Status} ${Installed-Size}\n' -- "$@" || [ $? = 1 ]; } |
         awk -v native="$native" 'NF >= 6 && $6 != "not-installed" && $6 != "config-files" {
             print "rota:", ($2 == native || $2 == "all" ? $1 : $1 ":" $2), $3,
                 ($5 == "ok" && $6 == "installed" ? "complete" : "incomplete"), ($4 == "hold" ? "held" : "free"), $7 + 0 }'
@@ -25,7 +25,12 @@ op_inspect() {
     done
 }
 
-op_refresh() { apt-get -q -o Acquire::Retries=0 update || echo 'apt-get update failed; using the existing package lists'; }
+# By default apt only warns about an unreachable mirror or a bad signature, and before 2.1.16 it always does.
+op_refresh() {
+    local output
+    output=$(apt-get -qq -o Acquire::Retries=0 -o APT::Update::Error-Mode=any update 2>&1) || fail "$output"
+    [[ $output != *'W: Some index files failed'* ]] || fail "$output"
+}
 
 op_available() { apt-cache madison "$1" | awk -v name="$1" '$1 == name && $NF == "Packages" { print "rota:", $3 }'; }
 

@@ -2,6 +2,7 @@
 # Package operations for RPM systems: dnf resolves and downloads, rpm installs. Follows packages.sh.
 native=$(uname -m)
 locks=/etc/dnf/plugins/versionlock.list
+all_repositories='--setopt=*.skip_if_unavailable=False'
 evr='%|EPOCH?{%{EPOCH}:}|%{VERSION}-%{RELEASE}'
 # Packages are named as apt names them: NAME, or NAME:ARCH for a foreign architecture. A zero epoch is omitted.
 awk_library='function id(name, arch) { return arch == "'$native'" || arch == "noarch" ? name : name ":" arch }
@@ -15,12 +16,16 @@ translate() { mapfile -t specs < <(printf '%s\n' "$@" | sed -E '/^[/-]/b; s/^([^
 
 locked_names() { [ ! -f "$locks" ] || sed -nE 's/^([0-9]+:)?([^#!].*)-[^-]+-[^-]+$/\2/p' "$locks"; }
 
-# An interrupted transaction leaves two versions of a package in the database.
+# An interrupted transaction leaves two versions of a package in the database. rpm exits with 0 if it cannot open the database.
 op_installed() {
+    local rows locked
     command -v rpm > /dev/null || return 0
-    rpm -qa --qf "%{NAME} %{ARCH} $evr %{SIZE}\n" "${@%:*}" | awk -v locked=" $(locked_names | xargs) " "$awk_library"'
-        { name = id($1, $2); count[name]++; found[name] = version($3); size[name] = int($4 / 1024); held[name] = index(locked, " " $1 " ") }
-        END { for (name in count) print "rota:", name, found[name], (count[name] == 1 ? "complete" : "incomplete"), (held[name] ? "held" : "free"), size[name] }'
+    rows=$(rpm -qa --qf "%{NAME} %{ARCH} $evr %{SIZE}\n" "${@%:*}" 2>&1) || fail "$rows"
+    [[ $rows != *'error: '* ]] || fail "$rows"
+    locked=$(locked_names | xargs)
+    awk -v locked=" $locked " "$awk_library"'
+        NF == 4 && $1 != "warning:" { name = id($1, $2); count[name]++; found[name] = version($3); size[name] = int($4 / 1024); held[name] = index(locked, " " $1 " ") }
+        END { for (name in count) print "rota:", name, found[name], (count[name] == 1 ? "complete" : "incomplete"), (held[name] ? "held" : "free"), size[name] }' <<< "$rows"
 }
 
 op_automatic() {
@@ -37,22 +42,34 @@ op_inspect() {
     done
 }
 
-op_refresh() { run_dnf -q --refresh makecache || echo 'dnf makecache failed; using the existing metadata'; }
+# dnf stops at the first repository that fails, so a second run refreshes the others.
+op_refresh() {
+    if run_dnf -q "$all_repositories" --refresh makecache; then return; fi
+    run_dnf -q '--setopt=*.skip_if_unavailable=True' --refresh makecache &> /dev/null
+    exit 1
+}
 
-op_available() { run_dnf -q repoquery --arch "$native,noarch" --qf 'rota: %{evr}\n' "$1" | sort -urV; }
+op_available() { run_dnf -q repoquery --arch "$native,noarch" --qf 'rota: %{epoch}:%{version}-%{release}\n' "$1" | sort -urV | sed 's/ 0:/ /'; }
 
 # Reads dnf's transaction table word by word, because it wraps long rows. A row is: name, arch, version, repository, size.
 op_resolve() {
-    local plan
+    local plan installed
     translate "$@"
     plan=$(run_dnf --assumeno --best --allowerasing install "${specs[@]}" 2>&1) || [[ $plan == *'Transaction Summary'* ]] ||
         fail "${plan%%Problem repository:*}" # what follows is the repository's whole configuration, with its passwords
+    installed=$(rpm -qa --qf '%{NAME}.%{ARCH}\n')
     awk "$awk_library"'
-        /^[^ ]/ { section = /^(Installing|Upgrading|Downgrading).*:$/ ? "install" : /^Removing.*:$/ ? "remove" : ""; n = 0; next }
+        NR == FNR { installed[$1]; next }
+        /^[^ ]/ { added = /^Installing/; section = /^(Installing|Upgrading|Downgrading).*:$/ ? "install" : /^Removing.*:$/ ? "remove" : ""; n = 0; next }
         section == "" { next }
         $1 == "replacing" { name = arch = $2; sub(/\.[^.]*$/, "", name); sub(/.*\./, "", arch); print "rota:", id(name, arch); next }
         { for (i = 1; i <= NF; i++) row[++n] = $i }
-        n >= 5 { print "rota:", id(row[1], row[2]), (section == "install" ? version(row[3]) : ""); n = 0 }' <<< "$plan"
+        # dnf would keep the installed version, but "rpm --upgrade" would remove it, even if it is the running kernel.
+        n >= 5 && added && (row[1] "." row[2]) in installed {
+            print "the release needs the install-only package", row[1], row[3] "; install it first, as with rota patch"
+            exit 1
+        }
+        n >= 5 { print "rota:", id(row[1], row[2]), (section == "install" ? version(row[3]) : ""); n = 0 }' <(echo "$installed") - <<< "$plan"
 }
 
 op_resolve_offline() { op_resolve --disablerepo='*' "$@"; }
@@ -73,8 +90,13 @@ find_cached() {
 }
 
 op_securable() {
+    local found
     translate "$1"
-    find_cached "$1" || [ -n "$(run_dnf -q repoquery --available "${specs[@]}")" ] || fail "$1 is in no repository and not in dnf's cache"
+    if find_cached "$1"; then return; fi
+    found=$(run_dnf -q repoquery --available "${specs[@]}")
+    # A repository that was skipped may have it.
+    [ -n "$found" ] || found=$(run_dnf -q "$all_repositories" repoquery --available "${specs[@]}")
+    [ -n "$found" ] || fail "$1 is in no repository and not in dnf's cache"
 }
 
 op_secure() {

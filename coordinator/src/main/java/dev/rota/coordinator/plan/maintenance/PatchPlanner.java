@@ -24,6 +24,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.regex.Pattern;
 
 /**
  * Plans operating system updates as a restart that installs packages while the product is stopped and reboots the host
@@ -39,6 +40,12 @@ public final class PatchPlanner {
 
     /** Of a host's packages nobody reads more in a plan, and all go to the agent in one message. */
     private static final int MAX_PACKAGES = 2_000;
+
+    /** apt's warnings about its configuration. Earlier revisions of the recipe also report a failed fetch as a warning. */
+    private static final Pattern HARMLESS =
+            Pattern.compile("W: (?!Failed to fetch|Some index files|An error occurred during the signature).*");
+
+    private static final String REBOOT_UNKNOWN = "cannot check whether a reboot is needed";
 
     private final PlanInputs in;
     private final OperationRequest.Patch choice;
@@ -70,6 +77,10 @@ public final class PatchPlanner {
         }
         Patch patch = new Patch(planner.packages(), choice.reboot(), choice.securityOnly(), system.digest());
         List<Inventory.Node> nodes = planner.nodes(patch);
+        Optional<Refused> unchecked = planner.unchecked(nodes);
+        if (unchecked.isPresent()) {
+            return unchecked.get();
+        }
         return nodes.isEmpty()
                 ? planner.upToDate()
                 : RestartPlanner.plan(
@@ -103,8 +114,7 @@ public final class PatchPlanner {
         seen.forEach((node, list) -> {
             List<Reload.Change> changes = new ArrayList<>();
             list.modules().stream()
-                    .filter(m -> m.change() == ObservedModule.Change.CODE
-                            && !m.name().equals(PENDING))
+                    .filter(PatchPlanner::isUpdate)
                     .filter(m -> !choice.securityOnly() || m.detail().equals(SECURITY))
                     .forEach(m -> changes.add(new Reload.Change(m.name(), m.loaded(), m.installed())));
             if (!changes.isEmpty()) {
@@ -114,6 +124,10 @@ public final class PatchPlanner {
         return all;
     }
 
+    private static boolean isUpdate(ObservedModule listed) {
+        return listed.change() == ObservedModule.Change.CODE && !listed.name().equals(PENDING);
+    }
+
     /** Those that have a reason to leave service. */
     private List<Inventory.Node> nodes(Patch patch) {
         return in.cluster().nodes().stream()
@@ -121,6 +135,23 @@ public final class PatchPlanner {
                         || choice.reboot() == Reboot.ALWAYS
                         || (choice.reboot() == Reboot.WHEN_NEEDED && pending(n.name())))
                 .toList();
+    }
+
+    /** A node may be left out of the plan only if its queries succeeded. */
+    private Optional<Refused> unchecked(List<Inventory.Node> planned) {
+        for (Map.Entry<String, ObservedModules> node : seen.entrySet()) {
+            List<String> failures = node.getValue().problems().stream()
+                    .filter(p -> !HARMLESS.matcher(p).matches())
+                    .filter(p -> choice.reboot() == Reboot.WHEN_NEEDED || !p.startsWith(REBOOT_UNKNOWN))
+                    .toList();
+            if (!failures.isEmpty() && planned.stream().noneMatch(n -> n.name().equals(node.getKey()))) {
+                return Optional.of(new Refused(
+                        RefusalCode.QUERY_FAILED,
+                        "it is unknown whether " + node.getKey() + " is up to date: " + String.join("; ", failures)
+                                + "; repair that, then plan again"));
+            }
+        }
+        return Optional.empty();
     }
 
     private boolean pending(String node) {
@@ -152,10 +183,14 @@ public final class PatchPlanner {
                         .map(m -> m.name() + " of " + e.getKey() + " is " + m.detail()))
                 .limit(3)
                 .toList();
+        boolean otherUpdates = seen.values().stream()
+                .flatMap(list -> list.modules().stream())
+                .anyMatch(PatchPlanner::isUpdate);
         return new Refused(
                 RefusalCode.UP_TO_DATE,
                 "no node of " + in.cluster().name() + " has a"
                         + (choice.securityOnly() ? " security update" : "n update") + " to install"
+                        + (otherUpdates ? "; there are updates that the repositories do not mark as security fixes" : "")
                         + (held.isEmpty() ? "" : "; " + String.join("; ", held)));
     }
 }

@@ -24,6 +24,8 @@ public final class AgentQueries {
 
     /** Modules are compared by the product's own tools, and what is offered is fetched first. Less than an operator's command waits. */
     private static final Duration FOR_MODULES = Duration.ofSeconds(25);
+    /** Includes refreshing the package lists. The command line waits 50 seconds for a plan. */
+    private static final Duration FOR_PACKAGES = Duration.ofSeconds(45);
 
     private final QueryRound.Table<BackupList> backups;
     private final QueryRound.Table<ModuleList> modules;
@@ -72,6 +74,7 @@ public final class AgentQueries {
     public CompletableFuture<SortedMap<String, ModuleList>> packages(Collection<String> nodes, Recipe system) {
         return modules.ask(
                         nodes,
+                        FOR_PACKAGES,
                         id -> CoordinatorMessage.newBuilder()
                                 .setListModules(ListModules.newBuilder()
                                         .setRequestId(id)

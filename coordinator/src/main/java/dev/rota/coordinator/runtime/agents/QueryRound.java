@@ -75,10 +75,16 @@ final class QueryRound<A> {
         /** The answers that come in time, by node; {@code question} makes the message with its request's id. */
         CompletableFuture<SortedMap<String, A>> ask(
                 Collection<String> nodes, LongFunction<CoordinatorMessage> question) {
+            return ask(nodes, patience, question);
+        }
+
+        /** The same with its own time limit. */
+        CompletableFuture<SortedMap<String, A>> ask(
+                Collection<String> nodes, Duration limit, LongFunction<CoordinatorMessage> question) {
             long id = lastRequest.incrementAndGet();
             QueryRound<A> round = new QueryRound<>(nodes);
             open.put(id, round);
-            ScheduledFuture<?> timer = timers.schedule(round::finish, patience.toMillis(), TimeUnit.MILLISECONDS);
+            ScheduledFuture<?> timer = timers.schedule(round::finish, limit.toMillis(), TimeUnit.MILLISECONDS);
             CoordinatorMessage message = question.apply(id);
             TreeSet<String> silent = new TreeSet<>(nodes);
             silent.removeIf(node -> links.send(node, message));

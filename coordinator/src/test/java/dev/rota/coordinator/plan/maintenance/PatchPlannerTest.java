@@ -195,4 +195,37 @@ class PatchPlannerTest {
         assertThat(plan.bySystem(Phase.STAGE, true)).isTrue();
         StoredPlans.assertOperation(plan, "repair");
     }
+
+    @Test
+    void aNodeWhoseQueryFailedIsNeitherUpToDateNorLeftOut() {
+        for (String problem : List.of(
+                "W: Failed to fetch http://mirror/InRelease",
+                "W: An error occurred during the signature verification.",
+                "the lists of packages could not be brought up to date")) {
+            for (Patches s : List.of(shop("n1"), shop("n1", "n2"))) {
+                s.packages().put("n1", new ObservedModules("", List.of(), List.of(problem)));
+                assertThat(refused(s.result(ALL)).code()).isEqualTo("QUERY_FAILED");
+                assertThat(refused(s.result(ALL)).sentence()).contains("n1", problem);
+            }
+        }
+    }
+
+    @Test
+    void onlyProblemsThatCouldHideWorkRefuseThePlan() {
+        Patches s = shop("n1");
+        List<String> problems =
+                List.of("W: Key is stored in legacy trusted.gpg", "cannot check whether a reboot is needed: error");
+        s.packages().put("n1", new ObservedModules("", List.of(), problems));
+        assertThat(refused(s.result(ALL)).code()).isEqualTo("QUERY_FAILED");
+        assertThat(refused(s.result(new OperationRequest.Patch(Reboot.NEVER, false))).code())
+                .isEqualTo("UP_TO_DATE");
+    }
+
+    @Test
+    void updatesWithoutAnAdvisoryAreMentioned() {
+        Patches s = shop("n1");
+        s.packages().put("n1", Patches.seen(Patches.pack("tls", "3.0", "3.1", Change.CODE, "")));
+        assertThat(refused(s.result(new OperationRequest.Patch(Reboot.NEVER, true))).sentence())
+                .contains("do not mark as security fixes");
+    }
 }
