@@ -127,4 +127,11 @@ class InstallationTest {
         assertThat(run("tree", order -> order.addSql("SELECT '${root}'").addSql("SELECT 2")))
                 .containsExactly("SELECT '${root}'", "SELECT 2");
     }
+
+    @Test
+    void warningsBeyondTheLimitAreCounted() throws IOException, InterruptedException {
+        Files.writeString(root.resolve("facts"), "warning=one\n".repeat(25));
+        Survey survey = Survey.of(agent(Map.of("root", root.toString())).observation());
+        assertThat(survey.warnings()).hasSize(20).endsWith("and 6 more warnings");
+    }
 }

@@ -433,4 +433,11 @@ class RequestTest {
                 .setControl(control)
                 .build();
     }
+
+    @Test
+    void anIncompleteListOfBackupsExitsWith7() {
+        Result result = rota.line("nodes backups");
+        assertThat(result.exitCode()).isEqualTo(7);
+        assertThat(result.out()).contains("chat-7.1", "the agent of n2");
+    }
 }

@@ -5,6 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import dev.rota.coordinator.grpc.operator.ShopCalls;
 import dev.rota.coordinator.runtime.Shop;
+import dev.rota.wire.agent.v1.Observation;
 import dev.rota.wire.agent.v1.StepOutcome;
 import dev.rota.wire.operator.v1.ApplyPlanRequest;
 import dev.rota.wire.operator.v1.DiagnoseRequest;
@@ -28,8 +29,21 @@ class DoctorServiceTest {
     }
 
     @BeforeEach
-    void nothingIsWrong() {
+    void nothingIsWrongOnceEveryAgentHasReported() {
+        assertThat(problems()).hasSize(3).allMatch(p -> p.getSentence().endsWith("has not reported yet"));
+        List.of("n1", "n2", "n3").forEach(this::report);
         assertThat(problems()).isEmpty();
+    }
+
+    private void report(String node, String... problems) {
+        Observation seen = Observation.newBuilder()
+                .setMember(node)
+                .setRunningVersion("1.0")
+                .setHealthy(true)
+                .addAllProblems(List.of(problems))
+                .build();
+        calls.shop().coordinator().agentEvents().observation(node, seen);
+        calls.shop().settle();
     }
 
     @AfterEach
@@ -88,5 +102,14 @@ class DoctorServiceTest {
                 .asString()
                 .startsWith("AGENT_SILENT: the upgrade of chat to 2.0 waits for the agent of n1 to come back")
                 .contains("held if it does not answer until ");
+    }
+
+    @Test
+    void aHealthyNodeWhoseQueryFailsIsFound() {
+        report("n2", "members: timed out");
+        assertThat(problems()).singleElement().satisfies(p -> {
+            assertThat(p.getCode()).isEqualTo("QUERY_FAILED");
+            assertThat(p.getSentence()).contains("n2", "members: timed out");
+        });
     }
 }

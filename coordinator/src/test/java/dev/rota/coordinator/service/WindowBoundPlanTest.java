@@ -375,7 +375,7 @@ class WindowBoundPlanTest {
         assertThat(why("chat").getEvidenceList()).contains("ada has stopped everything: fire");
         assertThat(why("chat").getAnswersList().stream().map(Answer::getCommand))
                 .contains("rota hold --release");
-        assertThat(problems()).as("that it was forgotten shows after a day").isEmpty();
+        assertThat(problems()).as("that it was forgotten shows after a day").doesNotContain("ALL_HELD");
         calls.shop().at(Shop.NOON.plus(Duration.ofHours(25)));
         assertThat(problems()).contains("ALL_HELD");
 

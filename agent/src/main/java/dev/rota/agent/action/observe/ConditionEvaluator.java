@@ -20,7 +20,10 @@ import java.net.ConnectException;
 import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.nio.file.Files;
+import java.nio.file.LinkOption;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import java.nio.file.attribute.BasicFileAttributes;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -117,7 +120,7 @@ public final class ConditionEvaluator {
                 return port(c, deadline);
             }
             if (condition instanceof Condition.FileThere c) {
-                boolean there = FileTrees.exists(Path.of(c.path()));
+                boolean there = exists(Path.of(c.path()));
                 return new Answer(there == c.exists(), there ? "it is there" : "it is not there");
             }
             if (condition instanceof Condition.MemberListed c) {
@@ -146,6 +149,23 @@ public final class ConditionEvaluator {
             return new Answer(false, e.message());
         } catch (IOException e) {
             return new Answer(false, "cannot be found out: " + e);
+        }
+    }
+
+    /** Fails if the path cannot be examined, which {@link Files#exists} reports as absent. */
+    private static boolean exists(Path path) throws IOException {
+        try {
+            Files.readAttributes(path, BasicFileAttributes.class, LinkOption.NOFOLLOW_LINKS);
+            return true;
+        } catch (NoSuchFileException e) {
+            return false;
+        } catch (IOException e) {
+            for (Path parent = path.getParent(); parent != null; parent = parent.getParent()) {
+                if (Files.isRegularFile(parent)) {
+                    return false;
+                }
+            }
+            throw e;
         }
     }
 

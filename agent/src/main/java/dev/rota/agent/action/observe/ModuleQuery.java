@@ -20,6 +20,7 @@ public final class ModuleQuery {
 
     private static final List<String> GROUPS =
             List.of("name", "loaded", "installed", "offered", "change", "detail", "listed", "owner");
+    private static final Pattern ERROR = Pattern.compile("^error: (.+)\\s*\\z", Pattern.MULTILINE);
     private static final Pattern PROBLEM = Pattern.compile("^problem: (.+)$", Pattern.MULTILINE);
 
     private ModuleQuery() {}
@@ -35,7 +36,7 @@ public final class ModuleQuery {
     /** Asks now. Fails when the product does not answer. */
     public static Answer ask(StepContext context, Recipe.Query list, Deadline deadline)
             throws ActionFailure, InterruptedException {
-        String text = new ProductQueries(context).answer(list, deadline, LIMIT, "the modules");
+        String text = output(context, list, deadline);
         Pattern pattern = Pattern.compile(context.values().pattern(list.pattern()), Pattern.MULTILINE);
         List<Map<String, String>> modules = new ArrayList<>();
         Matcher found = pattern.matcher(text);
@@ -48,6 +49,17 @@ public final class ModuleQuery {
             problems.add(problem.group(1).strip());
         }
         return new Answer(modules, problems);
+    }
+
+    /** A script's final {@code error:} line replaces the general message, in which the cause would be cut off. */
+    private static String output(StepContext context, Recipe.Query list, Deadline deadline)
+            throws ActionFailure, InterruptedException {
+        try {
+            return new ProductQueries(context).answer(list, deadline, LIMIT, "the modules");
+        } catch (ActionFailure e) {
+            Matcher error = ERROR.matcher(e.output());
+            throw error.find() ? new ActionFailure(e.code(), error.group(1), e.output()) : e;
+        }
     }
 
     private static Map<String, String> groups(Matcher found) {

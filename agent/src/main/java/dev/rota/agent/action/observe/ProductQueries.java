@@ -53,12 +53,13 @@ public final class ProductQueries {
         Recipe.Query query = context.recipe().members().orElseThrow(() -> noQuery("members"));
         Matcher found = ask(query, deadline, "the members");
         SortedSet<String> members = new TreeSet<>();
-        while (found.find() && members.size() < MAX_MEMBERS) {
+        while (found.find()) {
             members.add(group(found, "member"));
         }
         if (members.isEmpty()) {
             throw none("the members", found);
         }
+        requireAtMost(MAX_MEMBERS, members.size(), "the members");
         return members;
     }
 
@@ -71,7 +72,7 @@ public final class ProductQueries {
     }
 
     /**
-     * The groups {@code name} and {@code value} of each match, in order; at most 1,000.
+     * The groups {@code name} and {@code value} of each match, in order. Fails if there are more than 1,000.
      *
      * @param what the subject of the query, for messages
      */
@@ -79,10 +80,20 @@ public final class ProductQueries {
             throws ActionFailure, InterruptedException {
         Matcher found = ask(query, deadline, what);
         List<Map.Entry<String, String>> pairs = new ArrayList<>();
-        while (found.find() && pairs.size() < MAX_PAIRS) {
+        while (found.find()) {
             pairs.add(Map.entry(group(found, "name"), group(found, "value")));
         }
+        requireAtMost(MAX_PAIRS, pairs.size(), what);
         return pairs;
+    }
+
+    private static void requireAtMost(int limit, int count, String what) throws ActionFailure {
+        if (count > limit) {
+            throw new ActionFailure(
+                    StepCode.UNEXPECTED_OUTPUT,
+                    "the query for " + what + " found " + count + " entries, and the limit is " + limit
+                            + "; make the recipe's query return fewer");
+        }
     }
 
     /** The member that leads the others, as this node's product reports it. */
@@ -129,11 +140,20 @@ public final class ProductQueries {
                     "cannot ask for " + what + ": " + asked.refusal().get(),
                     asked.answer());
         }
+        if (asked.truncated() && query.each()) {
+            throw new ActionFailure(
+                    StepCode.UNEXPECTED_OUTPUT,
+                    "the answer about " + what + " is too long to be read completely; make the recipe's query print less");
+        }
         return asked.answer();
     }
 
     /** An answer, and why it does not count if it does not. */
-    record QueryResult(String answer, Optional<String> refusal) {}
+    record QueryResult(String answer, Optional<String> refusal, boolean truncated) {
+        static QueryResult failed(String answer, String cause) {
+            return new QueryResult(answer, Optional.of(cause), false);
+        }
+    }
 
     /** Runs an expanded command and judges its end. */
     QueryResult command(Work.Run run, Deadline deadline) throws InterruptedException {
@@ -145,15 +165,18 @@ public final class ProductQueries {
         try {
             CommandRunner.Result result = CommandRunner.run(context.commandLine(run), limit);
             if (result.timedOut()) {
-                return new QueryResult(
-                        result.output(), Optional.of(name + "did not end within " + DurationText.of(limit)));
+                return QueryResult.failed(result.output(), name + "did not end within " + DurationText.of(limit));
+            }
+            if (result.truncated() && !run.reject().isEmpty()) {
+                return QueryResult.failed(result.output(), name + "printed too much to be checked against 'reject'");
             }
             return new QueryResult(
                     result.output(),
                     OutputExpectations.mismatch(run, result.exit(), result.output())
-                            .map(r -> name + r.text()));
+                            .map(r -> name + r.text()),
+                    result.truncated());
         } catch (IOException e) {
-            return new QueryResult("", Optional.of(name + "cannot be started: " + e.getMessage()));
+            return QueryResult.failed("", name + "cannot be started: " + e.getMessage());
         }
     }
 
@@ -167,9 +190,9 @@ public final class ProductQueries {
         try {
             HttpClient.Answer answer = HttpClient.send(request, limit);
             return new QueryResult(
-                    answer.body(), HttpClient.refusal(request, answer).map(text -> name + text));
+                    answer.body(), HttpClient.refusal(request, answer).map(text -> name + text), false);
         } catch (IOException e) {
-            return new QueryResult("", Optional.of(name + "was not answered: " + e.getMessage()));
+            return QueryResult.failed("", name + "was not answered: " + e.getMessage());
         }
     }
 }

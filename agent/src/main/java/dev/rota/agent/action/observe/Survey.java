@@ -36,12 +36,18 @@ public record Survey(SortedMap<String, String> facts, List<String> warnings, Str
                     facts.put(
                             ProductObserver.cut(pair.getKey(), MAX_FACT),
                             ProductObserver.cut(pair.getValue(), MAX_FACT));
-                } else if (pair.getKey().equals(WARNING) && warnings.size() < MAX_WARNINGS) {
+                } else if (pair.getKey().equals(WARNING)) {
                     warnings.add(ProductObserver.cut(pair.getValue(), MAX_TEXT));
                 }
             }
         } catch (ActionFailure e) {
             error = ProductObserver.cut(e.message(), MAX_TEXT);
+        }
+        if (warnings.size() > MAX_WARNINGS) {
+            List<String> omitted = warnings.subList(MAX_WARNINGS - 1, warnings.size());
+            String summary = "and " + omitted.size() + " more warnings";
+            omitted.clear();
+            warnings.add(summary);
         }
         return new Survey(facts, warnings, error);
     }

@@ -5,6 +5,7 @@ import dev.rota.cli.command.base.CommandContext;
 import dev.rota.cli.command.base.RemoteCommand;
 import dev.rota.cli.exit.ExitCode;
 import dev.rota.cli.view.admin.BackupsView;
+import dev.rota.wire.operator.v1.BackupList;
 import dev.rota.wire.operator.v1.ListBackupsRequest;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
@@ -15,8 +16,8 @@ import picocli.CommandLine.Parameters;
         header = "Lists what was backed up.",
         description =
                 "Lists the backups the agents keep: of which hop of which rollout, taken when, of which version, how"
-                        + " large, with which digest, and where. They are asked now; what is not in the list is not"
-                        + " there.",
+                        + " large, with which digest, and where. The agents are queried now. Exits with 7 if the list is"
+                        + " incomplete.",
         footerHeading = "%nExamples:%n",
         footer = {"  rota nodes backups", "  rota nodes backups chat", "  rota nodes backups n2 --output json"})
 public final class BackupsCommand extends RemoteCommand {
@@ -33,11 +34,9 @@ public final class BackupsCommand extends RemoteCommand {
 
     @Override
     protected ExitCode run(OperatorClient client) {
-        return context()
-                .show(
-                        client.backups(ListBackupsRequest.newBuilder()
-                                .setSubject(subject)
-                                .build()),
-                        BackupsView::text);
+        BackupList found = client.backups(
+                ListBackupsRequest.newBuilder().setSubject(subject).build());
+        context().show(found, BackupsView::text);
+        return found.getProblemsCount() == 0 ? ExitCode.DONE : ExitCode.HELD;
     }
 }

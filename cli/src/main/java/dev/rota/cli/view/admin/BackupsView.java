@@ -20,7 +20,7 @@ public final class BackupsView {
     public static String text(BackupList backups, Page page) {
         Text text = new Text(page);
         if (backups.getBackupsList().isEmpty()) {
-            text.line("No backups.");
+            text.line(backups.getProblemsCount() == 0 ? "No backups." : "The backups could not be listed.");
         } else {
             Table table = Table.of(
                     Column.left("NODE"),

@@ -25,7 +25,7 @@ public final class ModulesView {
     public static String text(NodeModuleList list, Page page) {
         Text text = new Text(page);
         if (list.getModulesList().isEmpty()) {
-            text.line("No modules to show.");
+            text.line(list.getProblemsCount() == 0 ? "No modules to show." : "The modules could not be listed.");
         } else {
             Table table = Table.of(
                     Column.left("NODE"),

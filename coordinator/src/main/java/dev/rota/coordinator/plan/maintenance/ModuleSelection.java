@@ -44,7 +44,7 @@ final class ModuleSelection {
 
     /** Why nothing is loaded, if nothing is. */
     Optional<Refused> refused() {
-        return unknown().or(this::broken).or(this::structural).or(this::nothing);
+        return unchecked().or(this::unknown).or(this::broken).or(this::structural).or(this::nothing);
     }
 
     /** What changes, by node. */
@@ -70,6 +70,28 @@ final class ModuleSelection {
                 .flatMap(e -> e.getValue().modules().stream().map(m -> new Place(e.getKey(), m)))
                 .filter(p -> names.isEmpty() || names.contains(p.module().name()))
                 .filter(p -> !offered || !p.module().offered().isEmpty());
+    }
+
+    /** An incomplete list does not show that a node has nothing to load. */
+    private Optional<Refused> unchecked() {
+        return incomplete()
+                .filter(e -> chosen().noneMatch(p -> p.node().equals(e.getKey())))
+                .findFirst()
+                .map(e -> new Refused(
+                        RefusalCode.QUERY_FAILED,
+                        describeIncomplete(e) + "; repair that, or select the " + noun + "s with --modules"));
+    }
+
+    private Stream<Map.Entry<String, ObservedModules>> incomplete() {
+        return seen.entrySet().stream()
+                .filter(e -> !e.getValue().problems().isEmpty())
+                .filter(e -> names.isEmpty()
+                        || names.stream().anyMatch(n -> e.getValue().module(n).isEmpty()));
+    }
+
+    private String describeIncomplete(Map.Entry<String, ObservedModules> node) {
+        return "the list of " + noun + "s of " + node.getKey() + " is incomplete: "
+                + String.join("; ", node.getValue().problems());
     }
 
     private Optional<Refused> unknown() {
@@ -195,6 +217,7 @@ final class ModuleSelection {
     /** In what the nodes differ now, and in what they would still differ afterwards. */
     List<Reason> differences() {
         List<Reason> all = new ArrayList<>();
+        incomplete().forEach(e -> all.add(differs(describeIncomplete(e))));
         for (String name :
                 chosen().map(p -> p.module().name()).distinct().sorted().toList()) {
             missing(name).ifPresent(s -> all.add(differs(s)));

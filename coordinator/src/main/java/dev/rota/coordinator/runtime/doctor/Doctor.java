@@ -101,7 +101,7 @@ public final class Doctor {
             all.addAll(modules(cluster));
             cluster.nodeNames().stream()
                     .filter(n -> all.stream().noneMatch(f -> f.node().equals(n)))
-                    .flatMap(n -> down(cluster.name(), n).stream())
+                    .flatMap(n -> down(cluster.name(), n).or(() -> unobserved(cluster.name(), n)).stream())
                     .forEach(all::add);
         }
         return List.copyOf(all);
@@ -192,6 +192,26 @@ public final class Doctor {
                         "",
                         false,
                         "repair it by its own commands; rota why " + node + " says more"));
+    }
+
+    /** Drift and membership problems cannot be detected on a node whose queries fail. */
+    private Optional<Finding> unobserved(String cluster, String node) {
+        List<String> problems = agents.node(node)
+                .observation()
+                .map(NodeObservation::problems)
+                .orElse(List.of("its agent has not reported yet"));
+        return problems.isEmpty()
+                ? Optional.empty()
+                : Optional.of(new Finding(
+                        "",
+                        cluster,
+                        node,
+                        RefusalCode.QUERY_FAILED.name(),
+                        node + " could not be checked: " + String.join("; ", problems),
+                        Optional.empty(),
+                        "",
+                        false,
+                        "see 'rota why " + node + "' and the agent's log"));
     }
 
     /** What was left over in clusters that are not there any more. */

@@ -281,4 +281,14 @@ class ReloadPlannerTest {
             assertThat(p.plan().options().failure()).isEqualTo(FailurePolicy.DEFAULT);
         });
     }
+
+    @Test
+    void anIncompleteListDoesNotMeanThatNothingHasChanged() {
+        Reloads r = Reloads.of("n1", "n2").problem("n2", "cannot read the plugins");
+        assertThat(r.refused().code()).isEqualTo("QUERY_FAILED");
+        assertThat(r.module("n1", "carts", Change.CODE, "").refused().sentence()).contains("n2", "cannot read the plugins");
+        assertThat(r.module("n2", "carts", Change.CODE, "").plan().hops().get(0).reasons())
+                .anyMatch(reason -> reason.sentence().contains("cannot read the plugins"));
+        assertThat(r.module("n2", "carts", Change.NONE, "").only("carts").plan().reload()).isPresent();
+    }
 }
