@@ -190,7 +190,7 @@ public final class ProductQueries {
         try {
             HttpClient.Answer answer = HttpClient.send(request, limit);
             return new QueryResult(
-                    answer.body(), HttpClient.refusal(request, answer).map(text -> name + text), false);
+                    answer.body(), HttpClient.refusal(request, answer).map(text -> name + text), answer.truncated());
         } catch (IOException e) {
             return QueryResult.failed("", name + "was not answered: " + e.getMessage());
         }
