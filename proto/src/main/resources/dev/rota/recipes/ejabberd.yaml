@@ -96,6 +96,7 @@ environment:
   ROTA_CLUSTER_ERL: "${script.cluster-erl}"
   ROTA_CLIENTS_ERL: "${script.clients-erl}"
   ROTA_PREFLIGHT_ERL: "${script.preflight-erl}"
+  ROTA_INSTALLATION: "${script.installation}"
   ROTA_INSTALLER: "${script.installer}"
   ROTA_BACKUP_ERL: "${script.backup-erl}"
   ROTA_DATABASE: "${script.database}"
@@ -384,6 +385,7 @@ scripts:
   clients-erl: {file: ejabberd/clients.erl}
   preflight: {file: ejabberd/preflight.sh}
   preflight-erl: {file: ejabberd/preflight.erl}
+  installation: {file: lib/installation.sh}
   installer: {file: ejabberd/installer.sh}
   backup: {file: ejabberd/backup.sh}
   backup-erl: {file: ejabberd/backup.erl}

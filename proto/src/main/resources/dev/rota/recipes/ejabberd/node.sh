@@ -106,8 +106,10 @@ case $1 in
   version | members) status "$1" ;;
   health) status health && sh "$ROTA_DATABASE" health ;;
   sizes) tables sizes ;;
-  check) status listening && tables check ;;
+  check) status listening && status stream && tables check ;;
   survey)
+    unsupported=$(runs || sh "$ROTA_INSTALLATION" survey ejabberd "$ROTA_SPOOL" . '^-mnesia$')
+    if [ -n "$unsupported" ]; then echo "$unsupported" && exit; fi
     status warnings
     unit_problem | sed 's/^/warning=/'
     sh "$ROTA_DATABASE" facts
@@ -147,6 +149,7 @@ case $1 in
     if [ -f "$fence" ] && ! runs; then start_member; fi
     joined "$ROTA_NODE"
     clients open
+    status stream
     problem=$(unit_problem)
     [ -f "$fence" ] || [ -z "$problem" ] || fail "$problem"
     ;;

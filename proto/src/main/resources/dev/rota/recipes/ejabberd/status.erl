@@ -14,6 +14,24 @@ Listening = fun() ->
         end
     end
 end,
+%% Opens an XMPP stream as a client does before it logs in.
+OpenStream = fun(Port, Bound) ->
+    Addresses = case Bound of {0, 0, 0, 0} -> [{127, 0, 0, 1}]; {0, 0, 0, 0, 0, 0, 0, 0} -> [{127, 0, 0, 1}, {0, 0, 0, 0, 0, 0, 0, 1}]; _ -> [Bound] end,
+    lists:any(fun(Ip) ->
+        case gen_tcp:connect(Ip, Port, [binary, {active, false}], 5000) of
+            {ok, Client} ->
+                gen_tcp:send(Client, ["<stream:stream xmlns='jabber:client' xmlns:stream='http://etherx.jabber.org/streams' version='1.0' to='",
+                    hd(ejabberd_option:hosts()), "'>"]),
+                Offered = (fun Read(Received) ->
+                    binary:match(Received, <<"<stream:features">>) =/= nomatch orelse
+                        case gen_tcp:recv(Client, 0, 10000) of {ok, More} -> Read(iolist_to_binary([Received, More])); _ -> false end
+                end)(<<>>),
+                gen_tcp:close(Client),
+                Offered;
+            {error, _} -> false
+        end
+    end, Addresses) orelse Fail("a client cannot open an XMPP stream on port ~b; see ejabberd's log", [Port])
+end,
 %% Only persistent rooms are stored.
 TemporaryRooms = fun() ->
     [[Room, "@", Service] || Host <- ejabberd_option:hosts(), gen_mod:is_loaded(Host, mod_muc),
@@ -25,6 +43,9 @@ case Command of
     "members" -> [Say("~s", [Node]) || Node <- mnesia:system_info(running_db_nodes)];
     "health" -> Drained orelse Listening();
     "listening" -> Listening();
+    "stream" ->
+        [OpenStream(Port, Ip) || {{Port, Ip, tcp}, ejabberd_c2s, Options} <- ejabberd_option:listen(), is_integer(Port),
+            not maps:get(tls, Options, false), not maps:get(use_proxy_protocol, Options, false)];
     "installation" ->
         Say("erlang_node=~s~nspool=~ts~nconfig_file=~ts~nlog=~ts~ncode=~ts", [node(), mnesia:system_info(directory),
             filename:absname(ejabberd_config:path()), ejabberd_logger:get_log_path(), filename:dirname(filename:dirname(code:which(ejabberd)))]);

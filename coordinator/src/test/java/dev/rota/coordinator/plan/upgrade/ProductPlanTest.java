@@ -254,7 +254,7 @@ class ProductPlanTest {
                 .contains("1 add the subdomain redis to DNS", "all runners to 1.7.0")
                 .as("it needs the new images, and the services must not have started without it")
                 .contains("4 migrate MinIO", "half of the local volumes")
-                .contains("ASPNETCORE_SEND_BUILD_LOG_TO_REDIS", "leave external.scheme as it is")
+                .contains("ASPNETCORE_SEND_BUILD_LOG_TO_REDIS", "do not change external.scheme")
                 .doesNotContain("identity service");
         assertThat(byHand(far.assume("dmz", "no"))).doesNotContain("DMZ");
         assertThat(byHand(Situation.of("appcircle", "3.29.3", "3.29.4", "n1")))

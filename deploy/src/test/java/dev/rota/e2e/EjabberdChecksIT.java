@@ -1,0 +1,47 @@
+package dev.rota.e2e;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.rota.demo.Processes.Outcome;
+import dev.rota.demo.Unavailable;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.Map;
+import org.awaitility.Awaitility;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** What the ejabberd recipe refuses, on one node from Debian's package. */
+@Tag("soak")
+class EjabberdChecksIT {
+    private static final String VERIFY = "rota-agent try ejabberd --phase verify --yes --config /etc/rota/agent.yaml";
+
+    @ParameterizedTest
+    @ValueSource(strings = {PackagedCluster.EJABBERD_23_01, PackagedCluster.EJABBERD_26_07})
+    void aNodeThatRejectsClientsFailsVerifyAndAContainerIsRefused(String image, @TempDir Path directory)
+            throws IOException, InterruptedException, Unavailable {
+        try (PackagedCluster cluster = PackagedCluster.boot(directory, image, 1)) {
+            cluster.start(Map.of());
+            cluster.sh("n1", VERIFY);
+
+            // The listener stays open, but drops clients: in 23.01 for the size limit, in 26.07 for the missing supervisor.
+            cluster.sh("n1", """
+                    sed -i 's/max_stanza_size: .*/max_stanza_size: 1/' /etc/ejabberd/ejabberd.yml
+                    systemctl restart ejabberd
+                    HOME=~ejabberd /usr/lib/erlang/bin/erl_call -sname ejabberd@n1 -a 'supervisor terminate_child [ejabberd_sup, ejabberd_c2s_sup]'
+                    """);
+            Outcome rejected = cluster.hosts().run("n1", VERIFY);
+            assertThat(rejected.output()).contains("cannot open an XMPP stream on port 5222");
+            assertThat(rejected.exit()).isOne();
+
+            cluster.sh("n1", "systemctl stop ejabberd");
+            cluster.restartAgent("n1", Map.of("spool", "/var/lib/docker/volumes/ejabberd/_data"));
+            Awaitility.await("the agent has reconnected")
+                    .atMost(Scene.LONG)
+                    .untilAsserted(() -> assertThat(cluster.rota("restart", "chat").output())
+                            .contains("UNSUPPORTED_INSTALLATION", "ejabberd is a container installation"));
+        }
+    }
+}
