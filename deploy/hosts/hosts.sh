@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# Test hosts with systemd as PID 1. See deploy/doc/testing.md.
+# Test hosts with systemd as PID 1. See deploy/doc/contributing/testing.md.
 #
 # A site's processes are identified by their cgroup, never by a name or a stored process id. Its mounts and network interfaces exist
 # only in namespaces of those processes, so they disappear with them, and nothing is ever mounted where `down` deletes.

@@ -1,4 +1,4 @@
-# Archives a directory, restores a backup or unpacks a release with `rota-agent try`; see ../backups.md.
+# Archives a directory, restores a backup or unpacks a release with `rota-agent try`; see ../reference/backups.md.
 format: 1
 recipe: files
 about: Archives and unpacks files by hand.

@@ -14,7 +14,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** {@code deploy/doc/pitfalls.md} names tests that are there. */
+/** {@code deploy/doc/contributing/pitfalls.md} names tests that are there. */
 class PitfallsTest {
     private static final Pattern NAMED = Pattern.compile("`(\\w+(?:Test|IT))\\.(\\w+)`");
 
@@ -29,7 +29,7 @@ class PitfallsTest {
                 sources.merge(name, Files.readString(file), String::concat);
             }
         }
-        List<String> rows = Files.readAllLines(repository.resolve("deploy/doc/pitfalls.md")).stream()
+        List<String> rows = Files.readAllLines(repository.resolve("deploy/doc/contributing/pitfalls.md")).stream()
                 .filter(line -> line.startsWith("| ") && !line.startsWith("| pitfall"))
                 .toList();
         assertThat(rows).hasSizeGreaterThan(50);

@@ -21,7 +21,7 @@ import org.junit.jupiter.api.TestFactory;
  */
 class HoldScreensTest {
     private static final Path ROOT = Path.of("src", "test", "resources", "golden", "hold");
-    private static final Path DOCUMENTED = Path.of("doc", "rollouts.md");
+    private static final Path DOCUMENTED = Path.of("doc", "concepts", "rollouts.md");
     /** Those of a terminal, less the prompt. */
     private static final int LINES = 23;
 

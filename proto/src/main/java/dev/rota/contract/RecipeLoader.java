@@ -10,7 +10,7 @@ import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 
-/** Loads recipes; a recipe that is loaded keeps every rule of {@code deploy/doc/recipes.md}. */
+/** Loads recipes; a recipe that is loaded keeps every rule of {@code deploy/doc/reference/recipes.md}. */
 public final class RecipeLoader {
     static final int MAX_BYTES = 1024 * 1024;
 

@@ -1,5 +1,5 @@
 # ejabberd from a distribution's package, ProcessOne's package or installer, or a tree of releases; with Mnesia or SQL storage.
-# deploy/doc/ejabberd.md explains each phase.
+# deploy/doc/products/ejabberd.md explains each phase.
 format: 1
 recipe: ejabberd
 about: XMPP server; its nodes form a Mnesia cluster, and store their data there or in an SQL database.

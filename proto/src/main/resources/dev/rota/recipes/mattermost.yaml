@@ -1,5 +1,5 @@
 # Mattermost, Team or Enterprise edition, one node or a high-availability cluster, installed from an archive or a package and run by systemd.
-# deploy/doc/mattermost.md explains the checks.
+# deploy/doc/products/mattermost.md explains the checks.
 format: 1
 recipe: mattermost
 about: Team chat; the nodes of a cluster share a database, which the server migrates when it starts.

@@ -1,4 +1,4 @@
-# A small, complete recipe. deploy/doc/recipes.md explains each key.
+# A small, complete recipe. deploy/doc/reference/recipes.md explains each key.
 format: 1
 recipe: sample
 about: The replicated key-value store that comes with Rota, for demonstrations and tests.

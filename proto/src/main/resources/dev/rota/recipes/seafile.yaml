@@ -1,4 +1,4 @@
-# Seafile Community or Professional from the binary archives, on one node or a cluster. See deploy/doc/seafile.md.
+# Seafile Community or Professional from the binary archives, on one node or a cluster. See deploy/doc/products/seafile.md.
 format: 1
 recipe: seafile
 about: File hosting; the nodes of a cluster share databases and storage, and do not know each other.

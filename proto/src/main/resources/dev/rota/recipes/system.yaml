@@ -1,5 +1,5 @@
 # Updates a host's packages with apt or dnf while its product is stopped, and reboots the host if needed. In 'rota patch' these phases
-# replace the product's. Parameters are set under 'system' in the agent's configuration. See deploy/doc/patching.md.
+# replace the product's. Parameters are set under 'system' in the agent's configuration. See deploy/doc/how-to/patching.md.
 format: 1
 recipe: system
 about: Packages of the operating system, by apt or dnf; for hosts without a product also a recipe of their own.

@@ -2,7 +2,7 @@ package dev.rota.cli.exit;
 
 import java.util.Optional;
 
-/** The exit codes of {@code rota}. The numbers are a public contract, also listed in {@code deploy/doc/cli.md}. */
+/** The exit codes of {@code rota}. The numbers are a public contract, also listed in {@code deploy/doc/reference/cli.md}. */
 public enum ExitCode {
     DONE(0, "done"),
     INTERNAL(1, "internal error"),

@@ -31,7 +31,7 @@ class ExitCodeTest {
 
     @Test
     void theManualListsThemAll() throws IOException {
-        String manual = Files.readString(Path.of("../deploy/doc/cli.md"));
+        String manual = Files.readString(Path.of("../deploy/doc/reference/cli.md"));
 
         for (ExitCode code : ExitCode.values()) {
             assertThat(manual).contains("| " + code.code() + " | " + code.meaning() + " |");

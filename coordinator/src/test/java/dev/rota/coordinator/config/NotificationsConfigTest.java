@@ -72,7 +72,7 @@ class NotificationsConfigTest {
 
     @Test
     void theExampleOfTheDocumentationIsGoodAndItsTableHasEveryEvent() throws IOException {
-        String page = Files.readString(Path.of("../deploy/doc/notifications.md"));
+        String page = Files.readString(Path.of("../deploy/doc/how-to/notifications.md"));
         file("slack-hook", "https://hooks.slack.com/services/T0/B0/x", "rw-------");
         file("on-call-token", "Bearer x", "rw-------");
         String example = page.substring(page.indexOf("notifications:\n") + "notifications:\n".length());

@@ -22,7 +22,7 @@ class GuideTest {
 
     @Test
     void whoeverCopiesThePiecesOfTheGuideHasTheWholeRecipe() throws IOException {
-        String guide = Files.readString(DOCUMENTS.resolve("write-a-recipe.md"));
+        String guide = Files.readString(DOCUMENTS.resolve("how-to/write-a-recipe.md"));
 
         String pieces = Pattern.compile("(?s)```yaml\n(.*?)```")
                 .matcher(guide)

@@ -132,7 +132,7 @@ class RunTest {
 
     @Test
     void theExampleOfTheDocumentationCanBeRead() throws IOException {
-        String page = Files.readString(Path.of("../deploy/doc/scripts.md"));
+        String page = Files.readString(Path.of("../deploy/doc/how-to/scripts.md"));
         int begin = page.indexOf("```yaml\n") + 8;
 
         Result result = run(page.substring(begin, page.indexOf("```", begin)), "--once", "2026-03-01");

@@ -37,7 +37,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** All states by all events; draws the diagram of {@code deploy/doc/states.md} as well. */
+/** All states by all events; draws the diagram of {@code deploy/doc/reference/states.md} as well. */
 class EngineTableTest {
     private static Map<String, RolloutState> samples() {
         Map<String, RolloutState> all = new LinkedHashMap<>(TransitionTable.samples());
@@ -150,7 +150,7 @@ class EngineTableTest {
                         "```",
                         "")
                 .collect(Collectors.joining("\n"));
-        Golden.check(Path.of("..", "deploy", "doc", "states.md"), text);
+        Golden.check(Path.of("..", "deploy", "doc", "reference", "states.md"), text);
     }
 
     private static String diagram(SortedSet<Edge> plain, SortedSet<Edge> calendar) {

@@ -42,7 +42,7 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /**
- * All states by all events: the one table of transitions. It draws the diagram of {@code deploy/doc/states.md}, and the
+ * All states by all events: the one table of transitions. It draws the diagram of {@code deploy/doc/reference/states.md}, and the
  * simulation must take every one of them.
  */
 public final class TransitionTable {
