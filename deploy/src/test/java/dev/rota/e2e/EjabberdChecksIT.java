@@ -26,7 +26,8 @@ class EjabberdChecksIT {
             cluster.start(Map.of());
             cluster.sh("n1", VERIFY);
 
-            // The listener stays open, but drops clients: in 23.01 for the size limit, in 26.07 for the missing supervisor.
+            // The listener stays open, but drops clients: in 23.01 for the size limit, in 26.07 for the missing
+            // supervisor.
             cluster.sh("n1", """
                     sed -i 's/max_stanza_size: .*/max_stanza_size: 1/' /etc/ejabberd/ejabberd.yml
                     systemctl restart ejabberd
@@ -40,8 +41,9 @@ class EjabberdChecksIT {
             cluster.restartAgent("n1", Map.of("spool", "/var/lib/docker/volumes/ejabberd/_data"));
             Awaitility.await("the agent has reconnected")
                     .atMost(Scene.LONG)
-                    .untilAsserted(() -> assertThat(cluster.rota("restart", "chat").output())
-                            .contains("UNSUPPORTED_INSTALLATION", "ejabberd is a container installation"));
+                    .untilAsserted(
+                            () -> assertThat(cluster.rota("restart", "chat").output())
+                                    .contains("UNSUPPORTED_INSTALLATION", "ejabberd is a container installation"));
         }
     }
 }

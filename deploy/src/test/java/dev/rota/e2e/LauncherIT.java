@@ -23,7 +23,9 @@ class LauncherIT {
 
     private String sh(String script) throws IOException, InterruptedException {
         Files.writeString(dir.resolve("script"), script);
-        ProcessBuilder builder = new ProcessBuilder("timeout", "120", "sh", "-e", "script").directory(dir.toFile()).redirectErrorStream(true);
+        ProcessBuilder builder = new ProcessBuilder("timeout", "120", "sh", "-e", "script")
+                .directory(dir.toFile())
+                .redirectErrorStream(true);
         builder.environment().keySet().retainAll(Set.of("JAVA_HOME"));
         builder.environment().put("PATH", DEPLOY + "/bin:" + System.getenv("PATH"));
         builder.environment().put("FILES", DEPLOY + "/doc/examples/files.yaml");

@@ -49,7 +49,9 @@ class MattermostDatabaseIT {
         commands = new RecipeCommands(directory);
         postgres = new Postgres(commands.site(), commands.tools(), directory.resolve("postgres"));
         postgres.start();
-        postgres.sql("postgres", "CREATE USER mmuser PASSWORD U&'p@ss &/\"\\00e4'; CREATE USER reader PASSWORD 'r' IN ROLE pg_read_all_data");
+        postgres.sql(
+                "postgres",
+                "CREATE USER mmuser PASSWORD U&'p@ss &/\"\\00e4'; CREATE USER reader PASSWORD 'r' IN ROLE pg_read_all_data");
         for (String name : List.of("chat", "staging")) {
             postgres.sql("postgres", "CREATE DATABASE " + name);
         }
@@ -67,7 +69,8 @@ class MattermostDatabaseIT {
     @BeforeEach
     void reset() throws IOException, InterruptedException {
         for (String name : List.of("chat", "staging")) {
-            postgres.sql(name, "DROP OWNED BY mmuser; GRANT CREATE ON SCHEMA public TO mmuser; SET ROLE mmuser;" + CONTENT);
+            postgres.sql(
+                    name, "DROP OWNED BY mmuser; GRANT CREATE ON SCHEMA public TO mmuser; SET ROLE mmuser;" + CONTENT);
         }
         for (String program : List.of("psql", "pg_dump")) {
             commands.program(program, postgres.command(program));
@@ -90,7 +93,11 @@ class MattermostDatabaseIT {
         Path other = commands.write("chat/config/other file.json", json);
         switch (place) {
             case "config.json" -> configure("postgres", source("chat"));
-            case "keywords" -> configure("postgres", "host=127.0.0.1 port = %d user=mm\\user password='%s' dbname=chat".formatted(postgres.port(), PASSWORD));
+            case "keywords" ->
+                configure(
+                        "postgres",
+                        "host=127.0.0.1 port = %d user=mm\\user password='%s' dbname=chat"
+                                .formatted(postgres.port(), PASSWORD));
             case "environment" -> environment.put("MM_SQLSETTINGS_DATASOURCE", source("chat"));
             case "-c" -> arguments.addAll(List.of("server", "-c", "other file.json"));
             case "--config=" -> arguments.add("--config=" + other);
@@ -155,17 +162,28 @@ class MattermostDatabaseIT {
                 """);
         String before = postgres.sql("chat", "TABLE mmuser.systems");
         assertPasses();
-        commands.carryOut("mattermost", Phase.BACKUP, false, "dump the database", values).orThrow("dump");
-        Files.move(directory.resolve("chat.rota/dump"), Files.createDirectory(directory.resolve("chat.rota/restored")).resolve("dump"));
+        commands.carryOut("mattermost", Phase.BACKUP, false, "dump the database", values)
+                .orThrow("dump");
+        Files.move(
+                directory.resolve("chat.rota/dump"),
+                Files.createDirectory(directory.resolve("chat.rota/restored")).resolve("dump"));
         postgres.sql("chat", "TRUNCATE mmuser.systems");
-        commands.carryOut("mattermost", Phase.RESTORE, true, "restore the database, once for all nodes", values).orThrow("restore");
+        commands.carryOut("mattermost", Phase.RESTORE, true, "restore the database, once for all nodes", values)
+                .orThrow("restore");
         assertThat(postgres.sql("chat", "TABLE mmuser.systems")).isEqualTo(before);
     }
 
     @ParameterizedTest
-    @CsvSource({"9.6.24, 5.31.9, 5.32.0, 10", "10.23, 7.10.5, 8.0.0, 11", "12.9, 10.5.14, 10.11.0, 13", "13.1, 10.12.0, 11, 14"})
-    void anOldPostgresqlIsRefused(String found, String accepted, String refused, String minimum) throws IOException, InterruptedException {
-        List<String> psql = new ArrayList<>(List.of("sh", "-c", "sed \"s/SHOW server_version/SELECT '$0 (Debian)'/\" | \"$@\"", found));
+    @CsvSource({
+        "9.6.24, 5.31.9, 5.32.0, 10",
+        "10.23, 7.10.5, 8.0.0, 11",
+        "12.9, 10.5.14, 10.11.0, 13",
+        "13.1, 10.12.0, 11, 14"
+    })
+    void anOldPostgresqlIsRefused(String found, String accepted, String refused, String minimum)
+            throws IOException, InterruptedException {
+        List<String> psql = new ArrayList<>(
+                List.of("sh", "-c", "sed \"s/SHOW server_version/SELECT '$0 (Debian)'/\" | \"$@\"", found));
         psql.addAll(postgres.command("psql"));
         commands.program("psql", psql);
         values.put("release.version", accepted);
@@ -187,14 +205,26 @@ class MattermostDatabaseIT {
         try {
             commands.program("mysql", commands.tools().command("mysql"));
             String socket = server.sql("mysql", "SELECT @@socket").strip();
-            asRoot(socket, "CREATE DATABASE staging; CREATE DATABASE chat; USE chat;" + CONTENT
-                    + "GRANT ALL ON chat.* TO mmuser@localhost IDENTIFIED BY 'p@ss:/(', mmuser@'127.0.0.1' IDENTIFIED BY 'p@ss:/('");
+            asRoot(
+                    socket,
+                    "CREATE DATABASE staging; CREATE DATABASE chat; USE chat;" + CONTENT
+                            + "GRANT ALL ON chat.* TO mmuser@localhost IDENTIFIED BY 'p@ss:/(', mmuser@'127.0.0.1' IDENTIFIED BY 'p@ss:/('");
             configure("mysql", "mmuser:p@ss:/(@unix(" + socket + ")/chat");
             assertRefused("set the parameter database to mysql");
-            values.putAll(Map.of("database", "mysql", "database_name", "chat", "database_password", server.options().toString()));
+            values.putAll(Map.of(
+                    "database",
+                    "mysql",
+                    "database_name",
+                    "chat",
+                    "database_password",
+                    server.options().toString()));
             assertPasses();
-            String source = "mmuser:p@ss:/(@tcp(127.0.0.1:" + server.port() + ")/chat?charset=utf8mb4,utf8&writeTimeout=30s";
-            server.sql("chat", "INSERT INTO Configurations VALUES ('" + json("mysql", source).replace("\\", "\\\\") + "', true)");
+            String source =
+                    "mmuser:p@ss:/(@tcp(127.0.0.1:" + server.port() + ")/chat?charset=utf8mb4,utf8&writeTimeout=30s";
+            server.sql(
+                    "chat",
+                    "INSERT INTO Configurations VALUES ('"
+                            + json("mysql", source).replace("\\", "\\\\") + "', true)");
             environment.put("MM_CONFIG", "mysql://" + source);
             assertPasses();
             for (String privilege : List.of("INDEX", "DROP", "ALTER", "CREATE")) {
@@ -209,11 +239,19 @@ class MattermostDatabaseIT {
     }
 
     private void asRoot(String socket, String statements) throws IOException, InterruptedException {
-        commands.run(List.of("env", "mysql", "--no-defaults", "--socket=" + socket, "--user=root", "--execute=" + statements)).orThrow("mysql");
+        commands.run(List.of(
+                        "env",
+                        "mysql",
+                        "--no-defaults",
+                        "--socket=" + socket,
+                        "--user=root",
+                        "--execute=" + statements))
+                .orThrow("mysql");
     }
 
     private String source(String database) {
-        return "postgres://mmuser:%s@127.0.0.1:%d/%s?sslmode=disable&binary_parameters=yes".formatted(ENCODED, postgres.port(), database);
+        return "postgres://mmuser:%s@127.0.0.1:%d/%s?sslmode=disable&binary_parameters=yes"
+                .formatted(ENCODED, postgres.port(), database);
     }
 
     /** Gson escapes ampersands as Go does. */
@@ -229,7 +267,8 @@ class MattermostDatabaseIT {
     }
 
     private void dumpAs(String user, String database) {
-        values.put("database_name", "host=127.0.0.1 port=%d user=%s dbname=%s".formatted(postgres.port(), user, database));
+        values.put(
+                "database_name", "host=127.0.0.1 port=%d user=%s dbname=%s".formatted(postgres.port(), user, database));
     }
 
     private void answer(String program, String output) throws IOException {
@@ -243,7 +282,12 @@ class MattermostDatabaseIT {
         Process server = builder.start();
         try {
             answer("systemctl", "MainPID=" + server.pid());
-            return commands.carryOut("mattermost", Phase.CHECK, false, "the database is the server's, and can be migrated and restored", values);
+            return commands.carryOut(
+                    "mattermost",
+                    Phase.CHECK,
+                    false,
+                    "the database is the server's, and can be migrated and restored",
+                    values);
         } finally {
             server.destroy();
         }

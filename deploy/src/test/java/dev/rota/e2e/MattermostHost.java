@@ -70,7 +70,11 @@ final class MattermostHost implements Product {
 
     @Override
     public Map<String, String> agentParameters(String node) {
-        return Map.of("database_name", "host=localhost user=mmuser dbname=mattermost", "enterprise", String.valueOf(enterprise));
+        return Map.of(
+                "database_name",
+                "host=localhost user=mmuser dbname=mattermost",
+                "enterprise",
+                String.valueOf(enterprise));
     }
 
     @Override

@@ -187,8 +187,7 @@ class NextcloudAnswersIT {
         set("rota", "mail", "cloud-6 29.0.9.2 " + STAFF);
         assertThat(whateverFails(Phase.INSTALL, UPDATE)).contains("mail|enabled|" + STAFF);
         assertThat(whateverFails(Phase.INSTALL, PUT_BACK)).contains("mail|enabled|no");
-        carryOut(Phase.MIGRATE, "enable the compatible apps again")
-                .orThrow("switching on");
+        carryOut(Phase.MIGRATE, "enable the compatible apps again").orThrow("switching on");
         assertThat(state()).contains("mail|enabled|" + STAFF);
     }
 

@@ -17,15 +17,20 @@ class NextcloudBrokenAppIT {
     private static final String NEXT = "26.0.13";
 
     @Test
-    void theHoldNamesTheAppAndEndsByRollbackOrByDisablingIt(@TempDir Path directory) throws IOException, InterruptedException {
+    void theHoldNamesTheAppAndEndsByRollbackOrByDisablingIt(@TempDir Path directory)
+            throws IOException, InterruptedException {
         try (var scene = new StandinScene<>(directory, "nextcloud", 2, NextcloudProduct.class)) {
             NextcloudProduct cloud = scene.product();
             for (String node : cloud.nodes()) {
                 Files.writeString(cloud.root(node).resolve("apps/calendar/crashes-on-26"), "");
-                Files.writeString(cloud.root(node).resolve(".user.ini"), "node=" + node + "\n", StandardOpenOption.APPEND);
+                Files.writeString(
+                        cloud.root(node).resolve(".user.ini"), "node=" + node + "\n", StandardOpenOption.APPEND);
             }
             assertThat(scene.applyUntilHeld(scene.upgrade(NEXT), "undrain"))
-                    .contains("the login page answers 500", "Maintenance mode is on again", "Apps enabled again: calendar.");
+                    .contains(
+                            "the login page answers 500",
+                            "Maintenance mode is on again",
+                            "Apps enabled again: calendar.");
             scene.abortWhenAllRest();
             scene.takeBack();
             scene.assertRuns(cloud.installedVersion());

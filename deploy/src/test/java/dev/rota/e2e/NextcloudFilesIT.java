@@ -21,7 +21,8 @@ class NextcloudFilesIT {
     private static final String MERGE = "merge local edits of .htaccess and .user.ini";
     private static final String INSTALL = "install the new release";
     private static final String RESTORE = "restore .htaccess and .user.ini";
-    private static final String GENERATED = "#### DO NOT CHANGE ANYTHING ABOVE THIS LINE ####\nErrorDocument 404 /index.php/error/404\n";
+    private static final String GENERATED =
+            "#### DO NOT CHANGE ANYTHING ABOVE THIS LINE ####\nErrorDocument 404 /index.php/error/404\n";
 
     @TempDir
     private Path directory;
@@ -57,8 +58,22 @@ class NextcloudFilesIT {
     }
 
     private List<String> command(Phase phase, boolean back, String title) throws IOException {
-        return commands.command("nextcloud", phase, back, title, Map.of("root", directory + "/cloud", "releases", directory.toString(),
-                "reloads", directory.toString(), "release.version", back ? "29" : "30", "hop.id", back ? "back" : "up"));
+        return commands.command(
+                "nextcloud",
+                phase,
+                back,
+                title,
+                Map.of(
+                        "root",
+                        directory + "/cloud",
+                        "releases",
+                        directory.toString(),
+                        "reloads",
+                        directory.toString(),
+                        "release.version",
+                        back ? "29" : "30",
+                        "hop.id",
+                        back ? "back" : "up"));
     }
 
     private String run(Phase phase, boolean back, String title) throws IOException, InterruptedException {
@@ -74,12 +89,14 @@ class NextcloudFilesIT {
         ".user.ini, a=1 b=1, a=1 b=1 mine=1, a=2 b=1, a=2 b=1 mine=1, false",
         ".user.ini, a=1 b=1, ;a=1 b=9, a=1 b=2 c=1, c=1 ;a=1 b=9, true"
     })
-    void localEditsAreMergedOrReported(String file, String old, String local, String next, String result, boolean conflict)
+    void localEditsAreMergedOrReported(
+            String file, String old, String local, String next, String result, boolean conflict)
             throws IOException, InterruptedException {
         releases(file, old, next);
         Path installed = commands.write("cloud/" + file, lines(local));
         for (int attempt = 0; attempt < 2; attempt++) {
-            assertThat(run(Phase.INSTALL, false, MERGE).contains("cannot merge")).isEqualTo(conflict);
+            assertThat(run(Phase.INSTALL, false, MERGE).contains("cannot merge"))
+                    .isEqualTo(conflict);
             run(Phase.INSTALL, false, INSTALL);
             assertThat(installed).hasContent(lines(result));
         }
@@ -110,12 +127,14 @@ class NextcloudFilesIT {
         shell("mkdir restored; mv rota-dump restored");
         String report = run(Phase.RESTORE, true, RESTORE).strip();
         assertThat(file).hasContent("a=2");
-        assertThat(Path.of(report.replaceFirst(".*The changed version is ", ""))).hasContent("a=3");
+        assertThat(Path.of(report.replaceFirst(".*The changed version is ", "")))
+                .hasContent("a=3");
     }
 
     @ParameterizedTest
     @CsvSource({"false, install the new release, 30", "true, install the previous release, 29"})
-    void nothingStaleStaysEvenAfterAnInterruption(boolean back, String title, int version) throws IOException, InterruptedException {
+    void nothingStaleStaysEvenAfterAnInterruption(boolean back, String title, int version)
+            throws IOException, InterruptedException {
         releases(".user.ini", "a=1", "a=1");
         commands.program("cp", List.of("sh", "-c", "[ \"$2\" != core ] && exec /bin/cp \"$@\"", "cp"));
         assertThat(commands.run(command(Phase.INSTALL, false, INSTALL)).exit()).isOne();
@@ -131,8 +150,11 @@ class NextcloudFilesIT {
     void aDamagedListIsNotAnEmptyOne() throws IOException, InterruptedException {
         releases(".user.ini", "a=1", "a=1");
         commands.write("cloud/core/shipped.json", "{");
-        assertThat(commands.run(command(Phase.CHECK, false, "the file list of the installed release is readable")).exit()).isOne();
-        assertThat(commands.run(command(Phase.INSTALL, false, INSTALL)).output()).contains("shipped.json is damaged");
+        assertThat(commands.run(command(Phase.CHECK, false, "the file list of the installed release is readable"))
+                        .exit())
+                .isOne();
+        assertThat(commands.run(command(Phase.INSTALL, false, INSTALL)).output())
+                .contains("shipped.json is damaged");
         assertThat(directory.resolve("cloud/top29")).exists();
     }
 }

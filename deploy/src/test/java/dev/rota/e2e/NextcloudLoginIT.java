@@ -80,8 +80,15 @@ class NextcloudLoginIT {
     }
 
     @ParameterizedTest
-    @CsvSource({"401, Basic", "400, untrusted domain", "200, Fatal error", "302, https://localhost/sso", "301, /cloud/index.php/login"})
-    void aBlockedPageFailsIfItWorkedBeforeAndIsNeverVerified(int status, String text) throws IOException, InterruptedException {
+    @CsvSource({
+        "401, Basic",
+        "400, untrusted domain",
+        "200, Fatal error",
+        "302, https://localhost/sso",
+        "301, /cloud/index.php/login"
+    })
+    void aBlockedPageFailsIfItWorkedBeforeAndIsNeverVerified(int status, String text)
+            throws IOException, InterruptedException {
         recordReachability();
         assertCheck(0, "the login page answers 200");
         login = exchange -> send(exchange, status, text);
@@ -101,12 +108,14 @@ class NextcloudLoginIT {
 
     @ParameterizedTest
     @CsvSource({"200, 0, the login page answers 200", "500, 1, error: the login page answers 500"})
-    void aRedirectToATlsProxyIsFollowedOnThisNode(int status, int exit, String output) throws IOException, InterruptedException {
+    void aRedirectToATlsProxyIsFollowedOnThisNode(int status, int exit, String output)
+            throws IOException, InterruptedException {
         String proxy = "localhost:" + server.getAddress().getPort();
         login = exchange -> send(exchange, 301, "https://" + proxy + "/cloud/login");
         server.createContext("/cloud/login", exchange -> {
             var headers = exchange.getRequestHeaders();
-            boolean proxied = proxy.equals(headers.getFirst("Host")) && "https".equals(headers.getFirst("X-Forwarded-Proto"));
+            boolean proxied =
+                    proxy.equals(headers.getFirst("Host")) && "https".equals(headers.getFirst("X-Forwarded-Proto"));
             send(exchange, proxied ? status : 501, PAGE);
         });
         assertCheck(exit, output);
@@ -114,8 +123,18 @@ class NextcloudLoginIT {
 
     @Test
     void aRedirectToTheNodesTlsPortIsFollowed() throws IOException, InterruptedException, GeneralSecurityException {
-        commands.run(List.of(System.getProperty("java.home") + "/bin/keytool", "-genkeypair", "-keyalg", "EC", "-dname", "CN=cloud",
-                "-keystore", "keys", "-storepass", "secret")).orThrow("keytool");
+        commands.run(List.of(
+                        System.getProperty("java.home") + "/bin/keytool",
+                        "-genkeypair",
+                        "-keyalg",
+                        "EC",
+                        "-dname",
+                        "CN=cloud",
+                        "-keystore",
+                        "keys",
+                        "-storepass",
+                        "secret"))
+                .orThrow("keytool");
         char[] password = "secret".toCharArray();
         KeyManagerFactory keys = KeyManagerFactory.getInstance("PKIX");
         keys.init(KeyStore.getInstance(directory.resolve("keys").toFile(), password), password);
@@ -126,7 +145,8 @@ class NextcloudLoginIT {
         tls.createContext("/cloud/index.php/login", login);
         tls.start();
         try {
-            login = exchange -> send(exchange, 301, "https://localhost:" + tls.getAddress().getPort() + exchange.getRequestURI());
+            login = exchange ->
+                    send(exchange, 301, "https://localhost:" + tls.getAddress().getPort() + exchange.getRequestURI());
             assertCheck(0, "the login page answers 200");
         } finally {
             tls.stop(0);

@@ -52,14 +52,21 @@ class NextcloudRealIT {
     private static final String LAYOUT = "cd \"$ROOT\"; ls -A . apps config; cat .htaccess .user.ini; occ app:list";
 
     @Test
-    void upgradeWithAnIncompatibleAppAndRollback(@TempDir Path directory) throws IOException, InterruptedException, Unavailable {
+    void upgradeWithAnIncompatibleAppAndRollback(@TempDir Path directory)
+            throws IOException, InterruptedException, Unavailable {
         String archives = System.getenv().getOrDefault("ROTA_NEXTCLOUD_ARCHIVES", "");
         assumeFalse(archives.isEmpty(), "ROTA_NEXTCLOUD_ARCHIVES does not name a directory of real releases");
         assumeTrue("root".equals(System.getProperty("user.name")), "running Nextcloud as www-data needs root");
         Files.setPosixFilePermissions(directory, PosixFilePermissions.fromString("rwxr-xr-x"));
         Path repository = Path.of(System.getProperty("rota.repository")).toRealPath();
-        try (Stage stage = new Stage(repository, directory.toRealPath(), site -> new RealNextcloud(site, repository.resolve(archives)), 1,
-                Optional.empty(), 1, Network.LOOPBACK)) {
+        try (Stage stage = new Stage(
+                repository,
+                directory.toRealPath(),
+                site -> new RealNextcloud(site, repository.resolve(archives)),
+                1,
+                Optional.empty(),
+                1,
+                Network.LOOPBACK)) {
             stage.bringUp();
             RealNextcloud cloud = (RealNextcloud) stage.product();
             cloud.shell(CUSTOMIZE, cloud.installedVersion());
@@ -73,7 +80,9 @@ class NextcloudRealIT {
 
     private static void upgrade(Installation rota, RealNextcloud cloud) throws IOException, InterruptedException {
         var plan = rota.plan(cloud.defaultTarget(), "--stable", "0s");
-        assertThat(plan.toString()).contains(".user.ini has local edits", ".htaccess has local edits").doesNotContain("login page");
+        assertThat(plan.toString())
+                .contains(".user.ini has local edits", ".htaccess has local edits")
+                .doesNotContain("login page");
         Outcome held = rota.rota("apply", Json.text(plan, "id"), "--wait");
         assertThat(held.exit()).as(held.output()).isEqualTo(StandinScene.HELD);
         assertThat(Json.object(rota.rollout(), "hold").toString())
@@ -92,7 +101,16 @@ class NextcloudRealIT {
 
     private static void rollBack(Installation rota, RealNextcloud cloud) throws IOException, InterruptedException {
         cloud.shell("dav M%C3%BCller.txt -X PUT -d later; echo max_input_time=9 >>\"$ROOT/.user.ini\"");
-        String plan = rota.rota("plan", "cloud", "--rollback-of", "cloud", "--accept-loss", "--stable", "0s", "--output", "json")
+        String plan = rota.rota(
+                        "plan",
+                        "cloud",
+                        "--rollback-of",
+                        "cloud",
+                        "--accept-loss",
+                        "--stable",
+                        "0s",
+                        "--output",
+                        "json")
                 .orThrow("planning the rollback");
         rota.rota("apply", Json.text(Json.parse(plan), "id"), "--wait").orThrow("the rollback");
         assertThat(cloud.verify(cloud.installedVersion())).isEmpty();

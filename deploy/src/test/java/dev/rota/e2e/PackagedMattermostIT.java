@@ -32,7 +32,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Upgrade and rollback of Mattermost under real systemd, dpkg and PostgreSQL, on a host without a route out. */
 @Tag("soak")
 class PackagedMattermostIT {
-    private static final Pattern ARCHIVE = Pattern.compile("mattermost-(?:team-|enterprise-)?([0-9.]+)-linux-\\w+\\.tar\\.gz");
+    private static final Pattern ARCHIVE =
+            Pattern.compile("mattermost-(?:team-|enterprise-)?([0-9.]+)-linux-\\w+\\.tar\\.gz");
     private static final String ROLLBACK = "--rollback-of talk --accept-loss";
     private static final String PACKAGE_VERSION = "dpkg --verify mattermost; dpkg-query -W -f '${Version}' mattermost";
 
@@ -92,7 +93,8 @@ class PackagedMattermostIT {
             MattermostHost host = start(stage);
             String schema = host.sh("schema");
             String login = "api users/login -d '{\"login_id\": \"alice\", \"password\": \"Secret-123456789\"}'";
-            host.sh("api users -d '{\"email\": \"alice@example.test\", \"username\": \"alice\", \"password\": \"Secret-123456789\"}'");
+            host.sh(
+                    "api users -d '{\"email\": \"alice@example.test\", \"username\": \"alice\", \"password\": \"Secret-123456789\"}'");
 
             host.sh("sql 'REVOKE CREATE ON SCHEMA public FROM pg_database_owner'");
             apply(stage, "--to " + host.defaultTarget(), HELD);
@@ -126,17 +128,27 @@ class PackagedMattermostIT {
             List<ReleaseFile> releases = files.map(file -> ARCHIVE.matcher(String.valueOf(file.getFileName())))
                     .filter(Matcher::matches)
                     .map(name -> ReleaseFile.of(name.group(1), Path.of(archives, name.group())))
-                    .sorted(Comparator.comparing(release -> Version.tryParse(release.version()).orElseThrow()))
+                    .sorted(Comparator.comparing(
+                            release -> Version.tryParse(release.version()).orElseThrow()))
                     .limit(2)
                     .toList();
-            assertThat(releases).as("files in %s that match %s", archives, ARCHIVE).hasSize(2);
+            assertThat(releases)
+                    .as("files in %s that match %s", archives, ARCHIVE)
+                    .hasSize(2);
             return releases;
         }
     }
 
     private Stage stage(MattermostHost.Archives archives, boolean packaged) throws IOException {
         Path repository = Path.of(System.getProperty("rota.repository", "..")).toRealPath();
-        return new Stage(repository, directory.toRealPath(), site -> new MattermostHost(site, archives, packaged), 1, Optional.empty(), 1, Network.LOOPBACK);
+        return new Stage(
+                repository,
+                directory.toRealPath(),
+                site -> new MattermostHost(site, archives, packaged),
+                1,
+                Optional.empty(),
+                1,
+                Network.LOOPBACK);
     }
 
     private static MattermostHost start(Stage stage) throws IOException, InterruptedException {

@@ -143,9 +143,7 @@ class PackagedSqlIT {
                       rota-agent try /opt/rota/deploy/doc/examples/files.yaml --phase restore --yes --set archive="$archive" --set directory="$to"
                       find "$to"
                     done
-                    """)
-                    .lines()
-                    .forEach(backedUp::add);
+                    """).lines().forEach(backedUp::add);
         }
         assertThat(backedUp).filteredOn(file -> file.endsWith(".dump")).hasSize(1);
     }

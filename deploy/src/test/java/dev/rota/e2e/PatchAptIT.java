@@ -23,6 +23,7 @@ class PatchAptIT extends PatchContract {
     @Test
     void updatesThatCannotBeInstalledAreListed() throws IOException, InterruptedException {
         assertThat(sh("hold shop; updates")).contains("shop 1.0-1 2.0-1 none held", "lib 1.0-1 2.0-1 none kept back");
-        assertThat(failure("echo damaged > /var/lib/dpkg/status; updates")).contains("cannot read the package database");
+        assertThat(failure("echo damaged > /var/lib/dpkg/status; updates"))
+                .contains("cannot read the package database");
     }
 }

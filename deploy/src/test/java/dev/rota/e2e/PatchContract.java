@@ -18,7 +18,8 @@ abstract class PatchContract extends PackageHost {
         assertThat(sh("updates 'sh*'")).contains("lib 1.0-1 2.0-1 code", "shop 1.0-1 2.0-1 none kept");
         assertThat(failure("system fetch \"$(planned)\"")).contains("shop would be installed, too");
         assertThat(failure("system install \"$(planned)\"")).contains("shop would be installed, too");
-        assertThat(failure("system fetch 'lib=2.0-1 shop=2.0-1 extra=1.0-1 gone=1-1'")).contains("gone");
+        assertThat(failure("system fetch 'lib=2.0-1 shop=2.0-1 extra=1.0-1 gone=1-1'"))
+                .contains("gone");
         assertThat(sh("state")).isEqualTo(OLD);
 
         assertThat(sh("updates")).isEqualTo("extra - 1.0-1 code\nlib 1.0-1 2.0-1 code\nshop 1.0-1 2.0-1 code");

@@ -24,7 +24,8 @@ class PatchDnfIT extends PatchContract {
         assertThat(sh("updates")).startsWith("reboot - pending");
 
         String judge = "system judge when-needed /etc/machine-id /run/reboot-required ";
-        assertThat(sh("add_unreachable_repository; " + judge + "r1; cat /srv/output")).endsWith("rebooted=yes");
+        assertThat(sh("add_unreachable_repository; " + judge + "r1; cat /srv/output"))
+                .endsWith("rebooted=yes");
         assertThat(failure("echo damaged > /etc/dnf/dnf.conf; " + judge + "r2")).contains("cannot check whether");
     }
 
@@ -52,7 +53,8 @@ class PatchDnfIT extends PatchContract {
                 os.fork() or server.serve_forever()'
                 """);
         assertThat(failure("system fetch tls=3-1")).contains("GPG check FAILED");
-        assertThat(sh("system fetch tls=2-1; systemctl stop mirror; system install tls=2-1; versions")).contains("tls-2");
+        assertThat(sh("system fetch tls=2-1; systemctl stop mirror; system install tls=2-1; versions"))
+                .contains("tls-2");
         assertThat(failure("updates")).contains("Failed to download metadata");
         assertThat(sh("step survey")).contains("Failed to download metadata");
 

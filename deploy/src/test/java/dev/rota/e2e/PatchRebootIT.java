@@ -14,10 +14,12 @@ import org.junit.jupiter.api.io.TempDir;
 /** Runs {@code rota patch} on an ejabberd cluster whose hosts are rebooted by systemd. */
 @Tag("soak")
 class PatchRebootIT {
-    private static final String FIXTURE = "cd /opt/rota/deploy/src/test/resources/packages; . ./apt.sh; . ./fixture.sh; ";
+    private static final String FIXTURE =
+            "cd /opt/rota/deploy/src/test/resources/packages; . ./apt.sh; . ./fixture.sh; ";
 
     @Test
-    void eachHostIsPatchedAndRebootedOnce(@TempDir Path directory) throws IOException, InterruptedException, Unavailable {
+    void eachHostIsPatchedAndRebootedOnce(@TempDir Path directory)
+            throws IOException, InterruptedException, Unavailable {
         try (PackagedCluster cluster = PackagedCluster.boot(directory, PackagedCluster.EJABBERD_23_01, 2)) {
             for (String node : cluster.product().nodes()) {
                 offerUpdate(cluster, node);
@@ -40,7 +42,8 @@ class PatchRebootIT {
                 assertThat(cluster.sh(node, "wc -l < /srv/reboots")).isEqualTo("1");
                 assertThat(cluster.sh(node, "ls /etc/cron.d/updates*")).isEqualTo("/etc/cron.d/updates");
             }
-            assertThat(cluster.rota("patch", "chat").orThrow("the second patch")).contains("no node of chat has an update");
+            assertThat(cluster.rota("patch", "chat").orThrow("the second patch"))
+                    .contains("no node of chat has an update");
         }
     }
 

@@ -348,9 +348,16 @@ class ProxyIT {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"'127.0.0.1:SOCKET'", "'http://127.0.0.1:STATISTICS/stats', authorization: Basic cm90YTpzZWNyZXQ="})
+    @ValueSource(
+            strings = {
+                "'127.0.0.1:SOCKET'",
+                "'http://127.0.0.1:STATISTICS/stats', authorization: Basic cm90YTpzZWNyZXQ="
+            })
     void busyStickyClientsLeaveADrainedServer(String admin) throws IOException, InterruptedException {
-        write("proxies.yaml", Files.readString(directory.resolve("proxies.yaml")).replaceFirst("(?s)phases:.*", """
+        write(
+                "proxies.yaml",
+                Files.readString(directory.resolve("proxies.yaml"))
+                        .replaceFirst("(?s)phases:.*", """
                 phases:
                   check: {do: [{within: 8s, proxy: {haproxy: %s, backend: sticky, server: n1, do: drain}}]}
                 """.formatted(admin)));

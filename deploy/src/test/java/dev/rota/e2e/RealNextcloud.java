@@ -26,8 +26,17 @@ import java.util.stream.Stream;
 /** One real Nextcloud server in a sub-directory, on Debian's Apache, PHP and MariaDB. The oldest archive is installed. */
 final class RealNextcloud implements Product {
     private static final Pattern ARCHIVE = Pattern.compile("nextcloud-([\\d.]+)\\.(zip|tar\\.bz2)");
-    private static final List<String> PACKAGES = List.of("php8.2", "php8.2-cli", "php8.2-mysql", "php8.2-sqlite3", "php8.2-curl",
-            "php8.2-gd", "php8.2-mbstring", "php8.2-xml", "php8.2-zip", "apache2-bin");
+    private static final List<String> PACKAGES = List.of(
+            "php8.2",
+            "php8.2-cli",
+            "php8.2-mysql",
+            "php8.2-sqlite3",
+            "php8.2-curl",
+            "php8.2-gd",
+            "php8.2-mbstring",
+            "php8.2-xml",
+            "php8.2-zip",
+            "apache2-bin");
 
     private static final String WEB_SERVER = """
             {
@@ -105,8 +114,11 @@ final class RealNextcloud implements Product {
         Map<String, String> environment = new HashMap<>(agentEnvironment("n1"));
         environment.putAll(Map.of("ROOT", root().toString(), "URL", url(), "PORT", String.valueOf(port)));
         environment.putAll(Map.of("TREE", php.tree().toString(), "JDK", System.getProperty("java.home")));
-        List<String> command = Stream.concat(Stream.of("sh", "-ec", functions + script, "sh"), Stream.of(arguments)).toList();
-        return site.processes().run(command, environment, home, Duration.ofMinutes(10), line -> {}).orThrow(script);
+        List<String> command = Stream.concat(Stream.of("sh", "-ec", functions + script, "sh"), Stream.of(arguments))
+                .toList();
+        return site.processes()
+                .run(command, environment, home, Duration.ofMinutes(10), line -> {})
+                .orThrow(script);
     }
 
     @Override
@@ -119,33 +131,47 @@ final class RealNextcloud implements Product {
                     .toList();
         }
         if (releases.size() != 2) {
-            throw new IOException(archives + " must hold one nextcloud-VERSION.zip or .tar.bz2 for each of two consecutive majors");
+            throw new IOException(
+                    archives + " must hold one nextcloud-VERSION.zip or .tar.bz2 for each of two consecutive majors");
         }
         Tools tools = new Tools(site);
         tools.prepare();
         php.prepare();
         Path bin = home.resolve("bin");
-        Tools.program(bin, "php", Stream.concat(php.command("php8.2").stream(), Stream.of("-c", home + "/php.ini")).toList());
+        Tools.program(
+                bin,
+                "php",
+                Stream.concat(php.command("php8.2").stream(), Stream.of("-c", home + "/php.ini"))
+                        .toList());
         for (String program : List.of("mysql", "mysqldump", "curl")) {
             Tools.program(bin, program, tools.command(program));
         }
         MariaDb database = new MariaDb(site, tools, site.directory().resolve("mariadb"));
         database.start();
         shell(WEB_SERVER);
-        shell(INSTALLATION, releases.get(0).artifact().toString(), database.options().toString(), String.valueOf(database.port()),
-                MariaDb.USER, MariaDb.PASSWORD);
+        shell(
+                INSTALLATION,
+                releases.get(0).artifact().toString(),
+                database.options().toString(),
+                String.valueOf(database.port()),
+                MariaDb.USER,
+                MariaDb.PASSWORD);
     }
 
     @Override
     public void startCluster() throws IOException, InterruptedException {
         Units units = new Units(site, home);
-        units.define("apache2", String.join(" ", php.command("apache2")) + " -DFOREGROUND -d " + home + " -f apache.conf", Map.of());
+        units.define(
+                "apache2",
+                String.join(" ", php.command("apache2")) + " -DFOREGROUND -d " + home + " -f apache.conf",
+                Map.of());
         units.systemctl("start", "apache2");
     }
 
     @Override
     public Map<String, String> agentParameters(String node) {
-        return Map.of("root", root().toString(), "url", url(), "releases", home + "/releases", "reloads", home + "/reloads");
+        return Map.of(
+                "root", root().toString(), "url", url(), "releases", home + "/releases", "reloads", home + "/reloads");
     }
 
     /** Without a UTF-8 locale, as under systemd on a minimal server. */
@@ -166,7 +192,9 @@ final class RealNextcloud implements Product {
         if (!Http.get(url() + "/login").orElse("").contains("id=\"login\"")) {
             return List.of("the login page fails");
         }
-        return describeNodes().stream().filter(status -> !status.contains("\"versionstring\":\"" + versions.get("n1") + "\"")).toList();
+        return describeNodes().stream()
+                .filter(status -> !status.contains("\"versionstring\":\"" + versions.get("n1") + "\""))
+                .toList();
     }
 
     @Override

@@ -82,7 +82,9 @@ final class RecipeCommands {
         Recipe loaded = revisions.get(released ? revisions.size() - 1 : 0);
         Map<String, String> values = new TreeMap<>(given);
         Map.of("hop.id", "r-1.1.back", "node.name", "n1").forEach(values::putIfAbsent);
-        values.putIfAbsent(Values.STATE_DIR, Files.createDirectories(directory.resolve("state")).toString());
+        values.putIfAbsent(
+                Values.STATE_DIR,
+                Files.createDirectories(directory.resolve("state")).toString());
         for (Recipe.Parameter parameter : loaded.parameters().values()) {
             parameter.defaultValue().ifPresent(text -> values.putIfAbsent(parameter.name(), text));
         }

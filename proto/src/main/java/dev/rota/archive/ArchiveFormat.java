@@ -47,7 +47,10 @@ public enum ArchiveFormat {
         in.mark(HEAD_BYTES);
         String head = HexFormat.of().formatHex(in.readNBytes(HEAD_BYTES));
         in.reset();
-        return Arrays.stream(values()).filter(f -> f.signature.matcher(head).lookingAt()).findFirst().orElseThrow();
+        return Arrays.stream(values())
+                .filter(f -> f.signature.matcher(head).lookingAt())
+                .findFirst()
+                .orElseThrow();
     }
 
     /** Also reads concatenated streams, which parallel compressors write. */
@@ -55,8 +58,11 @@ public enum ArchiveFormat {
         return switch (this) {
             case TAR_GZIP -> new GZIPInputStream(in, ArchiveReader.BUFFER);
             case TAR_BZIP2 -> new BZip2CompressorInputStream(in, true);
-            case TAR_XZ -> new XZInputStream(
-                    in, (int) Math.min(MAX_XZ_KIB, Runtime.getRuntime().maxMemory() / 2 / 1024), new BasicArrayCache());
+            case TAR_XZ ->
+                new XZInputStream(
+                        in,
+                        (int) Math.min(MAX_XZ_KIB, Runtime.getRuntime().maxMemory() / 2 / 1024),
+                        new BasicArrayCache());
             case TAR_ZSTD -> new ZstdInputStreamNoFinalizer(in);
             case TAR, ZIP -> in;
         };

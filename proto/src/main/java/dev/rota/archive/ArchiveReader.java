@@ -49,7 +49,8 @@ public final class ArchiveReader {
         if (format == ArchiveFormat.TAR_ZSTD) {
             ZstdLibrary.load();
         }
-        InputStream plain = new BufferedInputStream(new DecodedStream(DecodedStream.decode(() -> format.decompress(in))), BUFFER);
+        InputStream plain =
+                new BufferedInputStream(new DecodedStream(DecodedStream.decode(() -> format.decompress(in))), BUFFER);
         try (TarReader tar = new TarReader(plain)) {
             tar.readEntries(rules);
             // The compressor's checksum follows the padding.

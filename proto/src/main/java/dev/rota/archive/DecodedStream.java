@@ -26,7 +26,8 @@ final class DecodedStream extends InputStream {
             throw new BadArchiveException(
                     e instanceof MemoryLimitException || cause.contains("too much memory")
                             ? "decompressing it needs too much memory (" + cause + "); repack it with default settings"
-                            : "it is damaged or cut short: " + cause, e);
+                            : "it is damaged or cut short: " + cause,
+                    e);
         }
     }
 

@@ -76,8 +76,9 @@ public final class EntryRules {
     /** Only agents that decoded names with their locale wrote them to pax headers, with U+FFFD for each lost byte. */
     private static void refuseGarbled(ArchiveEntry entry) throws BadArchiveException {
         if (entry.paxName() && (entry.name().bytes() + entry.target().bytes()).contains(REPLACEMENT_CHARACTER)) {
-            throw new BadArchiveException("an older agent garbled the name or link target of " + entry.name()
-                    + "; file contents are not affected: extract them with 'tar --backup=numbered -xf' and correct the names");
+            throw new BadArchiveException(
+                    "an older agent garbled the name or link target of " + entry.name()
+                            + "; file contents are not affected: extract them with 'tar --backup=numbered -xf' and correct the names");
         }
     }
 
@@ -91,8 +92,9 @@ public final class EntryRules {
                 normal.add(part);
             }
             if (part.length() > MAX_NAME_BYTES || normal.length() > MAX_PATH_BYTES) {
-                throw new BadArchiveException("the name of entry %.200s... is too long: at most %s bytes, or %s with its directories"
-                        .formatted(name, MAX_NAME_BYTES, MAX_PATH_BYTES));
+                throw new BadArchiveException(
+                        "the name of entry %.200s... is too long: at most %s bytes, or %s with its directories"
+                                .formatted(name, MAX_NAME_BYTES, MAX_PATH_BYTES));
             }
         }
         return new RawPath(normal.toString());
@@ -108,7 +110,8 @@ public final class EntryRules {
             kind = seen.get(parent);
         }
         if (kind != Kind.DIRECTORY) {
-            throw new BadArchiveException("entry " + name + " goes through the " + (kind == Kind.FILE ? "file " : "link ") + parent);
+            throw new BadArchiveException(
+                    "entry " + name + " goes through the " + (kind == Kind.FILE ? "file " : "link ") + parent);
         }
         for (RawPath directory : missing) {
             seen.add(directory, Kind.DIRECTORY);
@@ -118,7 +121,8 @@ public final class EntryRules {
 
     private RawPath hardLinkTarget(RawPath name, RawPath target) throws BadArchiveException {
         if (seen.get(target) != Kind.FILE) {
-            throw new BadArchiveException("link " + name + " is to " + target + ", which is no earlier file of the archive");
+            throw new BadArchiveException(
+                    "link " + name + " is to " + target + ", which is no earlier file of the archive");
         }
         return target;
     }

@@ -31,7 +31,10 @@ public record RawPath(String bytes) {
         if (isAscii(text)) {
             return new RawPath(text);
         }
-        String escaped = Path.of(NOWHERE).resolve(path.subpath(0, path.getNameCount())).toUri().getRawPath();
+        String escaped = Path.of(NOWHERE)
+                .resolve(path.subpath(0, path.getNameCount()))
+                .toUri()
+                .getRawPath();
         String relative = URLDecoder.decode(escaped.substring(NOWHERE.length()).replace("+", "%2B"), ISO_8859_1);
         return new RawPath(path.isAbsolute() ? "/" + relative : relative);
     }
@@ -41,12 +44,17 @@ public record RawPath(String bytes) {
         if (isAscii(bytes) && !bytes.endsWith("/") && !bytes.contains("//")) {
             return Path.of(bytes);
         }
-        return INNER_EXTRA_SLASH.splitAsStream(bytes).map(RawPath::throughUri).reduce(Path::resolve).orElseThrow();
+        return INNER_EXTRA_SLASH
+                .splitAsStream(bytes)
+                .map(RawPath::throughUri)
+                .reduce(Path::resolve)
+                .orElseThrow();
     }
 
     private static Path throughUri(String bytes) {
         byte[] relative = bytes.replaceFirst("^/+", "").getBytes(ISO_8859_1);
-        Path path = Path.of(URI.create("file:///" + HexFormat.of().withPrefix("%").formatHex(relative)));
+        Path path =
+                Path.of(URI.create("file:///" + HexFormat.of().withPrefix("%").formatHex(relative)));
         return bytes.startsWith("/") ? path : path.subpath(0, path.getNameCount());
     }
 

@@ -26,7 +26,12 @@ final class ZipReader {
     private static final int MAX_DIRECTORY_MIB = 20;
 
     private static final Set<ZipMethod> METHODS = Set.of(
-            ZipMethod.STORED, ZipMethod.DEFLATED, ZipMethod.ENHANCED_DEFLATED, ZipMethod.BZIP2, ZipMethod.IMPLODING, ZipMethod.UNSHRINKING);
+            ZipMethod.STORED,
+            ZipMethod.DEFLATED,
+            ZipMethod.ENHANCED_DEFLATED,
+            ZipMethod.BZIP2,
+            ZipMethod.IMPLODING,
+            ZipMethod.UNSHRINKING);
 
     private ZipReader() {}
 
@@ -49,12 +54,16 @@ final class ZipReader {
         AtomicLong allowed = new AtomicLong(MAX_DIRECTORY_MIB << 20);
         ArchiveSource limited = (into, offset) -> {
             if (allowed.addAndGet(-into.remaining()) < 0) {
-                throw new BadArchiveException("its list of entries exceeds " + MAX_DIRECTORY_MIB + " MiB; repack it as a tar");
+                throw new BadArchiveException(
+                        "its list of entries exceeds " + MAX_DIRECTORY_MIB + " MiB; repack it as a tar");
             }
             return source.read(into, offset);
         };
         try {
-            ZipFile zip = ZipFile.builder().setSeekableByteChannel(new SourceChannel(limited, size)).setCharset(DOS).get();
+            ZipFile zip = ZipFile.builder()
+                    .setSeekableByteChannel(new SourceChannel(limited, size))
+                    .setCharset(DOS)
+                    .get();
             allowed.set(Long.MAX_VALUE);
             return zip;
         } catch (UncheckedIOException e) {
@@ -74,21 +83,25 @@ final class ZipReader {
         };
     }
 
-    private static void readEntry(ZipFile zip, ZipArchiveEntry entry, RawPath name, EntryRules rules) throws IOException {
+    private static void readEntry(ZipFile zip, ZipArchiveEntry entry, RawPath name, EntryRules rules)
+            throws IOException {
         if (entry.getGeneralPurposeBit().usesEncryption()) {
             throw new BadArchiveException("entry " + name + " is encrypted; repack the archive without a password");
         }
         if (METHODS.stream().noneMatch(method -> method.getCode() == entry.getMethod())) {
-            throw new BadArchiveException("entry " + name + " uses the unsupported compression method " + entry.getMethod()
-                    + "; repack the archive with deflate");
+            throw new BadArchiveException("entry " + name + " uses the unsupported compression method "
+                    + entry.getMethod() + "; repack the archive with deflate");
         }
         boolean directory = name.bytes().endsWith("/");
         Kind kind = directory ? Kind.DIRECTORY : entry.isUnixSymlink() ? Kind.SYMBOLIC_LINK : Kind.FILE;
         int mode = entry.getUnixMode() == 0 ? (directory ? 0755 : 0644) : entry.getUnixMode() & 07777;
-        try (CheckedInputStream content =
-                new CheckedInputStream(new DecodedStream(DecodedStream.decode(() -> zip.getInputStream(entry))), new CRC32())) {
-            RawPath target = RawPath.of(kind == Kind.SYMBOLIC_LINK ? content.readNBytes(EntryRules.MAX_TARGET_BYTES + 1) : new byte[0]);
-            rules.accept(new ArchiveEntry(kind, name, target, mode, entry.getLastModifiedTime(), Optional.empty(), false), content);
+        try (CheckedInputStream content = new CheckedInputStream(
+                new DecodedStream(DecodedStream.decode(() -> zip.getInputStream(entry))), new CRC32())) {
+            RawPath target = RawPath.of(
+                    kind == Kind.SYMBOLIC_LINK ? content.readNBytes(EntryRules.MAX_TARGET_BYTES + 1) : new byte[0]);
+            rules.accept(
+                    new ArchiveEntry(kind, name, target, mode, entry.getLastModifiedTime(), Optional.empty(), false),
+                    content);
             content.transferTo(OutputStream.nullOutputStream());
             if (content.getChecksum().getValue() != entry.getCrc()) {
                 throw new BadArchiveException("it is damaged: entry " + name + " does not match its checksum");

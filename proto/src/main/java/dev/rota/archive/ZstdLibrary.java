@@ -26,7 +26,8 @@ public final class ZstdLibrary {
             candidates.add(directory.toFile());
         }
         candidates.add(new File(System.getProperty("user.home")));
-        String jar = Native.class.getProtectionDomain().getCodeSource().getLocation().getPath();
+        String jar =
+                Native.class.getProtectionDomain().getCodeSource().getLocation().getPath();
         candidates.add(new File(URLDecoder.decode(jar.replace("+", "%2B"), UTF_8)).getParentFile());
         String cause = "";
         for (File candidate : candidates) {

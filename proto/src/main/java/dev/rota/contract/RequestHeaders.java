@@ -17,7 +17,8 @@ public final class RequestHeaders {
         if (name.equalsIgnoreCase("Content-Length") && !value.strip().equals(String.valueOf(length))) {
             return Optional.of(prefix + "the body has " + length + " bytes; remove the header");
         }
-        if (name.equalsIgnoreCase("Transfer-Encoding") && (body.isEmpty() || !value.strip().equalsIgnoreCase("chunked"))) {
+        if (name.equalsIgnoreCase("Transfer-Encoding")
+                && (body.isEmpty() || !value.strip().equalsIgnoreCase("chunked"))) {
             return Optional.of(prefix + "only 'chunked' with a body is supported; remove the header");
         }
         return Optional.empty();

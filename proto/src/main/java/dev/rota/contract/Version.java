@@ -27,8 +27,8 @@ public record Version(String text, List<Integer> parts, Optional<Prerelease> pre
             "(?:-(?<after>" + Prerelease.FORM + ")(?![A-Za-z0-9])|[~.]?(?<stage>" + Prerelease.FORM + ")(?=[-~]|$))");
 
     /** What may be dropped from a typed version: an edition label, a package revision, or both. */
-    private static final Pattern DROPPABLE = Pattern.compile(
-            "(?i)(-(ce|ee|oss|pro|community|enterprise|final|ga|release|stable|lts|esr))?"
+    private static final Pattern DROPPABLE =
+            Pattern.compile("(?i)(-(ce|ee|oss|pro|community|enterprise|final|ga|release|stable|lts|esr))?"
                     + "(-(0|[1-9]\\d{0,4})([a-z.+~_][\\w.+~]*)?|~[\\w.+~]+)?");
 
     private static final Pattern YEAR_AND_MONTH = Pattern.compile("(19|20)\\d\\d-\\d\\d(\\D.*)?");
@@ -103,7 +103,9 @@ public record Version(String text, List<Integer> parts, Optional<Prerelease> pre
         String dotted = written.matches("[\\d.-]+") ? written.replace('-', '.') : "";
         return tryParse(text)
                 .filter(v -> YEAR_AND_MONTH.matcher(written).matches()
-                        || !DROPPABLE.matcher(written.substring(v.text.length())).matches())
+                        || !DROPPABLE
+                                .matcher(written.substring(v.text.length()))
+                                .matches())
                 .map(v -> "'" + text + "' would be read as version " + v + "; use numbers separated by dots"
                         + tryParse(dotted).map(better -> ", such as " + better).orElse(""));
     }

@@ -23,7 +23,8 @@ public final class CertificateChains {
 
     /** Whether the time is within the certificate's validity period. */
     public static boolean isValid(X509Certificate certificate, Instant now) {
-        return !isExpired(certificate, now) && !now.isBefore(certificate.getNotBefore().toInstant());
+        return !isExpired(certificate, now)
+                && !now.isBefore(certificate.getNotBefore().toInstant());
     }
 
     static boolean isExpired(X509Certificate certificate, Instant now) {
@@ -36,14 +37,16 @@ public final class CertificateChains {
 
     /** The leaf and its issuers. A bundle may hold a CA before and after its renewal: valid ones win, then earlier ones. */
     static List<X509Certificate> build(X509Certificate leaf, Stream<X509Certificate> issuers, Instant now) {
-        List<X509Certificate> candidates = issuers.sorted(Comparator.comparing(c -> !isValid(c, now))).toList();
+        List<X509Certificate> candidates =
+                issuers.sorted(Comparator.comparing(c -> !isValid(c, now))).toList();
         List<X509Certificate> chain = new ArrayList<>();
         Optional<X509Certificate> next = Optional.of(leaf);
         while (next.isPresent()) {
             X509Certificate last = next.get();
             chain.add(last);
             next = candidates.stream()
-                    .filter(c -> chain.stream().noneMatch(link -> link.getPublicKey().equals(c.getPublicKey())))
+                    .filter(c ->
+                            chain.stream().noneMatch(link -> link.getPublicKey().equals(c.getPublicKey())))
                     .filter(c -> issued(c, last))
                     .findFirst();
         }

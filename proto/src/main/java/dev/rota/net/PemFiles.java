@@ -36,7 +36,8 @@ public final class PemFiles {
             CertificateFactory factory = CertificateFactory.getInstance("X.509");
             Matcher block = CERTIFICATE.matcher(new String(content, StandardCharsets.ISO_8859_1));
             while (block.find()) {
-                InputStream der = new ByteArrayInputStream(Base64.getMimeDecoder().decode(block.group(2)));
+                InputStream der =
+                        new ByteArrayInputStream(Base64.getMimeDecoder().decode(block.group(2)));
                 if (block.group(1).startsWith("TRUSTED")) {
                     // OpenSSL's trust settings follow the certificate.
                     all.add(factory.generateCertificate(der));
@@ -60,12 +61,14 @@ public final class PemFiles {
     public static PrivateKey key(Path file) throws TlsFileException {
         String text = new String(read(file), StandardCharsets.ISO_8859_1);
         if (text.contains("BEGIN ENCRYPTED PRIVATE KEY") || text.contains("Proc-Type: 4,ENCRYPTED")) {
-            throw new TlsFileException(file, "is encrypted; remove the passphrase with: openssl pkey -in FILE -out NEW");
+            throw new TlsFileException(
+                    file, "is encrypted; remove the passphrase with: openssl pkey -in FILE -out NEW");
         }
         Matcher block = KEY.matcher(text);
         if (!block.find()) {
             throw new TlsFileException(
-                    file, "has no PEM private key; convert DER with 'openssl pkey', and PKCS#12 with 'openssl pkcs12 -nodes'");
+                    file,
+                    "has no PEM private key; convert DER with 'openssl pkey', and PKCS#12 with 'openssl pkcs12 -nodes'");
         }
         try {
             byte[] der = Base64.getMimeDecoder().decode(block.group(2));

@@ -66,7 +66,8 @@ final class PrivateKeys {
 
     static boolean arePair(PrivateKey key, PublicKey certified) {
         try {
-            Signature signature = Signature.getInstance(key.getAlgorithm().equals("RSA") ? "SHA256withRSA" : "SHA256withECDSA");
+            Signature signature =
+                    Signature.getInstance(key.getAlgorithm().equals("RSA") ? "SHA256withRSA" : "SHA256withECDSA");
             signature.initSign(key);
             byte[] signed = signature.sign();
             signature.initVerify(certified);

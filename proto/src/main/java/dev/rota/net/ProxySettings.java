@@ -21,8 +21,9 @@ import java.util.regex.Pattern;
 public final class ProxySettings {
     private static final List<String> VARIABLES = List.of("http_proxy", "https_proxy", "all_proxy", "no_proxy");
     /** More lenient than a URI: passwords are often not escaped, and host names may have underscores. */
-    private static final Pattern PROXY = Pattern.compile("(?:(?<scheme>\\w+)://)?(?:(?<user>[^:]*)(?::(?<password>.*))?@)?"
-            + "(?<host>[\\w.-]+|\\[[\\p{XDigit}:.]+])(?::(?<port>\\d{1,5}))?/?");
+    private static final Pattern PROXY =
+            Pattern.compile("(?:(?<scheme>\\w+)://)?(?:(?<user>[^:]*)(?::(?<password>.*))?@)?"
+                    + "(?<host>[\\w.-]+|\\[[\\p{XDigit}:.]+])(?::(?<port>\\d{1,5}))?/?");
 
     private final Map<String, String> variables = new TreeMap<>();
 
@@ -30,7 +31,9 @@ public final class ProxySettings {
     public ProxySettings(Map<String, String> environment) {
         for (String name : VARIABLES) {
             String upper = name.toUpperCase(Locale.ROOT);
-            String value = environment.getOrDefault(name, environment.getOrDefault(upper, "")).strip();
+            String value = environment
+                    .getOrDefault(name, environment.getOrDefault(upper, ""))
+                    .strip();
             if (!value.isEmpty()) {
                 variables.put(name, value);
                 variables.put(upper, value);
@@ -83,7 +86,9 @@ public final class ProxySettings {
         }
         String name = url.getScheme().toLowerCase(Locale.ROOT) + "_proxy";
         String value = variables.get(name);
-        return value == null ? new Route(ProxySelector.getDefault().select(url).get(0), Optional.empty()) : parse(name, value);
+        return value == null
+                ? new Route(ProxySelector.getDefault().select(url).get(0), Optional.empty())
+                : parse(name, value);
     }
 
     private static Route parse(String name, String value) throws IOException {
@@ -108,6 +113,7 @@ public final class ProxySettings {
     }
 
     private static String decode(String text) {
-        return URLDecoder.decode(text.replaceAll("%(?!\\p{XDigit}{2})", "%25").replace("+", "%2B"), StandardCharsets.UTF_8);
+        return URLDecoder.decode(
+                text.replaceAll("%(?!\\p{XDigit}{2})", "%25").replace("+", "%2B"), StandardCharsets.UTF_8);
     }
 }

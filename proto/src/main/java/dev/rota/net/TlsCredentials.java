@@ -115,7 +115,8 @@ public final class TlsCredentials {
     }
 
     private List<X509Certificate> pathToAuthority() throws TlsFileException {
-        List<X509Certificate> path = CertificateChains.build(chain.get(0), Stream.concat(bundle.stream(), chain.stream()), now);
+        List<X509Certificate> path =
+                CertificateChains.build(chain.get(0), Stream.concat(bundle.stream(), chain.stream()), now);
         for (int length = path.size(); length > 0; length--) {
             if (bundle.contains(path.get(length - 1))) {
                 return path.subList(0, length);
@@ -128,8 +129,10 @@ public final class TlsCredentials {
                         + "'; if that is an intermediate CA, append its certificate to either file");
     }
 
-    private static List<X509Certificate> unexpired(Path file, List<X509Certificate> all, Instant now) throws TlsFileException {
-        List<X509Certificate> current = all.stream().filter(c -> !CertificateChains.isExpired(c, now)).toList();
+    private static List<X509Certificate> unexpired(Path file, List<X509Certificate> all, Instant now)
+            throws TlsFileException {
+        List<X509Certificate> current =
+                all.stream().filter(c -> !CertificateChains.isExpired(c, now)).toList();
         if (current.isEmpty()) {
             throw outOfDate(file, all.get(0), now);
         }
@@ -142,6 +145,7 @@ public final class TlsCredentials {
                 file,
                 CertificateChains.isExpired(link, now)
                         ? "has expired on " + link.getNotAfter().toInstant() + subject + "renew that certificate"
-                        : "is not valid before " + link.getNotBefore().toInstant() + subject + "check this host's clock");
+                        : "is not valid before " + link.getNotBefore().toInstant() + subject
+                                + "check this host's clock");
     }
 }

@@ -39,7 +39,8 @@ class AppcircleScriptsTest {
         server.executable(
                 "releases/3.29.4/ac-self-hosted.sh",
                 "[ -e projects/$2/global.yaml ] && echo 'Appcircle script version: " + holds + "'");
-        assertThat(server.run(Phase.CHECK, "the archive has the expected version").asWanted())
+        assertThat(server.run(Phase.CHECK, "the archive has the expected version")
+                        .asWanted())
                 .isEqualTo(right);
         assertThat(top.resolve("releases/3.29.4/projects")).doesNotExist();
     }
@@ -48,8 +49,7 @@ class AppcircleScriptsTest {
     @CsvSource({"0 3 * * 6 /opt/auto-update.sh, false", "#0 3 * * 6 /opt/auto-update.sh, true", "0 3 * * 6 date, true"})
     void anAutomaticUpdateMustNotComeInBetween(String line, boolean right) throws IOException, InterruptedException {
         server.program("crontab", "echo '" + line + "'");
-        assertThat(server.run(Phase.CHECK, "no automatic update is scheduled")
-                        .asWanted())
+        assertThat(server.run(Phase.CHECK, "no automatic update is scheduled").asWanted())
                 .isEqualTo(right);
     }
 
@@ -98,8 +98,8 @@ class AppcircleScriptsTest {
         assertThat(top.resolve("saved/volumes")).isEmptyDirectory();
         String title = "restore the volumes of the containers";
         assertThat(server.run(Phase.RESTORE, true, title).output())
-                .isEqualTo("error: the volumes are not in this backup: restore your snapshot of them, run 'touch "
-                        + top + "/saved/volumes-are-back.r1.1', and retry\n");
+                .isEqualTo("error: the volumes are not in this backup: restore your snapshot of them, run 'touch " + top
+                        + "/saved/volumes-are-back.r1.1', and retry\n");
         server.text("saved/volumes-are-back.r1.1", "");
         assertThat(server.run(Phase.RESTORE, true, title).asWanted()).isTrue();
     }
@@ -108,7 +108,8 @@ class AppcircleScriptsTest {
     @CsvSource({"no crontab for appcircle, true", "crontabs/appcircle: Input/output error, false"})
     void anUnreadableCrontabIsNotAnEmptyOne(String message, boolean passes) throws IOException, InterruptedException {
         server.program("crontab", "echo '" + message + "' >&2; exit 1");
-        assertThat(server.run(Phase.CHECK, "no automatic update is scheduled").asWanted()).isEqualTo(passes);
+        assertThat(server.run(Phase.CHECK, "no automatic update is scheduled").asWanted())
+                .isEqualTo(passes);
     }
 
     @ParameterizedTest
@@ -124,7 +125,8 @@ class AppcircleScriptsTest {
                   mainDomain: ".ci.localhost"
                 """);
         server.program("curl", "case $* in *' https://my.ci.localhost/') " + curl + " ;; *) exit 6 ;; esac");
-        assertThat(server.run(Phase.CHECK, "the login page is reachable").asWanted()).isEqualTo(reachable);
+        assertThat(server.run(Phase.CHECK, "the login page is reachable").asWanted())
+                .isEqualTo(reachable);
         assertThat(server.proven(Phase.VERIFY, "the login page works")).isEqualTo(works);
     }
 

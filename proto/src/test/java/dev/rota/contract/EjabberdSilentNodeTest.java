@@ -26,7 +26,8 @@ class EjabberdSilentNodeTest {
     }
 
     private String run(String command) throws IOException {
-        Process process = new ProcessBuilder("sh", "-c", "ROTA_COMMON=./common sh scripts/" + command + "; echo exit $?")
+        Process process = new ProcessBuilder(
+                        "sh", "-c", "ROTA_COMMON=./common sh scripts/" + command + "; echo exit $?")
                 .directory(directory.toFile())
                 .redirectErrorStream(true)
                 .start();
@@ -40,7 +41,9 @@ class EjabberdSilentNodeTest {
 
         ejabberd.text("running", "");
         for (String command : new String[] {"check", "dump . yes", "apply . key", "restore ."}) {
-            assertThat(run("database " + command)).contains("does not report its SQL settings").endsWith("exit 1");
+            assertThat(run("database " + command))
+                    .contains("does not report its SQL settings")
+                    .endsWith("exit 1");
         }
     }
 

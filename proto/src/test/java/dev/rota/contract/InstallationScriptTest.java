@@ -58,13 +58,17 @@ class InstallationScriptTest {
         "var/lib/docker/volumes/cloud/_data, container",
         "home/u/.local/share/containers/storage/volumes/cloud/_data, container"
     })
-    void managedDirectoriesAreRefusedAlsoThroughALink(String path, String kind) throws IOException, InterruptedException {
-        host.with("root", Files.createSymbolicLink(top.resolve("link"), top.resolve(path)).toString());
+    void managedDirectoriesAreRefusedAlsoThroughALink(String path, String kind)
+            throws IOException, InterruptedException {
+        host.with(
+                "root",
+                Files.createSymbolicLink(top.resolve("link"), top.resolve(path)).toString());
         assertRefused(kind);
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {DOCKER, "/docker/ID", "/machine.slice/libpod-ID.scope/container", "/kubepods/burstable/pod1/ID"})
+    @ValueSource(
+            strings = {DOCKER, "/docker/ID", "/machine.slice/libpod-ID.scope/container", "/kubepods/burstable/pod1/ID"})
     void aDirectoryServedFromAContainerIsRefused(String cgroup) throws IOException, InterruptedException {
         install();
         process("70", cgroup, "apache2", "/@srv/my\\040cloud/html");

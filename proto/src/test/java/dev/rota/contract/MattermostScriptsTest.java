@@ -276,19 +276,31 @@ class MattermostScriptsTest {
     })
     void aBuildNumberOfTheSameSeriesDecidesTheVersion(String version, String build, String expected)
             throws IOException, InterruptedException {
-        Pattern detect = Pattern.compile(Recipes.load(null).find("mattermost").orElseThrow().detect().pattern());
-        for (String answer : List.of("{'BuildNumber':'B!','IosMinVersion':'1.2.3','Version':'V!'}", "{'Version': 'V!',\n'BuildNumber': 'B!'}")) {
-            Matcher found = detect.matcher(answer.replace('\'', '"').replace("B!", build).replace("V!", version));
+        Pattern detect = Pattern.compile(
+                Recipes.load(null).find("mattermost").orElseThrow().detect().pattern());
+        for (String answer : List.of(
+                "{'BuildNumber':'B!','IosMinVersion':'1.2.3','Version':'V!'}",
+                "{'Version': 'V!',\n'BuildNumber': 'B!'}")) {
+            Matcher found = detect.matcher(
+                    answer.replace('\'', '"').replace("B!", build).replace("V!", version));
             assertThat(found.find()).isTrue();
             assertThat(found.group("version")).isEqualTo(expected);
         }
-        chat.executable("releases/11.4.2/mattermost/bin/mattermost", "echo Version: " + version + "; echo Build Number: " + build);
-        assertThat(chat.with("release.version", "11.4.2").run(Phase.CHECK, "the release has the expected version and edition").output())
+        chat.executable(
+                "releases/11.4.2/mattermost/bin/mattermost",
+                "echo Version: " + version + "; echo Build Number: " + build);
+        assertThat(chat.with("release.version", "11.4.2")
+                        .run(Phase.CHECK, "the release has the expected version and edition")
+                        .output())
                 .startsWith("Version: " + expected + "\n");
     }
 
     @ParameterizedTest
-    @CsvSource({"/var/snap/mattermost/1, a snap", "/var/lib/docker/volumes/mm/_data, a container", "/var/lib/kubelet/pods/1/mm, Kubernetes"})
+    @CsvSource({
+        "/var/snap/mattermost/1, a snap",
+        "/var/lib/docker/volumes/mm/_data, a container",
+        "/var/lib/kubelet/pods/1/mm, Kubernetes"
+    })
     void unsupportedInstallationsAreRefusedByName(String root, String name) throws IOException, InterruptedException {
         Ended ended = chat.with("root", root).run(Phase.CHECK, "the installation is not a container or a snap");
         assertThat(ended.code()).isOne();
@@ -304,7 +316,9 @@ class MattermostScriptsTest {
         assertThat(ended.code()).isOne();
         assertThat(ended.output()).contains(message);
         chat.text("chat/.rota-artifact", "digest");
-        assertThat(chat.run(Phase.CHECK, title).code()).as("an earlier revision has done so already").isZero();
+        assertThat(chat.run(Phase.CHECK, title).code())
+                .as("an earlier revision has done so already")
+                .isZero();
     }
 
     @ParameterizedTest
@@ -320,7 +334,10 @@ class MattermostScriptsTest {
     @ParameterizedTest
     @CsvSource({"True, 0", "off, 0", "ja, 1"})
     void anUnknownValueOfASwitchIsRefused(String value, int code) throws IOException, InterruptedException {
-        assertThat(chat.with("cluster", value).run(Phase.CHECK, "the parameters are valid").code()).isEqualTo(code);
+        assertThat(chat.with("cluster", value)
+                        .run(Phase.CHECK, "the parameters are valid")
+                        .code())
+                .isEqualTo(code);
     }
 
     @ParameterizedTest
@@ -329,7 +346,9 @@ class MattermostScriptsTest {
             throws IOException, InterruptedException {
         chat.executable("releases/" + name + "/mattermost/bin/mattermost", "echo Version: " + reported);
         chat.with("release.version", name).with("enterprise", "no");
-        assertThat(chat.run(Phase.CHECK, "the release has the expected version and edition").asWanted()).isEqualTo(accepted);
+        assertThat(chat.run(Phase.CHECK, "the release has the expected version and edition")
+                        .asWanted())
+                .isEqualTo(accepted);
     }
 
     @Test

@@ -52,12 +52,15 @@ class NextcloudStateTest {
     void maintenanceModeIsOnWhenTheServerSaysSo(String release) throws IOException, InterruptedException {
         state(release, release, false);
         assertThat(cloud.proven(Phase.DRAIN, "maintenance mode on")).isFalse();
-        assertThat(cloud.proven(Phase.UNDRAIN, "end maintenance mode and check the login page")).isTrue();
+        assertThat(cloud.proven(Phase.UNDRAIN, "end maintenance mode and check the login page"))
+                .isTrue();
         state(release, release, true);
         assertThat(cloud.proven(Phase.DRAIN, "maintenance mode on")).isTrue();
-        assertThat(cloud.proven(Phase.UNDRAIN, "end maintenance mode and check the login page")).isFalse();
+        assertThat(cloud.proven(Phase.UNDRAIN, "end maintenance mode and check the login page"))
+                .isFalse();
         cloud.text("programs/maintenance", "");
-        assertThat(cloud.proven(Phase.UNDRAIN, "end maintenance mode and check the login page")).isFalse();
+        assertThat(cloud.proven(Phase.UNDRAIN, "end maintenance mode and check the login page"))
+                .isFalse();
     }
 
     @ParameterizedTest

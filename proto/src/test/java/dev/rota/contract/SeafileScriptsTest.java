@@ -203,8 +203,10 @@ class SeafileScriptsTest {
         seafile.with("releases", top.toString());
         Ended ended = seafile.run(Phase.INSTALL, true, "reinstall the old package, if its artifact is unknown");
         assertThat(ended.code()).isZero();
-        assertThat(RecipeRun.tree(top.resolve("seafile-server-10.0.1")).values()).containsExactly("digest", "added", "shipped");
-        assertThat(top.resolve("rota/seafile-server-10.0.1.before-rollback/seafile.sh")).hasContent("edited");
+        assertThat(RecipeRun.tree(top.resolve("seafile-server-10.0.1")).values())
+                .containsExactly("digest", "added", "shipped");
+        assertThat(top.resolve("rota/seafile-server-10.0.1.before-rollback/seafile.sh"))
+                .hasContent("edited");
     }
 
     @Test

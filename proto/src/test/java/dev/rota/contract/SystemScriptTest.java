@@ -186,7 +186,9 @@ class SystemScriptTest {
     })
     void aFailedQueryFailsTheList(String name, String query, int exit, String message)
             throws IOException, InterruptedException {
-        program(name, """
+        program(
+                name,
+                """
                 case "$*" in *%s*) echo 'error: http://ann:secret@mirror' >&2; exit %d ;; esac
                 """.formatted(query, exit) + Files.readString(top.resolve("bin").resolve(name)));
         Ended ended = list();
@@ -204,8 +206,11 @@ class SystemScriptTest {
         assertThat(run("rebooted", boot).code()).isEqualTo(1);
 
         Files.createFile(top.resolve("required"));
-        assertThat(run("judge", "when-needed", path("missing"), path("required"), "r1").code()).isEqualTo(1);
-        assertThat(run("judge", "when-needed", boot, path("required"), "r1").output()).contains("rebooted=yes");
+        assertThat(run("judge", "when-needed", path("missing"), path("required"), "r1")
+                        .code())
+                .isEqualTo(1);
+        assertThat(run("judge", "when-needed", boot, path("required"), "r1").output())
+                .contains("rebooted=yes");
         assertThat(run("rebooted", path("missing")).code()).isEqualTo(1);
     }
 }

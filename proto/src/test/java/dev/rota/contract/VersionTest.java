@@ -139,14 +139,37 @@ class VersionTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"2024-01-16", "v2024-1-6", "2024-11", "24-01", "1-2-3", "1.0-20240116", "2.0-hotfix1", "2.0-p2", "1.0-5-gabc123", "2.0-rc1-fix", "2.0-"})
+    @ValueSource(
+            strings = {
+                "2024-01-16",
+                "v2024-1-6",
+                "2024-11",
+                "24-01",
+                "1-2-3",
+                "1.0-20240116",
+                "2.0-hotfix1",
+                "2.0-p2",
+                "1.0-5-gabc123",
+                "2.0-rc1-fix",
+                "2.0-"
+            })
     void inputThatWouldLoseAPartIsRefusedButStoredTextStillParses(String text) {
         assertThatThrownBy(() -> Version.parseInput(text))
                 .hasMessageStartingWith("'" + text + "' would be read as version " + Version.parse(text) + ";");
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"23.01-1", "24.12-3~bpo12+1", "2.0-0ubuntu1", "2.0-1.el9_3", "252-12", "v24.12-rc1-2", "2024.01.16", "16.1-ee"})
+    @ValueSource(
+            strings = {
+                "23.01-1",
+                "24.12-3~bpo12+1",
+                "2.0-0ubuntu1",
+                "2.0-1.el9_3",
+                "252-12",
+                "v24.12-rc1-2",
+                "2024.01.16",
+                "16.1-ee"
+            })
     void inputMayHaveAPackageRevisionOrEdition(String text) {
         assertThat(Version.truncation(text)).isEmpty();
     }

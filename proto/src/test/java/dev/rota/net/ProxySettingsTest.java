@@ -36,7 +36,8 @@ class ProxySettingsTest {
             fd00::/8            | [fd12::1]        | true
             """)
     void noProxyListsNamesAddressesAndNetworks(String list, String host, boolean direct) throws IOException {
-        assertThat(route("http://" + host + "/", Map.of("http_proxy", "p:3128", "NO_PROXY", list)).suffix())
+        assertThat(route("http://" + host + "/", Map.of("http_proxy", "p:3128", "NO_PROXY", list))
+                        .suffix())
                 .isEqualTo(direct ? "" : " (through the proxy p:3128)");
     }
 
@@ -51,12 +52,15 @@ class ProxySettingsTest {
     @ParameterizedTest
     @ValueSource(strings = {"CORP%5Cann:p%40s+s%25", "CORP\\ann:p@s+s%"})
     void credentialsMayBeEscapedOrNot(String written) throws IOException {
-        assertThat(route("http://example.org/", Map.of("http_proxy", "http://" + written + "@p:1")).authorization())
-                .contains("Basic " + Base64.getEncoder().encodeToString("CORP\\ann:p@s+s%".getBytes(StandardCharsets.UTF_8)));
+        assertThat(route("http://example.org/", Map.of("http_proxy", "http://" + written + "@p:1"))
+                        .authorization())
+                .contains("Basic "
+                        + Base64.getEncoder().encodeToString("CORP\\ann:p@s+s%".getBytes(StandardCharsets.UTF_8)));
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"socks5://u:secret@p:1", "https://u:secret@p", "http://u:secret@p:99999", "http://u:secret"})
+    @ValueSource(
+            strings = {"socks5://u:secret@p:1", "https://u:secret@p", "http://u:secret@p:99999", "http://u:secret"})
     void anInvalidVariableIsNamedButNotQuoted(String value) {
         assertThatThrownBy(() -> route("http://example.org/", Map.of("http_proxy", value)))
                 .hasMessageStartingWith("http_proxy ")

@@ -51,10 +51,8 @@ public final class RotaAgent implements Runnable {
 
     /** Runs the program with its output going to these writers; returns the exit code. */
     static int run(String[] args, PrintWriter out, PrintWriter err) {
-        CommandLine program = new CommandLine(new RotaAgent())
-                .setOut(out)
-                .setErr(err)
-                .setExecutionExceptionHandler(new Faults());
+        CommandLine program =
+                new CommandLine(new RotaAgent()).setOut(out).setErr(err).setExecutionExceptionHandler(new Faults());
         return CommandLines.execute(program, args);
     }
 
@@ -77,7 +75,10 @@ public final class RotaAgent implements Runnable {
             if (root.verbose) {
                 e.printStackTrace(err);
             }
-            return (e instanceof ConfigException || e instanceof InvalidPathException ? ExitCode.USAGE : ExitCode.INTERNAL).code();
+            return (e instanceof ConfigException || e instanceof InvalidPathException
+                            ? ExitCode.USAGE
+                            : ExitCode.INTERNAL)
+                    .code();
         }
     }
 

@@ -19,7 +19,8 @@ public final class HomeParameters {
         Map<String, String> values = new LinkedHashMap<>(configured);
         for (Recipe.Parameter parameter : recipe.parameters().values()) {
             String name = parameter.name();
-            String written = configured.getOrDefault(name, parameter.defaultValue().orElse(""));
+            String written =
+                    configured.getOrDefault(name, parameter.defaultValue().orElse(""));
             if (written.equals("~") && configured.containsKey(name)) {
                 problems.add(at.apply(name), "'~' may mean no value or the home directory; write \"\" or ~/");
             } else if (written.startsWith("~/")) {

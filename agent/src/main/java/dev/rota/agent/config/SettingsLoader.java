@@ -57,8 +57,7 @@ public final class SettingsLoader {
      * @param recipe takes the place of the one the file names, and must have its name
      */
     public static Settings load(Path file, HostChecks checks, Recipe recipe) {
-        return new SettingsLoader(file, Optional.of(recipe))
-                .read(YamlFiles.read(file), checks);
+        return new SettingsLoader(file, Optional.of(recipe)).read(YamlFiles.read(file), checks);
     }
 
     private Settings read(YamlNode root, HostChecks checks) {
@@ -100,7 +99,11 @@ public final class SettingsLoader {
         List<Handling> earlier =
                 earlier(recipes.orElseThrow(), recipe.orElseThrow().name(), node, configured);
         if (!recipe.orElseThrow().name().equals(Recipes.SYSTEM)) {
-            earlier.addAll(earlier(recipes.orElseThrow(), Recipes.SYSTEM, node, configured(recipes.orElseThrow().system(), node, "system", map)));
+            earlier.addAll(earlier(
+                    recipes.orElseThrow(),
+                    Recipes.SYSTEM,
+                    node,
+                    configured(recipes.orElseThrow().system(), node, "system", map)));
         }
         return new Settings(
                 node,
@@ -249,7 +252,8 @@ public final class SettingsLoader {
 
     /** The values of a recipe's parameters; {@code key} has those that are configured. */
     private static Map<String, String> resolve(Recipe recipe, String node, String key, YamlMap map) {
-        return Parameters.resolve(recipe, node, configured(recipe, node, key, map), positions(key, map), map.problems());
+        return Parameters.resolve(
+                recipe, node, configured(recipe, node, key, map), positions(key, map), map.problems());
     }
 
     private static UnaryOperator<String> positions(String key, YamlMap map) {

@@ -21,7 +21,8 @@ final class Environment {
                 all.put(name, value);
             }
         }
-        // Only on request: a health check with curl must reach the product itself, and the variables may hold a password.
+        // Only on request: a health check with curl must reach the product itself, and the variables may hold a
+        // password.
         if ("yes".equals(command.environment().get("ROTA_USE_PROXY"))) {
             all.putAll(new ProxySettings(agent).variables());
         }

@@ -16,16 +16,23 @@ import java.util.function.Consumer;
 public final class WorkerProcess {
     private static final String PARENT = "rota.parent";
     private static final long PARENT_POLL_MS = 50;
-    private static final List<String> INHERITED_PROPERTIES = List.of("java.io.tmpdir", "ZstdTempFolder", "ZstdNativePath");
+    private static final List<String> INHERITED_PROPERTIES =
+            List.of("java.io.tmpdir", "ZstdTempFolder", "ZstdNativePath");
 
     /** The heap grows only with live data, such as an xz dictionary. */
     private static final List<String> OPTIONS = List.of(
-            "-XX:+UseSerialGC", "-Xms16m", "-Xmn8m", "-XX:MaxRAMPercentage=50", "-XX:-UsePerfData", "-XX:+ExitOnOutOfMemoryError");
+            "-XX:+UseSerialGC",
+            "-Xms16m",
+            "-Xmn8m",
+            "-XX:MaxRAMPercentage=50",
+            "-XX:-UsePerfData",
+            "-XX:+ExitOnOutOfMemoryError");
 
     private WorkerProcess() {}
 
     /** Passes each line of output to a consumer on another thread, and returns the exit code. An interrupt kills the worker. */
-    public static int run(Class<?> main, List<String> arguments, Consumer<String> lines) throws IOException, InterruptedException {
+    public static int run(Class<?> main, List<String> arguments, Consumer<String> lines)
+            throws IOException, InterruptedException {
         // In a session of its own, a Ctrl-C for the agent does not look like a failure of the worker.
         List<String> command = new ArrayList<>(List.of("setsid", System.getProperty("java.home") + "/bin/java"));
         command.addAll(OPTIONS);
@@ -60,7 +67,10 @@ public final class WorkerProcess {
         long agent = Long.getLong(PARENT, 0);
         startDaemon(
                 () -> {
-                    while (ProcessHandle.current().parent().filter(parent -> parent.pid() == agent).isPresent()) {
+                    while (ProcessHandle.current()
+                            .parent()
+                            .filter(parent -> parent.pid() == agent)
+                            .isPresent()) {
                         LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(PARENT_POLL_MS));
                     }
                     Runtime.getRuntime().halt(1);

@@ -47,7 +47,8 @@ public final class FileTrees {
     }
 
     private static String prefix(Path target) {
-        String name = RawPath.of(Objects.requireNonNullElse(target.getFileName(), target)).bytes();
+        String name = RawPath.of(Objects.requireNonNullElse(target.getFileName(), target))
+                .bytes();
         return "." + name.substring(0, Math.min(name.length(), MAX_STEM_BYTES)) + MARK;
     }
 
@@ -58,8 +59,8 @@ public final class FileTrees {
             return;
         }
         String prefix = prefix(target);
-        try (DirectoryStream<Path> entries =
-                Files.newDirectoryStream(parent, p -> RawPath.of(p.getFileName()).bytes().startsWith(prefix))) {
+        try (DirectoryStream<Path> entries = Files.newDirectoryStream(
+                parent, p -> RawPath.of(p.getFileName()).bytes().startsWith(prefix))) {
             for (Path left : entries) {
                 delete(left);
             }
@@ -150,7 +151,8 @@ public final class FileTrees {
     public static void visit(Path tree, Visitor visitor) throws IOException {
         Files.walkFileTree(tree, new SimpleFileVisitor<>() {
             @Override
-            public FileVisitResult preVisitDirectory(Path directory, BasicFileAttributes attributes) throws IOException {
+            public FileVisitResult preVisitDirectory(Path directory, BasicFileAttributes attributes)
+                    throws IOException {
                 return visitFile(directory, attributes);
             }
 
@@ -187,7 +189,8 @@ public final class FileTrees {
                 progress.before(attributes.size());
                 Path target = to.resolve(from.relativize(file));
                 Path first = linked.get(attributes.fileKey());
-                boolean hasLinks = attributes.isRegularFile() && (int) Files.getAttribute(file, "unix:nlink", LinkOption.NOFOLLOW_LINKS) > 1;
+                boolean hasLinks = attributes.isRegularFile()
+                        && (int) Files.getAttribute(file, "unix:nlink", LinkOption.NOFOLLOW_LINKS) > 1;
                 if (hasLinks && first != null) {
                     Files.createLink(target, first);
                     return FileVisitResult.CONTINUE;

@@ -74,14 +74,8 @@ public final class BackupStore {
         if (backups.size() > MAX_LISTED) {
             problems.add(0, "only the newest " + MAX_LISTED + " of " + backups.size() + " backups are listed");
         }
-        backups.stream()
-                .limit(MAX_LISTED)
-                .map(BackupStore::asItIsNow)
-                .forEach(all::addBackups);
-        problems.stream()
-                .limit(MAX_PROBLEMS)
-                .map(BackupStore::shortened)
-                .forEach(all::addProblems);
+        backups.stream().limit(MAX_LISTED).map(BackupStore::asItIsNow).forEach(all::addBackups);
+        problems.stream().limit(MAX_PROBLEMS).map(BackupStore::shortened).forEach(all::addProblems);
         return all.build();
     }
 
@@ -91,12 +85,14 @@ public final class BackupStore {
      * @return what is known of it; empty when the order names none
      * @throws ActionFailure if it is not there, not the same or not readable
      */
-    SortedMap<String, String> verified(RunStep order, Progress progress) throws IOException, ActionFailure, InterruptedException {
+    SortedMap<String, String> verified(RunStep order, Progress progress)
+            throws IOException, ActionFailure, InterruptedException {
         String sha256 = order.getBackupSha256();
         if (sha256.isEmpty()) {
             return new TreeMap<>();
         }
-        Path directory = places.backup(JobId.hop(order.getBackupHop()), order.getId().getNode());
+        Path directory =
+                places.backup(JobId.hop(order.getBackupHop()), order.getId().getNode());
         try {
             SortedMap<String, String> facts = verifier.verify(directory, sha256, progress);
             recordProblem(directory, sha256, "");
@@ -115,7 +111,13 @@ public final class BackupStore {
         try {
             Backup backup = Backup.parseFrom(DurableFiles.read(file).orElse(new byte[0]));
             if (backup.getSha256().equals(sha256) && !backup.getProblem().equals(problem)) {
-                DurableFiles.write(file, backup.toBuilder().setVerified(problem.isEmpty()).setProblem(problem).build().toByteArray());
+                DurableFiles.write(
+                        file,
+                        backup.toBuilder()
+                                .setVerified(problem.isEmpty())
+                                .setProblem(problem)
+                                .build()
+                                .toByteArray());
             }
         } catch (IOException e) {
             LOG.warn("{} cannot be updated: {}", file, e.toString());

@@ -80,7 +80,8 @@ public final class PhaseTrial {
             step.setArtifact(Artifact.newBuilder()
                     .setSha256(Digests.of(artifact.get()))
                     .setSizeBytes(Files.size(artifact.get()))
-                    .setFileName(ArtifactName.plain(String.valueOf(artifact.get().getFileName()))));
+                    .setFileName(
+                            ArtifactName.plain(String.valueOf(artifact.get().getFileName()))));
         }
         this.order = step.build();
         for (String name : Values.ALL) {

@@ -97,7 +97,10 @@ final class StepValidator {
     private Optional<Verdict> diskRefusal(Recipe.PhaseSpec phase) throws IOException {
         // A conditional restore may not run at all, and enforces the floor itself if it does.
         boolean writes = phase.actions().stream()
-                .filter(action -> !(action.work() instanceof Work.Restore) || action.unless().isEmpty()).map(Recipe.Action::work).anyMatch(StepValidator::writes);
+                .filter(action -> !(action.work() instanceof Work.Restore)
+                        || action.unless().isEmpty())
+                .map(Recipe.Action::work)
+                .anyMatch(StepValidator::writes);
         try {
             if (writes) {
                 new DiskSpace(contexts.places().data(), contexts.diskFloorBytes()).require(0);

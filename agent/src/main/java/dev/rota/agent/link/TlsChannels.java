@@ -74,8 +74,9 @@ public final class TlsChannels implements ChannelFactory, AutoCloseable {
         try {
             // the JDK's own TLS is several times slower to connect
             SslProvider provider = OpenSsl.isAvailable() ? SslProvider.OPENSSL : SslProvider.JDK;
-            SslContextBuilder builder =
-                    SslContextBuilder.forClient().trustManager(credentials.authorities()).keyManager(credentials.key(), credentials.chain());
+            SslContextBuilder builder = SslContextBuilder.forClient()
+                    .trustManager(credentials.authorities())
+                    .keyManager(credentials.key(), credentials.chain());
             SslContext fresh = GrpcSslContexts.configure(builder, provider)
                     .protocols("TLSv1.3")
                     .build();

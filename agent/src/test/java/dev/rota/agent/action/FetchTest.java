@@ -21,7 +21,6 @@ import java.security.MessageDigest;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
@@ -182,9 +181,13 @@ class FetchTest {
         Files.write(bench.file(part(ref).toString(), ""), new byte[200]);
         AtomicLong seconds = new AtomicLong();
         List<Progress.Sample> samples = new ArrayList<>();
-        Progress progress = new Progress(() -> Instant.ofEpochSecond(seconds.addAndGet(10)), sample -> sample.ifPresent(samples::add));
+        Progress progress = new Progress(
+                () -> Instant.ofEpochSecond(seconds.addAndGet(10)), sample -> sample.ifPresent(samples::add));
 
-        new ActionDispatcher().perform(new Work.Fetch(), new ActionTask(bench.context, dir.resolve("action"), bench.deadline(), text -> {}, progress));
+        new ActionDispatcher()
+                .perform(
+                        new Work.Fetch(),
+                        new ActionTask(bench.context, dir.resolve("action"), bench.deadline(), text -> {}, progress));
 
         assertThat(samples).startsWith(new Progress.Sample("fetching shop-1.2.tgz", 300, 500, Duration.ofSeconds(20)));
     }

@@ -175,9 +175,18 @@ class HttpTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"Host,cloud.example.org", "host,cloud.example.org:8443", "Origin,https://cloud.example.org", "Via,1.1 rota",
-        "Sec-Fetch-Mode,cors", "Connection,keep-alive", "Content-Length,2", "Transfer-Encoding,chunked"})
-    void sendsHeadersThatTheJdkRestricts(String name, String value) throws ActionFailure, IOException, InterruptedException {
+    @CsvSource({
+        "Host,cloud.example.org",
+        "host,cloud.example.org:8443",
+        "Origin,https://cloud.example.org",
+        "Via,1.1 rota",
+        "Sec-Fetch-Mode,cors",
+        "Connection,keep-alive",
+        "Content-Length,2",
+        "Transfer-Encoding,chunked"
+    })
+    void sendsHeadersThatTheJdkRestricts(String name, String value)
+            throws ActionFailure, IOException, InterruptedException {
         recordHeader(name);
 
         bench.perform(withHeader(name, value));
@@ -214,7 +223,8 @@ class HttpTest {
     }
 
     private Work.Http withHeader(String name, String value) {
-        return new Work.Http("POST", url("/header"), Optional.of("{}"), Map.of(name, value), List.of(), List.of(), List.of());
+        return new Work.Http(
+                "POST", url("/header"), Optional.of("{}"), Map.of(name, value), List.of(), List.of(), List.of());
     }
 
     @Test
@@ -235,6 +245,7 @@ class HttpTest {
         bench.perform(Bench.get(url("/long")));
         assertFails(
                 new Work.Http("GET", url("/long"), Optional.empty(), Map.of(), List.of(), List.of(), List.of("error")),
-                StepCode.HTTP_STATUS, "more than 1 MB");
+                StepCode.HTTP_STATUS,
+                "more than 1 MB");
     }
 }

@@ -152,7 +152,12 @@ class ProxyTest {
     }
 
     private static Work nginx(Path file, ProxyState state, String script) {
-        return new Work.Nginx(file.toString(), Optional.of("a:80"), Optional.empty(), List.of("sh", "-c", script, file.toString()), state);
+        return new Work.Nginx(
+                file.toString(),
+                Optional.of("a:80"),
+                Optional.empty(),
+                List.of("sh", "-c", script, file.toString()),
+                state);
     }
 
     @Test
@@ -161,7 +166,8 @@ class ProxyTest {
         Path file = bench.file("up.conf", "server a:80;\nserver b:80;\n");
         bench.file(".up.conf.previous", "server a:80 down;\n");
 
-        assertThatThrownBy(() -> bench.perform(nginx(file, ProxyState.READY, "false"))).hasMessageContaining("is as it was");
+        assertThatThrownBy(() -> bench.perform(nginx(file, ProxyState.READY, "false")))
+                .hasMessageContaining("is as it was");
         assertThat(file).hasContent("server a:80;\nserver b:80;\n");
     }
 
@@ -170,7 +176,8 @@ class ProxyTest {
         byte[] text = "# Büro\nserver a:80;\n".getBytes(StandardCharsets.ISO_8859_1);
         Path link = Files.createSymbolicLink(root.resolve("enabled"), Files.write(root.resolve("available"), text));
 
-        assertThatThrownBy(() -> new Bench(root).perform(nginx(link, ProxyState.DRAIN, "false"))).hasMessageContaining("is as it was");
+        assertThatThrownBy(() -> new Bench(root).perform(nginx(link, ProxyState.DRAIN, "false")))
+                .hasMessageContaining("is as it was");
         assertThat(link).isSymbolicLink().hasBinaryContent(text);
     }
 

@@ -242,9 +242,19 @@ class SettingsLoaderTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"~, no value", "null, no value", "~ann/var, not expanded", "$HOME/var, not expanded", "/srv/${USER}, not expanded"})
+    @CsvSource({
+        "~, no value",
+        "null, no value",
+        "~ann/var, not expanded",
+        "$HOME/var, not expanded",
+        "/srv/${USER}, not expanded"
+    })
     void shellSyntaxDoesNotBecomeADirectoryName(String path, String reason) {
-        assertThat(problems(GOOD.replace("data: var", "data: " + path))).singleElement().asString().startsWith("agent.yaml:3:7").contains(reason);
+        assertThat(problems(GOOD.replace("data: var", "data: " + path)))
+                .singleElement()
+                .asString()
+                .startsWith("agent.yaml:3:7")
+                .contains(reason);
     }
 
     @ParameterizedTest

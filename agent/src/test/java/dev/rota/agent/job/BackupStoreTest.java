@@ -73,9 +73,13 @@ class BackupStoreTest {
         Path archive = backUp(backups, "chat-1");
         String sha256 = Digests.of(archive);
         Files.writeString(Path.of(archive + ".sha256"), sha256);
-        RunStep check = order("chat-2", "check").toBuilder().setBackupHop("chat-1.1").setBackupSha256(sha256).build();
+        RunStep check = order("chat-2", "check").toBuilder()
+                .setBackupHop("chat-1.1")
+                .setBackupSha256(sha256)
+                .build();
 
-        assertThatThrownBy(() -> backups.verified(check, new Progress(Clock.systemUTC(), sample -> {}))).isInstanceOf(ActionFailure.class);
+        assertThatThrownBy(() -> backups.verified(check, new Progress(Clock.systemUTC(), sample -> {})))
+                .isInstanceOf(ActionFailure.class);
 
         assertThat(backups.list(1).getBackups(0).getVerified()).isFalse();
         assertThat(backups.list(1).getBackups(0).getProblem()).contains("cannot be restored");
@@ -84,7 +88,8 @@ class BackupStoreTest {
     @Test
     void anUnreadableDirectoryIsNotAnEmptyList() throws IOException {
         Files.createFile(data.resolve("backups"));
-        assertThat(new BackupStore(new DataLayout(data), 3).list(1).getProblemsList()).hasSize(1);
+        assertThat(new BackupStore(new DataLayout(data), 3).list(1).getProblemsList())
+                .hasSize(1);
     }
 
     private static List<String> hops(BackupStore backups) {

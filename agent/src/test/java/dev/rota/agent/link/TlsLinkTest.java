@@ -130,7 +130,8 @@ class TlsLinkTest {
         TestAuthority.PemFiles good = authority.agent(dir.resolve("n1"), "n1");
         heard.clear();
         try (TlsChannels channels = channels(new TestAuthority.PemFiles(good.ca(), strange.cert(), strange.key()))) {
-            assertThatThrownBy(() -> channels.open("127.0.0.1:1", Runnable::run)).hasMessageContaining("was not issued by the authority");
+            assertThatThrownBy(() -> channels.open("127.0.0.1:1", Runnable::run))
+                    .hasMessageContaining("was not issued by the authority");
         }
     }
 

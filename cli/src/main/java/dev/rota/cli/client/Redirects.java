@@ -35,7 +35,8 @@ final class Redirects {
         if (location.isBlank() || !parts.matches()) {
             throw new IOException("it redirects without a location");
         }
-        String scheme = requireNonNullElse(parts.group("scheme"), from.getScheme()).toLowerCase(Locale.ROOT);
+        String scheme =
+                requireNonNullElse(parts.group("scheme"), from.getScheme()).toLowerCase(Locale.ROOT);
         if (!scheme.equals("https") && !scheme.equalsIgnoreCase(from.getScheme())) {
             throw new IOException("it redirects from " + from.getScheme() + " to " + scheme + ", which is not allowed");
         }
@@ -49,7 +50,8 @@ final class Redirects {
             path = path.isEmpty() ? base : base.substring(0, base.lastIndexOf('/') + 1) + path;
         }
         try {
-            return new URI(scheme + "://" + server.group() + withoutDots(path) + escape(requireNonNullElse(parts.group("query"), "")));
+            return new URI(scheme + "://" + server.group() + withoutDots(path)
+                    + escape(requireNonNullElse(parts.group("query"), "")));
         } catch (URISyntaxException e) {
             throw new IOException("it redirects to an invalid URL: " + e.getReason(), e);
         }
@@ -69,6 +71,7 @@ final class Redirects {
     }
 
     private static String escape(String text) {
-        return UNSAFE.matcher(text).replaceAll(unsafe -> "%%%02X".formatted((int) unsafe.group().charAt(0)));
+        return UNSAFE.matcher(text)
+                .replaceAll(unsafe -> "%%%02X".formatted((int) unsafe.group().charAt(0)));
     }
 }

@@ -49,7 +49,8 @@ class DownloadTest {
             exchange.close();
         });
         server.start();
-        Download.fetch(Download.url("http://" + host + "/a/start"), file, new ProxySettings(environment), size -> bytes -> {});
+        Download.fetch(
+                Download.url("http://" + host + "/a/start"), file, new ProxySettings(environment), size -> bytes -> {});
     }
 
     @ParameterizedTest
@@ -69,21 +70,36 @@ class DownloadTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"", "ftp://HERE/x", "file:///nonexistent", "http://", "http://127.0.0.1:99999/", "http://a b/", "//[:]/"})
+    @ValueSource(
+            strings = {
+                "",
+                "ftp://HERE/x",
+                "file:///nonexistent",
+                "http://",
+                "http://127.0.0.1:99999/",
+                "http://a b/",
+                "//[:]/"
+            })
     void anUnusableRedirectMeansNotFound(String location) {
         assertThatThrownBy(() -> fetch(address, 302, location, Map.of()))
-                .isInstanceOfSatisfying(CommandFailure.class, e -> assertThat(e.exitCode()).isEqualTo(ExitCode.NOT_FOUND));
+                .isInstanceOfSatisfying(
+                        CommandFailure.class, e -> assertThat(e.exitCode()).isEqualTo(ExitCode.NOT_FOUND));
         assertThat(requests).hasSize(1);
     }
 
     @Test
     void httpsIsNeverDowngraded() {
-        assertThatThrownBy(() -> Redirects.target(URI.create("https://a/b"), "http://a/b")).hasMessageContaining("from https to http");
+        assertThatThrownBy(() -> Redirects.target(URI.create("https://a/b"), "http://a/b"))
+                .hasMessageContaining("from https to http");
     }
 
     @Test
     void eachRedirectChoosesItsRouteAndOnlyTheProxyGetsCredentials() {
-        fetch("127.0.0.1:1", 302, "http://HERE/direct", Map.of("http_proxy", "http://rota:secret@" + address, "no_proxy", address));
+        fetch(
+                "127.0.0.1:1",
+                302,
+                "http://HERE/direct",
+                Map.of("http_proxy", "http://rota:secret@" + address, "no_proxy", address));
 
         assertThat(requests).containsExactly("http://127.0.0.1:1/a/start", "Basic cm90YTpzZWNyZXQ=", "/direct");
     }

@@ -161,7 +161,10 @@ class MutualTlsTest {
                     .isThrownBy(client::status)
                     .satisfies(failure -> {
                         assertThat(failure.exitCode()).isEqualTo(ExitCode.NO_COORDINATOR);
-                        assertThat(failure.hints()).singleElement().asString().contains("was not issued by the authority");
+                        assertThat(failure.hints())
+                                .singleElement()
+                                .asString()
+                                .contains("was not issued by the authority");
                     });
         }
         assertThat(operator.requests()).isEmpty();
@@ -243,7 +246,12 @@ class MutualTlsTest {
     @Test
     void theProxyPropertiesOfTheJvmDoNotApply() throws IOException {
         Map<String, String> properties = Map.of(
-                "https.proxyHost", "127.0.0.1", "https.proxyPort", String.valueOf(closedPort()), "http.nonProxyHosts", "");
+                "https.proxyHost",
+                "127.0.0.1",
+                "https.proxyPort",
+                String.valueOf(closedPort()),
+                "http.nonProxyHosts",
+                "");
         properties.forEach(System::setProperty);
         try (OperatorClient client = open(coordinator)) {
             assertThat(client.status()).isEqualTo(Samples.status());

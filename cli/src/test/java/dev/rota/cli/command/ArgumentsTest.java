@@ -30,7 +30,8 @@ class ArgumentsTest {
 
         assertThat(rota.run("@" + file, "--reason", reason).exitCode()).isZero();
 
-        assertThat(rota.operator.request(AddFreezeRequest.class).getFreeze().getReason()).isEqualTo(reason);
+        assertThat(rota.operator.request(AddFreezeRequest.class).getFreeze().getReason())
+                .isEqualTo(reason);
     }
 
     @Test
@@ -40,7 +41,12 @@ class ArgumentsTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"run /dev/zero --check, 4 MB", "windows import /dev/zero, 1 MB", "recipes lint /dev/zero, 1 MB", "@/dev/zero, 1 MB"})
+    @CsvSource({
+        "run /dev/zero --check, 4 MB",
+        "windows import /dev/zero, 1 MB",
+        "recipes lint /dev/zero, 1 MB",
+        "@/dev/zero, 1 MB"
+    })
     void anEndlessFileIsRefusedWithItsLimit(String arguments, String limit) {
         Result result = rota.run(arguments.split(" "));
 

@@ -60,10 +60,8 @@ public final class Main implements Runnable {
 
     /** Runs the program with its output going to these writers; returns the exit code. */
     static int run(String[] args, PrintWriter out, PrintWriter err) {
-        CommandLine program = new CommandLine(new Main())
-                .setOut(out)
-                .setErr(err)
-                .setExecutionExceptionHandler(new Faults());
+        CommandLine program =
+                new CommandLine(new Main()).setOut(out).setErr(err).setExecutionExceptionHandler(new Faults());
         return CommandLines.execute(program, args);
     }
 

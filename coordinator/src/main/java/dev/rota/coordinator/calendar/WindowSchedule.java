@@ -95,7 +95,10 @@ final class WindowSchedule {
             @Override
             @Nullable Opening find() {
                 Instant start = starts.peek();
-                return start == null ? null : new Opening(starts.next(), Openings.end(start.atZone(zone), window.duration(), window.wholeDays()));
+                return start == null
+                        ? null
+                        : new Opening(
+                                starts.next(), Openings.end(start.atZone(zone), window.duration(), window.wholeDays()));
             }
         };
     }

@@ -78,7 +78,8 @@ public final class ExternalNotificationTransport implements NotificationTranspor
         }
     }
 
-    private void post(NotificationTarget.Web to, Notification notice, Duration timeout, Consumer<Receipt> answer) throws IOException {
+    private void post(NotificationTarget.Web to, Notification notice, Duration timeout, Consumer<Receipt> answer)
+            throws IOException {
         ProxySettings.Route route = proxies.route(to.url());
         // Before the request is built: WebClient makes the JDK allow the Host header.
         WebClient web = clients.computeIfAbsent(route.proxy(), proxy -> new WebClient(threads, proxy));
@@ -95,7 +96,8 @@ public final class ExternalNotificationTransport implements NotificationTranspor
                 why -> answer.accept(new Receipt(false, true, Duration.ZERO, why + route.suffix())));
     }
 
-    private static Receipt receipt(NotificationTarget.Web to, ProxySettings.Route route, HttpResponse<String> response) {
+    private static Receipt receipt(
+            NotificationTarget.Web to, ProxySettings.Route route, HttpResponse<String> response) {
         int status = response.statusCode();
         if (status >= 200 && status < 300) {
             return new Receipt(true, false, Duration.ZERO, "status " + status);
@@ -103,7 +105,8 @@ public final class ExternalNotificationTransport implements NotificationTranspor
         boolean again = status >= 500 || MAY_PASS.contains(status);
         // The JDK gives no body when a proxy refuses a tunnel. A proxy's error page may quote its credentials.
         String body = Objects.requireNonNullElse(response.body(), "").strip();
-        String page = route.authorization().map(secret -> body.replace(secret, "...")).orElse(body);
+        String page =
+                route.authorization().map(secret -> body.replace(secret, "...")).orElse(body);
         String said = "answered with status " + status + route.suffix()
                 + (status >= 300 && status < 400 ? ", a redirect, which webhooks do not follow" : "")
                 + (page.isEmpty() ? "" : ": " + page);

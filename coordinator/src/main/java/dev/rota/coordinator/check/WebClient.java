@@ -30,7 +30,8 @@ final class WebClient {
     private static final int MAX_BYTES = 64 * 1024;
 
     static {
-        System.getProperties().merge("jdk.httpclient.allowRestrictedHeaders", "connection,host", (set, own) -> set + "," + own);
+        System.getProperties()
+                .merge("jdk.httpclient.allowRestrictedHeaders", "connection,host", (set, own) -> set + "," + own);
         ProxySettings.allowTunnelAuthentication();
     }
 
@@ -42,7 +43,10 @@ final class WebClient {
         this.threads = threads;
         this.client = HttpClient.newBuilder()
                 .version(HttpClient.Version.HTTP_1_1)
-                .proxy(proxy.type() == Proxy.Type.HTTP ? ProxySelector.of((InetSocketAddress) proxy.address()) : HttpClient.Builder.NO_PROXY)
+                .proxy(
+                        proxy.type() == Proxy.Type.HTTP
+                                ? ProxySelector.of((InetSocketAddress) proxy.address())
+                                : HttpClient.Builder.NO_PROXY)
                 .followRedirects(HttpClient.Redirect.NEVER)
                 .build();
     }

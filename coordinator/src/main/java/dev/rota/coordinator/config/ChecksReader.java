@@ -103,8 +103,11 @@ final class ChecksReader {
         Optional<Pattern> expect = map.get("expect").flatMap(ChecksReader::pattern);
         Optional<Pattern> reject = map.get("reject").flatMap(ChecksReader::pattern);
         List<Check.Status> status = map.get("status").map(ChecksReader::status).orElse(Check.Status.SUCCESS);
-        Map<String, String> headers = map.get("headers").map(n -> HeadersReader.read(n, YamlNode::word)).orElseGet(TreeMap::new);
-        return url.<Check>map(u -> new Check.Http(u, expect, reject, status, headers)).orElseGet(ChecksReader::nothing);
+        Map<String, String> headers = map.get("headers")
+                .map(n -> HeadersReader.read(n, YamlNode::word))
+                .orElseGet(TreeMap::new);
+        return url.<Check>map(u -> new Check.Http(u, expect, reject, status, headers))
+                .orElseGet(ChecksReader::nothing);
     }
 
     /** In the place of one that has a problem: the configuration is not used. */

@@ -15,7 +15,14 @@ final class HeadersReader {
     private static final Pattern NAME = Pattern.compile("[A-Za-z0-9!#$%&'*+.^_`|~-]{1,100}");
     private static final Pattern VALUE = Pattern.compile("[\\x20-\\x7e]*");
     private static final Set<String> RESERVED = Set.of(
-            "connection", "content-length", "content-type", "expect", "idempotency-key", "transfer-encoding", "upgrade", "user-agent");
+            "connection",
+            "content-length",
+            "content-type",
+            "expect",
+            "idempotency-key",
+            "transfer-encoding",
+            "upgrade",
+            "user-agent");
 
     private HeadersReader() {}
 

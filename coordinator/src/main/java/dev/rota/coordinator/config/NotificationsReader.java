@@ -91,8 +91,9 @@ final class NotificationsReader {
                         .map(n -> n.oneOf(BuiltInTemplate.labels()))
                         .flatMap(BuiltInTemplate::of))
                 .orElse(BuiltInTemplate.JSON);
-        SortedMap<String, String> headers =
-                map.get("headers").map(n -> HeadersReader.read(n, secrets::line)).orElseGet(TreeMap::new);
+        SortedMap<String, String> headers = map.get("headers")
+                .map(n -> HeadersReader.read(n, secrets::line))
+                .orElseGet(TreeMap::new);
         // In the place of one that has a problem: the configuration is not used.
         return url.<NotificationTarget.Way>map(u -> new NotificationTarget.Web(u, headers, template))
                 .orElseGet(() -> new NotificationTarget.Run(List.of()));

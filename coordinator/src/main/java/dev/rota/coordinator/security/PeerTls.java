@@ -31,14 +31,13 @@ public final class PeerTls {
             char[] password = new char[0];
             KeyStore own = KeyStore.getInstance("PKCS12");
             own.load(null, password);
-            own.setKeyEntry("own", credentials.key(), password, credentials.chain().toArray(Certificate[]::new));
+            own.setKeyEntry(
+                    "own", credentials.key(), password, credentials.chain().toArray(Certificate[]::new));
             KeyManagerFactory keys = KeyManagerFactory.getInstance(KeyManagerFactory.getDefaultAlgorithm());
             keys.init(own, password);
             SSLContext context = SSLContext.getInstance("TLSv1.3");
             context.init(
-                    keys.getKeyManagers(),
-                    new TrustManager[] {new CoordinatorsOnly(credentials.trustManager())},
-                    null);
+                    keys.getKeyManagers(), new TrustManager[] {new CoordinatorsOnly(credentials.trustManager())}, null);
             return context;
         } catch (GeneralSecurityException e) {
             throw new IOException(

@@ -81,7 +81,10 @@ public final class CalendarImportService {
             throw usage("a calendar file has at most " + MAX_EVENTS + " events that are not over, not "
                     + file.events().size() + "; export the calendar of maintenance alone");
         }
-        if (q.getPrune() && file.events().isEmpty() && file.skipped().isEmpty() && file.problems().isEmpty()) {
+        if (q.getPrune()
+                && file.events().isEmpty()
+                && file.skipped().isEmpty()
+                && file.problems().isEmpty()) {
             throw usage(
                     "the file has no events at all, which looks like a slip; without --prune it changes nothing, and 'rota "
                             + (q.getFreezes() ? "freezes" : "windows") + " remove' removes what should go");

@@ -248,7 +248,10 @@ class ExternalCheckRunnerTest {
         });
         Check check = new Check.Http(
                 URI.create("http://127.0.0.1:" + server.getAddress().getPort() + "/vhost"),
-                Optional.empty(), Optional.empty(), Check.Status.SUCCESS, Map.of("Host", "cloud", "Authorization", "s3cret"));
+                Optional.empty(),
+                Optional.empty(),
+                Check.Status.SUCCESS,
+                Map.of("Host", "cloud", "Authorization", "s3cret"));
 
         assertThat(ask(check, Duration.ofSeconds(30)).ok()).isTrue();
         assertThat(check.what()).endsWith("/vhost, header Authorization, Host cloud");

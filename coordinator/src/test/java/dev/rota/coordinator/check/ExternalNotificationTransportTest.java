@@ -177,7 +177,8 @@ class ExternalNotificationTransportTest {
         });
         URI url = URI.create("http://127.0.0.1:" + server.getAddress().getPort() + "/busy");
 
-        Receipt receipt = send(new NotificationTarget.Web(url, new TreeMap<>(Map.of("Host", "chat.example.org")), BuiltInTemplate.TEXT));
+        Receipt receipt = send(new NotificationTarget.Web(
+                url, new TreeMap<>(Map.of("Host", "chat.example.org")), BuiltInTemplate.TEXT));
 
         assertThat(received).startsWith("chat.example.org");
         assertThat(receipt.pause()).hasMinutes(10);
@@ -189,16 +190,27 @@ class ExternalNotificationTransportTest {
         try (ServerSocket proxy = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
             String address = "127.0.0.1:" + proxy.getLocalPort();
             messenger.close();
-            messenger = new ExternalNotificationTransport(new ProxySettings(Map.of(scheme + "_proxy", "rota:secret@" + address)));
-            var webhook = new NotificationTarget.Web(URI.create(scheme + "://127.0.0.1:1/hook"), new TreeMap<>(), BuiltInTemplate.TEXT);
+            messenger = new ExternalNotificationTransport(
+                    new ProxySettings(Map.of(scheme + "_proxy", "rota:secret@" + address)));
+            var webhook = new NotificationTarget.Web(
+                    URI.create(scheme + "://127.0.0.1:1/hook"), new TreeMap<>(), BuiltInTemplate.TEXT);
             CompletableFuture<Receipt> receipt = CompletableFuture.supplyAsync(() -> send(webhook), requests);
             proxy.setSoTimeout(30_000);
             try (Socket client = proxy.accept()) {
-                BufferedReader in = new BufferedReader(new InputStreamReader(client.getInputStream(), StandardCharsets.UTF_8));
-                assertThat(in.lines().takeWhile(line -> !line.isEmpty())).contains(requestLine, "Proxy-Authorization: Basic cm90YTpzZWNyZXQ=");
-                client.getOutputStream().write("HTTP/1.1 407 No\r\nProxy-Authenticate: Basic realm=\"p\"\r\nContent-Length: 0\r\n\r\n".getBytes(StandardCharsets.UTF_8));
+                BufferedReader in =
+                        new BufferedReader(new InputStreamReader(client.getInputStream(), StandardCharsets.UTF_8));
+                assertThat(in.lines().takeWhile(line -> !line.isEmpty()))
+                        .contains(requestLine, "Proxy-Authorization: Basic cm90YTpzZWNyZXQ=");
+                client.getOutputStream()
+                        .write("HTTP/1.1 407 No\r\nProxy-Authenticate: Basic realm=\"p\"\r\nContent-Length: 0\r\n\r\n"
+                                .getBytes(StandardCharsets.UTF_8));
 
-                assertThat(receipt.join()).isEqualTo(new Receipt(false, true, Duration.ZERO, "answered with status 407 (through the proxy " + address + ")"));
+                assertThat(receipt.join())
+                        .isEqualTo(new Receipt(
+                                false,
+                                true,
+                                Duration.ZERO,
+                                "answered with status 407 (through the proxy " + address + ")"));
             }
         }
     }

@@ -25,8 +25,10 @@ class RetryAfterTest {
             soon                             | ''                            | 0
             """)
     void readsSecondsAndDates(String value, String date, long seconds) {
-        HttpHeaders headers = HttpHeaders.of(Map.of("Retry-After", List.of(value), "Date", List.of(date)), (name, text) -> true);
+        HttpHeaders headers =
+                HttpHeaders.of(Map.of("Retry-After", List.of(value), "Date", List.of(date)), (name, text) -> true);
 
-        assertThat(RetryAfter.delay(headers, Instant.parse("2027-09-05T08:00:00Z"))).hasSeconds(seconds);
+        assertThat(RetryAfter.delay(headers, Instant.parse("2027-09-05T08:00:00Z")))
+                .hasSeconds(seconds);
     }
 }

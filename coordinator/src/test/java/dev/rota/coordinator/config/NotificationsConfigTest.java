@@ -120,7 +120,17 @@ class NotificationsConfigTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"{\"s3cret\": ${sentence}}", "{text: \"s3cret\"}", "{\"a\": 1,}", "{} {}", "{\"a\": \"b\"", "[${node}]", "text=${text}", "[\"a\tb\"]"})
+    @ValueSource(
+            strings = {
+                "{\"s3cret\": ${sentence}}",
+                "{text: \"s3cret\"}",
+                "{\"a\": 1,}",
+                "{} {}",
+                "{\"a\": \"b\"",
+                "[${node}]",
+                "text=${text}",
+                "[\"a\tb\"]"
+            })
     void aBodyMustBeJson(String body) {
         assertThatThrownBy(() -> load("a: {url: 'http://127.0.0.1/', body: '" + body + "'}"))
                 .hasMessageContaining("body is not valid JSON")
@@ -129,6 +139,7 @@ class NotificationsConfigTest {
 
     @Test
     void aHostHeaderAndANumericIdAreAccepted() throws IOException {
-        assertThat(load("a: {url: 'http://127.0.0.1/', headers: {Host: chat}, body: '{\"id\": ${id}}'}")).hasSize(1);
+        assertThat(load("a: {url: 'http://127.0.0.1/', headers: {Host: chat}, body: '{\"id\": ${id}}'}"))
+                .hasSize(1);
     }
 }

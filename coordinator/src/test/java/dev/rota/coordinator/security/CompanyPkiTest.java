@@ -63,8 +63,14 @@ class CompanyPkiTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"root, leaf mid", "root, root mid leaf", "mid root, leaf", "mid root, leaf mid mid",
-        "root-expired mid-expired root mid, leaf mid-expired", "root, leaf-unrestricted mid"})
+    @CsvSource({
+        "root, leaf mid",
+        "root, root mid leaf",
+        "mid root, leaf",
+        "mid root, leaf mid mid",
+        "root-expired mid-expired root mid, leaf mid-expired",
+        "root, leaf-unrestricted mid"
+    })
     void aChainInAnyArrangementReachesAPeerThatHasOnlyTheRoot(String ca, String certificate) throws Exception {
         TlsFiles own = files(ca, certificate);
         TlsFiles peer = files("root", "leaf mid");
@@ -103,7 +109,9 @@ class CompanyPkiTest {
             writer.writeObject(leaf.getPrivate());
         }
         assertThat(key.toString()).containsPattern("BEGIN (RSA|EC) PRIVATE KEY");
-        Files.writeString(files.key(), ("\uFEFF" + Files.readString(files.certificate()) + "Bag Attributes\n" + key).replace("\n", "\r\n"));
+        Files.writeString(
+                files.key(),
+                ("\uFEFF" + Files.readString(files.certificate()) + "Bag Attributes\n" + key).replace("\n", "\r\n"));
         Files.write(files.ca(), certificate("root").getEncoded());
         TlsFiles combined = new TlsFiles(files.ca(), files.key(), files.key());
 
@@ -136,11 +144,13 @@ class CompanyPkiTest {
 
     @Test
     void aKnownClientIsRefusedWithAnExpiredIntermediate() throws Exception {
-        X509ExtendedTrustManager trust = AuthorityTrust.in(files("root mid-expired", "leaf").ca(), VerifiedCertificateCache.none());
+        X509ExtendedTrustManager trust =
+                AuthorityTrust.in(files("root mid-expired", "leaf").ca(), VerifiedCertificateCache.none());
         X509Certificate client = certificate("leaf");
         trust.checkClientTrusted(new X509Certificate[] {client, certificate("mid")}, "UNKNOWN");
 
-        assertThatThrownBy(() -> trust.checkClientTrusted(new X509Certificate[] {client, certificate("mid-expired")}, "UNKNOWN"))
+        assertThatThrownBy(() ->
+                        trust.checkClientTrusted(new X509Certificate[] {client, certificate("mid-expired")}, "UNKNOWN"))
                 .isInstanceOf(CertificateException.class);
     }
 
@@ -151,11 +161,17 @@ class CompanyPkiTest {
 
     private static void assertConnects(TlsFiles client, TlsFiles server) throws IOException {
         check(client);
-        try (GrpcServer running = GrpcServer.start(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), server, VerifiedCertificateCache.none(), List.of())) {
+        try (GrpcServer running = GrpcServer.start(
+                new InetSocketAddress(InetAddress.getLoopbackAddress(), 0),
+                server,
+                VerifiedCertificateCache.none(),
+                List.of())) {
             ManagedChannel channel = new PeerChannels(client).connect("127.0.0.1:" + running.port());
             try {
                 ConnectivityState state = await().pollInterval(Duration.ofMillis(5))
-                        .until(() -> channel.getState(true), s -> s != ConnectivityState.IDLE && s != ConnectivityState.CONNECTING);
+                        .until(
+                                () -> channel.getState(true),
+                                s -> s != ConnectivityState.IDLE && s != ConnectivityState.CONNECTING);
                 assertThat(state).isEqualTo(ConnectivityState.READY);
             } finally {
                 channel.shutdownNow();
@@ -196,13 +212,22 @@ class CompanyPkiTest {
             }));
         }
         switch (name) {
-            case "leaf" -> builder.addExtension(Extension.extendedKeyUsage, false, usage(KeyPurposeId.id_kp_clientAuth, KeyPurposeId.id_kp_serverAuth));
-            case "leaf-serverAuth" -> builder.addExtension(Extension.extendedKeyUsage, false, usage(KeyPurposeId.id_kp_serverAuth));
-            case "leaf-clientAuth" -> builder.addExtension(Extension.extendedKeyUsage, false, usage(KeyPurposeId.id_kp_clientAuth));
-            case "leaf-encipherment" -> builder.addExtension(Extension.keyUsage, true, new KeyUsage(KeyUsage.keyEncipherment));
+            case "leaf" ->
+                builder.addExtension(
+                        Extension.extendedKeyUsage,
+                        false,
+                        usage(KeyPurposeId.id_kp_clientAuth, KeyPurposeId.id_kp_serverAuth));
+            case "leaf-serverAuth" ->
+                builder.addExtension(Extension.extendedKeyUsage, false, usage(KeyPurposeId.id_kp_serverAuth));
+            case "leaf-clientAuth" ->
+                builder.addExtension(Extension.extendedKeyUsage, false, usage(KeyPurposeId.id_kp_clientAuth));
+            case "leaf-encipherment" ->
+                builder.addExtension(Extension.keyUsage, true, new KeyUsage(KeyUsage.keyEncipherment));
             default -> {}
         }
-        var signer = new JcaContentSignerBuilder("SHA256withECDSA").setProvider(BOUNCY_CASTLE).build((isLeaf ? mid : root).getPrivate());
+        var signer = new JcaContentSignerBuilder("SHA256withECDSA")
+                .setProvider(BOUNCY_CASTLE)
+                .build((isLeaf ? mid : root).getPrivate());
         return new JcaX509CertificateConverter().getCertificate(builder.build(signer));
     }
 

@@ -51,7 +51,8 @@ class NotificationServiceTest {
     Path directory;
 
     private final BlockingQueue<String> received = new LinkedBlockingQueue<>();
-    private final ExternalNotificationTransport messenger = new ExternalNotificationTransport(new ProxySettings(Map.of()));
+    private final ExternalNotificationTransport messenger =
+            new ExternalNotificationTransport(new ProxySettings(Map.of()));
     private final ExecutorService requests = Executors.newCachedThreadPool();
     private final CountDownLatch over = new CountDownLatch(1);
     private HttpServer server;

@@ -57,7 +57,9 @@ final class Node {
     void occ(String... words) throws IOException, InterruptedException {
         List<String> command = new ArrayList<>(List.of(home + "/bin/php", root() + "/occ"));
         command.addAll(List.of(words));
-        site.processes().run(command, Map.of(), home, COMMAND_WITHIN, line -> {}).orThrow("occ");
+        site.processes()
+                .run(command, Map.of(), home, COMMAND_WITHIN, line -> {})
+                .orThrow("occ");
     }
 
     Units units() throws IOException {

@@ -89,12 +89,14 @@ final class Releases {
         archive.text("nextcloud/core/shipped.json", "{\"shippedApps\":[\"files\",\"" + app + "\"]}");
         archive.text(
                 "nextcloud/core/signature.json",
-                "{\"hashes\":{\".htaccess\":\"%s\",\".user.ini\":\"%s\"}}".formatted(sha512(htaccess), sha512(userIni)));
+                "{\"hashes\":{\".htaccess\":\"%s\",\".user.ini\":\"%s\"}}"
+                        .formatted(sha512(htaccess), sha512(userIni)));
     }
 
     private static String sha512(String text) {
         try {
-            return HexFormat.of().formatHex(MessageDigest.getInstance("SHA-512").digest(text.getBytes(StandardCharsets.UTF_8)));
+            return HexFormat.of()
+                    .formatHex(MessageDigest.getInstance("SHA-512").digest(text.getBytes(StandardCharsets.UTF_8)));
         } catch (NoSuchAlgorithmException e) {
             throw new IllegalStateException(e);
         }

@@ -36,8 +36,10 @@ public final class ArchiveAction implements Action<Work.Archive> {
         FileTrees.sweep(to);
         List<Path> paths = distinct(work.paths()).stream().map(Path::of).toList();
         try {
-            ArchiveJob.Result made = ArchiveRunner.run(ArchiveJob.of(ArchiveJob.Operation.CREATE, to, paths, "", task.context()), task.progress());
-            return ActionResult.at(task.context().clock().instant(), BackupVerifier.facts(to, made.sha256(), made.files()));
+            ArchiveJob.Result made = ArchiveRunner.run(
+                    ArchiveJob.of(ArchiveJob.Operation.CREATE, to, paths, "", task.context()), task.progress());
+            return ActionResult.at(
+                    task.context().clock().instant(), BackupVerifier.facts(to, made.sha256(), made.files()));
         } finally {
             FileTrees.sweep(to); // a worker that was killed leaves its partial archive
         }
@@ -83,7 +85,9 @@ public final class ArchiveAction implements Action<Work.Archive> {
     /** Resolves the links in as much of the path as exists. */
     private static Path realPath(Path path) throws IOException {
         Path parent = path.toAbsolutePath().getParent();
-        return parent == null || Files.exists(path) ? path.toRealPath() : realPath(parent).resolve(path.getFileName()).normalize();
+        return parent == null || Files.exists(path)
+                ? path.toRealPath()
+                : realPath(parent).resolve(path.getFileName()).normalize();
     }
 
     /** The file beside an archive that holds its digest, in the form of {@code sha256sum}. */

@@ -34,14 +34,16 @@ record ArchiveJob(Operation operation, Path archive, List<Path> paths, String sh
     }
 
     static ArchiveJob of(Operation operation, Path archive, List<Path> paths, String sha256, StepContext context) {
-        return new ArchiveJob(operation, archive, paths, sha256, context.places().data(), context.diskFloorBytes());
+        return new ArchiveJob(
+                operation, archive, paths, sha256, context.places().data(), context.diskFloorBytes());
     }
 
     /** Paths travel as URIs, which keep their bytes in any locale. */
     List<String> arguments() {
         return Stream.concat(
                         Stream.of(operation.name(), sha256, Long.toString(diskFloorBytes)),
-                        Stream.concat(Stream.of(archive, data), paths.stream()).map(path -> path.toUri().toString()))
+                        Stream.concat(Stream.of(archive, data), paths.stream())
+                                .map(path -> path.toUri().toString()))
                 .toList();
     }
 
@@ -51,6 +53,11 @@ record ArchiveJob(Operation operation, Path archive, List<Path> paths, String sh
             all.add(Path.of(URI.create(arguments[i])));
         }
         return new ArchiveJob(
-                Operation.valueOf(arguments[0]), all.get(0), all.subList(2, all.size()), arguments[1], all.get(1), Long.parseLong(arguments[2]));
+                Operation.valueOf(arguments[0]),
+                all.get(0),
+                all.subList(2, all.size()),
+                arguments[1],
+                all.get(1),
+                Long.parseLong(arguments[2]));
     }
 }

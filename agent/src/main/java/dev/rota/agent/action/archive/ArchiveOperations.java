@@ -50,7 +50,8 @@ final class ArchiveOperations {
             };
         } catch (BadArchiveException e) {
             throw switch (job.operation()) {
-                case UNPACK -> new ActionFailure(StepCode.BAD_ARCHIVE, name() + " cannot be unpacked: " + e.getMessage());
+                case UNPACK ->
+                    new ActionFailure(StepCode.BAD_ARCHIVE, name() + " cannot be unpacked: " + e.getMessage());
                 case RESTORE -> unrestorable(StepCode.BAD_ARCHIVE, e);
                 case CREATE, VERIFY, COMPARE_DIGEST -> unrestorable(StepCode.BACKUP_UNREADABLE, e);
             };
@@ -102,7 +103,8 @@ final class ArchiveOperations {
             listener.add(bytes);
         };
         try (OutputStream file = Files.newOutputStream(fresh, StandardOpenOption.CREATE_NEW);
-                OutputStream compressed = zstd ? ArchiveWriter.zstd(file, parallel) : new GZIPOutputStream(file, Digests.BUFFER);
+                OutputStream compressed =
+                        zstd ? ArchiveWriter.zstd(file, parallel) : new GZIPOutputStream(file, Digests.BUFFER);
                 ArchiveWriter writer = new ArchiveWriter(compressed, FileTrees.beside(archive), progress)) {
             for (Path path : job.paths()) {
                 writer.add(path);
@@ -120,7 +122,10 @@ final class ArchiveOperations {
     private long extract(boolean backup) throws IOException {
         Path into = job.paths().get(0);
         Extractor extractor = new Extractor(into, new DiskSpace(into, job.diskFloorBytes()), backup);
-        read(backup ? "restoring " : "unpacking ", archive, backup ? EntryRules.ofBackup(extractor) : EntryRules.ofRelease(extractor));
+        read(
+                backup ? "restoring " : "unpacking ",
+                archive,
+                backup ? EntryRules.ofBackup(extractor) : EntryRules.ofRelease(extractor));
         return extractor.finish();
     }
 
@@ -139,7 +144,8 @@ final class ArchiveOperations {
     }
 
     /** Hashes the archive during a pass that counts its files. A wrong digest explains any damage that the pass finds. */
-    private Result withDigestCheck(IOSupplier<Long> pass, StepCode mismatch) throws IOException, ActionFailure, InterruptedException {
+    private Result withDigestCheck(IOSupplier<Long> pass, StepCode mismatch)
+            throws IOException, ActionFailure, InterruptedException {
         Future<String> digest = inBackground(() -> Digests.of(archive));
         try {
             long files = pass.get();
@@ -153,7 +159,8 @@ final class ArchiveOperations {
 
     private void requireDigest(String found, StepCode mismatch) throws ActionFailure {
         if (!found.equals(job.sha256())) {
-            throw new ActionFailure(mismatch, "backup " + archive + " has SHA-256 " + found + " instead of " + job.sha256());
+            throw new ActionFailure(
+                    mismatch, "backup " + archive + " has SHA-256 " + found + " instead of " + job.sha256());
         }
     }
 

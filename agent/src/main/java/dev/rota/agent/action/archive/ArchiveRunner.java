@@ -46,7 +46,8 @@ public final class ArchiveRunner implements ArchiveJob.Listener {
         run(ArchiveJob.of(ArchiveJob.Operation.UNPACK, archive, List.of(into), "", context), progress);
     }
 
-    static ArchiveJob.Result run(ArchiveJob job, Progress progress) throws ActionFailure, IOException, InterruptedException {
+    static ArchiveJob.Result run(ArchiveJob job, Progress progress)
+            throws ActionFailure, IOException, InterruptedException {
         ArchiveRunner runner = new ArchiveRunner(progress);
         try {
             return isSmall(job) ? new ArchiveOperations(job, runner, false).run() : runner.runInWorker(job);
@@ -62,7 +63,8 @@ public final class ArchiveRunner implements ArchiveJob.Listener {
         }
         AtomicLong bytes = new AtomicLong();
         for (Path path : job.paths()) {
-            FileTrees.visit(path.toRealPath(), (file, found) -> bytes.addAndGet(found.size() + BYTES_PER_ENTRY) < SMALL_BYTES);
+            FileTrees.visit(
+                    path.toRealPath(), (file, found) -> bytes.addAndGet(found.size() + BYTES_PER_ENTRY) < SMALL_BYTES);
         }
         return bytes.get() < SMALL_BYTES;
     }
@@ -88,7 +90,8 @@ public final class ArchiveRunner implements ArchiveJob.Listener {
             case ArchiveWorker.STARTED -> start(URLDecoder.decode(words[2], UTF_8), Long.parseLong(words[1]));
             case ArchiveWorker.ADVANCED -> add(Long.parseLong(words[1]));
             case ArchiveWorker.DONE -> result = new ArchiveJob.Result(words[2], Long.parseLong(words[1]));
-            case ArchiveWorker.FAILED -> failure = new ActionFailure(StepCode.valueOf(words[1]), URLDecoder.decode(words[2], UTF_8));
+            case ArchiveWorker.FAILED ->
+                failure = new ActionFailure(StepCode.valueOf(words[1]), URLDecoder.decode(words[2], UTF_8));
             default -> {
                 if (output.length() < MAX_OUTPUT) {
                     output.append(line).append('\n');

@@ -76,7 +76,11 @@ final class ArchiveWriter implements Closeable {
     static OutputStream zstd(OutputStream out, boolean parallel) throws IOException {
         return new ZstdOutputStreamNoFinalizer(out, ZSTD_LEVEL)
                 .setChecksum(true)
-                .setWorkers(parallel ? Math.min(MAX_ZSTD_THREADS, Runtime.getRuntime().availableProcessors()) : 0)
+                .setWorkers(
+                        parallel
+                                ? Math.min(
+                                        MAX_ZSTD_THREADS, Runtime.getRuntime().availableProcessors())
+                                : 0)
                 .setJobSize(ZSTD_JOB_BYTES);
     }
 
@@ -110,7 +114,8 @@ final class ArchiveWriter implements Closeable {
         }
     }
 
-    private void addFile(Path file, RawPath name, BasicFileAttributes found, Map<String, Object> unix) throws IOException {
+    private void addFile(Path file, RawPath name, BasicFileAttributes found, Map<String, Object> unix)
+            throws IOException {
         Inode inode = new Inode(found.fileKey(), found.size(), found.lastModifiedTime());
         int links = number(unix, "nlink");
         FirstName first = links > 1 ? linked.remove(inode) : null;
@@ -177,7 +182,8 @@ final class ArchiveWriter implements Closeable {
 
     @Override
     public void close() throws IOException {
-        try (list; tar) {
+        try (list;
+                tar) {
             Files.deleteIfExists(listFile);
         }
     }

@@ -38,7 +38,8 @@ public final class BackupVerifier {
      * @return the facts of the archive, as {@link ArchiveAction} found them
      * @throws ActionFailure BACKUP_MISSING, BACKUP_CHANGED or BACKUP_UNREADABLE
      */
-    public SortedMap<String, String> verify(Path directory, String sha256, Progress progress) throws IOException, ActionFailure, InterruptedException {
+    public SortedMap<String, String> verify(Path directory, String sha256, Progress progress)
+            throws IOException, ActionFailure, InterruptedException {
         Path archive = find(directory, sha256)
                 .orElseThrow(() -> new ActionFailure(
                         StepCode.BACKUP_MISSING,
@@ -46,9 +47,11 @@ public final class BackupVerifier {
                                 + "; without it the data cannot be restored"));
         ArchiveJob.Result known = latest;
         if (known.sha256().equals(sha256)) {
-            ArchiveRunner.run(new ArchiveJob(ArchiveJob.Operation.COMPARE_DIGEST, archive, List.of(), sha256, data, 0), progress);
+            ArchiveRunner.run(
+                    new ArchiveJob(ArchiveJob.Operation.COMPARE_DIGEST, archive, List.of(), sha256, data, 0), progress);
         } else {
-            known = ArchiveRunner.run(new ArchiveJob(ArchiveJob.Operation.VERIFY, archive, List.of(), sha256, data, 0), progress);
+            known = ArchiveRunner.run(
+                    new ArchiveJob(ArchiveJob.Operation.VERIFY, archive, List.of(), sha256, data, 0), progress);
             latest = known;
         }
         return facts(archive, sha256, known.files());

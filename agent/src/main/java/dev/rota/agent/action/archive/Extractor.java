@@ -7,6 +7,7 @@ import dev.rota.agent.file.Digests;
 import dev.rota.agent.file.DiskSpace;
 import dev.rota.agent.file.FileModes;
 import dev.rota.agent.file.FileTrees;
+import dev.rota.archive.ArchiveEntry;
 import dev.rota.archive.EntryRules;
 import dev.rota.archive.EntrySink;
 import dev.rota.archive.RawPath;
@@ -20,7 +21,6 @@ import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.FileTime;
 import java.util.ArrayDeque;
 import java.util.Deque;
-import dev.rota.archive.ArchiveEntry;
 
 /** Writes entries that have passed {@link EntryRules} into an empty directory in which nobody else writes. */
 final class Extractor implements EntrySink {
@@ -63,7 +63,8 @@ final class Extractor implements EntrySink {
             case DIRECTORY -> directory(path, entry);
             case FILE -> file(path, entry, content);
             case HARD_LINK -> Files.createLink(path, root.resolve(entry.target().toPath()));
-            case SYMBOLIC_LINK -> restoreOwner(Files.createSymbolicLink(path, entry.target().toPath()), entry);
+            case SYMBOLIC_LINK ->
+                restoreOwner(Files.createSymbolicLink(path, entry.target().toPath()), entry);
         }
     }
 

@@ -1,6 +1,7 @@
 package dev.rota.agent.action.archive;
 
 import dev.rota.agent.file.Digests;
+import dev.rota.archive.ArchiveEntry;
 import dev.rota.archive.BadArchiveException;
 import dev.rota.archive.EntrySink;
 import dev.rota.archive.RawPath;
@@ -8,7 +9,6 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
 import java.security.MessageDigest;
-import dev.rota.archive.ArchiveEntry;
 
 /** Compares the entries of a backup with the manifest inside it. */
 final class ManifestCheck implements EntrySink {

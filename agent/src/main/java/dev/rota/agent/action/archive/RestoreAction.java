@@ -44,7 +44,9 @@ public final class RestoreAction implements Action<Work.Restore> {
         Path fresh = FileTrees.beside(place);
         try {
             DurableFiles.directory(fresh);
-            ArchiveRunner.run(ArchiveJob.of(ArchiveJob.Operation.RESTORE, from, List.of(fresh), sha256, task.context()), task.progress());
+            ArchiveRunner.run(
+                    ArchiveJob.of(ArchiveJob.Operation.RESTORE, from, List.of(fresh), sha256, task.context()),
+                    task.progress());
             FileSystemSync.sync(fresh);
             for (Path entry : entries(fresh)) {
                 replace(entry, to.resolve(entry.getFileName()));

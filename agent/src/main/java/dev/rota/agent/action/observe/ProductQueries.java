@@ -143,7 +143,8 @@ public final class ProductQueries {
         if (asked.truncated() && query.each()) {
             throw new ActionFailure(
                     StepCode.UNEXPECTED_OUTPUT,
-                    "the answer about " + what + " is too long to be read completely; make the recipe's query print less");
+                    "the answer about " + what
+                            + " is too long to be read completely; make the recipe's query print less");
         }
         return asked.answer();
     }

@@ -267,7 +267,8 @@ final class PackageResolver {
     /** A package that seems to be missing may be in the repository that failed. */
     private ActionFailure withRefreshFailure(ActionFailure e) {
         return refreshFailure
-                .map(cause -> new ActionFailure(e.code(), cause + "; with the existing lists: " + e.message(), e.output()))
+                .map(cause ->
+                        new ActionFailure(e.code(), cause + "; with the existing lists: " + e.message(), e.output()))
                 .orElse(e);
     }
 }

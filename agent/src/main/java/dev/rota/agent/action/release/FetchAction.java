@@ -147,7 +147,8 @@ public final class FetchAction implements Action<Work.Fetch> {
             DiskSpace space = task.context().space(part);
             space.require(artifact.sizeBytes() - received);
             try (FileChannel out = FileChannel.open(part, StandardOpenOption.CREATE, StandardOpenOption.WRITE);
-                    ProgressMeter meter = task.progress().start("fetching " + artifact.fileName(), artifact.sizeBytes())) {
+                    ProgressMeter meter =
+                            task.progress().start("fetching " + artifact.fileName(), artifact.sizeBytes())) {
                 meter.skip(received);
                 out.position(received);
                 Duration pause = FIRST_PAUSE;
@@ -190,7 +191,8 @@ public final class FetchAction implements Action<Work.Fetch> {
             task.deadline().pause(pause);
         }
 
-        private void take(ByteBuffer bytes, FileChannel out, DiskSpace space, ProgressMeter meter) throws IOException, ActionFailure {
+        private void take(ByteBuffer bytes, FileChannel out, DiskSpace space, ProgressMeter meter)
+                throws IOException, ActionFailure {
             if (received + bytes.remaining() > artifact.sizeBytes()) {
                 throw mismatch("it is longer than the " + artifact.sizeBytes() + " bytes that were announced");
             }

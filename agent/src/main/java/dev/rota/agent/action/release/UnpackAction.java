@@ -115,7 +115,12 @@ public final class UnpackAction implements Action<Work.Unpack> {
                 FileTrees.sweep(tree);
                 Path fresh = FileTrees.beside(tree);
                 try {
-                    extract(context.places().artifact(artifact), artifact.sha256(), fresh, context, new Progress(context.clock(), sample -> {}));
+                    extract(
+                            context.places().artifact(artifact),
+                            artifact.sha256(),
+                            fresh,
+                            context,
+                            new Progress(context.clock(), sample -> {}));
                     FileTrees.replace(fresh, tree);
                 } finally {
                     FileTrees.delete(fresh);

@@ -91,7 +91,8 @@ class ArchiveReaderTest {
         BasicFileAttributes attributes = Files.readAttributes(gone, BasicFileAttributes.class);
         Files.delete(gone);
         Path archive = dir.resolve("files.tar.gz");
-        try (ArchiveWriter writer = new ArchiveWriter(Files.newOutputStream(archive), dir.resolve("list"), bytes -> {})) {
+        try (ArchiveWriter writer =
+                new ArchiveWriter(Files.newOutputStream(archive), dir.resolve("list"), bytes -> {})) {
             writer.addFound(gone, new RawPath("gone"), attributes);
             writer.addFound(stays, new RawPath("stays"), attributes);
             writer.addManifest();

@@ -9,7 +9,10 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** The scripts that handle files before an archive is made and after it is restored. */
 class BackupScriptsTest {
-    private static final String SETUP = "recipes=" + Shell.quote(Path.of("../proto/src/main/resources/dev/rota/recipes").toAbsolutePath().toString()) + """
+    private static final String SETUP = "recipes="
+            + Shell.quote(Path.of("../proto/src/main/resources/dev/rota/recipes")
+                    .toAbsolutePath()
+                    .toString()) + """
 
             export LC_ALL=C.UTF-8
             mkdir -p saved/data
@@ -42,18 +45,22 @@ class BackupScriptsTest {
 
     @Test
     void aMissingUnpackedBackupIsNotAnEmptyOne() throws IOException, InterruptedException {
-        assertThat(Shell.run(dir, SETUP + "export restored=$PWD/none\n" + RESTORE)).contains("cannot read the unpacked backup", "failed");
+        assertThat(Shell.run(dir, SETUP + "export restored=$PWD/none\n" + RESTORE))
+                .contains("cannot read the unpacked backup", "failed");
     }
 
     @Test
     void ejabberdsFilesKeepTheirNamesAndLinkLoopsAreSkipped() throws IOException, InterruptedException {
-        assertThat(Shell.run(dir, SETUP + "ln -s . saved/data/loop\n" + COLLECT + "rm saved/data/loop")).isEmpty();
+        assertThat(Shell.run(dir, SETUP + "ln -s . saved/data/loop\n" + COLLECT + "rm saved/data/loop"))
+                .isEmpty();
         assertThat(Shell.describe(dir.resolve("content/conf"))).isEqualTo(Shell.describe(dir.resolve("saved/data")));
     }
 
     @Test
     void anIncompleteListOfEjabberdsFilesFailsTheBackup() throws IOException, InterruptedException {
-        String brokenFind = "mkdir bin; echo 'echo Permission denied >&2; exit 1' >bin/find; chmod +x bin/find; PATH=$PWD/bin:$PATH\n";
-        assertThat(Shell.run(dir, SETUP + brokenFind + COLLECT)).contains("Permission denied", "cannot list all files", "failed");
+        String brokenFind =
+                "mkdir bin; echo 'echo Permission denied >&2; exit 1' >bin/find; chmod +x bin/find; PATH=$PWD/bin:$PATH\n";
+        assertThat(Shell.run(dir, SETUP + brokenFind + COLLECT))
+                .contains("Permission denied", "cannot list all files", "failed");
     }
 }

@@ -59,8 +59,7 @@ class BackupVerifierTest {
     void aBackupThatIsGoneIsMissing() throws IOException {
         Files.delete(archive);
         assertFails(sha256, StepCode.BACKUP_MISSING, "there is no backup with SHA-256 " + sha256);
-        assertThatThrownBy(() -> verify(dir.resolve("none"), sha256))
-                .hasMessageContaining("no backup");
+        assertThatThrownBy(() -> verify(dir.resolve("none"), sha256)).hasMessageContaining("no backup");
     }
 
     @Test
@@ -95,7 +94,8 @@ class BackupVerifierTest {
         aBackupWithOneOtherByteHasChanged();
     }
 
-    private Map<String, String> verify(Path directory, String digest) throws ActionFailure, IOException, InterruptedException {
+    private Map<String, String> verify(Path directory, String digest)
+            throws ActionFailure, IOException, InterruptedException {
         return verifier.verify(directory, digest, new Progress(Clock.systemUTC(), sample -> {}));
     }
 

@@ -23,7 +23,8 @@ class ReleasedBackupsTest {
     Path dir;
 
     private Map<String, String> verify(String name) throws ActionFailure, IOException, InterruptedException {
-        return new BackupVerifier(dir).verify(FIXTURES, Digests.of(FIXTURES.resolve(name)), new Progress(Clock.systemUTC(), sample -> {}));
+        return new BackupVerifier(dir)
+                .verify(FIXTURES, Digests.of(FIXTURES.resolve(name)), new Progress(Clock.systemUTC(), sample -> {}));
     }
 
     @Test
@@ -37,7 +38,8 @@ class ReleasedBackupsTest {
     @Test
     void aGarbledBackupIsNeitherVerifiedNorRestored() {
         assertThatThrownBy(() -> verify("d9bb2f7-garbled.tar.gz")).hasMessageContaining("an older agent garbled");
-        assertThatThrownBy(() -> new Bench(dir).perform(new Work.Restore(FIXTURES + "/d9bb2f7-garbled.tar.gz", "${root}")))
+        assertThatThrownBy(
+                        () -> new Bench(dir).perform(new Work.Restore(FIXTURES + "/d9bb2f7-garbled.tar.gz", "${root}")))
                 .hasMessageContaining("an older agent garbled");
         assertThat(dir).isEmptyDirectory();
     }

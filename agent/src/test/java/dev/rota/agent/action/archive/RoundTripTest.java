@@ -35,7 +35,21 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Any tree comes back as it was. */
 class RoundTripTest {
     private static final List<String> PIECES = List.of(
-            "M\374ller", "M\366ller", "M\303\274ller", "u\314\210", "\357\277\275", "\360\237\230\200", " ", "\n", "\\", "%41", "+", "?#", "-", " -> ", "..");
+            "M\374ller",
+            "M\366ller",
+            "M\303\274ller",
+            "u\314\210",
+            "\357\277\275",
+            "\360\237\230\200",
+            " ",
+            "\n",
+            "\\",
+            "%41",
+            "+",
+            "?#",
+            "-",
+            " -> ",
+            "..");
     private static final List<Long> IDS = List.of(0L, 33L, 65_534L, 3_000_000L, 4_000_000_000L);
 
     @TempDir
@@ -77,12 +91,15 @@ class RoundTripTest {
     }
 
     @Test
-    void aLargeTreeSurvivesInAWorkerAndEachPassReportsItsBytes() throws ActionFailure, IOException, InterruptedException {
+    void aLargeTreeSurvivesInAWorkerAndEachPassReportsItsBytes()
+            throws ActionFailure, IOException, InterruptedException {
         Shell.run(dir, tree(new Random(0)) + "head -c 3000000 /dev/urandom >files/large; touch -d @1000 files");
         Bench bench = new Bench(dir);
         Map<String, Progress.Sample> last = new LinkedHashMap<>();
         AtomicLong seconds = new AtomicLong();
-        Progress progress = new Progress(() -> Instant.ofEpochSecond(seconds.addAndGet(5)), sample -> sample.ifPresent(s -> last.put(s.activity(), s)));
+        Progress progress = new Progress(
+                () -> Instant.ofEpochSecond(seconds.addAndGet(5)),
+                sample -> sample.ifPresent(s -> last.put(s.activity(), s)));
         ActionTask task = new ActionTask(bench.context, dir, bench.deadline(), text -> {}, progress);
         Work.Restore restore = new Work.Restore(dir + "/b.tar.zst", dir + "/restored");
 
@@ -93,9 +110,11 @@ class RoundTripTest {
         assertThat(last.values()).allSatisfy(s -> assertThat(s.done()).isBetween(3_000_000L, s.total()));
         Shell.run(dir, "truncate -s -1 b.tar.zst");
         assertThatThrownBy(() -> bench.perform(restore))
-                .isInstanceOfSatisfying(ActionFailure.class, e -> assertThat(e.code()).isEqualTo(StepCode.DIGEST_MISMATCH));
+                .isInstanceOfSatisfying(
+                        ActionFailure.class, e -> assertThat(e.code()).isEqualTo(StepCode.DIGEST_MISMATCH));
         assertThat(Shell.describe(dir.resolve("restored/files"))).isEqualTo(Shell.describe(dir.resolve("files")));
-        assertThat(Files.getLastModifiedTime(dir.resolve("restored/files")).toMillis()).isEqualTo(1_000_000);
+        assertThat(Files.getLastModifiedTime(dir.resolve("restored/files")).toMillis())
+                .isEqualTo(1_000_000);
         FileTrees.delete(dir.resolve("restored"));
         FileTrees.delete(dir.resolve("files"));
     }
@@ -106,8 +125,10 @@ class RoundTripTest {
     void aJvmWithoutTheLauncherKeepsNames(String locale) throws ActionFailure, IOException, InterruptedException {
         Shell.run(dir, tree(new Random(0)));
         Path recipe = Path.of("../deploy/doc/examples/files.yaml").toAbsolutePath();
-        String agent = "env -i PATH=\"$PATH\" %s '%s/bin/java' -cp '%s' dev.rota.agent.app.RotaAgent try '%s' --yes --set archive=$PWD/b.tar.zst"
-                .formatted(locale, System.getProperty("java.home"), System.getProperty("java.class.path"), recipe);
+        String agent =
+                "env -i PATH=\"$PATH\" %s '%s/bin/java' -cp '%s' dev.rota.agent.app.RotaAgent try '%s' --yes --set archive=$PWD/b.tar.zst"
+                        .formatted(
+                                locale, System.getProperty("java.home"), System.getProperty("java.class.path"), recipe);
 
         Shell.run(dir, agent + " --phase backup --set directory=$PWD/files");
         Shell.run(dir, agent + " --phase restore --set directory=$PWD/restored");
@@ -129,7 +150,9 @@ class RoundTripTest {
             int kind = random.nextInt(5);
             switch (kind) {
                 case 0 -> {
-                    String target = pick(List.of("", "/", "../", "./", "a//"), random) + name(random) + pick(List.of("", "/", "/."), random);
+                    String target = pick(List.of("", "/", "../", "./", "a//"), random)
+                            + name(random)
+                            + pick(List.of("", "/", "/."), random);
                     script.append("ln -s -- %s %s\n".formatted(Shell.quote(target), path));
                 }
                 case 1 -> script.append("ln %s %s\n".formatted(pick(files, random), path));
@@ -138,7 +161,8 @@ class RoundTripTest {
                     directories.add(name);
                 }
                 default -> {
-                    script.append("seq %s >%s; touch -d @%s.5 %s\n".formatted(random.nextInt(500), path, random.nextLong(1L << 31), path));
+                    script.append("seq %s >%s; touch -d @%s.5 %s\n"
+                            .formatted(random.nextInt(500), path, random.nextLong(1L << 31), path));
                     files.add(path);
                 }
             }

@@ -14,7 +14,9 @@ final class Shell {
     static String run(Path directory, String script) throws IOException, InterruptedException {
         Path file = Files.writeString(Files.createTempFile("rota-test", ".sh"), script, ISO_8859_1);
         try {
-            ProcessBuilder builder = new ProcessBuilder("sh", "-e", file.toString()).directory(directory.toFile()).redirectErrorStream(true);
+            ProcessBuilder builder = new ProcessBuilder("sh", "-e", file.toString())
+                    .directory(directory.toFile())
+                    .redirectErrorStream(true);
             builder.environment().put("LC_ALL", "C");
             Process process = builder.start();
             String output = new String(process.getInputStream().readAllBytes(), ISO_8859_1);
@@ -31,6 +33,8 @@ final class Shell {
 
     /** Names, kinds, modes, owners, link counts and targets, and the times and contents of files. */
     static String describe(Path tree) throws IOException, InterruptedException {
-        return run(tree, "find . -printf '%p %y %m %U:%G %n %l\\n' -type f -printf '%p %Ts\\n' -exec sha256sum {} + | sort");
+        return run(
+                tree,
+                "find . -printf '%p %y %m %U:%G %n %l\\n' -type f -printf '%p %Ts\\n' -exec sha256sum {} + | sort");
     }
 }

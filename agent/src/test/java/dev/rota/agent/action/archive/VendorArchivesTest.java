@@ -38,7 +38,10 @@ class VendorArchivesTest {
 
     private static void validate(byte[] bytes) throws IOException {
         try (SeekableInMemoryByteChannel channel = new SeekableInMemoryByteChannel(bytes)) {
-            ArchiveReader.read((into, at) -> channel.position(at).read(into), bytes.length, EntryRules.ofRelease((entry, content) -> {}));
+            ArchiveReader.read(
+                    (into, at) -> channel.position(at).read(into),
+                    bytes.length,
+                    EntryRules.ofRelease((entry, content) -> {}));
         }
     }
 
@@ -46,18 +49,29 @@ class VendorArchivesTest {
     private List<String> unpack(Path archive) throws ActionFailure, IOException, InterruptedException {
         validate(Files.readAllBytes(archive));
         new Bench(dir).perform(new Work.Unpack(archive.toString(), "${root}/out"));
-        return new String(Shell.run(dir, "find out -type f ! -name .rota-artifact -printf '%P\\n'").getBytes(ISO_8859_1), UTF_8).lines().toList();
+        return new String(
+                        Shell.run(dir, "find out -type f ! -name .rota-artifact -printf '%P\\n'")
+                                .getBytes(ISO_8859_1),
+                        UTF_8)
+                .lines()
+                .toList();
     }
 
     @ParameterizedTest
-    @CsvSource({"cp437.zip,Menü.txt", "backslash.zip,shop/bin/run.sh", "umlaut.tar.gz,Übersicht.txt", "stream.zip,shop/run.sh"})
+    @CsvSource({
+        "cp437.zip,Menü.txt",
+        "backslash.zip,shop/bin/run.sh",
+        "umlaut.tar.gz,Übersicht.txt",
+        "stream.zip,shop/run.sh"
+    })
     void namesComeOutRight(String file, String name) throws ActionFailure, IOException, InterruptedException {
         assertThat(unpack(FIXTURES.resolve(file))).anyMatch(found -> found.endsWith(name));
     }
 
     @Test
     void anAbsoluteLinkFailsValidation() {
-        assertThatThrownBy(() -> validate(Files.readAllBytes(FIXTURES.resolve("venv-link.tar.gz")))).hasMessageContaining("leads outside");
+        assertThatThrownBy(() -> validate(Files.readAllBytes(FIXTURES.resolve("venv-link.tar.gz"))))
+                .hasMessageContaining("leads outside");
     }
 
     @ParameterizedTest
@@ -74,16 +88,21 @@ class VendorArchivesTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"gz", "bzip2", "xz", "zstd"})
-    void concatenatedStreamsAreReadToTheirLastByte(String compression) throws ActionFailure, IOException, InterruptedException {
-        byte[] tar = Shell.run(dir, "echo 1 >'a b'; echo 2 >c; tar -cf - 'a b' c").getBytes(ISO_8859_1);
+    void concatenatedStreamsAreReadToTheirLastByte(String compression)
+            throws ActionFailure, IOException, InterruptedException {
+        byte[] tar =
+                Shell.run(dir, "echo 1 >'a b'; echo 2 >c; tar -cf - 'a b' c").getBytes(ISO_8859_1);
         ByteArrayOutputStream out = new ByteArrayOutputStream();
         for (byte[] part : List.of(Arrays.copyOf(tar, 1024), Arrays.copyOfRange(tar, 1024, tar.length))) {
-            try (OutputStream compressed = new CompressorStreamFactory().createCompressorOutputStream(compression, out)) {
+            try (OutputStream compressed =
+                    new CompressorStreamFactory().createCompressorOutputStream(compression, out)) {
                 compressed.write(part);
             }
         }
-        assertThat(unpack(Files.write(dir.resolve("release"), out.toByteArray()))).containsExactlyInAnyOrder("a b", "c");
-        assertThatThrownBy(() -> validate(Arrays.copyOf(out.toByteArray(), out.size() - 1))).isInstanceOf(BadArchiveException.class);
+        assertThat(unpack(Files.write(dir.resolve("release"), out.toByteArray())))
+                .containsExactlyInAnyOrder("a b", "c");
+        assertThatThrownBy(() -> validate(Arrays.copyOf(out.toByteArray(), out.size() - 1)))
+                .isInstanceOf(BadArchiveException.class);
     }
 
     @ParameterizedTest
@@ -125,9 +144,11 @@ class VendorArchivesTest {
         assertThatThrownBy(() -> validate(zip("a/b", "a"))).hasMessageContaining("twice");
         assertThatThrownBy(() -> validate(zip("a", "a/b/c"))).hasMessageContaining("through the file a");
         assertThatThrownBy(() -> validate(zip("ü".repeat(128)))).hasMessageContaining("too long");
-        String[] many = IntStream.rangeClosed(0, 1000).mapToObj(i -> "f" + i % 1000).toArray(String[]::new);
+        String[] many =
+                IntStream.rangeClosed(0, 1000).mapToObj(i -> "f" + i % 1000).toArray(String[]::new);
         assertThatThrownBy(() -> validate(zip(many))).hasMessage("entry f0 is there twice");
-        byte[] altered = new String(zip("a"), ISO_8859_1).replace("content", "Content").getBytes(ISO_8859_1);
+        byte[] altered =
+                new String(zip("a"), ISO_8859_1).replace("content", "Content").getBytes(ISO_8859_1);
         assertThatThrownBy(() -> validate(altered)).hasMessageContaining("checksum");
     }
 }

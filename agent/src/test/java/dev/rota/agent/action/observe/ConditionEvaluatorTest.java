@@ -252,7 +252,9 @@ class ConditionEvaluatorTest {
     void aPathThatCannotBeExaminedIsNotAbsent() throws IOException, InterruptedException {
         Files.createSymbolicLink(dir.resolve("loop"), Path.of("loop"));
         bench.file("file", "");
-        assertThat(bench.ask(new Condition.FileThere("${root}/loop/x", false)).holds()).isFalse();
-        assertThat(bench.ask(new Condition.FileThere("${root}/file/x", false)).holds()).isTrue();
+        assertThat(bench.ask(new Condition.FileThere("${root}/loop/x", false)).holds())
+                .isFalse();
+        assertThat(bench.ask(new Condition.FileThere("${root}/file/x", false)).holds())
+                .isTrue();
     }
 }

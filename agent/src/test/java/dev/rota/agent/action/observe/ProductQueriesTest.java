@@ -46,14 +46,22 @@ class ProductQueriesTest {
     @Test
     void truncatedOutputDoesNotProveThatAPatternIsAbsent() throws InterruptedException {
         Work.Run run = new Work.Run(
-                List.of("seq", "99999"), Map.of(), Optional.empty(), Optional.empty(), List.of(0), List.of(), List.of("99999"));
+                List.of("seq", "99999"),
+                Map.of(),
+                Optional.empty(),
+                Optional.empty(),
+                List.of(0),
+                List.of(),
+                List.of("99999"));
         assertThat(bench.ask(new Condition.CommandAnswers(run)).holds()).isFalse();
     }
 
     @Test
     void theCauseOfAFailedListIsNotCutOff() {
         String cause = "the mirror failed" + ", and more".repeat(40);
-        Recipe.Query list = new Recipe.Query(Bench.run("sh", "-c", "echo error: " + cause + "; exit 1"), "(?<name>.+)", true);
-        assertThatThrownBy(() -> ModuleQuery.ask(bench.context, list, bench.deadline())).hasMessage(cause);
+        Recipe.Query list =
+                new Recipe.Query(Bench.run("sh", "-c", "echo error: " + cause + "; exit 1"), "(?<name>.+)", true);
+        assertThatThrownBy(() -> ModuleQuery.ask(bench.context, list, bench.deadline()))
+                .hasMessage(cause);
     }
 }

@@ -143,8 +143,11 @@ public final class AddReleaseCommand extends RemoteCommand {
         try (ProgressLine line = context().console().progressLine()) {
             TransferProgress progress =
                     new TransferProgress(line, context().session().pacer());
-            release =
-                    source.with(product + "-" + version, new ProxySettings(context().session().environment()), progress, (file, name) -> send(client, progress, file, name));
+            release = source.with(
+                    product + "-" + version,
+                    new ProxySettings(context().session().environment()),
+                    progress,
+                    (file, name) -> send(client, progress, file, name));
         }
         return context().show(toSend.isEmpty() ? release : withNotes(client, release), ReleasesView::text);
     }

@@ -86,7 +86,8 @@ final class ArtifactOptions {
     }
 
     /** Has the artifact as a local file for as long as it is used; what was fetched is removed afterwards. */
-    <T> T with(String release, ProxySettings proxies, TransferProgress progress, Use<T> use) throws IOException, InterruptedException {
+    <T> T with(String release, ProxySettings proxies, TransferProgress progress, Use<T> use)
+            throws IOException, InterruptedException {
         if (url == null && bundle == null) {
             Path local = UserPaths.of(files.get(0));
             return use.of(local, ReleaseBundle.plain(ModuleArchive.name(local)));

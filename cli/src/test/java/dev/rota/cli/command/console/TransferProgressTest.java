@@ -14,7 +14,8 @@ class TransferProgressTest {
     private static String fourSeconds(Terminal terminal, long total) {
         StringWriter err = new StringWriter();
         ManualPacer pacer = new ManualPacer();
-        TransferListener listener = new TransferProgress(new ProgressLine(new PrintWriter(err), terminal), pacer).of("sending", total);
+        TransferListener listener =
+                new TransferProgress(new ProgressLine(new PrintWriter(err), terminal), pacer).of("sending", total);
         for (long second = 1; second <= 4; second++) {
             pacer.sleep(Duration.ofSeconds(1));
             listener.sent(second * 100);
@@ -25,7 +26,8 @@ class TransferProgressTest {
     @Test
     void aLogGetsAPlainLineEveryTwoSeconds() {
         assertThat(fourSeconds(Terminal.NONE, 900).lines())
-                .containsExactly("sending 200 B of 900 B, 7s left, 100 B/s", "sending 400 B of 900 B, 5s left, 100 B/s");
+                .containsExactly(
+                        "sending 200 B of 900 B, 7s left, 100 B/s", "sending 400 B of 900 B, 5s left, 100 B/s");
     }
 
     @Test

@@ -68,25 +68,34 @@ public record CalendarFile(List<CalendarEvent> events, List<String> skipped, Lis
             byUid.values().forEach(this::addSeries);
             events.sort(Comparator.comparingInt(CalendarEvent::line));
             return new CalendarFile(
-                    events, skipped, problems.stream().sorted(Comparator.comparingInt(ImportProblem::line)).toList());
+                    events,
+                    skipped,
+                    problems.stream()
+                            .sorted(Comparator.comparingInt(ImportProblem::line))
+                            .toList());
         }
 
         /** Adds the events with one UID: a series and the replacements of its occurrences. */
         private void addSeries(List<SourceEvent> series) {
             List<Component> all = series.stream().map(SourceEvent::component).toList();
-            List<Property> replaced = all.stream().flatMap(e -> e.find("RECURRENCE-ID").stream()).toList();
+            List<Property> replaced =
+                    all.stream().flatMap(e -> e.find("RECURRENCE-ID").stream()).toList();
             Map<String, Integer> revisions =
                     all.stream().collect(Collectors.toMap(e -> e.value("RECURRENCE-ID"), Builder::revision, Math::max));
             // Outlook omits the title of a moved occurrence.
-            String inherited = all.stream().filter(e -> e.find("RECURRENCE-ID").isEmpty())
-                    .map(e -> e.text("SUMMARY")).findFirst().orElse("");
+            String inherited = all.stream()
+                    .filter(e -> e.find("RECURRENCE-ID").isEmpty())
+                    .map(e -> e.text("SUMMARY"))
+                    .findFirst()
+                    .orElse("");
             Map<String, Integer> lines = new TreeMap<>();
             for (SourceEvent source : series) {
                 Component event = source.component();
                 String id = event.value("RECURRENCE-ID");
                 String title = event.find("SUMMARY").map(Property::text).orElse(inherited);
                 try {
-                    if (revision(event) < revisions.getOrDefault(id, 0) || source.reader().past().isOver(event)) {
+                    if (revision(event) < revisions.getOrDefault(id, 0)
+                            || source.reader().past().isOver(event)) {
                         skipped.add(event.value("UID"));
                     } else if (event.value("STATUS").equalsIgnoreCase("CANCELLED")) {
                         requireUnique(lines, id, event);

@@ -99,7 +99,8 @@ final class ComponentCollector implements ContentHandler {
 
     @Override
     public void parameter(String name, String text) {
-        parameters.put(name.strip().toUpperCase(Locale.ROOT), Strings.unquote(text).strip());
+        parameters.put(
+                name.strip().toUpperCase(Locale.ROOT), Strings.unquote(text).strip());
     }
 
     @Override

@@ -22,7 +22,8 @@ record EventReader(FileZones zones, PastEvents past) {
         requireSupported(event, replaced);
         // Some exporters copy the series' rule into an event that replaces one occurrence.
         boolean single = event.find("RECURRENCE-ID").isPresent();
-        Optional<EventRule> rule = event.find("RRULE").filter(p -> !single && !p.value().isEmpty()).map(EventRule::new);
+        Optional<EventRule> rule =
+                event.find("RRULE").filter(p -> !single && !p.value().isEmpty()).map(EventRule::new);
         List<Property> dates = single ? List.of() : event.items("RDATE");
         boolean recurs = rule.isPresent() || !dates.isEmpty();
         EventTime written = zones.time(event.require("DTSTART"));
@@ -32,8 +33,10 @@ record EventReader(FileZones zones, PastEvents past) {
                 : written;
         int days = days(event, start);
         Duration length = days > 0 ? Duration.ofDays(days) : duration(event, start, recurs);
-        List<Property> excluded =
-                single ? List.of() : Stream.concat(event.items("EXDATE").stream(), replaced.stream()).toList();
+        List<Property> excluded = single
+                ? List.of()
+                : Stream.concat(event.items("EXDATE").stream(), replaced.stream())
+                        .toList();
         boolean custom = start.zone().id().isEmpty();
         String text = "";
         if (rule.isPresent()) {
@@ -43,7 +46,11 @@ record EventReader(FileZones zones, PastEvents past) {
                 event.line(),
                 event.value("UID"),
                 title,
-                single ? zones.time(event.require("RECURRENCE-ID"), start.zone()).in(start.zone()).toString() : "",
+                single
+                        ? zones.time(event.require("RECURRENCE-ID"), start.zone())
+                                .in(start.zone())
+                                .toString()
+                        : "",
                 custom ? EventZone.UTC.id() : start.zone().id(),
                 start.local(),
                 text,
@@ -55,7 +62,8 @@ record EventReader(FileZones zones, PastEvents past) {
     }
 
     private static void requireSupported(Component event, List<Property> replaced) throws InvalidEventException {
-        for (Property p : Stream.concat(event.properties().stream(), replaced.stream()).toList()) {
+        for (Property p :
+                Stream.concat(event.properties().stream(), replaced.stream()).toList()) {
             if (p.name().equals(SourceLine.MALFORMED)) {
                 throw new InvalidEventException(p.line(), "has a line that is not NAME:VALUE: " + p.quoted());
             } else if (p.name().equals("EXRULE")) {

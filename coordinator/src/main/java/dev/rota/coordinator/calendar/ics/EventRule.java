@@ -29,7 +29,9 @@ record EventRule(Property property) {
     /** The rule with its UNTIL as a local time of the zone. */
     String localText(EventZone zone) throws InvalidEventException {
         return withoutUntil()
-                + until(zone).map(end -> ";UNTIL=" + EventTime.FORMAT.format(zone.local(end))).orElse("");
+                + until(zone)
+                        .map(end -> ";UNTIL=" + EventTime.FORMAT.format(zone.local(end)))
+                        .orElse("");
     }
 
     /** The last start, or a bound on it; empty unless the rule has ended by {@code now}. */

@@ -37,7 +37,9 @@ final class FileZones {
     EventTime time(Property property) throws InvalidEventException {
         Optional<EventZone> zone = defaultZone();
         EventTime time = time(property, zone.orElse(EventZone.UTC));
-        if (zone.isEmpty() && property.parameter("TZID").isEmpty() && !property.value().endsWith("Z")) {
+        if (zone.isEmpty()
+                && property.parameter("TZID").isEmpty()
+                && !property.value().endsWith("Z")) {
             throw new InvalidEventException(
                     property.line(), "has no time zone, and the file has no default; name one with --zone");
         }

@@ -17,8 +17,12 @@ record PastEvents(FileZones zones, Instant now) {
             EventTime start = time(event.require(event.find("DTSTART").isPresent() ? "DTSTART" : "DTEND"));
             Duration length = maxLength(event, start);
             for (Property rule : event.all("RRULE")) {
-                if (!rule.value().isEmpty() && event.find("RECURRENCE-ID").isEmpty()
-                        && new EventRule(rule).end(start, now).filter(last -> ended(last, length)).isEmpty()) {
+                if (!rule.value().isEmpty()
+                        && event.find("RECURRENCE-ID").isEmpty()
+                        && new EventRule(rule)
+                                .end(start, now)
+                                .filter(last -> ended(last, length))
+                                .isEmpty()) {
                     return false;
                 }
             }

@@ -48,7 +48,9 @@ record SourceLine(int number, String text) {
 
     private static String decode(String bytes) {
         String utf8 = new String(bytes.getBytes(StandardCharsets.ISO_8859_1), StandardCharsets.UTF_8);
-        return (utf8.contains("\uFFFD") ? bytes : utf8).replaceAll("[\\p{Cc}\uFEFF]", " ").strip();
+        return (utf8.contains("\uFFFD") ? bytes : utf8)
+                .replaceAll("[\\p{Cc}\uFEFF]", " ")
+                .strip();
     }
 
     private static String normalize(String line) {

@@ -39,7 +39,7 @@ public final class WindowImport {
             if (problem.isPresent()) {
                 problems.add(new ImportProblem(e.line(), e.title(), problem.get()));
             } else if (!Openings.after(window(e, "", source, origin), source.at())
-                            .hasNext()) {
+                    .hasNext()) {
                 passed++;
             } else {
                 String name = names.of(
@@ -50,8 +50,10 @@ public final class WindowImport {
                 windows.add(window(e, name, source, origin));
             }
         }
-        ImportDiff.Lens<Window> lens = new ImportDiff.Lens<>(Window::name, Window::origin, (one, stored) ->
-                remainder(one, source.at()).equals(remainder(stored, source.at())) ? stored : one);
+        ImportDiff.Lens<Window> lens = new ImportDiff.Lens<>(
+                Window::name,
+                Window::origin,
+                (one, stored) -> remainder(one, source.at()).equals(remainder(stored, source.at())) ? stored : one);
         return problems.isEmpty()
                 ? ImportDiff.of(source, calendar.windows().values(), windows, passed, lens)
                 : ImportDiff.none(problems);
@@ -62,7 +64,8 @@ public final class WindowImport {
         LocalDateTime limit = ZoneCandidates.iana(w.zone())
                 .map(zone -> EventZone.named(zone).local(now.minus(w.duration()).minus(PastEvents.CLOCK_CHANGE)))
                 .orElse(LocalDateTime.MIN);
-        UnaryOperator<List<LocalDateTime>> future = starts -> starts.stream().filter(limit::isBefore).sorted().toList();
+        UnaryOperator<List<LocalDateTime>> future =
+                starts -> starts.stream().filter(limit::isBefore).sorted().toList();
         return w.withStarts(future.apply(w.dates()), future.apply(w.except())).added("", now);
     }
 

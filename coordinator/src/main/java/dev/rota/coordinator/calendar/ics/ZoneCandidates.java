@@ -24,7 +24,8 @@ import net.fortuna.ical4j.model.Recur;
 final class ZoneCandidates {
     private static final String WINDOWS_NAMES = "/net/fortuna/ical4j/transform/compliance/msTimezones";
     private static final Set<String> IANA = new TreeSet<>(ZoneId.getAvailableZoneIds());
-    private static final Pattern DISPLAY_NAME = Pattern.compile("\\((?:UTC|GMT) ?(?:([+-]\\d\\d)[:.]?(\\d\\d))?\\)(.*)");
+    private static final Pattern DISPLAY_NAME =
+            Pattern.compile("\\((?:UTC|GMT) ?(?:([+-]\\d\\d)[:.]?(\\d\\d))?\\)(.*)");
 
     /** Entries for which ical4j 4.4.0 names a zone with other offsets, or one that follows another country's laws. */
     private static final Map<String, String> CORRECTIONS = Map.ofEntries(
@@ -69,8 +70,11 @@ final class ZoneCandidates {
                 .map(city -> "/" + city.strip().replace(' ', '_'))
                 .flatMap(city -> IANA.stream().filter(zone -> zone.endsWith(city)));
         return Stream.concat(cities, windows)
-                .filter(zone -> offset.equals(
-                        ZoneId.of(zone).getRules().getStandardOffset(now).getId().replace("Z", "+00:00")));
+                .filter(zone -> offset.equals(ZoneId.of(zone)
+                        .getRules()
+                        .getStandardOffset(now)
+                        .getId()
+                        .replace("Z", "+00:00")));
     }
 
     /** Every zone: first fixed offsets, which no law changes, then the well-known ones. */
@@ -88,7 +92,8 @@ final class ZoneCandidates {
         try (InputStream in = Objects.requireNonNull(Recur.class.getResourceAsStream(WINDOWS_NAMES), WINDOWS_NAMES)) {
             new String(in.readAllBytes(), StandardCharsets.UTF_8).lines().forEach(line -> {
                 String[] fields = line.strip().split("[;=]", -1);
-                String zone = CORRECTIONS.getOrDefault(fields[0].replace(" Standard Time", ""), fields[fields.length - 1]);
+                String zone =
+                        CORRECTIONS.getOrDefault(fields[0].replace(" Standard Time", ""), fields[fields.length - 1]);
                 if (IANA.contains(zone)) {
                     names.put(fields[0], zone);
                     names.put(fields[1], zone);

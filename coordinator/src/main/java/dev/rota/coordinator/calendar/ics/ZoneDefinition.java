@@ -36,7 +36,8 @@ final class ZoneDefinition {
     static Optional<ZoneRules> rules(Component zone, Instant now) throws InvalidEventException {
         SortedMap<Instant, Change> changes = new TreeMap<>();
         for (Component observance : zone.children()) {
-            if (Stream.of("DTSTART", "TZOFFSETFROM", "TZOFFSETTO").anyMatch(p -> observance.value(p).isEmpty())
+            if (Stream.of("DTSTART", "TZOFFSETFROM", "TZOFFSETTO")
+                            .anyMatch(p -> observance.value(p).isEmpty())
                     || changes.size() > MAX_ONSETS) {
                 return Optional.empty();
             }
@@ -53,8 +54,8 @@ final class ZoneDefinition {
         for (Map.Entry<Instant, Change> entry : changes.entrySet()) {
             Change change = entry.getValue();
             if (!change.to().equals(current)) {
-                transitions.add(
-                        ZoneOffsetTransition.of(LocalDateTime.ofInstant(entry.getKey(), current), current, change.to()));
+                transitions.add(ZoneOffsetTransition.of(
+                        LocalDateTime.ofInstant(entry.getKey(), current), current, change.to()));
                 current = change.to();
             } else if (!change.from().equals(current) && zone.children().size() == 1) {
                 return Optional.empty();

@@ -44,7 +44,11 @@ final class ModuleSelection {
 
     /** Why nothing is loaded, if nothing is. */
     Optional<Refused> refused() {
-        return unchecked().or(this::unknown).or(this::broken).or(this::structural).or(this::nothing);
+        return unchecked()
+                .or(this::unknown)
+                .or(this::broken)
+                .or(this::structural)
+                .or(this::nothing);
     }
 
     /** What changes, by node. */

@@ -183,14 +183,15 @@ public final class PatchPlanner {
                         .map(m -> m.name() + " of " + e.getKey() + " is " + m.detail()))
                 .limit(3)
                 .toList();
-        boolean otherUpdates = seen.values().stream()
-                .flatMap(list -> list.modules().stream())
-                .anyMatch(PatchPlanner::isUpdate);
+        boolean otherUpdates =
+                seen.values().stream().flatMap(list -> list.modules().stream()).anyMatch(PatchPlanner::isUpdate);
         return new Refused(
                 RefusalCode.UP_TO_DATE,
                 "no node of " + in.cluster().name() + " has a"
                         + (choice.securityOnly() ? " security update" : "n update") + " to install"
-                        + (otherUpdates ? "; there are updates that the repositories do not mark as security fixes" : "")
+                        + (otherUpdates
+                                ? "; there are updates that the repositories do not mark as security fixes"
+                                : "")
                         + (held.isEmpty() ? "" : "; " + String.join("; ", held)));
     }
 }

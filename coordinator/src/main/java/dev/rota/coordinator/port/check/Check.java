@@ -23,7 +23,13 @@ public sealed interface Check {
      * @param reject must not be found in it
      * @param status those that are accepted
      */
-    record Http(URI url, Optional<Pattern> expect, Optional<Pattern> reject, List<Status> status, Map<String, String> headers) implements Check {
+    record Http(
+            URI url,
+            Optional<Pattern> expect,
+            Optional<Pattern> reject,
+            List<Status> status,
+            Map<String, String> headers)
+            implements Check {
         private static final int MAX_ADDRESS = 2000;
 
         /** Copies the collections. */
@@ -66,7 +72,9 @@ public sealed interface Check {
             return "GET " + url
                     // The values of other headers may be secrets.
                     + headers.entrySet().stream()
-                            .map(h -> h.getKey().equalsIgnoreCase("Host") ? ", Host " + h.getValue() : ", header " + h.getKey())
+                            .map(h -> h.getKey().equalsIgnoreCase("Host")
+                                    ? ", Host " + h.getValue()
+                                    : ", header " + h.getKey())
                             .collect(Collectors.joining())
                     + (status.equals(Status.SUCCESS) ? "" : ", status " + accepted)
                     + expect.map(p -> ", expect '" + p + "'").orElse("")

@@ -48,14 +48,17 @@ public final class ReleaseCheck {
     public Optional<String> problem(String name, ArtifactStore.Content content) throws IOException {
         ArchiveSource source = content::read;
         try (InputStream in = new BufferedInputStream(source.stream(content.sizeBytes()))) {
-            return name.endsWith(BundleManifest.SUFFIX) ? bundleProblem(name, in, source) : fileProblem(name, in, () -> ArchiveCheck.problem(content));
+            return name.endsWith(BundleManifest.SUFFIX)
+                    ? bundleProblem(name, in, source)
+                    : fileProblem(name, in, () -> ArchiveCheck.problem(content));
         } catch (UncheckedIOException e) {
             throw e.getCause();
         }
     }
 
     private Optional<String> bundleProblem(String name, InputStream in, ArchiveSource source) throws IOException {
-        BoundedInputStream counted = BoundedInputStream.builder().setInputStream(in).get();
+        BoundedInputStream counted =
+                BoundedInputStream.builder().setInputStream(in).get();
         try (ZipInputStream zip = new ZipInputStream(counted)) {
             return bundleProblem(zip, counted::getCount, source);
         } catch (EOFException | ZipException | IllegalArgumentException e) {
@@ -63,7 +66,8 @@ public final class ReleaseCheck {
         }
     }
 
-    private Optional<String> bundleProblem(ZipInputStream zip, LongSupplier position, ArchiveSource source) throws IOException {
+    private Optional<String> bundleProblem(ZipInputStream zip, LongSupplier position, ArchiveSource source)
+            throws IOException {
         ZipEntry first = zip.getNextEntry();
         if (first == null || !first.getName().equals(BundleManifest.ENTRY)) {
             throw new ZipException("it has no manifest");
@@ -92,7 +96,8 @@ public final class ReleaseCheck {
         return missing.stream().findFirst().map(name -> name + " is missing from the bundle");
     }
 
-    private Optional<String> fileProblem(String name, InputStream in, IOSupplier<Optional<String>> archiveProblem) throws IOException {
+    private Optional<String> fileProblem(String name, InputStream in, IOSupplier<Optional<String>> archiveProblem)
+            throws IOException {
         in.mark(ArtifactFormat.HEAD_BYTES);
         ArtifactFormat format = ArtifactFormat.of(in.readNBytes(ArtifactFormat.HEAD_BYTES));
         in.reset();

@@ -43,7 +43,9 @@ class CalendarExportsTest {
     }
 
     private static ImportSource source(String content, Instant now) {
-        byte[] file = ("BEGIN:VCALENDAR~" + content + "END:VCALENDAR").replace("~", "\r\n").getBytes(StandardCharsets.UTF_8);
+        byte[] file = ("BEGIN:VCALENDAR~" + content + "END:VCALENDAR")
+                .replace("~", "\r\n")
+                .getBytes(StandardCharsets.UTF_8);
         return new ImportSource(CalendarFile.read(file, "Europe/Berlin", now), "", Scope.ALL, false, "ann", now);
     }
 
@@ -57,9 +59,13 @@ class CalendarExportsTest {
         List<Opening> all = new ArrayList<>();
         windows.changes().forEach(change -> Openings.after(change.what(), NOW).forEachRemaining(all::add));
         assertThat(FreezeImport.of(source(content, NOW), Calendar.empty()).changes())
-                .extracting(change -> new Opening(change.what().from(), change.what().to()))
+                .extracting(change ->
+                        new Opening(change.what().from(), change.what().to()))
                 .isEqualTo(all);
-        return all.stream().map(o -> o.from().toString().substring(5, 16) + " " + o.length().toHours() + "h").toList();
+        return all.stream()
+                .map(o ->
+                        o.from().toString().substring(5, 16) + " " + o.length().toHours() + "h")
+                .toList();
     }
 
     @ParameterizedTest
@@ -86,10 +92,14 @@ class CalendarExportsTest {
     @ParameterizedTest
     @CsvSource({"2SU, US/Eastern, 03-09T16:00 1h", "3SU, Etc/UTC, 03-09T17:00 1h"})
     void aSeriesFollowsTheClockChangesOfItsDefinition(String sunday, String storedZone, String second) {
-        String file = event("a", "DTSTART;TZID=Office:20360302T120000~DURATION:PT1H"
-                        + "~RRULE:FREQ=WEEKLY;UNTIL=20360330T155959Z~EXDATE:20360316T160000Z")
-                + zone("Office", observance("STANDARD", "-0400", "-0500", "BYDAY=1SU;BYMONTH=11")
-                        + observance("DAYLIGHT", "-0500", "-0400", "BYMONTH=3;BYDAY=" + sunday));
+        String file = event(
+                        "a",
+                        "DTSTART;TZID=Office:20360302T120000~DURATION:PT1H"
+                                + "~RRULE:FREQ=WEEKLY;UNTIL=20360330T155959Z~EXDATE:20360316T160000Z")
+                + zone(
+                        "Office",
+                        observance("STANDARD", "-0400", "-0500", "BYDAY=1SU;BYMONTH=11")
+                                + observance("DAYLIGHT", "-0500", "-0400", "BYMONTH=3;BYDAY=" + sunday));
 
         assertThat(openings(file)).containsExactly("03-02T17:00 1h", second, "03-23T16:00 1h");
         assertThat(windows(file).changes().get(0).what().zone()).isEqualTo(storedZone);
@@ -109,19 +119,20 @@ class CalendarExportsTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {
-        "DTSTART:20210504T090000Z~DTEND:20210504T090000Z",
-        "DTSTART:20210504T090000Z~DTEND:20200504T090000Z",
-        "DTSTART:20210504T090000Z~an unfolded line~ATTENDEE;CN=\"Ann:x",
-        "DTSTART;TZID=Nowhere:20210504T090000~DURATION:P500D",
-        "DTSTART;VALUE=DATE:19600504",
-        "DTSTART:20210504T090000Z~DURATION:PT1W",
-        "DTSTART:20210504T090000Z~RECURRENCE-ID:20210503T090000Z~RRULE:FREQ=DAILY",
-        "DTSTART:2021-05-04T09:00",
-        "DTSTART:20210504T090000Z~RRULE:FREQ=HOURLY;COUNT=5~EXRULE:FREQ=DAILY",
-        "DTSTART:20210504T090000Z~RRULE:FREQ=YEARLY;BYWEEKNO=3;UNTIL=20200101",
-        "DTSTART:20210504T090000Z~RDATE;VALUE=PERIOD:20210604T090000Z/PT1H"
-    })
+    @ValueSource(
+            strings = {
+                "DTSTART:20210504T090000Z~DTEND:20210504T090000Z",
+                "DTSTART:20210504T090000Z~DTEND:20200504T090000Z",
+                "DTSTART:20210504T090000Z~an unfolded line~ATTENDEE;CN=\"Ann:x",
+                "DTSTART;TZID=Nowhere:20210504T090000~DURATION:P500D",
+                "DTSTART;VALUE=DATE:19600504",
+                "DTSTART:20210504T090000Z~DURATION:PT1W",
+                "DTSTART:20210504T090000Z~RECURRENCE-ID:20210503T090000Z~RRULE:FREQ=DAILY",
+                "DTSTART:2021-05-04T09:00",
+                "DTSTART:20210504T090000Z~RRULE:FREQ=HOURLY;COUNT=5~EXRULE:FREQ=DAILY",
+                "DTSTART:20210504T090000Z~RRULE:FREQ=YEARLY;BYWEEKNO=3;UNTIL=20200101",
+                "DTSTART:20210504T090000Z~RDATE;VALUE=PERIOD:20210604T090000Z/PT1H"
+            })
     void noPastEventRefusesAFile(String lines) {
         String file = event("a", lines) + event("a", lines) + event("", lines) + NIGHT;
         assertThat(openings(file)).containsExactly("01-13T02:00 4h");
@@ -131,7 +142,8 @@ class CalendarExportsTest {
     @ParameterizedTest
     @ValueSource(strings = {"2022", "2036"})
     void aSeriesWhoseOnlyOccurrenceMovedToThePastIsSkipped(String year) {
-        String series = event("a", "DTSTART:" + year + "0301T200000Z~DURATION:PT2H~RRULE:FREQ=WEEKLY;UNTIL=" + year + "0307T235959Z");
+        String series = event(
+                "a", "DTSTART:" + year + "0301T200000Z~DURATION:PT2H~RRULE:FREQ=WEEKLY;UNTIL=" + year + "0307T235959Z");
         String moved = event("a", "RECURRENCE-ID:" + year + "0301T200000Z~DTSTART:20220302T200000Z~DURATION:PT2H");
         assertThat(openings(series + moved + NIGHT)).containsExactly("01-13T02:00 4h");
     }
@@ -150,12 +162,15 @@ class CalendarExportsTest {
 
     @Test
     void pastExceptionsNeitherRefuseNorChangeASeries() {
-        String file = event("a", "DTSTART:20200101T200000Z~DURATION:PT1H~RRULE:FREQ=DAILY~EXDATE:20351205T200000Z"
-                + "~EXDATE;TZID=Nowhere:20200102T030000".repeat(600));
+        String file = event(
+                "a",
+                "DTSTART:20200101T200000Z~DURATION:PT1H~RRULE:FREQ=DAILY~EXDATE:20351205T200000Z"
+                        + "~EXDATE;TZID=Nowhere:20200102T030000".repeat(600));
         Window stored = windows(file).changes().get(0).what();
         Calendar calendar = Calendar.empty().withWindows(new TreeMap<>(Map.of(stored.name(), stored)));
 
-        assertThat(WindowImport.of(source(file, NOW.plus(Duration.ofDays(30))), calendar).changes())
+        assertThat(WindowImport.of(source(file, NOW.plus(Duration.ofDays(30))), calendar)
+                        .changes())
                 .extracting(ImportDiff.Change::kind)
                 .containsExactly(ImportDiff.Kind.UNCHANGED);
     }
@@ -169,14 +184,24 @@ class CalendarExportsTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"Europe/Berlin, RRULE:FREQ=WEEKLY, true", "Europe/Berlin, '', false", "Asia/Tokyo, RRULE:FREQ=WEEKLY, false"})
+    @CsvSource({
+        "Europe/Berlin, RRULE:FREQ=WEEKLY, true",
+        "Europe/Berlin, '', false",
+        "Asia/Tokyo, RRULE:FREQ=WEEKLY, false"
+    })
     void onlyASeriesAcrossClockChangesNeedsTheNewJournalField(String zone, String rule, boolean needed) {
-        Window window = windows(event("a", "DTSTART;TZID=" + zone + ":20360330~" + rule)).changes().get(0).what();
+        Window window = windows(event("a", "DTSTART;TZID=" + zone + ":20360330~" + rule))
+                .changes()
+                .get(0)
+                .what();
         Entry entry = new Entry.CalendarChanged("q", List.of(new Entry.WindowAdded("", window)));
 
-        var oldFormat = JournalState.empty().decide(entry, CoordinatorStateMachine::apply).outcome();
+        var oldFormat = JournalState.empty()
+                .decide(entry, CoordinatorStateMachine::apply)
+                .outcome();
 
         assertThat(window.wholeDays()).isEqualTo(needed);
-        assertThat(oldFormat instanceof CoordinatorStateMachine.Outcome.Rejected).isEqualTo(needed);
+        assertThat(oldFormat instanceof CoordinatorStateMachine.Outcome.Rejected)
+                .isEqualTo(needed);
     }
 }

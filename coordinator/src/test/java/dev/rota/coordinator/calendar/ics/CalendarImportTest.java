@@ -136,7 +136,12 @@ class CalendarImportTest {
 
         ImportDiff<Window> again = WindowImport.of(
                 new ImportSource(
-                        CalendarFile.read(file("google.ics"), "", NOW), "", Scope.ALL, true, "bob", NOW.plusSeconds(86_400)),
+                        CalendarFile.read(file("google.ics"), "", NOW),
+                        "",
+                        Scope.ALL,
+                        true,
+                        "bob",
+                        NOW.plusSeconds(86_400)),
                 after);
 
         assertThat(again.changes()).hasSize(3).allMatch(c -> c.kind() == Kind.UNCHANGED);

@@ -11,7 +11,8 @@ class ArtifactNameTest {
     private static final String ACCEPTED = "[A-Za-z0-9_+~-][A-Za-z0-9._+~-]{0,127}";
 
     private static String sent(String name) {
-        return StepCodec.artifact(new Release.ArtifactRef("ab".repeat(32), 1, name)).getFileName();
+        return StepCodec.artifact(new Release.ArtifactRef("ab".repeat(32), 1, name))
+                .getFileName();
     }
 
     @Test

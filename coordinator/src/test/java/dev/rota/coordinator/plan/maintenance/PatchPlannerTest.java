@@ -217,7 +217,8 @@ class PatchPlannerTest {
                 List.of("W: Key is stored in legacy trusted.gpg", "cannot check whether a reboot is needed: error");
         s.packages().put("n1", new ObservedModules("", List.of(), problems));
         assertThat(refused(s.result(ALL)).code()).isEqualTo("QUERY_FAILED");
-        assertThat(refused(s.result(new OperationRequest.Patch(Reboot.NEVER, false))).code())
+        assertThat(refused(s.result(new OperationRequest.Patch(Reboot.NEVER, false)))
+                        .code())
                 .isEqualTo("UP_TO_DATE");
     }
 
@@ -225,7 +226,8 @@ class PatchPlannerTest {
     void updatesWithoutAnAdvisoryAreMentioned() {
         Patches s = shop("n1");
         s.packages().put("n1", Patches.seen(Patches.pack("tls", "3.0", "3.1", Change.CODE, "")));
-        assertThat(refused(s.result(new OperationRequest.Patch(Reboot.NEVER, true))).sentence())
+        assertThat(refused(s.result(new OperationRequest.Patch(Reboot.NEVER, true)))
+                        .sentence())
                 .contains("do not mark as security fixes");
     }
 }

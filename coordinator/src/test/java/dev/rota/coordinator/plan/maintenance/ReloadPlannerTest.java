@@ -286,9 +286,11 @@ class ReloadPlannerTest {
     void anIncompleteListDoesNotMeanThatNothingHasChanged() {
         Reloads r = Reloads.of("n1", "n2").problem("n2", "cannot read the plugins");
         assertThat(r.refused().code()).isEqualTo("QUERY_FAILED");
-        assertThat(r.module("n1", "carts", Change.CODE, "").refused().sentence()).contains("n2", "cannot read the plugins");
+        assertThat(r.module("n1", "carts", Change.CODE, "").refused().sentence())
+                .contains("n2", "cannot read the plugins");
         assertThat(r.module("n2", "carts", Change.CODE, "").plan().hops().get(0).reasons())
                 .anyMatch(reason -> reason.sentence().contains("cannot read the plugins"));
-        assertThat(r.module("n2", "carts", Change.NONE, "").only("carts").plan().reload()).isPresent();
+        assertThat(r.module("n2", "carts", Change.NONE, "").only("carts").plan().reload())
+                .isPresent();
     }
 }
