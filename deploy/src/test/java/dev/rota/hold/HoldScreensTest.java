@@ -21,7 +21,7 @@ import org.junit.jupiter.api.TestFactory;
  */
 class HoldScreensTest {
     private static final Path ROOT = Path.of("src", "test", "resources", "golden", "hold");
-    private static final Path DOCUMENTED = Path.of("doc", "concepts", "rollouts.md");
+    private static final Path DOCUMENTED = Path.of("doc", "reference", "codes.md");
     /** Those of a terminal, less the prompt. */
     private static final int LINES = 23;
 
@@ -57,6 +57,8 @@ class HoldScreensTest {
     private static Set<String> documented() throws IOException {
         return Files.readAllLines(DOCUMENTED).stream()
                 .dropWhile(l -> !l.equals("## Holds"))
+                .skip(1)
+                .takeWhile(l -> !l.startsWith("## "))
                 .filter(l -> l.matches("\\| [A-Z_, ]+ \\|.*"))
                 .flatMap(l -> Stream.of(l.split("\\|", 3)[1].strip().split(", ")))
                 .collect(Collectors.toCollection(TreeSet::new));
