@@ -24,7 +24,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.regex.Pattern;
 
 /**
  * Plans operating system updates as a restart that installs packages while the product is stopped and reboots the host
@@ -42,8 +41,8 @@ public final class PatchPlanner {
     private static final int MAX_PACKAGES = 2_000;
 
     /** apt's warnings about its configuration. Earlier revisions of the recipe also report a failed fetch as a warning. */
-    private static final Pattern HARMLESS =
-            Pattern.compile("W: (?!Failed to fetch|Some index files|An error occurred during the signature).*");
+    private static final String HARMLESS =
+            "W: (?!Failed to fetch|Some index files|An error occurred during the signature).*";
 
     private static final String REBOOT_UNKNOWN = "cannot check whether a reboot is needed";
 
@@ -141,7 +140,7 @@ public final class PatchPlanner {
     private Optional<Refused> unchecked(List<Inventory.Node> planned) {
         for (Map.Entry<String, ObservedModules> node : seen.entrySet()) {
             List<String> failures = node.getValue().problems().stream()
-                    .filter(p -> !HARMLESS.matcher(p).matches())
+                    .filter(p -> !p.matches(HARMLESS))
                     .filter(p -> choice.reboot() == Reboot.WHEN_NEEDED || !p.startsWith(REBOOT_UNKNOWN))
                     .toList();
             if (!failures.isEmpty() && planned.stream().noneMatch(n -> n.name().equals(node.getKey()))) {
