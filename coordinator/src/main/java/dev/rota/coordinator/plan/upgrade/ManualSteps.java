@@ -215,10 +215,13 @@ public final class ManualSteps {
             return;
         }
         boolean full = steps.size() == MAX_STEPS - 1;
+        String cut = lines.size() <= MAX_LINES
+                ? ""
+                : " (incomplete: " + MAX_LINES + " of " + lines.size() + " lines; copy the text from the notes)";
         steps.add(new ManualStep(
                 "m" + (number + steps.size() + 1),
                 beforeBatch,
-                full ? "read the notes: there is more to do by hand than is listed here" : title + only,
+                full ? "read the notes: there is more to do by hand than is listed here" : title + cut + only,
                 lines.size() <= MAX_LINES ? lines : lines.subList(0, MAX_LINES),
                 Optional.of(HopNotes.citation(f))));
     }

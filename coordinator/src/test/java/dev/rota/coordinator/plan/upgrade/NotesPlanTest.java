@@ -112,6 +112,20 @@ class NotesPlanTest {
     }
 
     @Test
+    void aManualStepThatIsCutSaysSo() {
+        StringBuilder note = new StringBuilder("# Upgrade to shop 23.04\n\nChange the schema of MySQL:\n\n```sql\n");
+        for (int i = 0; i < 450; i++) {
+            note.append("ALTER TABLE users ADD COLUMN c").append(i).append(" text;\n");
+        }
+
+        Plan plan = shop(note + "```\n").assume("storage", "mysql").plan();
+
+        assertThat(plan.evidence().manual())
+                .singleElement()
+                .satisfies(step -> assertThat(step.title()).contains("incomplete: 400 of 450 lines"));
+    }
+
+    @Test
     void statementsThatAddComeFirstAndThoseThatTakeAwayComeLast() {
         Plan plan = shop("""
                 # Upgrade to shop 23.04
