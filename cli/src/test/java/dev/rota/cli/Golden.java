@@ -16,7 +16,10 @@ public final class Golden {
     private Golden() {}
 
     public static void check(String name, String actual) {
-        Path file = FILES.resolve(name + ".txt");
+        check(FILES.resolve(name + ".txt"), actual);
+    }
+
+    public static void check(Path file, String actual) {
         try {
             if (Boolean.getBoolean("golden.rewrite")) {
                 Files.createDirectories(file.getParent());

@@ -5,11 +5,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.rota.cli.Golden;
 import dev.rota.cli.exit.ExitCode;
 import java.io.StringWriter;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import picocli.CommandLine;
+import picocli.CommandLine.Model.OptionSpec;
 
 class HelpGoldenTest {
     private final Harness rota = new Harness();
@@ -36,6 +38,28 @@ class HelpGoldenTest {
                         .isNotEmpty();
             }
         }
+    }
+
+    @Test
+    void theCommandReferenceIsGeneratedFromTheHelp() {
+        StringBuilder page = new StringBuilder("""
+                # Commands
+
+                Generated from `rota help`; do not edit. The options of `rota` itself apply to every command. [The command line](cli.md)
+                describes connections, exit codes and JSON.
+                """);
+        for (CommandLine command : commands(root())) {
+            for (OptionSpec option : List.copyOf(command.getCommandSpec().options())) {
+                if (option.inherited()) {
+                    command.getCommandSpec().remove(option);
+                }
+            }
+            page.append("\n## %s\n\n```text\n%s\n```\n"
+                    .formatted(
+                            command.getCommandSpec().qualifiedName(),
+                            command.getUsageMessage().strip()));
+        }
+        Golden.check(Path.of("../deploy/doc/reference/commands.md"), page.toString());
     }
 
     @Test
