@@ -36,7 +36,7 @@ record ApplicableWindows(boolean free, List<Window> windows, String missing) {
                 false,
                 about,
                 about.isEmpty()
-                        ? "no window is about a " + plan.operation().label() + " of cluster " + plan.cluster()
+                        ? "no window applies to a " + plan.operation().label() + " of cluster " + plan.cluster()
                                 + "; add one with 'rota windows add'"
                         : "");
     }
@@ -44,11 +44,10 @@ record ApplicableWindows(boolean free, List<Window> windows, String missing) {
     private static ApplicableWindows named(Calendar calendar, Plan plan, String name) {
         Window window = calendar.windows().get(name);
         if (window == null) {
-            return none("there is no window " + name
-                    + " any more; add it again with 'rota windows add', or make another plan");
+            return none("window " + name + " no longer exists; add it again with 'rota windows add', or make another plan");
         } else if (!window.scope().covers(plan)) {
-            return none("window " + name + " is not about a " + plan.operation().label() + " of cluster "
-                    + plan.cluster() + " any more; change it with 'rota windows add --replace', or make another plan");
+            return none("window " + name + " no longer applies to a " + plan.operation().label() + " of cluster "
+                    + plan.cluster() + "; change it with 'rota windows add --replace', or make another plan");
         }
         return new ApplicableWindows(false, List.of(window), "");
     }
@@ -76,7 +75,7 @@ record ApplicableWindows(boolean free, List<Window> windows, String missing) {
             return missing;
         }
         String problems = windows.stream()
-                .flatMap(w -> Openings.problem(w).map(p -> "window " + w.name() + " is broken: " + p).stream())
+                .flatMap(w -> Openings.problem(w).map(p -> "window " + w.name() + " is invalid: " + p).stream())
                 .collect(Collectors.joining("; "));
         return problems.isEmpty()
                 ? (windows.size() == 1 ? "window " : "windows ") + names()

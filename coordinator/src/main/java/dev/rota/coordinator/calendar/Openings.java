@@ -31,11 +31,11 @@ public final class Openings {
             if (!after(schedule, w, w.at()).hasNext()) {
                 throw new InvalidWindowException(
                         after(schedule, w, FIRST).hasNext()
-                                ? "it has no opening after " + w.at() + "; let it begin or end later"
+                                ? "it has no opening after " + w.at() + "; set a later start or end"
                                 : "it never opens: "
                                         + (w.rule().isEmpty()
-                                                ? "all of its starts are left out"
-                                                : "its rule '" + w.rule() + "' names no time that there is"));
+                                                ? "all of its starts are excluded"
+                                                : "its rule '" + w.rule() + "' matches no date"));
             }
             return Optional.empty();
         } catch (InvalidWindowException e) {

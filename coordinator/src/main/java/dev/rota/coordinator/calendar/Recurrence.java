@@ -39,7 +39,7 @@ final class Recurrence {
         try {
             RecurrenceRule whole = new RecurrenceRule(text.without(RecurrenceParts.UNTIL), RfcMode.RFC5545_STRICT);
             if (whole.getInterval() > MAX_INTERVAL) {
-                throw text.unreadable("INTERVAL is at most " + MAX_INTERVAL);
+                throw text.unreadable("INTERVAL must be at most " + MAX_INTERVAL);
             }
             String endless =
                     text.without(RecurrenceParts.UNTIL, RecurrenceParts.COUNT) + (text.everyMonth() ? EVERY_MONTH : "");

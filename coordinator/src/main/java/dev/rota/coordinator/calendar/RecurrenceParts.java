@@ -37,7 +37,7 @@ record RecurrenceParts(String text, SortedMap<String, String> parts) {
     static RecurrenceParts read(String text) throws InvalidWindowException {
         if (text.length() > MAX_LENGTH) {
             throw new InvalidWindowException(
-                    "its rule has " + text.length() + " characters, " + MAX_LENGTH + " are allowed");
+                    "its rule has " + text.length() + " characters; the limit is " + MAX_LENGTH);
         }
         SortedMap<String, String> parts = new TreeMap<>();
         for (String part : text.toUpperCase(Locale.ROOT).split(";", -1)) {
@@ -46,16 +46,16 @@ record RecurrenceParts(String text, SortedMap<String, String> parts) {
             if (name.equals("BYWEEKNO")) {
                 throw unreadable(
                         text,
-                        "programs disagree on the weeks of a year; name months, or days with FREQ=WEEKLY;INTERVAL");
+                        "BYWEEKNO is not supported, because programs number weeks differently; use months, or days with FREQ=WEEKLY;INTERVAL");
             }
             if (equals < 0 || !(CHOOSING.contains(name) || OTHERS.contains(name))) {
                 throw unreadable(
                         text,
-                        "it has no place for '" + part + "'; its parts are NAME=VALUE with " + String.join(", ", OTHERS)
+                        "unsupported part '" + part + "'; expected NAME=VALUE with one of " + String.join(", ", OTHERS)
                                 + ", " + String.join(", ", CHOOSING));
             }
             if (parts.put(name, part.substring(equals + 1)) != null) {
-                throw unreadable(text, name + " is there twice");
+                throw unreadable(text, name + " appears twice");
             }
         }
         RecurrenceParts rule = new RecurrenceParts(text, parts);
@@ -66,26 +66,26 @@ record RecurrenceParts(String text, SortedMap<String, String> parts) {
 
     private void check() throws InvalidWindowException {
         if (!FREQUENCIES.contains(parts.getOrDefault("FREQ", ""))) {
-            throw unreadable("FREQ is one of " + String.join(", ", FREQUENCIES)
-                    + "; several openings a day are FREQ=DAILY;BYHOUR=0,6,12,18");
+            throw unreadable("FREQ must be one of " + String.join(", ", FREQUENCIES)
+                    + "; for several openings a day, use FREQ=DAILY;BYHOUR=0,6,12,18");
         }
         if (has(UNTIL) && has(COUNT)) {
-            throw unreadable("it ends by UNTIL or by COUNT, not by both");
+            throw unreadable("use UNTIL or COUNT, not both");
         }
         if (values("BYHOUR").size() * values("BYMINUTE").size() > MAX_STARTS_A_DAY) {
             throw unreadable(
-                    "it begins more than " + MAX_STARTS_A_DAY + " times a day; make the window longer instead");
+                    "it starts more than " + MAX_STARTS_A_DAY + " times a day; make the window longer instead");
         }
     }
 
     private void checkOpen() throws InvalidWindowException {
         if (has(BYSETPOS) && parts.keySet().stream().filter(CHOOSING::contains).count() == 1) {
-            throw unreadable("BYSETPOS chooses among what another part names, such as BYDAY, and there is none");
+            throw unreadable("BYSETPOS needs another part to select from, such as BYDAY");
         }
         boolean numbered = values(BYDAY).stream().anyMatch(day -> day.length() > 2);
         if (yearly() && numbered && has(BYMONTHDAY) && !has(BYMONTH)) {
             throw unreadable(
-                    "a numbered weekday may be that of the year or of the month; write BYMONTH, too, or FREQ=MONTHLY");
+                    "a numbered weekday is ambiguous (of the year or of the month); add BYMONTH, or use FREQ=MONTHLY");
         }
     }
 
@@ -124,6 +124,6 @@ record RecurrenceParts(String text, SortedMap<String, String> parts) {
     }
 
     private static InvalidWindowException unreadable(String text, String why) {
-        return new InvalidWindowException("its rule '" + text + "' cannot be read: " + why);
+        return new InvalidWindowException("its rule '" + text + "' is invalid: " + why);
     }
 }

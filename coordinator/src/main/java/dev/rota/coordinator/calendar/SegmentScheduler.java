@@ -84,8 +84,8 @@ final class SegmentScheduler {
         }
         return s.room().compareTo(longest) > 0
                 ? title + " needs " + DurationText.text(s.room().plusMillis(999))
-                        + ", the time to take it back included; the longest opening that comes has "
+                        + ", including time for a rollback; the longest upcoming opening is "
                         + DurationText.text(longest)
-                : "the openings that come are over before " + title;
+                : "the remaining openings end before " + title + " can run";
     }
 }

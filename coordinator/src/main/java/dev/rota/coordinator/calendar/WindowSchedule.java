@@ -41,9 +41,9 @@ final class WindowSchedule {
     static WindowSchedule of(Window w) throws InvalidWindowException {
         ZoneId zone = Zones.named(w.zone());
         if (w.duration().compareTo(SHORTEST) < 0 || w.duration().compareTo(LONGEST) > 0) {
-            throw new InvalidWindowException("it is open for "
-                    + (w.duration().isNegative() ? "less than nothing" : DurationText.text(w.duration()))
-                    + "; give it a duration of " + DurationText.text(SHORTEST) + " to " + DurationText.text(LONGEST));
+            throw new InvalidWindowException("its duration is "
+                    + (w.duration().isNegative() ? "negative" : DurationText.text(w.duration()))
+                    + "; expected " + DurationText.text(SHORTEST) + " to " + DurationText.text(LONGEST));
         }
         check(w.start());
         for (LocalDateTime date : w.dates()) {
@@ -57,11 +57,11 @@ final class WindowSchedule {
 
     private static void check(LocalDateTime start) throws InvalidWindowException {
         if (start.isBefore(FIRST) || !start.isBefore(END)) {
-            throw new InvalidWindowException("it begins in the year " + start.getYear() + "; years are "
+            throw new InvalidWindowException("it starts in the year " + start.getYear() + "; expected "
                     + FIRST.getYear() + " to " + (END.getYear() - 1));
         }
         if (!start.withNano(0).equals(start)) {
-            throw new InvalidWindowException("it begins at " + start + "; let it begin on a full second");
+            throw new InvalidWindowException("it starts at " + start + "; use whole seconds");
         }
     }
 
@@ -72,9 +72,7 @@ final class WindowSchedule {
         }
         Opening first = new MergedOpenings(openings(new ZonedStarts(ruled(window.start()), zone))).peek();
         if (first != null && first.length().compareTo(MergedOpenings.LONGEST) >= 0) {
-            throw new InvalidWindowException("it never closes: its rule '" + window.rule() + "' opens it again before "
-                    + DurationText.text(window.duration())
-                    + " are over; give it a shorter duration, or plan without a window");
+            throw new InvalidWindowException("it never closes: its rule '" + window.rule() + "' reopens it within its duration of " + DurationText.text(window.duration()) + "; use a shorter duration, or plan without a window");
         }
     }
 
@@ -123,7 +121,7 @@ final class WindowSchedule {
                     e.toLocalDate().atStartOfDay(), e.toLocalDate().plusDays(1).atStartOfDay());
             if (!day.isEmpty() && !day.contains(e)) {
                 throw new InvalidWindowException(
-                        "it leaves out " + e + ", but begins at " + day.first() + " that day; leave out that");
+                        "it excludes " + e + ", but starts at " + day.first() + " that day; exclude that time instead");
             }
         }
     }

@@ -21,12 +21,12 @@ final class Zones {
         if (name.matches("(?i)(UTC|GMT|UT)?[+-][0-9:]{1,9}|Z")) {
             throw new InvalidWindowException(
                     "its zone '" + name
-                            + "' is an offset, which knows nothing of daylight-saving time; name the place, such as Europe/Berlin, or UTC");
+                            + "' is an offset, which ignores daylight-saving time; use a zone name such as Europe/Berlin, or UTC");
         }
         throw new InvalidWindowException("there is no time zone '" + name + "'; "
                 + meant(name)
                         .map(zone -> "did you mean " + zone + "?")
-                        .orElse("name one as the IANA does, such as Europe/Berlin or UTC"));
+                        .orElse("use an IANA name such as Europe/Berlin or UTC"));
     }
 
     /** The one whose name differs only in case and spaces, or ends with it. */

@@ -26,10 +26,10 @@ public record Compensation(String rollout, String node, Phase phase, Instant sin
     /** What is still so, for an operator. */
     public String sentence() {
         return switch (phase) {
-            case DRAIN -> node + " was drained and not put back into service";
-            case LEAVE -> node + " left the cluster, and nobody has proven that it is back";
-            case STOP -> node + " was stopped, and nobody has proven that it serves again";
-            default -> "what " + phase.label() + " did on " + node + " was not taken back";
+            case DRAIN -> node + " was drained and not returned to service";
+            case LEAVE -> node + " left the cluster and is not confirmed to have rejoined";
+            case STOP -> node + " was stopped and is not confirmed to serve again";
+            default -> "phase " + phase.label() + " on " + node + " was not undone";
         };
     }
 

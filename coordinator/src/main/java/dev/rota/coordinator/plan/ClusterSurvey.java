@@ -59,7 +59,7 @@ public final class ClusterSurvey {
                 surveys.values().stream().filter(s -> s.error().isEmpty()).count();
         Stream<String> disputed = keys().stream()
                 .filter(key -> !agree(key) || reported(key).size() < answered)
-                .map(key -> key + " is not detected, because the nodes do not all report the same: " + describe(key));
+                .map(key -> key + " is not detected because the nodes disagree: " + describe(key));
         Stream<String> ignored = assumed.entrySet().stream()
                 .filter(this::contradicted)
                 .map(e -> "the assumption " + e.getKey() + "=" + e.getValue() + " is ignored: " + describe(e.getKey()));

@@ -36,6 +36,6 @@ public final class MonitoringPlanner {
                                 RefusalCode.NO_PROBE,
                                 "a budget for downtime or failed probes needs an outside probe, and cluster "
                                         + in.cluster().name()
-                                        + " has none: add 'probe:' to it in the coordinator's configuration, or plan without a budget"));
+                                        + " has none: add 'probe:' to the cluster in the coordinator's configuration, or plan without a budget"));
     }
 }

@@ -85,9 +85,9 @@ public record PlanInputs(
                 String why = o.problems().isEmpty() ? "" : " (" + String.join("; ", o.problems()) + ")";
                 return Optional.of(new Refused(
                         RefusalCode.VERSION_UNKNOWN,
-                        "the product on node " + n.name() + " does not say its version" + why
+                        "the product on node " + n.name() + " does not report its version" + why
                                 + "; start or repair it, then plan again. 'rota doctor "
-                                + cluster.name() + "' shows what an earlier rollout has stopped"));
+                                + cluster.name() + "' lists nodes that an earlier rollout stopped"));
             }
         }
         List<String> apart = MembershipCheck.disagreements(cluster, observations);
@@ -96,7 +96,7 @@ public record PlanInputs(
                 : Optional.of(new Refused(
                         RefusalCode.MEMBERS_DISAGREE,
                         "the nodes of " + cluster.name() + " do not see each other: " + String.join("; ", apart)
-                                + "; have the product join them again, by its own commands, then plan again"));
+                                + "; rejoin them with the product's own commands, then plan again"));
     }
 
     /** The version that a node of a ready cluster runs. */

@@ -36,10 +36,10 @@ class BrokenWindowsTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-                    PT0S      | it is open for 0s; give it a duration of 1m to 31d
-                    PT59.999S | it is open for 59s
-                    PT-1H     | it is open for less than nothing
-                    PT745H    | it is open for 31d1h
+                    PT0S      | its duration is 0s; expected 1m to 31d
+                    PT59.999S | its duration is 59s
+                    PT-1H     | its duration is negative
+                    PT745H    | its duration is 31d1h
                     """)
     void durationsHaveBounds(String duration, String why) {
         Window w = window("Etc/UTC", "2027-01-03T02:00", duration, "FREQ=YEARLY");
@@ -51,12 +51,12 @@ class BrokenWindowsTest {
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
                     ''               | it has no time zone
-                    +02:00           | is an offset, which knows nothing of daylight-saving time
-                    GMT+1            | is an offset, which knows nothing of daylight-saving time
-                    Z                | is an offset, which knows nothing of daylight-saving time
+                    +02:00           | is an offset, which ignores daylight-saving time
+                    GMT+1            | is an offset, which ignores daylight-saving time
+                    Z                | is an offset, which ignores daylight-saving time
                     berlin           | did you mean Europe/Berlin?
                     america/new york | did you mean America/New_York?
-                    Mars/Olympus     | there is no time zone 'Mars/Olympus'; name one as the IANA does
+                    Mars/Olympus     | there is no time zone 'Mars/Olympus'; use an IANA name
                     """)
     void zonesAreThoseOfPlaces(String zone, String why) {
         Window w = window(zone, "2027-01-03T02:00", "PT4H", "FREQ=WEEKLY");
@@ -67,24 +67,24 @@ class BrokenWindowsTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-                    BYDAY=SU                                       | FREQ is one of DAILY, MONTHLY, WEEKLY, YEARLY
-                    FREQ=HOURLY                                    | several openings a day are FREQ=DAILY;BYHOUR=0,6,12,18
-                    FREQ=WEEKLY;BYDAY=SUN                          | cannot be read
-                    FREQ=WEEKLY;BYDAY=2SU                          | cannot be read
-                    FREQ=WEEKLY;FREQ=DAILY                         | FREQ is there twice
-                    FREQ=DAILY;                                    | it has no place for ''
-                    FREQ=DAILY;BYEASTER=0                          | it has no place for 'BYEASTER=0'
-                    FREQ=DAILY;INTERVAL=0                          | cannot be read
-                    FREQ=DAILY;INTERVAL=1001                       | INTERVAL is at most 1000
-                    FREQ=DAILY;COUNT=3;UNTIL=20280101              | by UNTIL or by COUNT, not by both
-                    FREQ=DAILY;COUNT=0                             | cannot be read
-                    FREQ=DAILY;UNTIL=2028-01-01                    | UNTIL is written as 20271231
-                    FREQ=DAILY;UNTIL=20280230                      | there is no time 20280230
-                    FREQ=DAILY;UNTIL=20280201T250000Z              | there is no time 20280201T250000Z
+                    BYDAY=SU                                       | FREQ must be one of DAILY, MONTHLY, WEEKLY, YEARLY
+                    FREQ=HOURLY                                    | for several openings a day, use FREQ=DAILY;BYHOUR=0,6,12,18
+                    FREQ=WEEKLY;BYDAY=SUN                          | is invalid
+                    FREQ=WEEKLY;BYDAY=2SU                          | is invalid
+                    FREQ=WEEKLY;FREQ=DAILY                         | FREQ appears twice
+                    FREQ=DAILY;                                    | unsupported part ''
+                    FREQ=DAILY;BYEASTER=0                          | unsupported part 'BYEASTER=0'
+                    FREQ=DAILY;INTERVAL=0                          | is invalid
+                    FREQ=DAILY;INTERVAL=1001                       | INTERVAL must be at most 1000
+                    FREQ=DAILY;COUNT=3;UNTIL=20280101              | use UNTIL or COUNT, not both
+                    FREQ=DAILY;COUNT=0                             | is invalid
+                    FREQ=DAILY;UNTIL=2028-01-01                    | expected UNTIL in the form 20271231
+                    FREQ=DAILY;UNTIL=20280230                      | 20280230 is not a valid time
+                    FREQ=DAILY;UNTIL=20280201T250000Z              | 20280201T250000Z is not a valid time
                     FREQ=DAILY;BYHOUR=1,2,3,4,5;BYMINUTE=0,1,2,3,4 | more than 24 times a day
-                    FREQ=MONTHLY;BYSETPOS=1                        | BYSETPOS chooses among what another part names
-                    FREQ=YEARLY;BYWEEKNO=20                        | programs disagree on the weeks of a year
-                    FREQ=YEARLY;BYMONTHDAY=13;BYDAY=1FR            | that of the year or of the month
+                    FREQ=MONTHLY;BYSETPOS=1                        | BYSETPOS needs another part to select from
+                    FREQ=YEARLY;BYWEEKNO=20                        | programs number weeks differently
+                    FREQ=YEARLY;BYMONTHDAY=13;BYDAY=1FR            | ambiguous (of the year or of the month)
                     FREQ=MONTHLY;BYMONTHDAY=30;BYMONTH=2           | it never opens
                     FREQ=DAILY;UNTIL=20260101                      | it never opens
                     """)
@@ -99,7 +99,7 @@ class BrokenWindowsTest {
     void aRuleHasAnEnd() {
         broken(
                 window("Etc/UTC", "2027-01-03T02:00", "PT4H", "FREQ=DAILY;BYHOUR=" + "1,".repeat(300)),
-                "500 are allowed");
+                "the limit is 500");
     }
 
     @Test
@@ -112,8 +112,8 @@ class BrokenWindowsTest {
         broken(
                 window("Etc/UTC", "2026-11-01T02:00", "PT4H", "FREQ=DAILY;COUNT=3"),
                 "it has no opening after 2026-12-01");
-        broken(window("Etc/UTC", "1927-01-03T02:00", "PT4H", "FREQ=DAILY"), "it begins in the year 1927");
-        broken(window("Etc/UTC", "2027-01-03T02:00:00.5", "PT4H", "FREQ=DAILY"), "let it begin on a full second");
+        broken(window("Etc/UTC", "1927-01-03T02:00", "PT4H", "FREQ=DAILY"), "it starts in the year 1927");
+        broken(window("Etc/UTC", "2027-01-03T02:00:00.5", "PT4H", "FREQ=DAILY"), "use whole seconds");
     }
 
     /** The day is left out in UTC or at midnight, and the window opens all the same: what other programs do in silence. */
@@ -132,6 +132,6 @@ class BrokenWindowsTest {
                 w.by(),
                 w.at());
 
-        broken(slip, "it leaves out 2027-01-05T00:00, but begins at 2027-01-05T20:00 that day; leave out that");
+        broken(slip, "it excludes 2027-01-05T00:00, but starts at 2027-01-05T20:00 that day; exclude that time instead");
     }
 }

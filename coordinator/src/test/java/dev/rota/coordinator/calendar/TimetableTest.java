@@ -141,15 +141,15 @@ class TimetableTest {
 
         assertThat(new Timetable(held).admission(FREE, MONDAY))
                 .isEqualTo(CalendarAdmission.closed(
-                        CalendarAdmission.ALL_HELD, "ann has stopped everything: incident", Optional.empty()));
+                        CalendarAdmission.ALL_HELD, "ann paused all rollouts: incident", Optional.empty()));
         assertThat(new Timetable(held).changes(FREE, MONDAY)).isEmpty();
     }
 
     @Test
     void aWindowThatIsNoMoreIsSaid() {
         assertThat(timetable(List.of(NIGHTS)).admission(bound("days"), MONDAY).sentence())
-                .contains("there is no window days any more");
-        assertThat(timetable(List.of()).admission(bound(""), MONDAY).sentence()).contains("no window is about");
+                .contains("window days no longer exists");
+        assertThat(timetable(List.of()).admission(bound(""), MONDAY).sentence()).contains("no window applies to");
         Window over = window("over", "2026-01-04T22:00", "FREQ=DAILY;COUNT=2", Duration.ofHours(1));
         assertThat(timetable(List.of(over)).admission(bound("over"), MONDAY).code())
                 .isEqualTo(CalendarAdmission.NO_WINDOW);
@@ -160,7 +160,7 @@ class TimetableTest {
         Window broken = window("broken", "2027-01-04T22:00", "FREQ=SOMETIMES", Duration.ofHours(1));
         Timetable t = timetable(List.of(NIGHTS, broken));
 
-        assertThat(t.admission(bound("broken"), MONDAY).sentence()).startsWith("window broken is broken: its rule");
+        assertThat(t.admission(bound("broken"), MONDAY).sentence()).startsWith("window broken is invalid: its rule");
         assertThat(t.admission(bound(""), MONDAY).next()).contains(at("2027-01-04T22:00:00Z"));
     }
 
@@ -200,7 +200,7 @@ class TimetableTest {
 
         Forecast forecast = timetable(List.of(minutes)).forecast(bound("nights"), 0, MONDAY);
 
-        assertThat(forecast.alarm()).contains("the longest opening that comes has 1m");
+        assertThat(forecast.alarm()).contains("the longest upcoming opening is 1m");
         assertThat(forecast.slots()).noneMatch(slot -> slot.stretch().touches());
     }
 

@@ -42,7 +42,7 @@ final class ComponentCollector implements ContentHandler {
                     1,
                     zip
                             ? "is a zip archive; unpack it and import the .ics file inside"
-                            : "is not a calendar file: it does not begin with BEGIN:VCALENDAR");
+                            : "is not a calendar file: it does not start with BEGIN:VCALENDAR");
         }
         ComponentCollector collector = new ComponentCollector(lines);
         String text = lines.stream().map(line -> line.text() + "\n").collect(Collectors.joining());

@@ -115,7 +115,7 @@ record EventReader(FileZones zones, PastEvents past) {
         LocalDateTime end = zones.time(property.get(), start.zone()).in(start.zone());
         int days = (int) ChronoUnit.DAYS.between(start.local(), end);
         if (days < 0) {
-            throw new InvalidEventException(property.get().line(), "ends before it begins");
+            throw new InvalidEventException(property.get().line(), "ends before it starts");
         } else if (start.day()) {
             return Math.max(1, days);
         }
@@ -134,7 +134,7 @@ record EventReader(FileZones zones, PastEvents past) {
                 ? Duration.between(start.local(), end.local())
                 : Duration.between(start.instant(), end.instant());
         if (length.isNegative() || length.isZero()) {
-            throw new InvalidEventException(property.get().line(), "does not end after it begins");
+            throw new InvalidEventException(property.get().line(), "does not end after it starts");
         }
         return length;
     }
@@ -151,7 +151,7 @@ record EventReader(FileZones zones, PastEvents past) {
     private CalendarEvent listedInUtc(CalendarEvent local, EventZone zone) throws InvalidEventException {
         Instant horizon = past.now().plus(ZoneDefinition.HORIZON);
         if (zone.instant(local.start()).isAfter(horizon)) {
-            throw new InvalidEventException(local.line(), "begins more than 50 years from now in a custom time zone");
+            throw new InvalidEventException(local.line(), "starts more than 50 years from now in a custom time zone");
         } else if (WindowImport.problem(local.starts(), local, past.now()).isPresent()) {
             return local; // The import reports this problem.
         }

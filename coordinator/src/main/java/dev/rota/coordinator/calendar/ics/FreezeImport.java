@@ -49,8 +49,8 @@ public final class FreezeImport {
             Optional<String> problem = problem(e, source.at());
             List<Freeze> times = problem.isPresent() ? List.of() : all.times(e);
             if (times.size() > MAX_TIMES) {
-                problem = Optional.of("it begins more than " + MAX_TIMES + " times in " + AHEAD.toDays()
-                        + " days; what recurs that often is better said by windows");
+                problem = Optional.of("it starts more than " + MAX_TIMES + " times in " + AHEAD.toDays()
+                        + " days; use windows for events that recur this often");
             }
             problem.ifPresent(p -> problems.add(new ImportProblem(e.line(), e.title(), p)));
             passed += times.isEmpty() ? 1 : 0;
@@ -64,7 +64,7 @@ public final class FreezeImport {
 
     private static Optional<String> problem(CalendarEvent e, Instant now) {
         if (e.duration().isZero()) {
-            return Optional.of("it does not end after it begins");
+            return Optional.of("it does not end after it starts");
         }
         return e.duration().compareTo(LONGEST) > 0
                 ? Optional.of("it lasts " + e.duration().toDays() + " days; a freeze lasts at most " + LONGEST.toDays())

@@ -114,7 +114,7 @@ public final class WindowImport {
         Iterator<Opening> ruled = Openings.after(e.starts().withStarts(List.of(), List.of()), first);
         return !matters || (ruled.hasNext() && ruled.next().from().equals(first))
                 ? Optional.empty()
-                : Optional.of("it begins at " + e.start() + ", which its rule '" + e.rule()
-                        + "' does not name; let it begin on a day that the rule names");
+                : Optional.of("it starts at " + e.start() + ", which its rule '" + e.rule()
+                        + "' does not match; start it on a day that matches the rule");
     }
 }

@@ -6,6 +6,6 @@ import java.time.Instant;
 public record GlobalPause(String reason, String by, Instant at) {
     /** Why nothing may begin, for a person. */
     public String sentence() {
-        return by + " has stopped everything: " + reason;
+        return by + " paused all rollouts: " + reason;
     }
 }

@@ -27,11 +27,11 @@ public record FailurePolicy(int retries, Duration backoff, Then then) {
     /** Checks the bounds. */
     public FailurePolicy {
         if (retries < 0 || retries > MAX_RETRIES) {
-            throw new IllegalArgumentException(retries + " retries; there may be 0 to " + MAX_RETRIES);
+            throw new IllegalArgumentException("expected 0 to " + MAX_RETRIES + " retries, found " + retries);
         }
         if (backoff.isNegative() || backoff.isZero() || backoff.compareTo(MAX_PAUSE) > 0) {
             throw new IllegalArgumentException(
-                    "a pause of " + backoff + " before a retry; it may be up to " + MAX_PAUSE);
+                    "expected a positive pause of at most " + MAX_PAUSE + " before a retry, found " + backoff);
         }
     }
 

@@ -52,12 +52,12 @@ public record Plan(
     /** Copies the collections. */
     public Plan {
         if (hops.isEmpty() || hops.get(0).firstBatch() != 0) {
-            throw new IllegalArgumentException("a plan begins with a hop, and the hop with the first batch");
+            throw new IllegalArgumentException("a plan needs a hop that starts at the first batch");
         }
         for (int i = 1; i < hops.size(); i++) {
             if (!hops.get(i - 1).to().equals(hops.get(i).from())
                     || hops.get(i - 1).firstBatch() >= hops.get(i).firstBatch()) {
-                throw new IllegalArgumentException("a hop begins where the one before ends");
+                throw new IllegalArgumentException("a hop must start where the previous one ends");
             }
         }
         hops = List.copyOf(hops);

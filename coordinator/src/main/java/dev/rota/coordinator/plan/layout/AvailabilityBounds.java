@@ -37,14 +37,12 @@ public record AvailabilityBounds(int maxUnavailable, int minServing, String maxA
         if (maxUnavailable < 1) {
             return Optional.of(new Refused(
                     RefusalCode.MAX_UNAVAILABLE,
-                    "a soft upgrade takes at least one node out of service at a time, --max-unavailable " + max()
-                            + " forbids that: allow 1, or ask for --mode full-stop"));
+                    "--max-unavailable " + max() + " is too low: soft mode takes at least one node out of service; allow 1, or use --mode full-stop"));
         }
         return nodes - 1 < minServing
                 ? Optional.of(new Refused(
                         RefusalCode.MIN_SERVING,
-                        "with " + nodes + " nodes and one out of service only " + (nodes - 1) + " serve, fewer than "
-                                + "--min-serving " + min()))
+                        "with one node out of service, only " + (nodes - 1) + " of " + nodes + " serve, fewer than --min-serving " + min()))
                 : Optional.empty();
     }
 

@@ -66,7 +66,7 @@ public final class TurnOrder {
         o.unready();
         o.canaries();
         o.byDomain();
-        o.masterLast("it leads the others, so it goes last");
+        o.masterLast("the master goes last");
         return List.copyOf(o.turns);
     }
 
@@ -75,7 +75,7 @@ public final class TurnOrder {
         TurnOrder o = new TurnOrder(in, Canaries.NONE, nodes, 1, false);
         o.unready();
         o.rest().forEach(o::byConfiguration);
-        o.masterLast("it leads the others, so it is stopped last and started first");
+        o.masterLast("the master is stopped last and started first");
         return List.copyOf(o.turns);
     }
 
@@ -96,7 +96,7 @@ public final class TurnOrder {
         for (Inventory.Node n : nodes) {
             if (!seen(n).healthy()) {
                 String said = seen(n).unhealthyReason().lines().findFirst().orElse("");
-                String why = "it does not serve" + (said.isEmpty() ? "" : ": " + said);
+                String why = "not serving" + (said.isEmpty() ? "" : ": " + said);
                 if (request.nodes().contains(n.name())) {
                     canary(n.name(), request.nodes(), "; " + why);
                 } else {
@@ -114,13 +114,13 @@ public final class TurnOrder {
                             left.stream().filter(masters::contains))
                     .limit(request.count())
                     .toList();
-            counted.forEach(c -> canary(c, counted, masters.contains(c) ? "; it leads, but no other is left" : ""));
+            counted.forEach(c -> canary(c, counted, masters.contains(c) ? "; the master, but no other node is left" : ""));
         } else {
             List<String> named = request.nodes();
             named.stream()
                     .filter(left::contains)
                     .forEach(c -> canary(
-                            c, named, masters.contains(c) ? "; it leads the others, but was named as a canary" : ""));
+                            c, named, masters.contains(c) ? "; the master, but named as a canary" : ""));
         }
     }
 
@@ -170,22 +170,22 @@ public final class TurnOrder {
     private void single(String node, boolean moved, int ofDomain) {
         String domain = domains.of(node);
         if (moved) {
-            alone(node, Why.ZONE, domain + ", in the order of the configuration");
+            alone(node, Why.ZONE, domain + ", in configuration order");
         } else if (atOnce > 1 && firstAlone && turns.isEmpty()) {
-            alone(node, Why.CONFIGURATION, "alone: what it does is done once for all");
+            alone(node, Why.CONFIGURATION, "alone: its turn includes the cluster-wide migration");
         } else if (atOnce > 1) {
             String where = domain.isEmpty() ? "" : " of " + domain;
             alone(
                     node,
                     Why.CONFIGURATION,
-                    ofDomain > 1 ? "alone: no other" + where + " is left" : "alone: there is no other" + where);
+                    ofDomain > 1 ? "alone: no other node" + where + " is left" : "alone: there is no other node" + where);
         } else {
             byConfiguration(node);
         }
     }
 
     private void byConfiguration(String node) {
-        alone(node, Why.CONFIGURATION, "its place in the configuration");
+        alone(node, Why.CONFIGURATION, "configuration order");
     }
 
     private void sideBySide(List<String> some) {
@@ -194,7 +194,7 @@ public final class TurnOrder {
         SortedMap<String, String> sentences = new TreeMap<>();
         for (String n : some) {
             List<String> others = some.stream().filter(o -> !o.equals(n)).toList();
-            sentences.put(n, "side by side with " + String.join(", ", others) + where);
+            sentences.put(n, "in parallel with " + String.join(", ", others) + where);
         }
         turns.add(new Turn(List.copyOf(some), Why.SIDE_BY_SIDE, sentences));
     }
@@ -231,16 +231,14 @@ public final class TurnOrder {
             boolean there = in.cluster().nodeNames().containsAll(unknown);
             return Optional.of("canary " + String.join(", ", unknown)
                     + (there
-                            ? " runs the target already"
-                            : " is no node of " + in.cluster().name()) + "; to be upgraded are "
+                            ? " already runs the target version" : " is not a node of " + in.cluster().name()) + "; nodes to upgrade: "
                     + String.join(", ", todo));
         }
         int canaries = Math.max(request.count(), request.nodes().size());
         return canaries > 0 && canaries >= todo.size()
                 ? Optional.of("with " + canaries + (canaries == 1 ? " canary" : " canaries")
-                        + " no node is left to go after them: " + todo.size()
-                        + (todo.size() == 1 ? " is" : " are")
-                        + " to be upgraded; ask for fewer, or plan without --canary")
+                        + ", no other node is left: " + todo.size()
+                        + (todo.size() == 1 ? " node is" : " nodes are") + " to be upgraded; use fewer canaries, or plan without --canary")
                 : Optional.empty();
     }
 

@@ -83,7 +83,7 @@ final class ModuleSelection {
                 .findFirst()
                 .map(e -> new Refused(
                         RefusalCode.QUERY_FAILED,
-                        describeIncomplete(e) + "; repair that, or select the " + noun + "s with --modules"));
+                        describeIncomplete(e) + "; fix that, or select the " + noun + "s with --modules"));
     }
 
     private Stream<Map.Entry<String, ObservedModules>> incomplete() {
@@ -106,10 +106,10 @@ final class ModuleSelection {
                 ? Optional.empty()
                 : Optional.of(new Refused(
                         RefusalCode.UNKNOWN_MODULE,
-                        (offered ? "the files that were sent have no " : "no node of " + cluster + " has a ") + noun
+                        (offered ? "the uploaded files contain no " : "no node of " + cluster + " has a ") + noun
                                 + " "
                                 + String.join(", ", unknown) + "; 'rota nodes modules " + cluster
-                                + "' lists what the nodes have"));
+                                + "' lists the installed ones"));
     }
 
     private Optional<Refused> broken() {
@@ -119,8 +119,8 @@ final class ModuleSelection {
                         noun + " " + p.module().name() + " cannot be loaded on " + p.node() + ": "
                                 + p.module().detail() + "; no node was changed. "
                                 + (offered
-                                        ? "Send a whole file with --from, named after the module"
-                                        : "Put a whole file in its place, then plan again")));
+                                        ? "Upload a complete file with --from, named after the module"
+                                        : "Replace it with a complete file, then plan again")));
     }
 
     private Optional<Refused> structural() {
@@ -135,16 +135,15 @@ final class ModuleSelection {
                 .sorted()
                 .toList();
         String restart = offered
-                ? "Install the file on every node, by the product's own means or with a release; then 'rota restart "
-                        + cluster + "' has it run"
-                : "'rota restart " + cluster + "' restarts the nodes one after the other, and they run it then";
+                ? "Install the file on every node, with the product's own tools or in a release, then run 'rota restart " + cluster + "'"
+                : "Run 'rota restart " + cluster + "' to load it in a rolling restart";
         return Optional.of(new Refused(
                 RefusalCode.STRUCTURAL_CHANGE,
                 noun + " " + first.get().module().name() + " cannot be loaded while "
                         + first.get().node()
                         + " runs: " + first.get().module().detail()
                         + (structural.size() > 1
-                                ? " (the same goes for " + shown(structural.subList(1, structural.size())) + ")"
+                                ? " (the same applies to " + shown(structural.subList(1, structural.size())) + ")"
                                 : "")
                         + ". " + restart
                         + (others.isEmpty()
@@ -159,7 +158,7 @@ final class ModuleSelection {
         if (offered && asked().findAny().isEmpty()) {
             return Optional.of(new Refused(
                     RefusalCode.UNKNOWN_MODULE,
-                    "there is no " + noun + " of " + cluster + "'s product in the files that were sent"));
+                    "the uploaded files contain no " + noun + " of " + cluster + "'s product"));
         }
         String details = names.isEmpty()
                 ? ""
@@ -172,7 +171,7 @@ final class ModuleSelection {
                 RefusalCode.NOTHING_CHANGED,
                 "every node of " + cluster + " runs "
                         + (names.isEmpty() ? "its " + noun + "s" : String.join(", ", names))
-                        + " as " + (offered ? "in the files that were sent" : "installed")
+                        + " as " + (offered ? "uploaded" : "installed")
                         + ": there is nothing newer to load" + details + mixture()));
     }
 
@@ -184,7 +183,7 @@ final class ModuleSelection {
                 .flatMap(name -> apart(name, ObservedModule::loaded).map(s -> name + " (" + s + ")").stream())
                 .limit(SHOWN)
                 .reduce((a, b) -> a + "; " + b)
-                .map(s -> ". But the nodes run different versions of " + s + "; --from loads the same on all")
+                .map(s -> ". But the nodes run different versions of " + s + "; --from loads the same files on all nodes")
                 .orElse("");
     }
 
@@ -206,9 +205,7 @@ final class ModuleSelection {
             steps.add(new ManualStep(
                     "m" + (steps.size() + 1),
                     beforeBatch,
-                    "make sure that " + noun + " " + name
-                            + " may be loaded while the product runs: what has changed in it"
-                            + " could not be compared",
+                    "check that " + noun + " " + name + " is safe to load while the product runs: its changes could not be compared",
                     chosen().filter(p ->
                                     p.module().name().equals(name) && p.module().change() == Change.UNKNOWN)
                             .map(p -> p.node() + ": " + p.module().detail())
@@ -229,7 +226,7 @@ final class ModuleSelection {
                     .ifPresent(s -> all.add(differs("the nodes run different versions of " + name + ": " + s)));
             apart(name, ObservedModule::wanted)
                     .ifPresent(s -> all.add(differs("the nodes will run different versions of " + name
-                            + ", since their files differ: " + s + "; --from loads the same on all")));
+                            + ", since their files differ: " + s + "; --from loads the same files on all nodes")));
         }
         return all.size() <= SHOWN ? all : all.subList(0, SHOWN);
     }
@@ -249,7 +246,7 @@ final class ModuleSelection {
         return without.isEmpty()
                 ? Optional.empty()
                 : Optional.of(String.join(", ", without) + (without.size() == 1 ? " has" : " have") + " no " + noun
-                        + " " + name + " and " + (without.size() == 1 ? "stays" : "stay") + " without");
+                        + " " + name + " and will not get it");
     }
 
     /** Who has which digest, if those that have one do not have the same. */

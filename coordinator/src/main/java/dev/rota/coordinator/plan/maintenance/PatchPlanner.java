@@ -104,8 +104,7 @@ public final class PatchPlanner {
                 .findFirst()
                 .map(e -> new Refused(
                         RefusalCode.TOO_MANY_PACKAGES,
-                        e.getKey() + " has " + MAX_PACKAGES + " packages or more to update: that is another release of"
-                                + " its operating system, which Rota does not install"));
+                        e.getKey() + " has " + MAX_PACKAGES + " or more packages to update: that amounts to an operating system upgrade, which Rota does not install"));
     }
 
     private SortedMap<String, List<Reload.Change>> packages() {
@@ -146,8 +145,8 @@ public final class PatchPlanner {
             if (!failures.isEmpty() && planned.stream().noneMatch(n -> n.name().equals(node.getKey()))) {
                 return Optional.of(new Refused(
                         RefusalCode.QUERY_FAILED,
-                        "it is unknown whether " + node.getKey() + " is up to date: " + String.join("; ", failures)
-                                + "; repair that, then plan again"));
+                        "cannot check whether " + node.getKey() + " is up to date: " + String.join("; ", failures)
+                                + "; fix that, then plan again"));
             }
         }
         return Optional.empty();

@@ -78,8 +78,7 @@ final class ReloadPlanBuilder {
             if (list == null) {
                 return Optional.of(new Refused(
                         RefusalCode.NODE_SILENT,
-                        "the agent of node " + node + " does not say " + question + "; 'rota why " + node
-                                + "' says more, and an agent of a version before must be updated first"));
+                        "the agent of node " + node + " does not report " + question + "; see 'rota why " + node + "', and update the agent if it is an older version"));
             }
             if (!list.code().isEmpty()) {
                 return Optional.of(new Refused(

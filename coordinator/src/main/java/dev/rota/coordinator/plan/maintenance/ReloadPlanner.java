@@ -64,8 +64,7 @@ public final class ReloadPlanner {
     public static Refused noModules(Inventory.Cluster cluster) {
         return new Refused(
                 RefusalCode.NO_MODULES,
-                "the recipe " + cluster.recipe() + " does not say how the product loads modules while it runs; 'rota"
-                        + " restart " + cluster.name() + "' restarts the nodes one after the other");
+                "the recipe " + cluster.recipe() + " does not define how to reload modules; use 'rota restart " + cluster.name() + "' for a rolling restart");
     }
 
     private PlanResult plan() {
@@ -88,8 +87,7 @@ public final class ReloadPlanner {
         List<String> names = reload.names();
         reasons.add(new Reason(
                 Reason.Code.RELOAD,
-                "the product loads " + names.size() + " " + modules.noun() + (names.size() == 1 ? "" : "s")
-                        + " again while it runs, and no node leaves service: " + String.join(", ", names),
+                "no node leaves service to reload " + names.size() + " " + modules.noun() + (names.size() == 1 ? "" : "s") + ": " + String.join(", ", names),
                 true));
         return reasons;
     }
@@ -101,13 +99,12 @@ public final class ReloadPlanner {
                 new RollbackNote(
                         back,
                         back
-                                ? "a node that fails: it loads what it had before again, by itself unless --on-failure hold"
-                                : "a node that fails: the recipe does not say how what it had before is loaded again",
+                                ? "a node that fails reloads its previous modules, automatically unless --on-failure is hold"
+                                : "a node that fails cannot be rolled back: the recipe does not define how to reload its previous modules",
                         Optional.empty()),
                 new RollbackNote(
                         true,
-                        "nodes that have passed their health gate: with --on-failure rollback-all, or by another reload with"
-                                + " the files of before",
+                        "nodes that passed their health gate can be rolled back with --on-failure rollback-all, or by reloading the previous files",
                         Optional.empty()));
     }
 }

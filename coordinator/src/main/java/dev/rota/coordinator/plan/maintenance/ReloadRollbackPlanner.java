@@ -69,10 +69,10 @@ public final class ReloadRollbackPlanner {
     /** Why what ran before a reload cannot be put back by Rota; empty when it can. */
     public static Optional<String> obstacle(Plan plan) {
         if (plan.rollbackOf().isPresent()) {
-            return Optional.of("it has put back the modules of before itself");
+            return Optional.of("it is itself the rollback of a reload");
         }
         if (plan.hops().get(0).undo().stream().limit(1).noneMatch(RollbackNote::possible)) {
-            return Optional.of("the recipe does not say how a node loads what it had before (modules: rollback)");
+            return Optional.of("the recipe does not define how to reload the previous modules (modules: rollback)");
         }
         boolean fetches = plan.batches().stream()
                 .flatMap(b -> b.lanes().stream())
@@ -80,7 +80,7 @@ public final class ReloadRollbackPlanner {
                 .anyMatch(s -> s.phase() == Phase.STAGE);
         boolean sent = plan.reload().flatMap(Reload::artifact).isPresent();
         return fetches && !sent
-                ? Optional.of("the files had been replaced before it began, so that nobody has kept those of before")
+                ? Optional.of("the previous files were not kept, because they were replaced before the rollout started")
                 : Optional.empty();
     }
 
@@ -92,8 +92,8 @@ public final class ReloadRollbackPlanner {
     }
 
     private String noWay(String why) {
-        return "rollout " + past.rollout().id() + " cannot be taken back: " + why + ". 'rota reload "
-                + in.cluster().name() + " --from DIRECTORY' has every node load the files that are in a directory here";
+        return "rollout " + past.rollout().id() + " cannot be rolled back: " + why + ". 'rota reload "
+                + in.cluster().name() + " --from DIRECTORY' loads the files of a local directory on every node";
     }
 
     private PlanResult plan(ReloadPlanBuilder loading) {
@@ -111,27 +111,24 @@ public final class ReloadRollbackPlanner {
         if (!strange.isEmpty()) {
             return new Refused(
                     RefusalCode.VERSIONS_CHANGED,
-                    String.join("; ", strange) + ": that is neither what rollout " + id
-                            + " has loaded nor what ran before; 'rota reload "
-                            + in.cluster().name() + " --from DIRECTORY' has every node load the same");
+                    String.join("; ", strange) + ", which is neither the version that rollout " + id + " loaded nor the previous one; 'rota reload "
+                            + in.cluster().name() + " --from DIRECTORY' loads the same files on every node");
         }
         if (changes.isEmpty()) {
             return new Refused(
                     RefusalCode.NOTHING_TO_TAKE_BACK,
-                    "no node has a module that rollout " + id + " has loaded; there is nothing to take back");
+                    "no node has a module that rollout " + id + " loaded; there is nothing to roll back");
         }
         Reload reload = new Reload(changes, Optional.empty(), Optional.of(id));
         return loading.plan(new ReloadPlanBuilder.Subject(
                 reload,
                 List.of(new Reason(
                         Reason.Code.TAKES_BACK,
-                        String.join(", ", changes.keySet()) + (changes.size() == 1 ? " loads" : " load")
-                                + " again what ran before rollout " + id
-                                + ", from the files that were kept; no node leaves service",
+                        String.join(", ", changes.keySet()) + (changes.size() == 1 ? " reloads" : " reload") + " the files kept from before rollout " + id + "; no node leaves service",
                         true)),
                 List.of(),
                 List.of(new RollbackNote(
-                        true, "the release, the data and all other modules stay as they are", Optional.empty())),
+                        true, "the release, the data and all other modules are unchanged", Optional.empty())),
                 Optional.of(new RollbackSource(id, id + ".1", new TreeMap<>()))));
     }
 

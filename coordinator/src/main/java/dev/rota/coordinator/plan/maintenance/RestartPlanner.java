@@ -120,7 +120,7 @@ public final class RestartPlanner {
         return request.options().canaries().any()
                 ? Optional.of(new Refused(
                         RefusalCode.CANARY,
-                        "a full stop takes all nodes at once and has no canaries: plan it without --canary"))
+                        "a full stop has no canaries, because it stops all nodes; plan without --canary"))
                 : Optional.empty();
     }
 
@@ -131,10 +131,10 @@ public final class RestartPlanner {
         }
         String why = in.recipe().clustered()
                 ? "fewer than two nodes of " + in.cluster().name() + " serve"
-                : in.recipe().name() + " has no nodes that stand in for each other";
+                : in.recipe().name() + " does not run as a cluster";
         return Optional.of(new Refused(
                 RefusalCode.OUTAGE,
-                why + ", so a " + operation.label() + " is an outage; if that is meant, say so: 'rota "
+                why + ", so a " + operation.label() + " causes an outage; to accept that, run 'rota "
                         + operation.label() + " " + in.cluster().name() + " --mode full-stop'"));
     }
 
@@ -146,7 +146,7 @@ public final class RestartPlanner {
         if (!stop) {
             reasons.add(ModeDecision.notClustered(in));
         }
-        String kept = "every node is restarted with the " + version + " it has";
+        String kept = "nodes restart with version " + version;
         reasons.add(new Reason(
                 Code.RESTART,
                 patching.map(p -> packages(p) + "; " + kept).orElse("nothing is installed: " + kept),
@@ -186,7 +186,7 @@ public final class RestartPlanner {
         return List.of(new ManualStep(
                 "m1",
                 first,
-                "see to it that nothing else updates packages while the nodes are patched",
+                "make sure that nothing else updates packages while the nodes are patched",
                 lines,
                 Optional.empty()));
     }
@@ -204,17 +204,16 @@ public final class RestartPlanner {
 
     private List<RollbackNote> undo(boolean stop) {
         RollbackNote stays = patching.isEmpty()
-                ? new RollbackNote(true, "release and data stay as they are", Optional.empty())
+                ? new RollbackNote(true, "the release and the data are unchanged", Optional.empty())
                 : new RollbackNote(
                         false,
-                        "packages that are installed: they stay at their new versions, also on a node that goes back",
+                        "updated packages keep their new versions, even on a node that is rolled back",
                         Optional.empty());
         RollbackNote node = new RollbackNote(
                 !stop,
                 stop
-                        ? "a node of a full stop: none goes back by itself"
-                        : "a node whose turn fails: it is brought back with 'rota rollouts rollback', or by itself with"
-                                + " --on-failure rollback-node",
+                        ? "a full stop cannot be rolled back node by node"
+                        : "a node whose turn fails can be returned to service with 'rota rollouts rollback', or automatically with --on-failure rollback-node",
                 Optional.empty());
         return List.of(stays, node);
     }

@@ -75,17 +75,14 @@ public record ModeDecision(Mode mode, List<Reason> reasons) {
             return new Reason(
                     Code.PROCEDURE_DEFAULT,
                     allowed
-                            ? "the notes allow a soft upgrade, and nothing forbids it"
-                            : "nothing forbids it, and the product's procedure upgrades node by node",
+                            ? "the release notes allow a soft upgrade, and nothing forbids it"
+                            : "the product upgrades node by node, and nothing forbids a soft upgrade",
                     true,
                     allowed ? notes.cited() : Optional.empty());
         }
         return new Reason(
                 Code.PROCEDURE_DEFAULT,
-                "the product's procedure for an " + hop.change().label() + " is a full stop"
-                        + (allowed
-                                ? ", although the notes allow more; who knows better adds the release with --soft REASON"
-                                : ""),
+                allowed ? "the default is a full stop; the notes allow soft: re-add the release with --soft --reason TEXT" : "the product's " + hop.change().label() + " procedure is a full stop",
                 true,
                 allowed ? notes.cited() : Optional.empty());
     }
@@ -105,7 +102,7 @@ public record ModeDecision(Mode mode, List<Reason> reasons) {
     public static Reason notClustered(PlanInputs in) {
         if (!in.recipe().clustered()) {
             return new Reason(
-                    Code.NOT_CLUSTERED, in.recipe().name() + " has no nodes that stand in for each other", true);
+                    Code.NOT_CLUSTERED, in.recipe().name() + " does not run as a cluster", true);
         }
         long serving = in.cluster().nodes().stream()
                 .flatMap(n -> Optional.ofNullable(in.observations().get(n.name())).stream())
@@ -113,7 +110,7 @@ public record ModeDecision(Mode mode, List<Reason> reasons) {
                 .count();
         return new Reason(
                 Code.NOT_CLUSTERED,
-                serving + " of " + in.cluster().nodes().size() + " nodes serve, a soft upgrade needs two",
+                serving + " of " + in.cluster().nodes().size() + " nodes serve; a soft upgrade needs at least 2",
                 serving < 2);
     }
 
@@ -122,8 +119,7 @@ public record ModeDecision(Mode mode, List<Reason> reasons) {
         if (rule.kind() == PathRule.Kind.EVERY_RELEASE && !hop.skipped().isEmpty()) {
             return new Reason(
                     Code.PATH_SKIPS,
-                    in.recipe().name() + " goes through every release, and going from " + hop.from() + " to " + hop.to()
-                            + " skips what was withdrawn: "
+                    in.recipe().name() + " requires every release, but " + hop.from() + " to " + hop.to() + " skips withdrawn "
                             + String.join(
                                     ", ",
                                     hop.skipped().stream().map(Version::text).toList()),
@@ -135,7 +131,7 @@ public record ModeDecision(Mode mode, List<Reason> reasons) {
         Version from = hop.from();
         Version to = hop.to();
         if (target.follows().equals(Optional.of(from))) {
-            return new Reason(Code.PATH_SKIPS, to + " was added as the direct follower of " + from, false);
+            return new Reason(Code.PATH_SKIPS, to + " was added with --follows " + from, false);
         }
         if (!hop.skipped().isEmpty()) {
             String list = String.join(
@@ -148,8 +144,7 @@ public record ModeDecision(Mode mode, List<Reason> reasons) {
             String unit = rule.by().label();
             return new Reason(
                     Code.PATH_SKIPS,
-                    "going from " + from + " to " + to + " skips " + list + "; "
-                            + in.recipe().name() + " supports a soft upgrade only from one " + unit + " to the next",
+                    from + " to " + to + " skips " + list + "; a soft upgrade of " + in.recipe().name() + " cannot skip a " + unit,
                     true);
         }
         boolean known = new KnownReleases(in.recipe(), List.of()).listed(from, to);
@@ -157,18 +152,17 @@ public record ModeDecision(Mode mode, List<Reason> reasons) {
                 Code.PATH_SKIPS,
                 known
                         ? follows(in, hop)
-                        : "it is not known that " + to + " directly follows " + from
-                                + "; if it does, add the release with --follows " + from,
+                        : to + " is not known to directly follow " + from + "; if it does, re-add it with --follows " + from,
                 !known);
     }
 
     private static String passes(String product, PathRule.Kind kind, Hop hop) {
         return switch (kind) {
-            case DIRECT, CONSECUTIVE_FOR_SOFT -> product + " may go from any release to any later one";
-            case EVERY_RELEASE -> product + " goes through every release, and none lies between";
-            case EVERY_MAJOR -> product + " goes through every major release, and none lies between";
+            case DIRECT, CONSECUTIVE_FOR_SOFT -> product + " can upgrade from any release to any later one";
+            case EVERY_RELEASE -> product + " requires every release, and none is skipped";
+            case EVERY_MAJOR -> product + " requires every major release, and none is skipped";
             case CHAIN_MIGRATIONS ->
-                product + " installs the target at once"
+                product + " installs the target directly"
                         + (hop.migrations().isEmpty() ? "" : " and runs " + String.join(", ", hop.scripts()));
         };
     }
@@ -176,7 +170,7 @@ public record ModeDecision(Mode mode, List<Reason> reasons) {
     private static String follows(PlanInputs in, Hop hop) {
         int parts = in.recipe().seriesParts();
         if (in.recipe().path().by() == By.SERIES && hop.from().sameSeries(hop.to(), parts)) {
-            return hop.from() + " and " + hop.to() + " are of one series, "
+            return hop.from() + " and " + hop.to() + " are both in series "
                     + hop.to().series(parts);
         }
         return newer(hop.from(), hop.to()) + " directly follows " + older(hop.from(), hop.to());
@@ -198,8 +192,8 @@ public record ModeDecision(Mode mode, List<Reason> reasons) {
             return new Reason(
                     Code.NOTES_BAN,
                     passed.isPresent()
-                            ? "a note forbids it under a condition that does not hold here, by what is known about the cluster"
-                            : "no release on the way forbids a soft upgrade",
+                            ? "a note forbids a soft upgrade only under a condition that this cluster does not meet"
+                            : "no release on the path forbids a soft upgrade",
                     false,
                     passed.map(HopNotes::citation));
         }
@@ -218,22 +212,19 @@ public record ModeDecision(Mode mode, List<Reason> reasons) {
             return new Reason(
                     Code.NOTES_UNCLEAR,
                     in.notes().isEmpty()
-                            ? "there are no notes of " + in.recipe().name() + " in the catalogue"
-                            : "nothing in the notes is unclear",
+                            ? "the catalogue has no release notes for " + in.recipe().name()
+                            : "nothing in the release notes is unclear",
                     false);
         }
         String answer =
-                overridden ? passed : "; --assume NAME=VALUE answers a condition, --override-notes WHY passes a doubt";
+                overridden ? passed : "; use --assume NAME=VALUE or --override-notes WHY";
         return new Reason(Code.NOTES_UNCLEAR, notes.sentence() + answer, !overridden, notes.cited());
     }
 
     private static String missing(PlanInputs in, HopNotes notes) {
         String all =
                 String.join(", ", notes.missing().stream().map(Version::text).toList());
-        return "the catalogue has no notes of " + in.recipe().name() + " " + all
-                + ", and without them nobody knows what they forbid: 'rota releases import "
-                + in.recipe().name()
-                + " DIRECTORY' adds them";
+        return "release notes for " + all + " are missing; run 'rota releases import " + in.recipe().name() + " DIRECTORY'";
     }
 
     private static Version older(Version a, Version b) {

@@ -38,7 +38,7 @@ public final class SchemaHazards {
                         .or(sql::hazard)
                         .orElseGet(() -> new Reason(
                                 Code.SCHEMA_HAZARD,
-                                "no change is known that nodes of " + hop.from() + " would not survive",
+                                "no known schema change breaks nodes that run " + hop.from(),
                                 false)));
     }
 
@@ -65,8 +65,7 @@ public final class SchemaHazards {
                 .map(w -> w.getKey() + "=" + w.getValue())
                 .toList();
         if (!open.isEmpty()) {
-            return " (taken as so because nobody has said otherwise: " + String.join(", ", open)
-                    + "; --assume answers it)";
+            return " (assuming " + String.join(", ", open) + "; correct with --assume)";
         }
         return hazard.when().isEmpty()
                 ? ""

@@ -54,7 +54,7 @@ final class SqlRenames {
     private static Reason reason(Finding f) {
         return new Reason(
                 Code.SCHEMA_HAZARD,
-                "a table or column gets another name, under which old nodes do not find it",
+                "the upgrade renames a table or column, so old nodes cannot find it",
                 true,
                 Optional.of(HopNotes.citation(f)));
     }

@@ -57,9 +57,9 @@ public final class SqlSchedule {
             findings.forEach(f -> schedule.add(f, hop, notes));
             if (!read.missing().isEmpty()) {
                 schedule.shortfall =
-                        Optional.of("the notes of " + read.missing().get(0) + " are missing");
+                        Optional.of("the release notes for " + read.missing().get(0) + " are missing");
             } else if (schedule.items.stream().anyMatch(i -> i.manual().isPresent())) {
-                schedule.shortfall = Optional.of("Rota cannot run all statements of the notes");
+                schedule.shortfall = Optional.of("Rota cannot run all SQL statements in the notes");
             } else if (read.findings().stream()
                     .anyMatch(
                             f -> f.optional() && f.sql().filter(read::concerns).isPresent())) {
@@ -90,8 +90,7 @@ public final class SqlSchedule {
                 .findFirst()
                 .map(i -> new Reason(
                         Reason.Code.SCHEMA_HAZARD,
-                        "new nodes may need the SQL statement in line "
-                                + i.statement().firstLine() + ", which is not safe while old nodes run",
+                        "new nodes may need SQL that is unsafe while old nodes run (notes, line " + i.statement().firstLine() + ")",
                         true,
                         Optional.of(HopNotes.citation(i.finding()))));
     }
@@ -116,7 +115,7 @@ public final class SqlSchedule {
                 findings.stream().flatMap(f -> statements(f).stream()).toList();
         if (all.size() > MAX_STATEMENTS
                 || all.stream().mapToLong(s -> s.text().length()).sum() > MAX_CHARACTERS) {
-            return Optional.of("the notes have more SQL than Rota runs in one hop");
+            return Optional.of("the notes contain more SQL than Rota runs in one hop");
         }
         return all.isEmpty() ? Optional.of("the notes require no statements for this database") : Optional.empty();
     }
@@ -185,7 +184,7 @@ public final class SqlSchedule {
             return Optional.of("it is not in the notes of a release of this hop");
         }
         if (statements(f).stream().anyMatch(s -> s.effect() == Effect.OTHER)) {
-            return Optional.of("its block has a statement whose effect is unknown");
+            return Optional.of("its block contains a statement whose effect is unknown");
         }
         return notes.openCondition(f).map(c -> "the notes have a condition: " + c);
     }

@@ -49,8 +49,7 @@ final class HopRules {
         if (!absent.isEmpty()) {
             return new Refused(
                     RefusalCode.PATH_FORBIDDEN,
-                    recipe.name() + " goes through every release, and from " + from + " to " + to
-                            + " the catalogue lacks " + String.join(", ", absent) + ": " + add(absent.get(0))
+                    recipe.name() + " cannot skip a release: between " + from + " and " + to + ", the catalogue lacks " + String.join(", ", absent) + ": " + add(absent.get(0))
                             + ", then plan again",
                     absent);
         }
@@ -79,9 +78,9 @@ final class HopRules {
         if (!absent.isEmpty()) {
             return new Refused(
                     RefusalCode.PATH_FORBIDDEN,
-                    recipe.name() + " cannot skip a major release: the way from " + from + " to " + to + " is "
+                    recipe.name() + " cannot skip a major release: the path from " + from + " to " + to + " is "
                             + String.join(", ", named) + ", " + to + ", and the catalogue has no release of "
-                            + String.join(", ", absent) + ": add its newest ('rota releases add " + recipe.name()
+                            + String.join(", ", absent) + ": add the newest one ('rota releases add " + recipe.name()
                             + " VERSION "
                             + "--file FILE'), then plan again",
                     named);
@@ -113,10 +112,10 @@ final class HopRules {
         return forbidding(from, to).map(ban -> {
             List<String> instead = ban.instead().map(v -> List.of(v.text())).orElseGet(() -> allowed(from, to));
             String next =
-                    instead.isEmpty() ? "choose another release" : "take " + String.join(" or ", instead) + " instead";
+                    instead.isEmpty() ? "choose another release" : "use " + String.join(" or ", instead) + " instead";
             return new Refused(
                     RefusalCode.PATH_FORBIDDEN,
-                    recipe.name() + " must not go from " + from + " to " + to + ": " + ban.why() + "; " + next,
+                    recipe.name() + " cannot be upgraded from " + from + " to " + to + ": " + ban.why() + "; " + next,
                     instead);
         });
     }
@@ -164,7 +163,7 @@ final class HopRules {
         return new Refused(
                 RefusalCode.PATH_FORBIDDEN,
                 "no migration of " + recipe.name() + " leads to or from " + stranger.series(parts) + " (" + stranger
-                        + "): its recipe knows them from " + steps.get(0).from() + " to "
+                        + "): the recipe has migrations from " + steps.get(0).from() + " to "
                         + steps.get(steps.size() - 1).to()
                         + "; if there is one, add its script to 'migrations' in the recipe",
                 List.of());

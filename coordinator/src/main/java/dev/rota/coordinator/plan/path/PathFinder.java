@@ -66,11 +66,11 @@ public final class PathFinder {
             return new Refused(
                     RefusalCode.DOWNGRADE,
                     older + ", and the recipe of " + recipe.name()
-                            + " does not allow downgrades; 'rota plan --rollback-of ROLLOUT' takes an upgrade back",
+                            + " does not allow downgrades; 'rota plan --rollback-of ROLLOUT' rolls back an upgrade",
                     List.of());
         }
         if (!allowed) {
-            return new Refused(RefusalCode.DOWNGRADE, older + "; if that is meant, add --allow-downgrade", List.of());
+            return new Refused(RefusalCode.DOWNGRADE, older + "; to downgrade, add --allow-downgrade", List.of());
         }
         return new Found(List.of(new Hop(from, to, Change.DOWNGRADE, known.skipped(from, to), List.of())));
     }
@@ -80,8 +80,7 @@ public final class PathFinder {
         if (from.compareNumbers(minimum) < 0) {
             return new Refused(
                     RefusalCode.PATH_FORBIDDEN,
-                    recipe.name() + " can be upgraded from " + minimum + " on, and " + from + " is older: bring it to "
-                            + minimum + " by its own procedure first",
+                    recipe.name() + " " + from + " is too old: Rota upgrades from " + minimum + " or later; upgrade to " + minimum + " with the product's own procedure first",
                     List.of(minimum.text()));
         }
         return search(from, to);
@@ -142,13 +141,12 @@ public final class PathFinder {
                 .distinct()
                 .map(Version::text)
                 .toList();
-        String rest = all.size() == 1 ? "" : " (the whole way: " + String.join(", ", all) + ", " + to + ")";
+        String rest = all.size() == 1 ? "" : " (full path: " + String.join(", ", all) + ", " + to + ")";
         return new Refused(
                 RefusalCode.PATH_FORBIDDEN,
-                recipe.name() + " goes from " + from + " to " + to + " only by way of " + via
+                recipe.name() + " upgrades from " + from + " to " + to + " only via " + via
                         + (stone.why().isEmpty() ? "" : ": " + stone.why())
-                        + "; the catalogue has no release of it, so add it "
-                        + "('rota releases add " + recipe.name() + " " + via + " --file FILE') and go there first"
+                        + "; that release is not in the catalogue: add it ('rota releases add " + recipe.name() + " " + via + " --file FILE') and upgrade to it first"
                         + rest,
                 all);
     }

@@ -44,8 +44,7 @@ final class InstalledVersions {
                 .flatMap(n -> in.notReady())
                 .map(r -> new Refused(
                         r.code(),
-                        r.sentence() + ". Neither its files nor an earlier rollout tell which release is installed"
-                                + " there"));
+                        r.sentence() + ". The installed release cannot be determined from the node's files or an earlier rollout"));
     }
 
     /** Nodes whose product does not say its version. */

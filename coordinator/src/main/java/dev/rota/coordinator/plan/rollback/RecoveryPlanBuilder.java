@@ -55,8 +55,7 @@ final class RecoveryPlanBuilder {
                 ? Optional.of(new Refused(
                         RefusalCode.BACKUP_NEEDED,
                         "nodes of " + in.recipe().name()
-                                + " leave and join on the way, and none leaves without a backup"
-                                + " of what it holds: plan without --no-backup"))
+                                + " must leave and rejoin the cluster, which requires a backup of each; plan without --no-backup"))
                 : Optional.empty();
     }
 
@@ -71,9 +70,9 @@ final class RecoveryPlanBuilder {
                 .map(
                         at -> new Refused(
                                 RefusalCode.DATA_LOST,
-                                what + " overwrites the data with its backups: everything written to "
+                                what + " overwrites the current data: everything written to "
                                         + in.cluster().name() + " since " + at
-                                        + " is lost. If that may be lost, say so with --accept-loss; --dry-run shows the plan"));
+                                        + " is lost. To accept that, add --accept-loss; --dry-run shows the plan"));
     }
 
     /** Whether all nodes but one leave, and join that one again. */
@@ -129,8 +128,7 @@ final class RecoveryPlanBuilder {
         List<RollbackNote> all = new ArrayList<>();
         restored.forEach((node, b) -> all.add(new RollbackNote(
                 false,
-                "everything written since the backup of " + node + " at " + b.at() + " is lost: "
-                        + (canShrink() ? "all nodes get" : node + " gets") + " what that backup holds",
+                "data written since " + b.at() + " is lost: " + (canShrink() ? "all nodes are restored from the backup of " + node : node + " is restored from its backup"),
                 Optional.empty())));
         if (!restored.isEmpty() && in.recipe().phases().containsKey(Phase.BACKUP)) {
             all.addAll(saved());
@@ -138,8 +136,8 @@ final class RecoveryPlanBuilder {
         all.add(new RollbackNote(
                 restored.isEmpty(),
                 restored.isEmpty()
-                        ? "the data stays as it is, nothing that was written is lost"
-                        : "configuration and files that are not in the backup stay as they are",
+                        ? "the current data is kept; nothing is lost"
+                        : "configuration and files that are not in the backup are not restored",
                 Optional.empty()));
         return all;
     }
@@ -150,20 +148,19 @@ final class RecoveryPlanBuilder {
         List<RollbackNote> all = new ArrayList<>();
         if (loss.now()) {
             all.add(new RollbackNote(
-                    false, "the data as it is now: it is not backed up, as was asked for", Optional.empty()));
+                    false, "the current data is not backed up first (--no-backup)", Optional.empty()));
         } else {
             if (!stopped.isEmpty()) {
                 all.add(new RollbackNote(
                         false,
-                        "the data of " + String.join(", ", stopped)
-                                + " as it is now: a product that does not run is not backed up",
+                        "the current data of " + String.join(", ", stopped) + " is not backed up first, because the product is not running there",
                         Optional.empty()));
             }
             if (stopped.size() < in.cluster().nodes().size()) {
                 all.add(new RollbackNote(
                         true,
-                        "the data as it is now: it is backed up once more "
-                                + (backsUpStopped ? "when all nodes are stopped" : "before any node is stopped"),
+                        "the current data is backed up "
+                                + (backsUpStopped ? "after all nodes are stopped" : "before any node is stopped"),
                         Optional.empty()));
             }
         }

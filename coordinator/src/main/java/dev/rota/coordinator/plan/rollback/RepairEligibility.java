@@ -28,19 +28,17 @@ final class RepairEligibility {
         if (o.version().isEmpty()) {
             return left
                     ? Optional.of(
-                            "rule 4: " + node + " is outside the cluster and does not run: start the product, have it"
-                                    + " join through a node that serves, then again" + joinCommands(in, node, o, out))
+                            "rule 4: " + node + " is outside the cluster and not running: start the product, join it through a serving node, then try again" + joinCommands(in, node, o, out))
                     : startObstacle(in, node, out, o);
         }
         if (left && !seesAll(in, o)) {
             return Optional.of(
-                    "rule 4: " + node + " is outside the cluster, and joining can wipe it: have the product join"
-                            + " through a node that serves, by its own commands, then again");
+                    "rule 4: " + node + " is outside the cluster, and joining can wipe it: join it through a serving node with the product's own commands, then try again");
         }
         return o.healthy()
                 ? Optional.empty()
                 : Optional.of(
-                        "rule 5: " + node + " does not serve (" + o.unhealthyReason() + "): repair it, then again");
+                        "rule 5: " + node + " does not serve (" + o.unhealthyReason() + "): repair it, then try again");
     }
 
     /** The recipe may have kept the product from starting, so its own phases are the reliable way. */
@@ -60,8 +58,7 @@ final class RepairEligibility {
     }
 
     static String gone(Inputs in, String node) {
-        return "node " + node + " is no longer in cluster " + in.cluster().name() + "; if it is undone, 'rota doctor "
-                + in.cluster().name() + " ID --by-hand TEXT' says so";
+        return "node " + node + " is no longer in cluster " + in.cluster().name() + "; if the leftover was undone manually, record that with 'rota doctor " + in.cluster().name() + " ID --by-hand TEXT'";
     }
 
     private static boolean seesAll(Inputs in, NodeObservation o) {
@@ -72,30 +69,30 @@ final class RepairEligibility {
     }
 
     private static Optional<String> startObstacle(Inputs in, String node, List<Compensation> out, NodeObservation o) {
-        String byHand = ": start the product by its own commands, then again";
+        String byHand = ": start the product with its own commands, then try again";
         Optional<Version> installed = installed(in, node, o);
         boolean others = in.cluster().nodeNames().stream()
                 .filter(n -> !n.equals(node))
                 .flatMap(n -> Optional.ofNullable(in.observations().get(n)).stream())
                 .anyMatch(NodeObservation::healthy);
         if (!in.recipe().phases().containsKey(Phase.START)) {
-            return Optional.of(node + " does not run, and the recipe does not say how it is started" + byHand);
+            return Optional.of(node + " is not running, and the recipe has no start phase" + byHand);
         } else if (in.recipe().phases().containsKey(Phase.MIGRATE)
                 && !in.untouched().containsKey(node)) {
-            return Optional.of(node + " does not run, and whether its data was migrated is not known: 'rota plan "
+            return Optional.of(node + " is not running, and its data may have been migrated: roll back with 'rota plan "
                     + in.cluster().name() + " --rollback-of " + out.get(0).rollout()
-                    + "' takes back what was done; or start the product by its own commands, then again");
+                    + "', or start the product with its own commands, then try again");
         } else if (installed.isEmpty()) {
             return Optional.of(
-                    node + " does not run, and what is installed there is no release of the catalogue" + byHand);
+                    node + " is not running, and its installed release is not in the catalogue" + byHand);
         } else if (!others && !in.untouched().keySet().containsAll(in.cluster().nodeNames())) {
             return Optional.of("no node of " + in.cluster().name() + " serves" + first(in)
-                    + " by the product's own commands, then again");
+                    + " with the product's own commands, then try again");
         }
         TreeSet<Version> versions = new TreeSet<>(List.of(installed.get()));
         in.observations().values().forEach(x -> x.version().ifPresent(versions::add));
         return versions.size() > 2
-                ? Optional.of("rule 11: with " + node + " the cluster would have the versions " + versions)
+                ? Optional.of("rule 11: with " + node + ", the cluster would run more than two versions: " + versions)
                 : Optional.empty();
     }
 
@@ -105,9 +102,8 @@ final class RepairEligibility {
                 .filter(n -> in.leftOver().stream().noneMatch(c -> c.node().equals(n) && c.phase() == Phase.LEAVE))
                 .toList();
         return members.size() == 1
-                ? ", and " + members.get(0)
-                        + " alone has not left the cluster: start it first, then let the others join it,"
-                : ", and which of them must be started first is not known: start the one that was stopped last";
+                ? ", and only " + members.get(0) + " is still in the cluster: start it first and join the others to it"
+                : ", and the start order is unknown: start the one that was stopped last";
     }
 
     /** The release that is installed on a node whose product does not run. */

@@ -100,7 +100,7 @@ public final class RepairPlanner {
         if (proven.isEmpty()) {
             in.leftOver().stream()
                     .filter(c -> kept.stream().noneMatch(k -> k.compensation().equals(c)))
-                    .forEach(c -> keep(c, "no node of " + in.cluster().name() + " says its version"));
+                    .forEach(c -> keep(c, "no node of " + in.cluster().name() + " reports its version"));
             return new Result(Optional.empty(), kept);
         }
         return new Result(Optional.of(plan(proven.get())), kept);
@@ -145,8 +145,7 @@ public final class RepairPlanner {
         NodeObservation o = Objects.requireNonNull(in.observations().get(node));
         Found runs = has(node, o).orElseThrow();
         if (found.isPresent() && !found.get().equals(runs)) {
-            String why = node + " has " + runs.version() + ", the nodes that are brought back now have "
-                    + found.get().version() + ": again when they are back";
+            String why = node + " has " + runs.version() + ", but the nodes in this repair have " + found.get().version() + ": try again when they serve";
             out.forEach(c -> keep(c, why));
             return;
         }
@@ -191,9 +190,8 @@ public final class RepairPlanner {
         if (spec == null || spec.undo().isEmpty()) {
             keep(
                     c,
-                    "the recipe does not say any more how " + c.phase().label()
-                            + " is undone; if it is undone, 'rota doctor "
-                            + in.cluster().name() + " " + c.id() + " --by-hand TEXT' says so");
+                    "the recipe no longer defines how to undo " + c.phase().label() + "; undo it manually and record that with 'rota doctor "
+                            + in.cluster().name() + " " + c.id() + " --by-hand TEXT'");
             return Optional.empty();
         }
         if (!in.observations().containsKey(c.node())) {
@@ -223,7 +221,7 @@ public final class RepairPlanner {
                 FullStop.STOP_ALL,
                 List.of(new Reason(
                         Reason.Code.LEFT_OVER,
-                        "nothing is installed: what earlier rollouts left over is undone",
+                        "a repair undoes the leftovers of earlier rollouts and installs nothing",
                         true)),
                 List.of(),
                 false,

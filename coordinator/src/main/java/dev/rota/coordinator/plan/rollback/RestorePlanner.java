@@ -103,7 +103,7 @@ public final class RestorePlanner {
                             + chosen.get().hop() + "'");
         }
         PlannedHop hop = hop(chosen.get(), version);
-        return putBack.refused(List.of(hop), "putting backup " + chosen.get().hop() + " of " + node + " back")
+        return putBack.refused(List.of(hop), "restoring backup " + chosen.get().hop() + " of " + node)
                 .<PlanResult>map(r -> r)
                 .orElseGet(() -> new Planned(putBack.whole(
                         new Operation.Restore(node, chosen.get().hop()),
@@ -124,9 +124,9 @@ public final class RestorePlanner {
                 ? Optional.empty()
                 : Optional.of(new Refused(
                         RefusalCode.NO_WAY_BACK,
-                        "the recipe " + in.recipe().name() + " does not say how a backup is put back (rollback:"
+                        "the recipe " + in.recipe().name() + " does not define how to restore a backup (rollback:"
                                 + " restore). 'rota nodes backups " + node
-                                + "' shows where it is; put it back by the product's own procedure"));
+                                + "' shows its location; restore it with the product's own procedure"));
     }
 
     /** All nodes are stopped and proven afterwards, by one release. */
@@ -136,7 +136,7 @@ public final class RestorePlanner {
         return versions.size() > 1
                 ? Optional.of(new Refused(
                         RefusalCode.MIXED_VERSIONS,
-                        "the nodes of " + in.cluster().name() + " have the versions " + versions
+                        "the nodes of " + in.cluster().name() + " have different versions " + versions
                                 + "; bring them to one version first, then plan again"))
                 : Optional.empty();
     }
@@ -144,9 +144,8 @@ public final class RestorePlanner {
     private Refused ofAnother(SavedBackup s, Version version) {
         return new Refused(
                 RefusalCode.BACKUP_OF_OTHER_RELEASE,
-                "backup " + s.hop() + " of " + node + " is of " + s.version() + ", and " + version
-                        + " is installed there, which may not run on it; 'rota plan "
-                        + in.cluster().name() + " --rollback-of " + s.rollout() + "' takes release and data back");
+                "backup " + s.hop() + " of " + node + " is from version " + s.version() + ", and the installed " + version + " may not run on it; 'rota plan "
+                        + in.cluster().name() + " --rollback-of " + s.rollout() + "' rolls back both release and data");
     }
 
     /** Why there is no backup to put back. */
@@ -156,10 +155,10 @@ public final class RestorePlanner {
                 .collect(Collectors.joining(", "));
         return "no rollout has made a verified backup"
                 + (what.backup().isEmpty()
-                        ? " of " + what.node() + " with the release that is installed"
+                        ? " of " + what.node() + " with the installed release"
                         : " " + what.backup() + " of " + what.node()
-                                + " (one of data that was left half changed does not count)")
-                + (known.isEmpty() ? "; there is none of that node" : "; known are " + known);
+                                + " (a backup of partly changed data does not count)")
+                + (known.isEmpty() ? "; the node has no backups" : "; known backups: " + known);
     }
 
     private Inventory.Node member() {
@@ -181,7 +180,7 @@ public final class RestorePlanner {
                 putBack.strategy(takenBack),
                 List.of(new Reason(
                         Reason.Code.TAKES_BACK,
-                        "data is put back on " + node + " from backup " + s.hop() + ", so no node runs meanwhile",
+                        "all nodes must be stopped while backup " + s.hop() + " is restored on " + node,
                         true)),
                 List.of(),
                 false,

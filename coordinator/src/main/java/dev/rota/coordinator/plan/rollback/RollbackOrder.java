@@ -52,13 +52,13 @@ final class RollbackOrder {
 
     private String sentence(String node) {
         return switch (why(node)) {
-            case UNREADY -> "it does not serve";
-            case MASTER -> "it leads the others, so it goes back last";
+            case UNREADY -> "not serving";
+            case MASTER -> "the master is rolled back last";
             default ->
                 upgraded(node) < 0
-                        ? "it was not started by the rollout"
-                        : "it was started as number " + (upgraded(node) + 1) + " of "
-                                + done.started().size() + "; the last goes back first";
+                        ? "not started by the rollout"
+                        : "started as number " + (upgraded(node) + 1) + " of "
+                                + done.started().size() + "; rolled back in reverse order";
         };
     }
 

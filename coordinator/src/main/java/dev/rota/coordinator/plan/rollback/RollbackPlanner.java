@@ -114,8 +114,8 @@ public final class RollbackPlanner {
         return planned.isEmpty()
                 ? new Refused(
                         RefusalCode.NOTHING_TO_TAKE_BACK,
-                        "no node runs what rollout " + past.id() + " has brought; there is nothing to take back")
-                : putBack.refused(planned, "taking rollout " + past.id() + " back")
+                        "no node runs a release that rollout " + past.id() + " installed; there is nothing to roll back")
+                : putBack.refused(planned, "rolling back rollout " + past.id())
                         .<PlanResult>map(r -> r)
                         .orElseGet(() -> new Planned(putBack.whole(
                                 new Operation.Rollback(past.id()), planned, batches, manual, places.turns())));
@@ -157,7 +157,7 @@ public final class RollbackPlanner {
         return request.options().canaries().any()
                 ? Optional.of(new Refused(
                         RefusalCode.CANARY,
-                        "a plan that takes a rollout back has no canaries: plan it without --canary"))
+                        "a rollback has no canaries; plan without --canary"))
                 : Optional.empty();
     }
 
@@ -166,9 +166,7 @@ public final class RollbackPlanner {
         return past.state()
                 .map(state -> new Refused(
                         RefusalCode.NOT_ENDED,
-                        "rollout " + past.id() + " is " + state + "; 'rota rollouts rollback " + past.id()
-                                + "' takes back the node it works on, in a full stop 'rota rollouts abort " + past.id()
-                                + "' ends it; then the whole can be taken back"));
+                        "rollout " + past.id() + " is " + state + " and must end first: roll back its current node with 'rota rollouts rollback " + past.id() + "', or end a full stop with 'rota rollouts abort " + past.id() + "'; then plan again"));
     }
 
     /** What came later is taken back first. */
@@ -176,8 +174,7 @@ public final class RollbackPlanner {
         return past.later()
                 .map(later -> new Refused(
                         RefusalCode.ROLLOUT_TOO_OLD,
-                        "rollout " + later + " of cluster " + cluster.name() + " came after " + past.id()
-                                + ", so the cluster is not as " + past.id() + " has left it; take back " + later
+                        "rollout " + later + " of cluster " + cluster.name() + " ran after " + past.id() + "; roll back " + later
                                 + " first"));
     }
 
@@ -191,14 +188,13 @@ public final class RollbackPlanner {
             case RESTORE ->
                 Optional.of(new Refused(
                         RefusalCode.RESTORED,
-                        "rollout " + past.id() + " has put a backup back; what was there before is in its own backup:"
-                                + " 'rota nodes restore NODE --backup " + past.id() + ".1'"));
-            case REPAIR -> nothingToRollBack("has installed nothing: it has undone what earlier rollouts left over");
+                        "rollout " + past.id() + " restored a backup; to get the data it replaced, run 'rota nodes restore NODE --backup " + past.id() + ".1'"));
+            case REPAIR -> nothingToRollBack("installed nothing: it undid the leftovers of earlier rollouts");
             case RESTART, PATCH ->
-                nothingToRollBack("has left every node with the release it had, and only restarted it");
+                nothingToRollBack("restarted the nodes and did not change their release");
             case RELOAD ->
-                nothingToRollBack("has left every node with the release it had: 'rota reload "
-                        + in.cluster().name() + " --from' loads the module files of before again");
+                nothingToRollBack("did not change any node's release: 'rota reload "
+                        + in.cluster().name() + " --from DIRECTORY' reloads the previous module files");
         };
     }
 
@@ -211,8 +207,7 @@ public final class RollbackPlanner {
         return past.halfChangedBy()
                 .map(by -> new Refused(
                         RefusalCode.DATA_HALF_CHANGED,
-                        "rollout " + past.id() + " began with data that " + by + " had left half changed, and taking it"
-                                + " back would put that into service. If " + past.id() + " was given up, " + plan
+                        "rollout " + past.id() + " started with data that " + by + " had left partly changed, and a rollback would put that data into service. If " + past.id() + " was aborted, " + plan
                                 + " --rollback-of "
                                 + past.plan().rollbackOf().orElse(by) + "' finishes its work; after that, " + plan
                                 + " --to VERSION' upgrades"));
@@ -234,9 +229,7 @@ public final class RollbackPlanner {
                 ? Optional.empty()
                 : Optional.of(new Refused(
                         RefusalCode.VERSIONS_CHANGED,
-                        String.join(", ", strange) + ", and rollout " + past.id() + " has left "
-                                + done.hop().from() + " or " + done.hop().to()
-                                + " on every node; what has happened since cannot be taken back with it"));
+                        "expected " + done.hop().from() + " or " + done.hop().to() + " on every node after rollout " + past.id() + ", but " + String.join(", ", strange) + "; its rollback cannot undo later changes"));
     }
 
     private List<Inventory.Node> running(Version version) {
@@ -252,12 +245,9 @@ public final class RollbackPlanner {
         if (target.map(r -> r.withdrawn().isPresent()).orElse(!lacking.isEmpty())) {
             return Optional.of(new Refused(
                     RefusalCode.RELEASE_MISSING,
-                    "the way back leads to " + in.recipe().name() + " " + hop.from() + ", which "
+                    "the rollback needs " + in.recipe().name() + " " + hop.from() + ", which "
                             + (target.isEmpty()
-                                    ? "is not in the catalogue, nor on disk on " + String.join(", ", lacking)
-                                    : "was withdrawn")
-                            + ": add it ('rota"
-                            + " releases add " + in.recipe().name() + " " + hop.from()
+                                    ? "is neither in the catalogue nor on disk on " + String.join(", ", lacking) + ": add it" : "was withdrawn: remove it ('rota releases remove " + in.recipe().name() + " " + hop.from() + "') and add it again") + " ('rota releases add " + in.recipe().name() + " " + hop.from()
                             + " --file FILE'), then plan again"));
         }
         if (way == Reversibility.IRREVERSIBLE) {
@@ -267,7 +257,7 @@ public final class RollbackPlanner {
         if (decided.mode() == Mode.FULL_STOP && request.options().mode().equals(Optional.of(Mode.SOFT))) {
             return Optional.of(new Refused(
                     RefusalCode.SOFT_FORBIDDEN,
-                    "going back to " + hop.from() + " softly is not possible: "
+                    "a soft rollback to " + hop.from() + " is not possible: "
                             + decided.reasons()
                                     .get(decided.reasons().size() - 1)
                                     .sentence()));
@@ -374,7 +364,7 @@ public final class RollbackPlanner {
         boolean few = serving < 2 || in.cluster().nodes().size() < 2;
         looked.add(new Reason(
                 Code.NOT_CLUSTERED,
-                serving + " of " + in.cluster().nodes().size() + " nodes serve, a soft way back needs two",
+                serving + " of " + in.cluster().nodes().size() + " nodes serve; a soft rollback needs at least 2",
                 few));
         if (few) {
             return new Decided(Mode.FULL_STOP, looked);
@@ -383,11 +373,9 @@ public final class RollbackPlanner {
         looked.add(new Reason(
                 Code.TAKES_BACK,
                 soft
-                        ? "the hop from " + hop.from() + " to " + hop.to() + " went node by node, and nothing keeps "
-                                + hop.from() + " from running beside " + hop.to()
+                        ? "the hop was soft, and " + hop.from() + " can run alongside " + hop.to()
                         : way == Reversibility.WITH_RESTORE
-                                ? hop.from() + " does not go on with data of " + hop.to()
-                                        + ", so it is put back from the backup while no node runs"
+                                ? hop.from() + " cannot run on data of " + hop.to() + ", so all nodes stop to restore the backup"
                                 : "the hop from " + hop.from() + " to " + hop.to() + " was a full stop",
                 true));
         return new Decided(soft ? Mode.SOFT : Mode.FULL_STOP, looked);
@@ -399,9 +387,9 @@ public final class RollbackPlanner {
                 .filter(u -> !u.possible())
                 .map(RollbackNote::sentence)
                 .forEach(why::add);
-        return "the hop from " + hop.from() + " to " + hop.to() + " cannot be taken back by Rota: "
-                + (why.isEmpty() ? "its plan knows no way" : String.join("; ", why))
-                + ". Go back by the product's own procedure";
+        return "the hop from " + hop.from() + " to " + hop.to() + " cannot be rolled back by Rota: "
+                + (why.isEmpty() ? "its plan has no rollback path" : String.join("; ", why))
+                + ". Roll back with the product's own procedure";
     }
 
     private static List<String> lastOf(List<String> order, String node) {
@@ -416,14 +404,12 @@ public final class RollbackPlanner {
         if (bounds.maxUnavailable() < 1) {
             return Optional.of(new Refused(
                     RefusalCode.MAX_UNAVAILABLE,
-                    "going back node by node takes one out of service at a time, --max-unavailable " + bounds.max()
-                            + " forbids that: allow 1, or ask for --mode full-stop"));
+                    "--max-unavailable " + bounds.max() + " is too low: a soft rollback takes one node out of service at a time; allow 1, or use --mode full-stop"));
         }
         return total - 1 < bounds.minServing()
                 ? Optional.of(new Refused(
                         RefusalCode.MIN_SERVING,
-                        "with " + total + " nodes and one out of service only " + (total - 1)
-                                + " serve, fewer than --min-serving " + bounds.min()))
+                        "with one node out of service, only " + (total - 1) + " of " + total + " serve, fewer than --min-serving " + bounds.min()))
                 : Optional.empty();
     }
 
@@ -457,9 +443,9 @@ public final class RollbackPlanner {
                 ? Optional.empty()
                 : Optional.of(new Refused(
                         RefusalCode.NO_BACKUP,
-                        "rollout " + past.id() + " took no verified backup of " + String.join(", ", without)
+                        "rollout " + past.id() + " made no verified backup of " + String.join(", ", without)
                                 + " on the hop to " + done.hop().to()
-                                + ", and without one the data cannot be put back"));
+                                + ", so the data cannot be restored"));
     }
 
     private void byHand(RolloutSummary.Done done, int before) {
@@ -467,8 +453,7 @@ public final class RollbackPlanner {
             manual.add(new ManualStep(
                     "b" + (manual.size() + 1),
                     before,
-                    "this was done by hand for " + done.hop().to() + "; undo what the backup does not bring back and "
-                            + done.hop().from() + " cannot live with: " + step.title(),
+                    "undo this manual step for " + done.hop().to() + " if it breaks " + done.hop().from() + " and the backup does not revert it: " + step.title(),
                     step.lines(),
                     step.cited()));
         }

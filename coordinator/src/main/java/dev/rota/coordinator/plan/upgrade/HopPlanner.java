@@ -95,7 +95,7 @@ final class HopPlanner {
             if (target.isEmpty()) {
                 return new Refused(
                         RefusalCode.PATH_FORBIDDEN,
-                        "the way goes by " + hop.to() + ", which is not in the catalogue: add it ('rota releases add "
+                        "the upgrade path includes " + hop.to() + ", which is not in the catalogue: add it ('rota releases add "
                                 + in.recipe().name() + " " + hop.to() + " --file FILE'), then plan again");
             }
             Optional<Refused> refused = add(hop, target.get());
@@ -106,7 +106,7 @@ final class HopPlanner {
         if (request.options().canaries().any() && planned.stream().noneMatch(h -> h.mode() == Mode.SOFT)) {
             return new Refused(
                     RefusalCode.CANARY,
-                    "a full stop takes all nodes at once and has no canaries; plan without --canary to see why it is one");
+                    "this upgrade is a full stop, which has no canaries; plan without --canary to see the reason");
         }
         Version from = planned.get(0).from();
         Version to = planned.get(planned.size() - 1).to();
@@ -160,7 +160,7 @@ final class HopPlanner {
         return new Refused(
                 RefusalCode.ROLLED_BACK_BEFORE,
                 in.cluster().name() + " was rolled back from " + f.version() + " in rollout " + f.rollout() + " at "
-                        + f.at() + ": " + f.why() + "; if that will not happen again, say why: 'rota plan "
+                        + f.at() + ": " + f.why() + "; to try again, give a reason: 'rota plan "
                         + in.cluster().name() + " --to " + upgrade.to() + " --again WHY'");
     }
 

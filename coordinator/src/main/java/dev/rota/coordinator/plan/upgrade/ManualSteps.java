@@ -136,8 +136,8 @@ public final class ManualSteps {
             case CONFIGURATION_CHANGE -> step(f, "check the configuration", List.of());
             case PROXY_CHANGE -> step(f, "check the proxy", List.of());
             case DNS_CHANGE -> step(f, "check DNS", List.of());
-            case MINIMUM_VERSION -> step(f, "check what is required", List.of());
-            case ONE_WAY -> step(f, "there is no way back without a backup", List.of());
+            case MINIMUM_VERSION -> step(f, "check the requirements", List.of());
+            case ONE_WAY -> step(f, "a rollback needs a backup", List.of());
             default -> {}
         }
     }
@@ -164,7 +164,7 @@ public final class ManualSteps {
                 .flatMap(s ->
                         s
                                 .problem()
-                                .map(p -> "-- line " + s.firstLine() + " cannot run as it is written: " + p)
+                                .map(p -> "-- line " + s.firstLine() + " cannot run as written: " + p)
                                 .stream())
                 .toList();
     }
@@ -221,7 +221,7 @@ public final class ManualSteps {
         steps.add(new ManualStep(
                 "m" + (number + steps.size() + 1),
                 beforeBatch,
-                full ? "read the notes: there is more to do by hand than is listed here" : title + cut + only,
+                full ? "read the notes: they contain more manual steps than are listed here" : title + cut + only,
                 lines.size() <= MAX_LINES ? lines : lines.subList(0, MAX_LINES),
                 Optional.of(HopNotes.citation(f))));
     }

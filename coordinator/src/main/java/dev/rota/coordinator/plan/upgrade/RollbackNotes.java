@@ -31,48 +31,42 @@ final class RollbackNotes {
                 .skip(ManualSteps.firstEffect(batches))
                 .findFirst()
                 .ifPresent(b ->
-                        u.can("everything, until '" + b.title() + "' begins: an abort before leaves all as it was"));
+                        u.can("aborting before '" + b.title() + "' changes nothing"));
         if (!obstacle.isEmpty()) {
-            u.cannot("the release: rollback to " + hop.from() + " is impossible once " + hop.to() + " is installed ("
+            u.cannot("rollback to " + hop.from() + " is impossible once " + hop.to() + " is installed ("
                     + obstacle + ")");
             return List.copyOf(u.found);
         }
         u.turn(recipe, hop, mode, kept);
         if (recipe.phases().containsKey(Phase.BACKUP)) {
             u.can(
-                    "a node's data and configuration: its agent keeps the backup that is taken before the node is changed,"
-                            + " verified; "
+                    "each agent keeps a verified backup of its node's data and configuration from before the change; "
                             + (kept
-                                    ? "it is not needed for the way back, since the data stays as it is"
+                                    ? "a rollback does not need it"
                                     : putBack(recipe)));
         } else {
-            u.cannot("nothing is backed up: the recipe of " + recipe.name() + " has no backup");
+            u.cannot("nothing is backed up: the recipe of " + recipe.name() + " has no backup phase");
         }
         if (batches.stream().anyMatch(b -> b.has(Phase.CONTRACT))) {
-            u.cannot("the contract SQL: " + hop.from()
-                    + " may not run on the database afterwards, so a rollback needs a full stop"
-                    + " and the backup, and loses what was written since");
+            u.cannot("after the contract SQL, " + hop.from() + " may not run on the database: a rollback needs a full stop and loses data written since the backup");
         } else if (recipe.downgradeAllowed()) {
-            u.can("the release: " + recipe.name() + " may go back to " + hop.from() + " with --allow-downgrade");
+            u.can(recipe.name() + " can be downgraded to " + hop.from() + " with --allow-downgrade");
         } else if (kept) {
-            u.can("the release: " + hop.from() + " goes on with the data as it is then, by a plan with --rollback-of");
+            u.can("a plan with --rollback-of returns to " + hop.from() + " and keeps the data");
         } else {
-            u.cannot("the release, once all nodes were stopped for it: " + recipe.name()
-                    + " does not run on data of a newer one, so the way back to " + hop.from()
-                    + " is its backup, and what was written since is lost");
+            u.cannot(recipe.name() + " " + hop.from() + " cannot run on newer data: after a full stop, a rollback needs the backup and loses data written since");
         }
         if (!kept
                 && (recipe.phases().containsKey(Phase.MIGRATE)
                         || !hop.migrations().isEmpty())) {
-            u.cannot("what migrate does to the data"
-                    + (hop.migrations().isEmpty() ? "" : ", with " + String.join(" ", hop.scripts())));
+            u.cannot("the data migration" + (hop.migrations().isEmpty() ? "" : " (" + String.join(", ", hop.scripts()) + ")") + " cannot be undone without a backup");
         }
         notes.findings().stream()
                 .filter(f -> f.kind() == Finding.Kind.ONE_WAY && !f.optional())
                 .map(HopNotes::citation)
                 .distinct()
                 .limit(MAX_CITED)
-                .forEach(c -> u.found.add(new RollbackNote(false, "what the notes call final", Optional.of(c))));
+                .forEach(c -> u.found.add(new RollbackNote(false, "the release notes describe an irreversible change", Optional.of(c))));
         return List.copyOf(u.found);
     }
 
@@ -81,30 +75,29 @@ final class RollbackNotes {
         boolean rejoins =
                 recipe.phases().containsKey(Phase.LEAVE) && recipe.phases().containsKey(Phase.JOIN);
         if (mode != Mode.SOFT) {
-            cannot("a node of a full stop: none goes back by itself");
+            cannot("a full stop cannot be rolled back node by node");
         } else if (rejoins
                 || kept
                 || recipe.downgradeAllowed()
                 || recipe.dataShared()
                 || recipe.rollback().containsKey(Phase.RESTORE)) {
-            can("a node whose turn fails: it goes back to " + hop.from()
-                    + " with 'rota rollouts rollback', or by itself with --on-failure rollback-node");
+            can("a node whose turn fails can be rolled back to " + hop.from()
+                    + " with 'rota rollouts rollback', or automatically with --on-failure rollback-node");
         } else {
-            cannot("a node whose turn fails once " + hop.to() + " has started on it: the recipe of " + recipe.name()
-                    + " does not say how its backup is put back");
+            cannot("a node cannot be rolled back once " + hop.to() + " has started on it: the recipe of " + recipe.name() + " does not define how to restore a backup");
         }
     }
 
     private static String putBack(Recipe recipe) {
         if (!recipe.rollback().containsKey(Phase.RESTORE)) {
-            return "it is put back by hand, since the recipe does not say how";
+            return "it must be restored manually, because the recipe does not define how";
         }
         if (BatchLayout.joins(recipe)) {
-            return "a plan with --rollback-of restores it if needed; a node that goes back alone gets its data from its peers";
+            return "a plan with --rollback-of restores it if needed; a node rolled back alone gets its data from its peers";
         }
         return recipe.dataShared()
-                ? "the cluster gets it from a plan with --rollback-of; a node that goes back alone keeps the data all share"
-                : "a node that goes back gets it, and so does the cluster from a plan with --rollback-of";
+                ? "a plan with --rollback-of restores it; a node rolled back alone keeps the shared data"
+                : "rolling back a node restores it, as does a plan with --rollback-of";
     }
 
     private void can(String sentence) {

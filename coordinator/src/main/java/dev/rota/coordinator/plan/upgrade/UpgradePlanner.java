@@ -52,15 +52,14 @@ public final class UpgradePlanner {
                 .toList();
         if (todo.isEmpty()) {
             return new Refused(
-                    RefusalCode.ALREADY_THERE, "every node of " + in.cluster().name() + " runs " + to + " already");
+                    RefusalCode.ALREADY_THERE, "every node of " + in.cluster().name() + " already runs " + to);
         }
         TreeSet<Version> versions = new TreeSet<>();
         todo.forEach(n -> versions.add(in.version(n)));
         if (versions.size() > 1) {
             return new Refused(
                     RefusalCode.MIXED_VERSIONS,
-                    "the nodes run " + versions + " beside " + to
-                            + "; a cluster may hold at most two versions: bring the nodes to one version first");
+                    "the nodes run " + versions + " besides " + to + "; a cluster may run at most two versions: bring the nodes to one version first");
         }
         Version from = versions.first();
         PathResult path = PathFinder.find(
@@ -76,18 +75,16 @@ public final class UpgradePlanner {
         if (hops.size() > MAX_HOPS) {
             return new Refused(
                     RefusalCode.PATH_FORBIDDEN,
-                    "the way from " + from + " to " + to + " has " + hops.size() + " hops, a plan has at most "
-                            + MAX_HOPS + ": plan a part of it first, 'rota plan "
+                    "the path from " + from + " to " + to + " has " + hops.size() + " hops, and the limit is " + MAX_HOPS + "; plan the first part with 'rota plan "
                             + in.cluster().name() + " --to "
                             + hops.get(MAX_HOPS - 1).to() + "'");
         }
         if (hops.size() > 1 && todo.size() < in.cluster().nodes().size()) {
             return new Refused(
                     RefusalCode.MIXED_VERSIONS,
-                    "some nodes run " + to + " already and the others " + from + ", from where the way goes by "
+                    "some nodes already run " + to + ", and the others must upgrade from " + from + " via "
                             + hops.get(0).to()
-                            + ": a cluster may hold at most two versions, so bring the nodes to one version"
-                            + " first, by the product's own procedure");
+                            + ": a cluster may run at most two versions, so bring the nodes to one version first with the product's own procedure");
         }
         return new HopPlanner(in, request, upgrade, todo).plan(hops);
     }
@@ -98,8 +95,8 @@ public final class UpgradePlanner {
                 .flatMap(key -> in.recipe().conditionLike(key).stream()
                         .map(near -> new Refused(
                                 RefusalCode.ASSUMPTION,
-                                "the recipe " + in.recipe().name() + " does not ask for '" + key + "'; did you mean '"
-                                        + near + "'? It asks for "
+                                "the recipe " + in.recipe().name() + " has no condition '" + key + "'; did you mean '"
+                                        + near + "'? Its conditions are "
                                         + String.join(", ", in.recipe().conditions()))))
                 .findFirst();
     }

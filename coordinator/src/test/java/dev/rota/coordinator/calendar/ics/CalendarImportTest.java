@@ -230,12 +230,12 @@ class CalendarImportTest {
                     DTSTART;VALUE=DATE:20270230                                      | 6 | has an invalid DTSTART: '20270230'
                     DTSTART:2027                                                     | 6 | has an invalid DTSTART
                     DTSTART:20270301T200000Z                                         | 3 | has neither DTEND nor DURATION
-                    DTSTART:20270301T200000Z/DTEND:20270301T200000Z                  | 7 | does not end after it begins
+                    DTSTART:20270301T200000Z/DTEND:20270301T200000Z                  | 7 | does not end after it starts
                     DTSTART:20270301T200000Z/DURATION:-PT1H                          | 7 | has an invalid DURATION
                     DTSTART:20270301T200000Z/DURATION:P                              | 7 | has an invalid DURATION
-                    DTSTART:20270301T200000Z/DURATION:P40D                           | 3 | it is open for 40d
-                    DTSTART:20270301T200000Z/DURATION:PT1H/RRULE:FREQ=HOURLY         | 3 | FREQ is one of
-                    DTSTART:20270301T200000Z/DURATION:PT1H/RRULE:FREQ=WEEKLY;BYDAY=SU | 3 | it begins at 2027-03-01T20:00, which its rule
+                    DTSTART:20270301T200000Z/DURATION:P40D                           | 3 | its duration is 40d
+                    DTSTART:20270301T200000Z/DURATION:PT1H/RRULE:FREQ=HOURLY         | 3 | FREQ must be one of
+                    DTSTART:20270301T200000Z/DURATION:PT1H/RRULE:FREQ=WEEKLY;BYDAY=SU | 3 | it starts at 2027-03-01T20:00, which its rule
                     DTSTART:20270301T200000Z/DURATION:PT1H/RRULE:FREQ=DAILY/RRULE:FREQ=WEEKLY | 9 | has two RRULEs
                     DTSTART:20270301T200000Z/DURATION:PT1H/EXRULE:FREQ=DAILY         | 8 | exclude days with EXDATE
                     DTSTART:20270301T200000Z/DURATION:PT1H/RDATE;VALUE=PERIOD:20270302T200000Z | 8 | has occurrences with their own length
@@ -286,7 +286,7 @@ class CalendarImportTest {
         assertThat(windows(Calendar.empty(), "<html>".getBytes(StandardCharsets.UTF_8))
                         .problems())
                 .extracting(ImportProblem::sentence)
-                .containsExactly("it is not a calendar file: it does not begin with BEGIN:VCALENDAR");
+                .containsExactly("it is not a calendar file: it does not start with BEGIN:VCALENDAR");
     }
 
     /** Some programs break lines after so many bytes, whatever these are. */
@@ -344,6 +344,6 @@ class CalendarImportTest {
 
         assertThat(FreezeImport.of(source(file, "", false), Calendar.empty()).problems())
                 .singleElement()
-                .satisfies(p -> assertThat(p.sentence()).startsWith("it begins more than 100 times in 400 days"));
+                .satisfies(p -> assertThat(p.sentence()).startsWith("it starts more than 100 times in 400 days"));
     }
 }

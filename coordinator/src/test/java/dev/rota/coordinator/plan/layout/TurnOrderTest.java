@@ -93,7 +93,7 @@ class TurnOrderTest {
                 .plan();
 
         assertThat(turns(plan)).containsExactly(List.of("n3"), List.of("n2"), List.of("n1"));
-        assertThat(plan.turns().order().get(0).sentence()).contains("leads the others");
+        assertThat(plan.turns().order().get(0).sentence()).contains("the master, but named as a canary");
     }
 
     @Test
@@ -110,8 +110,8 @@ class TurnOrderTest {
     @Test
     void canariesThatCannotBeAreRefused() {
         assertThat(shop("n1", "n2").canaries(canaries(0, "n9")).refused().sentence())
-                .contains("canary n9 is no node of chat");
-        assertThat(shop("n1", "n2").canaries(canaries(2)).refused().sentence()).contains("no node is left to go after");
+                .contains("canary n9 is not a node of chat");
+        assertThat(shop("n1", "n2").canaries(canaries(2)).refused().sentence()).contains("no other node is left");
         assertThat(shop("n1", "n2").canaries(canaries(0, "n1", "n2")).refused().code())
                 .isEqualTo("CANARY");
         assertThat(desk("n1", "n2")
@@ -148,7 +148,7 @@ class TurnOrderTest {
         Plan plan = zoned().bounds(3, 1).plan();
 
         assertThat(turns(plan)).containsExactly(List.of("n1", "n3"), List.of("n2", "n4"), List.of("n5"));
-        assertThat(plan.turns().order().get(0).sentence()).isEqualTo("side by side with n3 of zone a");
+        assertThat(plan.turns().order().get(0).sentence()).isEqualTo("in parallel with n3 of zone a");
     }
 
     private static Situation zoned() {
@@ -193,7 +193,7 @@ class TurnOrderTest {
                 desk("n1", "n2", "n3").unready("n2").canaries(canaries(0, "n2")).plan();
 
         assertThat(reasons(plan)).first().isEqualTo("n2 canary");
-        assertThat(plan.turns().order().get(0).sentence()).contains("does not serve: port closed");
+        assertThat(plan.turns().order().get(0).sentence()).contains("not serving: port closed");
         assertThat(plan.turns().pausesBefore()).hasSize(1);
     }
 

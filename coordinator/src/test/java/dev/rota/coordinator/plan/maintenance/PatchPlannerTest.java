@@ -105,7 +105,7 @@ class PatchPlannerTest {
         PlanResult.Refused no = refused(shop("n1").result(ALL));
 
         assertThat(no.code()).isEqualTo("OUTAGE");
-        assertThat(no.sentence()).contains("a patch is an outage", "rota patch chat --mode full-stop");
+        assertThat(no.sentence()).contains("a patch causes an outage", "rota patch chat --mode full-stop");
     }
 
     @Test

@@ -106,7 +106,7 @@ class ReloadPlannerTest {
                 .refused();
 
         assertThat(no.code()).isEqualTo("MODULE_BROKEN");
-        assertThat(no.sentence()).contains("carts", "n2", "the file is cut off", "Put a whole file in its place");
+        assertThat(no.sentence()).contains("carts", "n2", "the file is cut off", "Replace it with a complete file");
     }
 
     /** Nothing is in a place yet, and what is wrong may be no more than its name. */
@@ -123,7 +123,7 @@ class ReloadPlannerTest {
         assertThat(no.code()).isEqualTo("MODULE_BROKEN");
         assertThat(no.sentence())
                 .contains("wrong name: carts", "named after the module", "--from")
-                .doesNotContain("in its place");
+                .doesNotContain("Replace it");
     }
 
     /** As an install without a load leaves it: the way back for all nodes is to load the files of before. */

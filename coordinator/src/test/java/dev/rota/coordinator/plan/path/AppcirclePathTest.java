@@ -29,9 +29,9 @@ class AppcirclePathTest {
         assertThat(appcircle().catalogue("3.29.0").text("3.7.1", "3.31.0")).isEqualTo("3.7.1 > 3.29.0 > 3.31.0");
         assertThat(appcircle().text("3.28.2", "3.30.0"))
                 .isEqualTo(
-                        "PATH_FORBIDDEN: appcircle goes from 3.28.2 to 3.30.0 only by way of 3.29.0: earlier data migrations must be"
-                                + " complete before the identity service is upgraded; the catalogue has no release of it, so add it"
-                                + " ('rota releases add appcircle 3.29.0 --file FILE') and go there first");
+                        "PATH_FORBIDDEN: appcircle upgrades from 3.28.2 to 3.30.0 only via 3.29.0: earlier data migrations must be"
+                                + " complete before the identity service is upgraded; that release is not in the catalogue: add it"
+                                + " ('rota releases add appcircle 3.29.0 --file FILE') and upgrade to it first");
         assertThat(appcircle().instead("3.28.2", "3.30.0")).containsExactly("3.29.0");
     }
 
@@ -39,14 +39,14 @@ class AppcirclePathTest {
     @ValueSource(strings = {"3.28.0", "3.28.1", "3.29.1", "3.29.2", "3.29.5", "3.29.7"})
     void whatWasNeverReleasedCannotBeInstalled(String version) {
         assertThat(appcircle().catalogue("3.29.0").text("3.27.3", version))
-                .startsWith("PATH_FORBIDDEN: appcircle must not go from ")
+                .startsWith("PATH_FORBIDDEN: appcircle cannot be upgraded from ")
                 .contains(" to " + version + ": it was never released for self-hosted servers; ");
     }
 
     @Test
     void theNearestReleasesAreNamedInstead() {
         assertThat(appcircle().catalogue("3.29.3", "3.29.4", "3.29.6", "3.30.0").text("3.29.0", "3.29.5"))
-                .endsWith("take 3.29.4 or 3.29.6 instead");
+                .endsWith("use 3.29.4 or 3.29.6 instead");
         assertThat(appcircle().text("3.29.0", "3.29.5")).endsWith("choose another release");
     }
 
@@ -54,7 +54,7 @@ class AppcirclePathTest {
     void anOlderArchiveIsADowngrade() {
         assertThat(appcircle().text("3.29.4", "3.29.3-1712"))
                 .isEqualTo(
-                        "DOWNGRADE: 3.29.3 is older than 3.29.4, and the recipe of appcircle does not allow downgrades; 'rota plan --rollback-of ROLLOUT' takes an upgrade back");
+                        "DOWNGRADE: 3.29.3 is older than 3.29.4, and the recipe of appcircle does not allow downgrades; 'rota plan --rollback-of ROLLOUT' rolls back an upgrade");
         assertThat(appcircle().allowDowngrade().text("3.29.4", "3.28.3")).startsWith("DOWNGRADE: ");
     }
 }

@@ -46,9 +46,8 @@ class MattermostPathTest {
     void theWholeWayIsNamedWhenItsStonesAreMissing() {
         assertThat(mattermost().text("9.11.1", "11.7.3"))
                 .isEqualTo(
-                        "PATH_FORBIDDEN: mattermost goes from 9.11.1 to 11.7.3 only by way of 10.5: no extended support release may"
-                                + " be jumped over; the catalogue has no release of it, so add it ('rota releases add mattermost 10.5 --file"
-                                + " FILE') and go there first (the whole way: 10.5, 10.11, 11.7.3)");
+                        "PATH_FORBIDDEN: mattermost upgrades from 9.11.1 to 11.7.3 only via 10.5: extended support releases cannot be skipped; that release is not in the catalogue: add it ('rota releases add mattermost 10.5 --file"
+                                + " FILE') and upgrade to it first (full path: 10.5, 10.11, 11.7.3)");
         assertThat(mattermost().instead("9.11.1", "11.7.3")).containsExactly("10.5", "10.11");
     }
 
@@ -56,11 +55,11 @@ class MattermostPathTest {
     void fiveGoesToSevenByWayOfTheLastDotReleaseOfItsSupportRelease() {
         assertThat(mattermost().catalogue("5.37.2", "6.3.1").text("5.31.0", "7.1.0"))
                 .startsWith(
-                        "PATH_FORBIDDEN: mattermost goes from 5.37.2 to 7.1.0 only by way of 5.37.10: 7.x is reached from 5.x");
+                        "PATH_FORBIDDEN: mattermost upgrades from 5.37.2 to 7.1.0 only via 5.37.10: upgrades from 5.x to 7.x must go through");
         assertThat(mattermost().catalogue("5.37.2", "5.37.10", "6.3.1").text("5.31.0", "7.1.0"))
                 .isEqualTo("5.31.0 > 5.37.10 > 6.3.1 > 7.1.0");
         assertThat(mattermost().catalogue("5.37.2", "6.3.1", "7.1.0", "7.8.1").text("5.31.0", "8.1.0"))
-                .startsWith("PATH_FORBIDDEN: mattermost goes from 5.37.2 to 8.1.0 only by way of 5.37.10");
+                .startsWith("PATH_FORBIDDEN: mattermost upgrades from 5.37.2 to 8.1.0 only via 5.37.10");
         assertThat(mattermost().catalogue("6.3.1").text("5.38.0", "7.1.0")).isEqualTo("5.38.0 > 6.3.1 > 7.1.0");
     }
 
@@ -82,8 +81,8 @@ class MattermostPathTest {
     void theCollidingMigrationsAreForbidden() {
         assertThat(mattermost().text("10.11.17", "11.2.0"))
                 .isEqualTo(
-                        "PATH_FORBIDDEN: mattermost must not go from 10.11.17 to 11.2.0: the numbers of their database migrations"
-                                + " collide; take 11.7.3 instead");
+                        "PATH_FORBIDDEN: mattermost cannot be upgraded from 10.11.17 to 11.2.0: the numbers of their database migrations"
+                                + " collide; use 11.7.3 instead");
         assertThat(mattermost().text("10.11.18", "11.7.2")).startsWith("PATH_FORBIDDEN: ");
         assertThat(mattermost().text("10.11.16", "11.7.2")).isEqualTo("10.11.16 > 11.7.2");
         assertThat(mattermost().text("10.11.17", "11.7.3")).isEqualTo("10.11.17 > 11.7.3");
@@ -97,6 +96,6 @@ class MattermostPathTest {
         assertThat(mattermost().catalogue("10.11.15", "10.11.17").text("10.5.1", "11.2.0"))
                 .isEqualTo("10.5.1 > 10.11.15 > 11.2.0");
         assertThat(mattermost().catalogue("10.11.17", "10.11.18").text("10.5.1", "11.2.0"))
-                .startsWith("PATH_FORBIDDEN: mattermost must not go from 10.11.18 to 11.2.0");
+                .startsWith("PATH_FORBIDDEN: mattermost cannot be upgraded from 10.11.18 to 11.2.0");
     }
 }

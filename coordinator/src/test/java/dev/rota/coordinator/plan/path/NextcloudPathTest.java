@@ -27,8 +27,8 @@ class NextcloudPathTest {
     void aSkippedMajorIsNamed() {
         assertThat(nextcloud().catalogue("18.0.11").text("18.0.5", "20.0.2"))
                 .isEqualTo(
-                        "PATH_FORBIDDEN: nextcloud cannot skip a major release: the way from 18.0.5 to 20.0.2 is 18.0.11, 19, 20.0.2,"
-                                + " and the catalogue has no release of 19: add its newest ('rota releases add nextcloud VERSION --file"
+                        "PATH_FORBIDDEN: nextcloud cannot skip a major release: the path from 18.0.5 to 20.0.2 is 18.0.11, 19, 20.0.2,"
+                                + " and the catalogue has no release of 19: add the newest one ('rota releases add nextcloud VERSION --file"
                                 + " FILE'), then plan again");
         assertThat(nextcloud().catalogue("18.0.11").instead("18.0.5", "20.0.2")).containsExactly("18.0.11", "19");
         assertThat(nextcloud().catalogue("27.1.11").instead("25.0.2", "29.0.1")).containsExactly("26", "27.1.11", "28");
@@ -59,7 +59,7 @@ class NextcloudPathTest {
     void itNeverGoesBack() {
         assertThat(nextcloud().allowDowngrade().text("28.0.4", "28.0.3"))
                 .isEqualTo(
-                        "DOWNGRADE: 28.0.3 is older than 28.0.4, and the recipe of nextcloud does not allow downgrades; 'rota plan --rollback-of ROLLOUT' takes an upgrade back");
+                        "DOWNGRADE: 28.0.3 is older than 28.0.4, and the recipe of nextcloud does not allow downgrades; 'rota plan --rollback-of ROLLOUT' rolls back an upgrade");
     }
 
     @Test
@@ -71,6 +71,6 @@ class NextcloudPathTest {
     @Test
     void whatWasBeforeItIsRefused() {
         assertThat(nextcloud().text("8.2.1", "9.0.50"))
-                .startsWith("PATH_FORBIDDEN: nextcloud can be upgraded from 9 on");
+                .startsWith("PATH_FORBIDDEN: nextcloud 8.2.1 is too old: Rota upgrades from 9 or later");
     }
 }

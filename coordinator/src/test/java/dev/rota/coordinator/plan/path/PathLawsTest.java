@@ -115,7 +115,7 @@ class PathLawsTest {
         assertThat(way.catalogue("1.1.5", "2.0-rc1").text("1.0", "2.0")).isEqualTo("1.0 > 1.1 > 1.1.5 > 1.2 > 2.0");
         assertThat(Way.of(recipe).catalogue("1.2").text("1.0", "2.0"))
                 .isEqualTo(
-                        "PATH_FORBIDDEN: desk goes through every release, and from 1.0 to 2.0 the catalogue lacks 1.1: add it"
+                        "PATH_FORBIDDEN: desk cannot skip a release: between 1.0 and 2.0, the catalogue lacks 1.1: add it"
                                 + " ('rota releases add desk 1.1 --file FILE'), then plan again");
     }
 
@@ -129,7 +129,7 @@ class PathLawsTest {
     void aDowngradeIsOneStepAndLooksBackwards() {
         Recipe recipe = Situation.recipe("shop", text -> text);
         assertThat(Way.of(recipe).text("24.12", "23.01"))
-                .isEqualTo("DOWNGRADE: 23.01 is older than 24.12; if that is meant, add --allow-downgrade");
+                .isEqualTo("DOWNGRADE: 23.01 is older than 24.12; to downgrade, add --allow-downgrade");
         assertThat(Way.of(recipe).allowDowngrade().text("24.12", "23.01")).isEqualTo("24.12 > 23.01");
         assertThat(Way.of(recipe).allowDowngrade().skipped("24.12", "23.01")).containsExactly("23.04");
     }
@@ -153,6 +153,6 @@ class PathLawsTest {
                 way.catalogue(major + "." + minor);
             }
         }
-        assertThat(way.text("1.0", "9.0")).startsWith("PATH_FORBIDDEN: desk must not go from 2.299 to 3.299: x");
+        assertThat(way.text("1.0", "9.0")).startsWith("PATH_FORBIDDEN: desk cannot be upgraded from 2.299 to 3.299: x");
     }
 }

@@ -83,9 +83,9 @@ class SeafilePathTest {
     void withoutSevenZeroItSaysWhatToDo() {
         assertThat(seafile().text("6.3.4", "7.1.5"))
                 .isEqualTo(
-                        "PATH_FORBIDDEN: seafile goes from 6.3.4 to 7.1.5 only by way of 7.0: 7.1 cannot be reached from 6.x or"
-                                + " older without 7.0; the catalogue has no release of it, so add it ('rota releases add seafile 7.0"
-                                + " --file FILE') and go there first");
+                        "PATH_FORBIDDEN: seafile upgrades from 6.3.4 to 7.1.5 only via 7.0: 7.1 cannot be reached from 6.x or"
+                                + " older without 7.0; that release is not in the catalogue: add it ('rota releases add seafile 7.0"
+                                + " --file FILE') and upgrade to it first");
         assertThat(seafile().instead("6.3.4", "7.1.5")).containsExactly("7.0");
     }
 
@@ -99,7 +99,7 @@ class SeafilePathTest {
     void aSeriesTheRecipeDoesNotKnowIsRefused() {
         assertThat(seafile().text("14.0.1", "15.0.0"))
                 .isEqualTo(
-                        "PATH_FORBIDDEN: no migration of seafile leads to or from 15.0 (15.0.0): its recipe knows them from"
+                        "PATH_FORBIDDEN: no migration of seafile leads to or from 15.0 (15.0.0): the recipe has migrations from"
                                 + " 0.9.2 to 14.0; if there is one, add its script to 'migrations' in the recipe");
         assertThat(seafile().text("1.9.0", "2.0.1")).contains("leads to or from 1.9 (1.9.0)");
         assertThat(seafile().text("9.0.1", "9.1.0")).contains("leads to or from 9.1 (9.1.0)");
@@ -109,14 +109,14 @@ class SeafilePathTest {
     void itNeverGoesBack() {
         assertThat(seafile().allowDowngrade().text("10.0.1", "9.0.16"))
                 .isEqualTo(
-                        "DOWNGRADE: 9.0.16 is older than 10.0.1, and the recipe of seafile does not allow downgrades; 'rota plan --rollback-of ROLLOUT' takes an upgrade back");
+                        "DOWNGRADE: 9.0.16 is older than 10.0.1, and the recipe of seafile does not allow downgrades; 'rota plan --rollback-of ROLLOUT' rolls back an upgrade");
     }
 
     @Test
     void whatIsOlderThanTheOldestScriptIsRefused() {
         assertThat(seafile().text("0.9.1", "1.0.0"))
                 .isEqualTo(
-                        "PATH_FORBIDDEN: seafile can be upgraded from 0.9.2 on, and 0.9.1 is older: bring it to 0.9.2 by its own"
+                        "PATH_FORBIDDEN: seafile 0.9.1 is too old: Rota upgrades from 0.9.2 or later; upgrade to 0.9.2 with the product's own"
                                 + " procedure first");
     }
 }

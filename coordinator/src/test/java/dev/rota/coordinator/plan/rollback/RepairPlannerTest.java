@@ -136,7 +136,7 @@ class RepairPlannerTest {
         SortedMap<String, NodeObservation> view = healthy();
         view.put("n2", node("n2", "23.01", false, "", "shop@n1", "shop@n2", "shop@n3"));
         assertThat(why(plan(shop(), abortedAt(shop(), Phase.STOP).state(), view)))
-                .isEqualTo("rule 5: n2 does not serve (port closed): repair it, then again");
+                .isEqualTo("rule 5: n2 does not serve (port closed): repair it, then try again");
     }
 
     @Test
@@ -172,7 +172,7 @@ class RepairPlannerTest {
         assertThat(plan.to()).isEqualTo(Version.parse("1.1"));
 
         view.put("n2", node("n2", "", false, "f".repeat(64)));
-        assertThat(why(plan(desk, state, view))).contains("is no release of the catalogue");
+        assertThat(why(plan(desk, state, view))).contains("its installed release is not in the catalogue");
         view.put("n2", node("n2", "", false, sha));
         view.put("n1", node("n1", "1.1", false, sha, "n1"));
         view.put("n3", node("n3", "1.1", false, sha, "n3"));
@@ -191,7 +191,7 @@ class RepairPlannerTest {
         String sha = shrink.release("23.04").artifact().sha256();
         NODES.forEach(n -> view.put(n, node(n, "", false, sha)));
         assertThat(plan(shrink, d.state(), view).kept())
-                .anyMatch(k -> k.why().contains("n3 alone has not left the cluster: start it first"));
+                .anyMatch(k -> k.why().contains("only n3 is still in the cluster: start it first"));
     }
 
     /** A full stop that is given up before anything was installed: the one that was stopped last has the newest data. */
@@ -224,7 +224,7 @@ class RepairPlannerTest {
                         desk,
                         abortedAt(desk, Phase.INSTALL, "n2", Outcome.FAILED).state(),
                         view)))
-                .contains("whether its data was migrated is not known: 'rota plan chat --rollback-of r1' takes back");
+                .contains("its data may have been migrated: roll back with 'rota plan chat --rollback-of r1'");
     }
 
     @Test
@@ -234,7 +234,7 @@ class RepairPlannerTest {
         SortedMap<String, NodeObservation> view = new TreeMap<>();
         NODES.forEach(n ->
                 view.put(n, node(n, n.equals("n2") ? "" : "1.1", !n.equals("n2"), "", NODES.toArray(String[]::new))));
-        assertThat(why(plan(desk, state, view))).contains("whether its data was migrated is not known");
+        assertThat(why(plan(desk, state, view))).contains("its data may have been migrated");
     }
 
     @Test

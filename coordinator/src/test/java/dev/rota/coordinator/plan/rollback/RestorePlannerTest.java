@@ -154,11 +154,11 @@ class RestorePlannerTest {
     void ofAnotherReleaseNothingIsPutBack() {
         PlanResult.Refused other = refused(result(joining(), "n2", "chat-3.1", ACCEPTED, NEWEST, OLD));
         assertThat(other.code()).isEqualTo("BACKUP_OF_OTHER_RELEASE");
-        assertThat(other.sentence()).contains("is of 23.01", "--rollback-of chat-3");
+        assertThat(other.sentence()).contains("is from version 23.01", "--rollback-of chat-3");
         PlanResult.Refused none = refused(result(joining(), "n2", "", ACCEPTED, OLD));
         assertThat(none.code()).isEqualTo("NO_BACKUP");
-        assertThat(none.sentence()).contains("known are chat-3.1 (23.01, " + Situation.T0 + ")");
-        assertThat(refused(result(joining(), "n2", "", ACCEPTED)).sentence()).contains("there is none of that node");
+        assertThat(none.sentence()).contains("known backups: chat-3.1 (23.01, " + Situation.T0 + ")");
+        assertThat(refused(result(joining(), "n2", "", ACCEPTED)).sentence()).contains("the node has no backups");
         assertThat(refused(result(joining(), "n2", "chat-4.1", ACCEPTED, OLD)).sentence())
                 .contains("backup chat-4.1 of n2");
     }
@@ -168,7 +168,7 @@ class RestorePlannerTest {
         PlanResult.Refused refused = refused(result(joining(), "n2", "", new DataLossPolicy(false, false), NEWER));
         assertThat(refused.code()).isEqualTo("DATA_LOST");
         assertThat(refused.sentence())
-                .contains("putting backup chat-7.1 of n2 back", "--accept-loss", Situation.T0.plusSeconds(60) + "");
+                .contains("restoring backup chat-7.1 of n2", "--accept-loss", Situation.T0.plusSeconds(60) + "");
     }
 
     @Test

@@ -186,8 +186,8 @@ class RollbackPlannerTest {
         assertThat(hop.rollbackOf().orElseThrow().restored()).containsOnlyKeys("n3");
         assertThat(hop.undo())
                 .anySatisfy(u -> assertThat(u.sentence())
-                        .startsWith("everything written since the backup of n3 at " + Situation.T0.plusSeconds(2))
-                        .contains("is lost", "all nodes get"));
+                        .startsWith("data written since " + Situation.T0.plusSeconds(2))
+                        .contains("is lost", "all nodes are restored from the backup of n3"));
         assertThat(lines(plan))
                 .containsSubsequence(
                         "take out n2: n2 drain leave stop install",
@@ -273,7 +273,7 @@ class RollbackPlannerTest {
                     .containsOnlyOnce("back up");
         }
         assertThat(story.plan(past).hops().get(0).undo())
-                .anyMatch(u -> u.sentence().endsWith("backed up once more when all nodes are stopped"));
+                .anyMatch(u -> u.sentence().endsWith("backed up after all nodes are stopped"));
     }
 
     /** Of two nodes that do not join, after a full stop in which the new release did not come up. */
@@ -299,7 +299,7 @@ class RollbackPlannerTest {
         Story story = stopped("1.1");
         RolloutSummary past = story.past(ALL, List.of(), "n1", "n2");
         assertThat(story.refused(past).code()).isEqualTo("VERSION_UNKNOWN");
-        assertThat(story.refused(past).sentence()).contains("Neither its files nor an earlier rollout");
+        assertThat(story.refused(past).sentence()).contains("cannot be determined from the node's files or an earlier rollout");
 
         Plan plan = story.plan(left(past, Map.of("n1", Version.parse("1.1"), "n2", Version.parse("1.0"))));
         assertThat(plan.members()).extracting(m -> m.version().text()).containsExactly("1.1", "1.0");
@@ -308,7 +308,7 @@ class RollbackPlannerTest {
                 .contains("stop n1: n1 stop", "restore: n1 restore", "restore: n2 restore")
                 .noneMatch(l -> l.contains("backup") || l.contains("check"));
         assertThat(plan.hops().get(0).undo())
-                .anySatisfy(u -> assertThat(u.sentence()).startsWith("the data of n1, n2 as it is now"));
+                .anySatisfy(u -> assertThat(u.sentence()).startsWith("the current data of n1, n2 is not backed up"));
     }
 
     @Test
@@ -381,7 +381,7 @@ class RollbackPlannerTest {
 
         assertThat(order.stream().map(p -> p.node() + " " + p.why().label()))
                 .containsExactly("n2 unready", "n1 reverse", "n3 master");
-        assertThat(order.get(1).sentence()).isEqualTo("it was started as number 1 of 3; the last goes back first");
+        assertThat(order.get(1).sentence()).isEqualTo("started as number 1 of 3; rolled back in reverse order");
     }
 
     @Test
@@ -410,7 +410,7 @@ class RollbackPlannerTest {
         Story story = Story.of(t -> t.replace("downgrade: true", ""), s -> s.mode(Mode.FULL_STOP));
         PlanResult.Refused refused = story.refused(story.past(ALL, IN_ORDER, "n1", "n2", "n3"));
         assertThat(refused.code()).isEqualTo("NO_WAY_BACK");
-        assertThat(refused.sentence()).contains("from 23.01 to 23.04 cannot be taken back");
+        assertThat(refused.sentence()).contains("from 23.01 to 23.04 cannot be rolled back");
     }
 
     @Test
@@ -445,7 +445,7 @@ class RollbackPlannerTest {
                 Map.of(),
                 Optional.empty()));
         assertThat(old.code()).isEqualTo("ROLLOUT_TOO_OLD");
-        assertThat(old.sentence()).contains("chat-8", "take back chat-8 first");
+        assertThat(old.sentence()).contains("chat-8", "roll back chat-8 first");
     }
 
     @Test
@@ -473,6 +473,16 @@ class RollbackPlannerTest {
         PlanResult.Refused refused = story.refused(story.past(ALL, IN_ORDER, "n1"));
         assertThat(refused.code()).isEqualTo("RELEASE_MISSING");
         assertThat(refused.sentence()).contains("rota releases add shop 23.01");
+    }
+
+    @Test
+    void aWithdrawnOldReleaseMustBeRemovedBeforeItIsAddedAgain() {
+        Story story = soft();
+        story.after().withdrawn("23.01", "loses carts");
+        PlanResult.Refused refused = story.refused(story.past(ALL, IN_ORDER, "n1"));
+        assertThat(refused.code()).isEqualTo("RELEASE_MISSING");
+        assertThat(refused.sentence())
+                .containsSubsequence("was withdrawn", "rota releases remove shop 23.01", "rota releases add shop 23.01");
     }
 
     @Test

@@ -87,7 +87,7 @@ class HopsPlanTest {
 
         assertThat(situation.refused().code()).isEqualTo("PATH_FORBIDDEN");
         assertThat(situation.refused().sentence())
-                .contains("has 31 hops, a plan has at most 30")
+                .contains("has 31 hops, and the limit is 30")
                 .contains("rota plan chat --to 1.30");
     }
 
@@ -126,7 +126,7 @@ class HopsPlanTest {
                 .plan();
 
         List<RollbackNote> undo = plan.hops().get(0).undo();
-        assertThat(undo).anyMatch(u -> u.possible() && u.sentence().contains("until 'announce' begins"));
+        assertThat(undo).anyMatch(u -> u.possible() && u.sentence().contains("aborting before 'announce'"));
         assertThat(undo).anyMatch(u -> !u.possible() && u.sentence().contains("desk has no backup"));
         assertThat(undo)
                 .anyMatch(u -> !u.possible()

@@ -78,7 +78,7 @@ class ProductPlanTest {
         assertThat(of(schema, Code.NOTES_UNCLEAR).decided()).isTrue();
 
         Situation silent = Situation.of("mattermost", "11.3.2", "11.4.2", "n1", "n2");
-        assertThat(of(silent.plan(), Code.NOTES_UNCLEAR).sentence()).contains("no notes of mattermost 11.4.2");
+        assertThat(of(silent.plan(), Code.NOTES_UNCLEAR).sentence()).contains("release notes for 11.4.2 are missing");
         assertThat(silent.soft("11.4.2", true, "zero downtime is possible")
                         .plan()
                         .mode())
@@ -109,7 +109,7 @@ class ProductPlanTest {
         Situation seafile = Situation.of("seafile", "9.0.2", "10.0.1", "n1", "n2")
                 .note("10.0.x.md", "# Upgrade to 10.0.x\n\nA rolling upgrade is possible, no downtime is expected.\n");
         assertThat(seafile.plan().mode()).isEqualTo(Mode.FULL_STOP);
-        assertThat(of(seafile.plan(), Code.PROCEDURE_DEFAULT).sentence()).contains("--soft REASON");
+        assertThat(of(seafile.plan(), Code.PROCEDURE_DEFAULT).sentence()).contains("--soft --reason TEXT");
         assertThat(seafile.soft("10.0.1", true, "asked the makers").plan().mode())
                 .isEqualTo(Mode.SOFT);
     }
@@ -133,8 +133,7 @@ class ProductPlanTest {
         assertThat(of(plan, Code.PATH_SKIPS))
                 .isEqualTo(new Reason(
                         Code.PATH_SKIPS,
-                        "going from 11.1.3 to 11.4.0 skips 11.2, 11.3; mattermost supports a soft upgrade only from one series to the"
-                                + " next",
+                        "11.1.3 to 11.4.0 skips 11.2, 11.3; a soft upgrade of mattermost cannot skip a series",
                         true));
         Golden.check("plan/mattermost-skip.txt", UpgradePlannerTest.describe(plan));
     }
@@ -143,7 +142,7 @@ class ProductPlanTest {
     void mattermostFiveDoesNotRunBesideSix() {
         Situation chat =
                 Situation.of("mattermost", "5.39.0", "6.0.0", "n1", "n2").soft("6.0.0", true, "it looks harmless");
-        assertThat(of(chat.plan(), Code.SCHEMA_HAZARD).sentence()).isEqualTo("6.0 must not run beside 5.x");
+        assertThat(of(chat.plan(), Code.SCHEMA_HAZARD).sentence()).isEqualTo("6.0 cannot run in one cluster with 5.x");
         assertThat(chat.plan().mode()).isEqualTo(Mode.FULL_STOP);
     }
 
@@ -152,7 +151,7 @@ class ProductPlanTest {
         Situation chat =
                 Situation.of("mattermost", "5.35.0", "5.36.0", "n1", "n2").soft("5.36.0", true, "so say its notes");
         assertThat(chat.plan().mode()).isEqualTo(Mode.FULL_STOP);
-        assertThat(of(chat.plan(), Code.SCHEMA_HAZARD).sentence()).contains("gossip=off; --assume answers it");
+        assertThat(of(chat.plan(), Code.SCHEMA_HAZARD).sentence()).contains("gossip=off; correct with --assume");
         assertThat(chat.assume("gossip", "on").plan().mode()).isEqualTo(Mode.SOFT);
     }
 
@@ -161,7 +160,7 @@ class ProductPlanTest {
         Plan plan = Situation.of("mattermost", "11.10.1", "11.12.0", "n1", "n2").plan();
         assertThat(of(plan, Code.PATH_SKIPS).sentence())
                 .isEqualTo(
-                        "it is not known that 11.12.0 directly follows 11.10.1; if it does, add the release with --follows"
+                        "11.12.0 is not known to directly follow 11.10.1; if it does, re-add it with --follows"
                                 + " 11.10.1");
         assertThat(plan.mode()).isEqualTo(Mode.FULL_STOP);
     }
@@ -178,13 +177,13 @@ class ProductPlanTest {
     @Test
     void severalAppServersOfACloudNeedIdsOfTheirOwnFromThirtyThreeOn() {
         Situation cloud = Situation.of("nextcloud", "32.0.9", "33.0.1", "n1", "n2");
-        assertThat(byHand(cloud)).contains("1 give every app server a serverid of its own");
+        assertThat(byHand(cloud)).contains("1 give every app server a unique serverid");
         assertThat(byHand(cloud.assume("app_servers", "one"))).isEmpty();
         assertThat(cloud.assume("storage", "s3")
                         .assume("apps_server", "one")
                         .refused()
                         .sentence())
-                .startsWith("the recipe nextcloud does not ask for 'apps_server'; did you mean 'app_servers'?");
+                .startsWith("the recipe nextcloud has no condition 'apps_server'; did you mean 'app_servers'?");
         assertThat(byHand(Situation.of("nextcloud", "33.0.1", "34.0.0", "n1", "n2")))
                 .isEmpty();
     }
@@ -193,7 +192,7 @@ class ProductPlanTest {
     void theWebServerOfACloudIsBroughtUpToDateByHand() {
         String steps = byHand(Situation.of("nextcloud", "29.0.9", "30.0.1", "n1"));
         assertThat(steps)
-                .isEqualTo("1 have nginx serve files that end in .webp as static files [only web_server=nginx]");
+                .isEqualTo("1 configure nginx to serve files that end in .webp as static files [only web_server=nginx]");
         assertThat(byHand(Situation.of("nextcloud", "29.0.9", "30.0.1", "n1").assume("web_server", "apache")))
                 .isEmpty();
         assertThat(byHand(Situation.of("nextcloud", "12.0.13", "13.0.1", "n1"))).contains("X-Frame-Options");
@@ -232,7 +231,7 @@ class ProductPlanTest {
                                 "# 13.0\n\nWe recommend that you remove [database] from seafile.conf.\n")))
                 .contains("1 leave [database] in seafile.conf");
         Situation old = Situation.of("seafile", "4.4.6", "5.0.3", "n1");
-        assertThat(byHand(old)).contains(old.plan().batches().size() + " take the parameter conf out");
+        assertThat(byHand(old)).contains(old.plan().batches().size() + " remove the parameter conf");
         assertThat(byHand(Situation.of("seafile", "11.0.1", "11.0.13", "n1", "n2")))
                 .isEmpty();
     }
@@ -306,7 +305,7 @@ class ProductPlanTest {
                         - Runners need version 1.8.0 or newer.
                         """);
         assertThat(byHand(noted))
-                .contains("1 check DNS: Add the new subdomain", "1 check what is required: Runners need");
+                .contains("1 check DNS: Add the new subdomain", "1 check the requirements: Runners need");
     }
 
     @Test

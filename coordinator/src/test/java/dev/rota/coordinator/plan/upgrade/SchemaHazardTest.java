@@ -33,7 +33,7 @@ class SchemaHazardTest {
         assertThat(decisive(unknown).code()).isEqualTo(Code.SCHEMA_HAZARD);
         assertThat(decisive(unknown).sentence())
                 .contains("24.02 changes the record of archived messages")
-                .contains("storage=mnesia; --assume answers it");
+                .contains("storage=mnesia; correct with --assume");
 
         Plan mnesia = noted("23.10", "24.02").assume("storage", "mnesia").plan();
         assertThat(decisive(mnesia).sentence()).endsWith("in Mnesia (storage=mnesia)");
@@ -94,7 +94,7 @@ class SchemaHazardTest {
         assertThat(plan.mode()).isEqualTo(Mode.FULL_STOP);
         assertThat(decisive(plan).code()).isEqualTo(Code.NOTES_UNCLEAR);
         assertThat(decisive(plan).sentence())
-                .contains("no notes of ejabberd 23.04")
+                .contains("release notes for 23.04 are missing")
                 .contains("rota releases import ejabberd DIRECTORY");
 
         assertThat(ejabberd("23.01", "23.04")
@@ -124,7 +124,7 @@ class SchemaHazardTest {
                 - [Upgrading from ejabberd 23.01 to 23.04](23.04.md)
                 """).plan();
         assertThat(decisive(plan).code()).isEqualTo(Code.NOTES_UNCLEAR);
-        assertThat(decisive(plan).sentence()).contains("no notes of ejabberd 23.04");
+        assertThat(decisive(plan).sentence()).contains("release notes for 23.04 are missing");
     }
 
     @Test
@@ -134,7 +134,7 @@ class SchemaHazardTest {
                 .withdrawn("1.2", "broken")
                 .plan();
         assertThat(plan.mode()).isEqualTo(Mode.FULL_STOP);
-        assertThat(decisive(plan).sentence()).contains("skips what was withdrawn: 1.2");
+        assertThat(decisive(plan).sentence()).contains("skips withdrawn 1.2");
     }
 
     @Test

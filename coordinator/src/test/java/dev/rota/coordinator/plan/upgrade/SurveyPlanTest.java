@@ -127,7 +127,7 @@ class SurveyPlanTest {
                 .singleElement()
                 .extracting(RollbackNote::sentence)
                 .asString()
-                .startsWith("everything, until");
+                .startsWith("aborting before");
         assertThat(RollbackFeasibility.afterEachBatch(s.plan()).stream().skip(1))
                 .containsOnly(Reversibility.IRREVERSIBLE);
         Drive d = Drive.of(s).untilWorking("n2", Phase.START).answer("n2", Outcome.FAILED);

@@ -49,7 +49,7 @@ class UpgradePlannerTest {
                 shop("23.01", "23.04"),
                 Mode.SOFT,
                 Code.PROCEDURE_DEFAULT,
-                "nothing forbids it, and the product's procedure upgrades node by node");
+                "the product upgrades node by node, and nothing forbids a soft upgrade");
         assertThat(shop("23.01", "23.04").plan().deciding().reasons())
                 .extracting(Reason::code)
                 .containsExactlyElementsOf(EnumSet.range(Code.OPERATOR_CHOICE, Code.PROCEDURE_DEFAULT));
@@ -70,7 +70,7 @@ class UpgradePlannerTest {
                 Situation.of("lone", "1.0", "1.1", "n1"),
                 Mode.FULL_STOP,
                 Code.NOT_CLUSTERED,
-                "lone has no nodes that stand in for each other");
+                "lone does not run as a cluster");
     }
 
     @Test
@@ -79,12 +79,12 @@ class UpgradePlannerTest {
                 shop("23.01", "23.04").unready("n1").unready("n2"),
                 Mode.FULL_STOP,
                 Code.NOT_CLUSTERED,
-                "1 of 3 nodes serve, a soft upgrade needs two");
+                "1 of 3 nodes serve; a soft upgrade needs at least 2");
         decides(
                 Situation.of("shop", "23.01", "23.04", "n1"),
                 Mode.FULL_STOP,
                 Code.NOT_CLUSTERED,
-                "1 of 1 nodes serve, a soft upgrade needs two");
+                "1 of 1 nodes serve; a soft upgrade needs at least 2");
     }
 
     @Test
@@ -95,7 +95,7 @@ class UpgradePlannerTest {
                 Situation.of("shop", "23.01", "23.04", "n1").see("x1", elsewhere),
                 Mode.FULL_STOP,
                 Code.NOT_CLUSTERED,
-                "1 of 1 nodes serve, a soft upgrade needs two");
+                "1 of 1 nodes serve; a soft upgrade needs at least 2");
     }
 
     @Test
@@ -104,8 +104,7 @@ class UpgradePlannerTest {
                 shop("23.01", "24.12"),
                 Mode.FULL_STOP,
                 Code.PATH_SKIPS,
-                "going from 23.01 to 24.12 skips 23.04; shop supports a soft upgrade only from one release to the"
-                        + " next");
+                "23.01 to 24.12 skips 23.04; a soft upgrade of shop cannot skip a release");
     }
 
     @Test
@@ -114,8 +113,7 @@ class UpgradePlannerTest {
                 shop("23.04", "24.12").catalogue("23.10"),
                 Mode.FULL_STOP,
                 Code.PATH_SKIPS,
-                "going from 23.04 to 24.12 skips 23.10 (known from the catalogue); shop supports a soft upgrade only"
-                        + " from one release to the next");
+                "23.04 to 24.12 skips 23.10 (known from the catalogue); a soft upgrade of shop cannot skip a release");
     }
 
     @Test
@@ -124,7 +122,7 @@ class UpgradePlannerTest {
                 shop("24.12", "25.03"),
                 Mode.FULL_STOP,
                 Code.PATH_SKIPS,
-                "it is not known that 25.03 directly follows 24.12; if it does, add the release with --follows 24.12");
+                "25.03 is not known to directly follow 24.12; if it does, re-add it with --follows 24.12");
     }
 
     @Test
@@ -132,7 +130,7 @@ class UpgradePlannerTest {
         Plan plan = shop("24.12", "25.03").follows("25.03", "24.12").plan();
         assertThat(plan.mode()).isEqualTo(Mode.SOFT);
         assertThat(plan.deciding().reasons().get(2))
-                .isEqualTo(new Reason(Code.PATH_SKIPS, "25.03 was added as the direct follower of 24.12", false));
+                .isEqualTo(new Reason(Code.PATH_SKIPS, "25.03 was added with --follows 24.12", false));
         assertThat(shop("23.04", "25.03").follows("25.03", "24.12").plan().mode())
                 .isEqualTo(Mode.FULL_STOP);
     }
@@ -143,7 +141,7 @@ class UpgradePlannerTest {
                 Situation.of("desk", "1.0", "9.0", "n1", "n2").catalogue("5.0").plan();
         assertThat(plan.mode()).isEqualTo(Mode.SOFT);
         assertThat(plan.deciding().reasons().get(2).sentence())
-                .isEqualTo("desk may go from any release to any later one");
+                .isEqualTo("desk can upgrade from any release to any later one");
     }
 
     @Test
@@ -180,8 +178,7 @@ class UpgradePlannerTest {
                 shop("24.12", "23.01").allowDowngrade(),
                 Mode.FULL_STOP,
                 Code.PATH_SKIPS,
-                "going from 24.12 to 23.01 skips 23.04; shop supports a soft upgrade only from one release to the"
-                        + " next");
+                "24.12 to 23.01 skips 23.04; a soft upgrade of shop cannot skip a release");
         Plan one = shop("23.04", "23.01").allowDowngrade().plan();
         assertThat(one.mode()).isEqualTo(Mode.SOFT);
         assertThat(one.deciding().downgrade()).isTrue();
@@ -430,8 +427,8 @@ class UpgradePlannerTest {
         for (Situation s : List.of(split, split.mode(Mode.FULL_STOP))) {
             assertThat(s.refused().code()).isEqualTo("MEMBERS_DISAGREE");
             assertThat(s.refused().sentence())
-                    .contains("n2 lists [shop@n2], expected are [shop@n1, shop@n2, shop@n3]")
-                    .contains("join them again");
+                    .contains("expected members [shop@n1, shop@n2, shop@n3] on n2, found [shop@n2]")
+                    .contains("rejoin them");
         }
         assertThat(shop("23.01", "23.04")
                         .lists("n1", "n1", "n2", "n3")
