@@ -16,7 +16,7 @@ public final class DoctorSamples {
                 .setCluster("chat")
                 .setNode("n2")
                 .setCode("DRAINED")
-                .setSentence("n2 was drained and not put back into service")
+                .setSentence("n2 was drained and not returned to service")
                 .setSince(Samples.at(-7_200_000))
                 .setRollout("chat-7")
                 .setRepairable(true)
@@ -30,12 +30,12 @@ public final class DoctorSamples {
                 .setCluster("chat")
                 .setNode("n3")
                 .setCode("OUTSIDE")
-                .setSentence("n3 left the cluster, and nobody has proven that it is back")
+                .setSentence("n3 left the cluster, and its return is not verified")
                 .setSince(Samples.at(-3_600_000))
                 .setRollout("chat-7")
                 .setAdvice(
-                        "rule 4: n3 is outside the cluster, and joining can wipe it: have the product join through a node that"
-                                + " serves, by its own commands, then again")
+                        "rule 4: n3 is outside the cluster, and joining can wipe it: join it manually through a serving"
+                                + " node, then retry")
                 .build();
     }
 
@@ -74,7 +74,7 @@ public final class DoctorSamples {
                 .setNodes(
                         0,
                         nodes.getNodes(0).toBuilder()
-                                .addDrift("runs 23.10, 24.02 was recorded")
+                                .addDrift("expected version 24.02, found 23.10")
                                 .setDriftSince(Samples.at(-3_600_000)))
                 .build();
     }

@@ -44,7 +44,7 @@ public final class NotificationSamples {
                 .addClusters("chat")
                 .setRollout("chat-7")
                 .setNode("n2")
-                .setSentence("the upgrade of chat to 24.02 waits for a person: start of n2 failed: it ended with 1")
+                .setSentence("the upgrade of chat to 24.02 needs an operator: n2 failed to start: exit status 1")
                 .setAt(at(10_000))
                 .setCommand("rota why chat-7");
     }
@@ -67,7 +67,7 @@ public final class NotificationSamples {
                 .setAttempts(1)
                 .setTriedAt(at(0))
                 .setEvent("test")
-                .setSentence("ann tries whether notifications arrive")
+                .setSentence("test notification from ann")
                 .setAt(at(0))
                 .setCommand("rota notifications");
     }

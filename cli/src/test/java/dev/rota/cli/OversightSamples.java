@@ -85,9 +85,9 @@ public final class OversightSamples {
                 .setNode("n2")
                 .setPhase("drain")
                 .setSentence(
-                        "the take-out gate of n2 does not hold: blocker alerts lets no node be taken out: exit status 3: 2 alerts fire")
+                        "n2 cannot be taken out of service: blocker alerts is active: exit status 3: 2 alerts fire")
                 .clearEvidence()
-                .addEvidence("blocker alerts lets no node be taken out: exit status 3: 2 alerts fire")
+                .addEvidence("blocker alerts is active: exit status 3: 2 alerts fire")
                 .build();
     }
 
@@ -101,12 +101,12 @@ public final class OversightSamples {
                 .clearEvidence()
                 .addEvidence("probe: GET https://chat.example.org/health, expect '\"ok\"'")
                 .addEvidence("5 of 94 probes failed, unavailable for 5004 ms, the longest outage 5004 ms")
-                .addEvidence("the last one that failed: no connection: Connection refused")
+                .addEvidence("last failure: no connection: Connection refused")
                 .addEvidence("the service does not answer now")
                 .clearAnswers()
                 .addAnswers(Answer.newBuilder()
                         .setName("retry")
-                        .setEffect("go on; the budget counts anew from here")
+                        .setEffect("reset the budget and continue")
                         .setCommand("rota rollouts retry chat-7"))
                 .addAnswers(Answer.newBuilder()
                         .setName("abort")

@@ -28,10 +28,10 @@ public final class PlanSamples {
                 .setFrom("23.10")
                 .setTo("24.02")
                 .setMode("soft")
-                .addReasons(reason("OPERATOR_CHOICE", "No mode was asked for.", false))
+                .addReasons(reason("OPERATOR_CHOICE", "No mode was requested.", false))
                 .addReasons(reason("NOT_CLUSTERED", "3 nodes of a clustered product serve.", false))
                 .addReasons(reason(
-                        "NOTES_BAN", "No note between 23.10 and 24.02 forbids two versions side by side.", false))
+                        "NOTES_BAN", "No note between 23.10 and 24.02 forbids mixed versions.", false))
                 .addReasons(reason(
                         "PROCEDURE_DEFAULT",
                         "The procedure of ejabberd upgrades consecutive releases node by node when the notes are silent.",
@@ -67,7 +67,7 @@ public final class PlanSamples {
                 .clearPath()
                 .addAllPath(List.of("23.01", "23.04", "23.10", "24.02"))
                 .clearReasons()
-                .addReasons(reason("OPERATOR_CHOICE", "No mode was asked for.", false))
+                .addReasons(reason("OPERATOR_CHOICE", "No mode was requested.", false))
                 .addReasons(reason(
                         "PATH_SKIPS",
                         "The path jumps over 23.04 and 23.10, and soft upgrades take consecutive releases only.",

@@ -15,7 +15,7 @@ import dev.rota.wire.operator.v1.ScriptProblem;
 /** A script of four steps, from its beginning to its end. */
 public final class RunSamples {
     private static final String[] TITLES = {
-        "announce: Maintenance of chat begins", "upgrade chat to 24.02", "check command backup-fresh", "restart files"
+        "announce: Maintenance of chat starts", "upgrade chat to 24.02", "check command backup-fresh", "restart files"
     };
     private static final String[] TASKS = {"announce", "upgrade", "check", "restart"};
 
@@ -97,11 +97,11 @@ public final class RunSamples {
                         .setSince(at(23_000))
                         .addAnswers(Answer.newBuilder()
                                 .setName("go on")
-                                .setEffect("once the cause is gone, run the script again: it goes on with this step")
+                                .setEffect("fix the cause, then run the script again: it resumes at this step")
                                 .setCommand("rota run FILE"))
                         .addAnswers(Answer.newBuilder()
                                 .setName("abort")
-                                .setEffect("end the run; what is done stays as it is")
+                                .setEffect("end the run; completed work is kept")
                                 .setCommand("rota run abort sunday")))
                 .build();
     }

@@ -319,11 +319,11 @@ public final class Samples {
                 .setSince(at(21_000))
                 .addAnswers(Answer.newBuilder()
                         .setName("retry")
-                        .setEffect("n2 is asked to leave once more")
+                        .setEffect("fix the cause on n2, then retry the step")
                         .setCommand("rota rollouts retry " + ROLLOUT_ID.substring(0, 12)))
                 .addAnswers(Answer.newBuilder()
                         .setName("rollback")
-                        .setEffect("take n2 back to 23.10 (leave, stop, start, join, verify); then end the rollout")
+                        .setEffect("roll n2 back to 23.10 (leave, stop, start, join, verify); then end the rollout")
                         .setCommand("rota rollouts rollback " + ROLLOUT_ID.substring(0, 12)))
                 .addAnswers(Answer.newBuilder()
                         .setName("abort")
@@ -377,7 +377,7 @@ public final class Samples {
         return Rollback.newBuilder()
                 .setBy("policy")
                 .setAt(at(21_000))
-                .setWhy("start of n2 failed: port 5222 in use")
+                .setWhy("n2 failed to start: port 5222 in use")
                 .setTo("23.10")
                 .addNodes("n2")
                 .build();
@@ -431,7 +431,7 @@ public final class Samples {
         return Explanation.newBuilder()
                 .setSubject(ROLLOUT_ID)
                 .setState("held")
-                .setWaitingFor("a decision of a person about n2, which does not leave the cluster")
+                .setWaitingFor("n2 did not leave the cluster in time")
                 .setSince(at(21_000))
                 .addAllEvidence(hold().getEvidenceList())
                 .addAllAnswers(hold().getAnswersList())
@@ -508,7 +508,7 @@ public final class Samples {
                         .setHop("chat-6.1")
                         .setVersion("23.04")
                         .setProblem("the archive is gone"))
-                .addProblems("the agent of n2 does not say what it has saved")
+                .addProblems("the agent of n2 did not report its backups")
                 .build();
     }
 }

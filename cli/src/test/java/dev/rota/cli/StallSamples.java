@@ -39,8 +39,8 @@ public final class StallSamples {
                         .setSince(since)
                         .setNode("n2")
                         .setPhase("leave")
-                        .setSubject("leave of n2, which the agent of n1 carries out")
-                        .setCause("silent agents: n1; 'rota-agent check' on the node says what is wrong"))
+                        .setSubject("the leave step of n2 (run on n1)")
+                        .setCause("silent agents: n1; run 'rota-agent check' on those nodes"))
                 .build();
     }
 
@@ -52,8 +52,8 @@ public final class StallSamples {
                         0,
                         status.getClusters(0).toBuilder()
                                 .addAlarms(
-                                        "STALLED: leave of n2, which the agent of n1 carries out should have ended by"
-                                                + " 2026-03-01T12:00:51Z; likely cause: silent agents: n1"))
+                                        "STALLED: the leave step of n2 (run on n1) should have ended by 2026-03-01T12:00:51Z; likely"
+                                                + " cause: silent agents: n1"))
                 .build();
     }
 

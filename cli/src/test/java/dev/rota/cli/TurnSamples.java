@@ -33,8 +33,8 @@ public final class TurnSamples {
                 .addPausesBefore(2)
                 .addOrder(place(0, "n5", "unready", "it does not serve: port 5222 is closed"))
                 .addOrder(place(1, "n2", "canary", "canary 1 of 1"))
-                .addOrder(place(2, "n3", "side-by-side", "side by side with n4 of zone b"))
-                .addOrder(place(2, "n4", "side-by-side", "side by side with n3 of zone b"))
+                .addOrder(place(2, "n3", "side-by-side", "in parallel with n4 of zone b"))
+                .addOrder(place(2, "n4", "side-by-side", "in parallel with n3 of zone b"))
                 .addOrder(place(3, "n1", "master", "it leads the others, so it goes last"))
                 .addHops(Hop.newBuilder()
                         .setFrom(soft.getFrom())
@@ -58,7 +58,7 @@ public final class TurnSamples {
                         .addEvidence("next: n3, n1")
                         .addAnswers(Answer.newBuilder()
                                 .setName("resume")
-                                .setEffect("go on with the next batch")
+                                .setEffect("check the canaries, then continue with the next batch")
                                 .setCommand("rota rollouts resume chat-7")))
                 .build();
     }

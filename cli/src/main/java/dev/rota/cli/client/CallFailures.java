@@ -89,7 +89,11 @@ final class CallFailures {
     static CommandFailure unreachable(List<CommandFailure> failures, List<String> addresses, String identity) {
         CommandFailure last = failures.get(failures.size() - 1);
         if (last.sentence().contains(KEY_MISMATCH)) {
-            return ClientCredentials.unusable(Path.of(identity), "cert.pem and key.pem do not belong together");
+            return ClientCredentials.unusable(Path.of(identity), "key.pem does not match cert.pem");
+        }
+        Optional<CommandFailure> outOfDate = outOfDate(failures, addresses, identity);
+        if (outOfDate.isPresent()) {
+            return outOfDate.get();
         }
         String sentence;
         if (failures.size() == 1) {
@@ -111,6 +115,46 @@ final class CallFailures {
                 .hint(ClientCredentials.diagnose(Path.of(identity)).orElseGet(() -> hint(addresses, identity)));
     }
 
+    /** The failure with an expired or not yet valid certificate as its cause, followed by any unrelated failures. */
+    private static Optional<CommandFailure> outOfDate(
+            List<CommandFailure> failures, List<String> addresses, String identity) {
+        if (failures.stream().anyMatch(failure -> !failure.rotaCode().isEmpty())) {
+            // A coordinator has answered, so the certificates did not prevent a connection.
+            return Optional.empty();
+        }
+        Optional<CertificateValidity> own = ClientCredentials.outOfDate(Path.of(identity));
+        Optional<CertificateValidity> first = own;
+        List<String> others = new ArrayList<>();
+        for (int i = 0; i < failures.size(); i++) {
+            CommandFailure failure = failures.get(i);
+            Optional<CertificateValidity> peer = CertificateValidity.ofCoordinator(addresses.get(i), failure);
+            if (first.isEmpty() && peer.isPresent()) {
+                first = peer;
+            } else if (peer.isPresent()) {
+                others.add("also, " + peer.get().cause());
+            } else if (own.isEmpty() || neverConnected(failure)) {
+                others.add("also, no coordinator at " + addresses.get(i) + ": " + failure.sentence());
+            }
+        }
+        return first.map(certificate -> {
+            CommandFailure failure =
+                    certificate.failure(failures.get(failures.size() - 1).getCause());
+            for (String other : others) {
+                failure = failure.hint(other);
+            }
+            return failure;
+        });
+    }
+
+    private static boolean neverConnected(CommandFailure failure) {
+        for (Throwable cause = failure; cause != null; cause = cause.getCause()) {
+            if (cause instanceof ConnectException || cause instanceof UnknownHostException) {
+                return true;
+            }
+        }
+        return false;
+    }
+
     private static String hint(List<String> addresses, String identity) {
         return "tried " + String.join(", ", addresses) + " with the identity in " + identity
                 + "; choose others with --coordinator and --identity";
@@ -123,7 +167,7 @@ final class CallFailures {
 
     private static String sentence(Status status) {
         if (status.getCode() == Status.Code.DEADLINE_EXCEEDED) {
-            return "no answer in time";
+            return "the request timed out";
         }
         List<Throwable> causes = new ArrayList<>();
         for (Throwable cause = status.getCause(); cause != null; cause = cause.getCause()) {
@@ -147,23 +191,23 @@ final class CallFailures {
             return "unknown host";
         }
         if (root instanceof ConnectException) {
-            return message.contains("timed out") ? "no connection in time" : "connection refused";
+            return message.contains("timed out") ? "the connection timed out" : "connection refused";
         }
         if (root instanceof NotSslRecordException) {
-            return "it does not speak TLS";
+            return "the server does not use TLS";
         }
         if (root instanceof CertificateExpiredException || root instanceof CertificateNotYetValidException) {
-            return "its certificate is not valid now: " + message;
+            return "its certificate is expired or not yet valid: " + message;
         }
         if (causes.stream()
                 .anyMatch(c -> c instanceof CertPathBuilderException || c instanceof CertPathValidatorException)) {
-            return "its certificate is not from the authority in ca.pem";
+            return "its certificate was not issued by the CA in ca.pem";
         }
         if (root instanceof CertificateException) {
             return "its certificate is not valid for this address: " + message;
         }
         if (root instanceof SSLException && message.contains("ALERT")) {
-            return "it does not accept this identity: " + message;
+            return "it rejected your certificate: " + message;
         }
         return root instanceof StatusException || root instanceof StatusRuntimeException ? "" : message;
     }

@@ -32,11 +32,11 @@ record ClientCredentials(Path ca, Path cert, Path key) {
             if (!OWNER_ONLY.containsAll(Files.getPosixFilePermissions(identity.key))) {
                 throw CommandFailure.of(
                         ExitCode.USAGE,
-                        "the private key " + identity.key + " is open to others",
-                        "close it with: chmod 0600 " + quoted(identity.key));
+                        "the private key " + identity.key + " is accessible to other users",
+                        "restrict it with: chmod 0600 " + quoted(identity.key));
             }
         } catch (IOException e) {
-            throw unusable(directory, "key.pem cannot be examined: " + e.getMessage());
+            throw unusable(directory, "cannot read the permissions of key.pem: " + e.getMessage());
         }
         return identity;
     }
@@ -61,12 +61,22 @@ record ClientCredentials(Path ca, Path cert, Path key) {
         }
     }
 
+    /** The certificate of the identity in a directory that is out of date, if any. Checked only after a failure. */
+    static Optional<CertificateValidity> outOfDate(Path directory) {
+        try {
+            return CertificateValidity.ofIdentity(in(directory));
+        } catch (CommandFailure removedMeanwhile) {
+            return Optional.empty();
+        }
+    }
+
     /** The identity cannot be used. */
     static CommandFailure unusable(Path directory, String why) {
         return CommandFailure.of(
                 ExitCode.USAGE,
                 "no usable identity in " + directory + ": " + why,
-                "it holds ca.pem, cert.pem and key.pem; choose another with --identity DIR or ROTA_IDENTITY");
+                "the directory must contain ca.pem, cert.pem and key.pem; choose another with --identity DIR or"
+                        + " ROTA_IDENTITY");
     }
 
     private static Path readable(Path directory, String name) {

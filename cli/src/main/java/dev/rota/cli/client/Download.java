@@ -44,20 +44,20 @@ public final class Download {
             URI url = new URI(text);
             boolean web = "https".equalsIgnoreCase(url.getScheme()) || "http".equalsIgnoreCase(url.getScheme());
             if (!web || url.getHost() == null) {
-                throw new IllegalArgumentException("'" + text + "' is no http or https URL");
+                throw new IllegalArgumentException("'" + text + "' is not an http or https URL");
             }
             if (url.getPort() > Redirects.MAX_PORT) {
                 throw new IllegalArgumentException("'" + text + "' has an invalid port");
             }
             if (url.getUserInfo() != null) {
-                throw new IllegalArgumentException("a URL with a password in it is not taken: everybody can see it");
+                throw new IllegalArgumentException("a URL must not contain a password: other users could see it");
             }
             if (fileName(url).isEmpty()) {
-                throw new IllegalArgumentException("'" + text + "' names no file");
+                throw new IllegalArgumentException("'" + text + "' does not name a file");
             }
             return url;
         } catch (URISyntaxException e) {
-            throw new IllegalArgumentException("'" + text + "' is no URL: " + e.getReason(), e);
+            throw new IllegalArgumentException("'" + text + "' is not a valid URL: " + e.getReason(), e);
         }
     }
 
@@ -78,7 +78,7 @@ public final class Download {
             long announced = connection.getContentLengthLong();
             long received = copy(connection, into, progress.apply(Math.max(0, announced)));
             if (announced >= 0 && received != announced) {
-                throw failed(url, "it broke off after " + received + " of " + announced + " bytes");
+                throw failed(url, "the download ended after " + received + " of " + announced + " bytes");
             }
         } catch (IOException e) {
             throw failed(url, reason(e));
@@ -98,14 +98,14 @@ public final class Download {
                 String location = connection.getHeaderField("Location");
                 connection.disconnect();
                 if (!Redirects.STATUSES.contains(status) || location == null) {
-                    throw new IOException("the server answers " + status);
+                    throw new IOException("the server returned " + status);
                 }
                 at = Redirects.target(at, location);
             } catch (IOException e) {
                 throw new IOException(reason(e) + route.suffix(), e);
             }
         }
-        throw failed(url, "it redirects more than " + MAX_REDIRECTS + " times");
+        throw failed(url, "more than " + MAX_REDIRECTS + " redirects");
     }
 
     private static HttpURLConnection connection(URI url, ProxySettings.Route route) throws IOException {
@@ -151,7 +151,7 @@ public final class Download {
             for (int length = in.read(piece); length >= 0; length = in.read(piece)) {
                 received += length;
                 if (received > MAX_BYTES) {
-                    throw new IOException("it has more than " + MAX_BYTES + " bytes");
+                    throw new IOException("the file is larger than " + MAX_BYTES + " bytes");
                 }
                 out.write(piece, 0, length);
                 listener.sent(received);

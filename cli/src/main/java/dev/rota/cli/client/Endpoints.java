@@ -155,7 +155,7 @@ final class Endpoints implements AutoCloseable {
         if (connects(channel)) {
             return channel;
         }
-        throw CommandFailure.passing(ExitCode.NO_COORDINATOR, "no connection in time", "", null);
+        throw CommandFailure.passing(ExitCode.NO_COORDINATOR, "the connection timed out", "", null);
     }
 
     /** Whether a connection is made, or fails, soon. */

@@ -76,7 +76,9 @@ public final class NettyClientFactory implements ClientFactory {
                     .keyManager(credentials.key(), credentials.chain())
                     .build();
         } catch (IOException | IllegalArgumentException e) {
-            throw ClientCredentials.unusable(target.identity(), String.valueOf(e.getMessage()));
+            throw CertificateValidity.ofIdentity(identity)
+                    .map(outOfDate -> outOfDate.failure(e))
+                    .orElseGet(() -> ClientCredentials.unusable(target.identity(), String.valueOf(e.getMessage())));
         }
     }
 

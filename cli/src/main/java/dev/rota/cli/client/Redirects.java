@@ -33,16 +33,16 @@ final class Redirects {
     static URI target(URI from, String location) throws IOException {
         Matcher parts = PARTS.matcher(location.strip());
         if (location.isBlank() || !parts.matches()) {
-            throw new IOException("it redirects without a location");
+            throw new IOException("the redirect has no location");
         }
         String scheme =
                 requireNonNullElse(parts.group("scheme"), from.getScheme()).toLowerCase(Locale.ROOT);
         if (!scheme.equals("https") && !scheme.equalsIgnoreCase(from.getScheme())) {
-            throw new IOException("it redirects from " + from.getScheme() + " to " + scheme + ", which is not allowed");
+            throw new IOException("the server redirects from " + from.getScheme() + " to " + scheme + ", which is not allowed");
         }
         Matcher server = SERVER.matcher(requireNonNullElse(parts.group("server"), from.getRawAuthority()));
         if (!server.matches() || Integer.parseInt(requireNonNullElse(server.group("port"), "0")) > MAX_PORT) {
-            throw new IOException("it redirects to an invalid host or port");
+            throw new IOException("the server redirects to an invalid host or port");
         }
         String path = escape(parts.group("path"));
         if (parts.group("server") == null && !path.startsWith("/")) {
@@ -53,7 +53,7 @@ final class Redirects {
             return new URI(scheme + "://" + server.group() + withoutDots(path)
                     + escape(requireNonNullElse(parts.group("query"), "")));
         } catch (URISyntaxException e) {
-            throw new IOException("it redirects to an invalid URL: " + e.getReason(), e);
+            throw new IOException("the server redirects to an invalid URL: " + e.getReason(), e);
         }
     }
 

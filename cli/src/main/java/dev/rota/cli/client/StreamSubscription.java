@@ -69,7 +69,7 @@ final class StreamSubscription<Q, T> implements Subscription<T>, ClientResponseO
     @Override
     public void close() {
         if (call != null) {
-            call.cancel("no longer wanted", null);
+            call.cancel("subscription closed", null);
         }
     }
 }

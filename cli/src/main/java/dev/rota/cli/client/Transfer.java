@@ -64,7 +64,7 @@ final class Transfer<Q, A> implements ClientResponseObserver<Q, A> {
                 call().onNext(message);
                 return true;
             }
-            await(stall, "the coordinator takes no more of the file");
+            await(stall, "the coordinator stopped accepting the upload");
         }
         return false;
     }
@@ -83,13 +83,13 @@ final class Transfer<Q, A> implements ClientResponseObserver<Q, A> {
             if (message != null) {
                 return message;
             }
-            await(ANSWER_LIMIT, "the coordinator has everything but does not answer");
+            await(ANSWER_LIMIT, "the coordinator received the whole file but did not respond");
         }
     }
 
     /** Gives up. */
     void cancel() {
-        call().cancel("given up", null);
+        call().cancel("upload cancelled", null);
     }
 
     private ClientCallStreamObserver<Q> call() {

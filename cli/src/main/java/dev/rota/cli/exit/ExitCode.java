@@ -6,15 +6,15 @@ import java.util.Optional;
 public enum ExitCode {
     DONE(0, "done"),
     INTERNAL(1, "internal error"),
-    USAGE(2, "wrong usage"),
+    USAGE(2, "invalid usage"),
     REFUSED(3, "refused by a safety rule, or the plan is stale"),
     NOT_FOUND(4, "not found"),
     NO_COORDINATOR(5, "no coordinator, or no leader"),
-    ROLLOUT_FAILED(6, "the rollout ended badly"),
-    HELD(7, "the rollout is held and needs a person"),
+    ROLLOUT_FAILED(6, "the rollout failed, was aborted or was rolled back"),
+    HELD(7, "the rollout is held and needs an operator"),
     NOT_PERMITTED(8, "not permitted"),
     OUTSIDE_WINDOW(9, "outside the maintenance window"),
-    INTERRUPTED(130, "interrupted; the rollout goes on");
+    INTERRUPTED(130, "interrupted; the rollout continues");
 
     private final int code;
     private final String meaning;

@@ -145,7 +145,7 @@ class MutualTlsTest {
                     .satisfies(failure -> {
                         assertThat(failure.exitCode()).isEqualTo(ExitCode.NO_COORDINATOR);
                         assertThat(failure.sentence())
-                                .endsWith(": its certificate is not from the authority in ca.pem");
+                                .endsWith(": its certificate was not issued by the CA in ca.pem");
                     });
         }
         assertThat(operator.requests()).isEmpty();
@@ -189,7 +189,7 @@ class MutualTlsTest {
                 .isThrownBy(() -> open(coordinator))
                 .satisfies(failure -> {
                     assertThat(failure.exitCode()).isEqualTo(ExitCode.USAGE);
-                    assertThat(failure.hints()).containsExactly("close it with: chmod 0600 " + key);
+                    assertThat(failure.hints()).containsExactly("restrict it with: chmod 0600 " + key);
                 });
     }
 
@@ -204,7 +204,7 @@ class MutualTlsTest {
                         assertThat(failure.exitCode()).isEqualTo(ExitCode.USAGE);
                         assertThat(failure.sentence())
                                 .isEqualTo("no usable identity in " + identity
-                                        + ": cert.pem and key.pem do not belong together");
+                                        + ": key.pem does not match cert.pem");
                     });
         }
     }

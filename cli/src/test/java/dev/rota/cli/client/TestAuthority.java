@@ -28,10 +28,30 @@ final class TestAuthority {
     private static final X500Name NAME = new X500Name("CN=test authority");
 
     private final KeyPair keys = newKeys();
-    private final X509CertificateHolder certificate = certificate(NAME, keys, true);
+    private final X509CertificateHolder certificate;
+
+    /** The period in which a certificate is valid. */
+    record Validity(Instant from, Instant to) {
+        static Validity current() {
+            Instant now = Instant.now();
+            return new Validity(now.minus(Duration.ofHours(1)), now.plus(Duration.ofHours(1)));
+        }
+    }
+
+    TestAuthority() {
+        this(Validity.current());
+    }
+
+    TestAuthority(Validity validity) {
+        certificate = certificate(NAME, keys, true, validity);
+    }
 
     /** Writes an identity that the authority vouches for, valid for localhost, into a new directory. */
     Path identity(Path directory) throws IOException {
+        return identity(directory, Validity.current());
+    }
+
+    Path identity(Path directory, Validity validity) throws IOException {
         KeyPair own = newKeys();
         Files.createDirectories(directory);
         Files.writeString(directory.resolve("ca.pem"), pem("CERTIFICATE", certificate.getEncoded()));
@@ -39,21 +59,20 @@ final class TestAuthority {
                 directory.resolve("cert.pem"),
                 pem(
                         "CERTIFICATE",
-                        certificate(new X500Name("CN=someone"), own, false).getEncoded()));
+                        certificate(new X500Name("CN=someone"), own, false, validity).getEncoded()));
         Path key = directory.resolve("key.pem");
         Files.writeString(key, pem("PRIVATE KEY", own.getPrivate().getEncoded()));
         Files.setPosixFilePermissions(key, PosixFilePermissions.fromString("rw-------"));
         return directory;
     }
 
-    private X509CertificateHolder certificate(X500Name subject, KeyPair owner, boolean authority) {
-        Instant now = Instant.now();
+    private X509CertificateHolder certificate(X500Name subject, KeyPair owner, boolean authority, Validity validity) {
         try {
             return new JcaX509v3CertificateBuilder(
                             NAME,
                             BigInteger.valueOf(System.identityHashCode(owner)),
-                            Date.from(now.minus(Duration.ofHours(1))),
-                            Date.from(now.plus(Duration.ofHours(1))),
+                            Date.from(validity.from()),
+                            Date.from(validity.to()),
                             subject,
                             owner.getPublic())
                     .addExtension(Extension.basicConstraints, true, new BasicConstraints(authority))

@@ -209,7 +209,7 @@ class ViewGoldenTest {
                         "live-lost",
                         Samples.running(),
                         (r, page) ->
-                                live(r, "rota: lost the coordinator (connection refused); trying again for 2m", page)),
+                                live(r, "rota: lost the connection to the coordinator (connection refused); retrying for 2m", page)),
                 new View<>("calendar", CalendarSamples.calendar(), WindowsView::text),
                 new View<>("calendar-held", CalendarSamples.held(), WindowsView::text),
                 new View<>("calendar-empty", Calendar.getDefaultInstance(), WindowsView::text),
@@ -266,7 +266,7 @@ class ViewGoldenTest {
                 new View<>(
                         "why-without-window",
                         CalendarSamples.explanation().toBuilder()
-                                .setWaitingFor("a person: there is no window sunday any more")
+                                .setWaitingFor("an operator: window sunday no longer exists")
                                 .setCode("NO_WINDOW")
                                 .clearEvidence()
                                 .build(),

@@ -14,20 +14,20 @@ import picocli.CommandLine.Parameters;
 /** Accepts the current versions and membership of nodes as expected, clearing drift. */
 @Command(
         name = "accept",
-        header = "Takes what nodes run for what they should run.",
+        header = "Accept the current state of nodes as the expected state.",
         description =
-                "Records what the nodes run now, and who their members are, as what they should run: status and nodes show no drift any"
-                        + " more, and plans are made from it. Needs the role operator.",
+                "Record the nodes' current state and membership as expected. This clears the drift in status and"
+                        + " nodes, and new plans start from this state. Requires the operator role.",
         footerHeading = "%nExamples:%n",
         footer = {
-            "  rota nodes accept n2 --reason 'restored by hand'",
+            "  rota nodes accept n2 --reason 'restored manually'",
             "  rota nodes accept chat --reason 'new recipe on all nodes'"
         })
 public final class AcceptCommand extends RemoteCommand {
     @Parameters(index = "0", paramLabel = "SUBJECT", description = "A node, or a cluster for all its nodes.")
     String subject = "";
 
-    @Option(names = "--reason", required = true, paramLabel = "TEXT", description = "Why it is as it should be.")
+    @Option(names = "--reason", required = true, paramLabel = "TEXT", description = "Why the current state is correct.")
     String reason = "";
 
     public AcceptCommand(CommandContext context) {

@@ -13,11 +13,10 @@ import picocli.CommandLine.Parameters;
 /** {@code rota backups}: lists the backups stored by agents. */
 @Command(
         name = "backups",
-        header = "Lists what was backed up.",
+        header = "List backups.",
         description =
-                "Lists the backups the agents keep: of which hop of which rollout, taken when, of which version, how"
-                        + " large, with which digest, and where. The agents are queried now. Exits with 7 if the list is"
-                        + " incomplete.",
+                "List the backups that the agents keep, with rollout and hop, time, version, size, digest and"
+                        + " path. Queries the agents. Exits with 7 if the list is incomplete.",
         footerHeading = "%nExamples:%n",
         footer = {"  rota nodes backups", "  rota nodes backups chat", "  rota nodes backups n2 --output json"})
 public final class BackupsCommand extends RemoteCommand {
@@ -25,7 +24,7 @@ public final class BackupsCommand extends RemoteCommand {
             arity = "0..1",
             paramLabel = "CLUSTER|NODE",
             defaultValue = "",
-            description = "Only those of this cluster or node; default: all.")
+            description = "Only this cluster or node. Default: all.")
     String subject = "";
 
     public BackupsCommand(CommandContext context) {

@@ -17,9 +17,10 @@ import picocli.CommandLine.Parameters;
 /** {@code rota coordinators}: lists, adds and removes coordinators, and makes the leader step down. */
 @Command(
         name = "coordinators",
-        header = "Lists, adds and removes coordinators, and changes who leads.",
+        header = "List, add and remove coordinators, or change the leader.",
         description =
-                "The coordinators that share one journal. With three of them the loss of one stops nothing, with five the loss of two.")
+                "Manage the coordinators that share one journal. Three coordinators tolerate the loss of one,"
+                        + " five the loss of two.")
 public final class CoordinatorsCommand extends CommandGroup {
     /** An election takes less than this many looks, also when a candidate just hangs. */
     private static final int LOOKS = 40;
@@ -27,14 +28,14 @@ public final class CoordinatorsCommand extends CommandGroup {
     private static final Duration PAUSE = Duration.ofMillis(250);
 
     private static final String FILES =
-            "hint: the configuration files of the other coordinators must be changed, too: ";
+            "hint: also update the other coordinators' configuration files: ";
 
     @Command(
             name = "list",
-            header = "Lists the coordinators.",
+            header = "List the coordinators.",
             description =
-                    "Lists the coordinators: who leads, who can be reached, and how many entries each is behind. While nobody leads, any of them "
-                            + "answers with what it knows.",
+                    "List the coordinators with their role, connection and lag in journal entries. Without a leader,"
+                            + " any coordinator answers from its own state.",
             footerHeading = "%nExamples:%n",
             footer = {"  rota coordinators list", "  rota coordinators list --output json"})
     public static final class List extends RemoteCommand {
@@ -50,10 +51,11 @@ public final class CoordinatorsCommand extends CommandGroup {
 
     @Command(
             name = "add",
-            header = "Adds a coordinator.",
+            header = "Add a coordinator.",
             description =
-                    "Lets a coordinator vote from now on. It must run already, with a configuration that lists all coordinators and itself, and "
-                            + "a certificate of the same authority. Add one at a time. Needs the role admin.",
+                    "Add a voting coordinator. It must already be running, with a certificate from the same CA and a"
+                            + " configuration that lists all coordinators, including itself. Add one at a time. Requires the"
+                            + " admin role.",
             footerHeading = "%nExamples:%n",
             footer = "  rota coordinators add rota-4")
     public static final class Add extends OneCoordinator {
@@ -71,10 +73,11 @@ public final class CoordinatorsCommand extends CommandGroup {
 
     @Command(
             name = "remove",
-            header = "Removes a coordinator.",
+            header = "Remove a coordinator.",
             description =
-                    "Takes a coordinator's vote away, say because its host is lost for good. Refused for the leader, which steps down first, for "
-                            + "the last one, and when too few of the others can be reached. Needs the role admin.",
+                    "Remove a coordinator's vote, for example after its host is permanently lost. Refused for the"
+                            + " leader (use step-down first), for the last coordinator, and when too few of the others are"
+                            + " reachable. Requires the admin role.",
             footerHeading = "%nExamples:%n",
             footer = "  rota coordinators remove rota-2")
     public static final class Remove extends OneCoordinator {
@@ -85,17 +88,17 @@ public final class CoordinatorsCommand extends CommandGroup {
         @Override
         protected ExitCode run(OperatorClient client) {
             ExitCode done = context().show(client.removeCoordinator(request()), CoordinatorsView::text);
-            context().console().note(FILES + "stop " + name + " for good and take it out of 'coordinators' in each");
+            context().console().note(FILES + "stop " + name + " permanently and remove it from 'coordinators' in each");
             return done;
         }
     }
 
     @Command(
             name = "step-down",
-            header = "Gives the leadership to another coordinator.",
+            header = "Transfer the leadership to another coordinator.",
             description =
-                    "Makes the leader give the leadership to another coordinator, say before its host is restarted, and waits until another one "
-                            + "leads. Rollouts go on. Needs the role admin.",
+                    "Make the leader step down, for example before rebooting its host, and wait for a new leader."
+                            + " Rollouts continue. Requires the admin role.",
             footerHeading = "%nExamples:%n",
             footer = "  rota coordinators step-down")
     public static final class StepDown extends RemoteCommand {
@@ -119,8 +122,8 @@ public final class CoordinatorsCommand extends CommandGroup {
             if (!takenOver(list, term)) {
                 throw CommandFailure.of(
                         ExitCode.NO_COORDINATOR,
-                        "the leader of term " + term + " has stepped down, and nobody leads yet",
-                        "look again with: rota coordinators list",
+                        "the leader of term " + term + " has stepped down, but there is no new leader yet",
+                        "check again with: rota coordinators list",
                         "a majority of the coordinators must be connected to each other");
             }
             return shown;

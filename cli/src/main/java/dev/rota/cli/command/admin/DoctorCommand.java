@@ -20,13 +20,13 @@ import picocli.CommandLine.Parameters;
 /** {@code rota doctor}: lists problems and repairs side effects left by rollouts. */
 @Command(
         name = "doctor",
-        header = "Shows what a person should look at, and repairs what can be.",
+        header = "Find problems that need an operator, and repair them.",
         description = {
-            "Shows what rollouts left over: nodes that were drained, stopped or taken out of the cluster and not brought back,"
-                    + " announcements and held packages that were not taken back, nodes that run something else than was recorded,"
-                    + " and coordinators that are not in step. Ends with 7 when there is anything.",
-            "With --fix undoes what is safe to undo, by a rollout of its own: a node is put back into service only after its health gate."
-                    + " What a safety rule forbids is left as it is, and said why."
+            "List the leftovers of rollouts: nodes that are still drained, stopped or outside the cluster,"
+                    + " and announcements and package holds that were not reverted. Also list drift and coordinators"
+                    + " that are out of sync. Exits with 7 if it finds a problem.",
+            "With --fix, start a rollout that undoes what is safe to undo. A node returns to service only"
+                    + " after its health gate passes. Repairs that a safety rule forbids are skipped, with the reason."
         },
         footerHeading = "%nExamples:%n",
         footer = {
@@ -41,10 +41,10 @@ public final class DoctorCommand extends RemoteCommand {
             arity = "0..1",
             paramLabel = "CLUSTER",
             defaultValue = "",
-            description = "Only this cluster; default: all.")
+            description = "Only this cluster. Default: all.")
     String cluster = "";
 
-    @Parameters(index = "1..*", paramLabel = "ID", description = "With --fix: only these; default: all of the cluster.")
+    @Parameters(index = "1..*", paramLabel = "ID", description = "With --fix: only these problems. Default: all in the cluster.")
     List<String> ids = new ArrayList<>();
 
     @Option(names = "--fix", description = "Undo what is safe to undo.")
@@ -53,10 +53,11 @@ public final class DoctorCommand extends RemoteCommand {
     @Option(
             names = "--by-hand",
             paramLabel = "TEXT",
-            description = "The named ones were undone by a person: what was done. Only for what Rota cannot prove.")
+            description = "Record that the named problems were repaired manually, and how. Only for repairs that Rota"
+                    + " cannot verify.")
     @Nullable String byHand;
 
-    @Option(names = "--wait", description = "With --fix: follow the rollout until it ends or needs a person.")
+    @Option(names = "--wait", description = "With --fix: follow the rollout until it ends or needs an operator.")
     boolean wait;
 
     public DoctorCommand(CommandContext context) {
@@ -67,14 +68,14 @@ public final class DoctorCommand extends RemoteCommand {
     public void validate() {
         if (fix && cluster.isEmpty()) {
             throw CommandFailure.of(
-                    ExitCode.USAGE, "fix which cluster? name it", "rota doctor shows what there is to fix");
+                    ExitCode.USAGE, "name the cluster to repair", "list the problems with: rota doctor");
         }
         if (byHand != null && (byHand.isBlank() || fix || ids.isEmpty())) {
             throw CommandFailure.of(
-                    ExitCode.USAGE, "--by-hand says what was done about the ids that are named, without --fix");
+                    ExitCode.USAGE, "--by-hand requires problem ids and a description of the repair, and cannot be used with --fix");
         }
         if (!fix && (wait || (byHand == null && !ids.isEmpty()))) {
-            throw CommandFailure.of(ExitCode.USAGE, "ids and --wait go with --fix");
+            throw CommandFailure.of(ExitCode.USAGE, "ids and --wait require --fix");
         }
     }
 

@@ -14,10 +14,11 @@ import picocli.CommandLine.Parameters;
 /** {@code rota modules}: lists the loaded and installed modules of nodes. */
 @Command(
         name = "modules",
-        header = "Lists what can be loaded while the product runs.",
+        header = "List the modules that can be reloaded at run time.",
         description =
-                "Lists the modules of a node, or of all nodes of a cluster: what runs, what is installed, and what loading it would change."
-                        + " The agents compare both now. 'rota reload' loads what has changed. Ends with 7 when something could not be found out.",
+                "List the modules of a node or a cluster: the loaded version, the installed version, and what a"
+                        + " reload would change. Queries the agents. 'rota reload' loads the changed modules. Exits with 7"
+                        + " if the list is incomplete.",
         footerHeading = "%nExamples:%n",
         footer = {
             "  rota nodes modules n1",
@@ -25,12 +26,12 @@ import picocli.CommandLine.Parameters;
             "  rota nodes modules n1 --output json"
         })
 public final class ModulesCommand extends RemoteCommand {
-    @Parameters(paramLabel = "NODE|CLUSTER", description = "The node, or the cluster for all its nodes.")
+    @Parameters(paramLabel = "NODE|CLUSTER", description = "A node, or a cluster for all its nodes.")
     String subject = "";
 
     @Option(
             names = "--changed",
-            description = "Only those that do not run as they are installed, or not alike on all nodes.")
+            description = "Only modules whose loaded version differs from the installed one, or between nodes.")
     boolean changed;
 
     public ModulesCommand(CommandContext context) {

@@ -12,7 +12,7 @@ import picocli.CommandLine.Parameters;
 /** {@code rota nodes}: lists nodes with their state and problems. */
 @Command(
         name = "nodes",
-        header = "Shows every node.",
+        header = "List nodes and their state.",
         customSynopsis = {
             "rota nodes [OPTIONS] [CLUSTER]",
             "       rota nodes backups [CLUSTER|NODE]",
@@ -20,8 +20,7 @@ import picocli.CommandLine.Parameters;
             "       rota nodes modules NODE|CLUSTER",
         },
         description =
-                "Shows every node: its version, whether it serves, its agent, the phase it is in, and everything that"
-                        + " is wrong with it.",
+                "List every node with its version, service state, agent, current phase and problems.",
         footerHeading = "%nExamples:%n",
         footer = {"  rota nodes", "  rota nodes chat --output json", "  rota nodes backups chat"})
 public final class NodesCommand extends RemoteCommand {
@@ -29,7 +28,7 @@ public final class NodesCommand extends RemoteCommand {
             arity = "0..1",
             paramLabel = "CLUSTER",
             defaultValue = "",
-            description = "Only this cluster; default: all.")
+            description = "Only this cluster. Default: all.")
     String cluster = "";
 
     public NodesCommand(CommandContext context) {

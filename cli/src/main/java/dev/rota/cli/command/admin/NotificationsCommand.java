@@ -17,14 +17,14 @@ import picocli.CommandLine.Parameters;
 /** {@code rota notifications}: lists and tests notification targets. */
 @Command(
         name = "notifications",
-        header = "Shows who is told what happens, and tries it.",
+        header = "List and test notification targets.",
         customSynopsis = {
             "rota notifications [list] [OPTIONS]",
             "       rota notifications test NAME",
         },
         description =
-                "Shows the people and programs that the coordinators tell what happens, whether they can be reached, and what became of the"
-                        + " newest notifications. Who is told stands in the coordinators' configuration.",
+                "List the notification targets, whether they are reachable, and the results of recent"
+                        + " notifications. Targets are defined in the coordinators' configuration.",
         footerHeading = "%nExamples:%n",
         footer = {"  rota notifications", "  rota notifications --failed --to pager", "  rota notifications test pager"
         })
@@ -36,22 +36,22 @@ public final class NotificationsCommand extends RemoteCommand {
     static final class Which {
         private static final int MAX_COUNT = 1000;
 
-        @Option(names = "--failed", description = "Only those that have not arrived, or not yet.")
+        @Option(names = "--failed", description = "Only failed or pending notifications.")
         boolean failed;
 
-        @Option(names = "--to", paramLabel = "NAME", defaultValue = "", description = "Only those to this one.")
+        @Option(names = "--to", paramLabel = "NAME", defaultValue = "", description = "Only notifications to this target.")
         String to = "";
 
         @Option(
                 names = "--count",
                 paramLabel = "N",
                 defaultValue = "20",
-                description = "How many of the newest, 1 to 1000 (default: ${DEFAULT-VALUE}).")
+                description = "Number of recent notifications, 1 to 1000 (default: ${DEFAULT-VALUE}).")
         int count;
 
         void validate() {
             if (count < 1 || count > MAX_COUNT) {
-                throw CommandFailure.of(ExitCode.USAGE, "--count is 1 to " + MAX_COUNT + ", not " + count);
+                throw CommandFailure.of(ExitCode.USAGE, "--count must be from 1 to " + MAX_COUNT + ", not " + count);
             }
         }
 
@@ -81,9 +81,9 @@ public final class NotificationsCommand extends RemoteCommand {
 
     @Command(
             name = "list",
-            header = "Shows who is told, and the newest notifications.",
+            header = "List targets and recent notifications.",
             description =
-                    "Shows who is told what happens, and what became of the newest notifications, as 'rota notifications' does.",
+                    "List the notification targets and the results of recent notifications. Same as 'rota notifications'.",
             footerHeading = "%nExamples:%n",
             footer = {"  rota notifications list", "  rota notifications list --failed --output json"})
     public static final class List extends RemoteCommand {
@@ -107,15 +107,15 @@ public final class NotificationsCommand extends RemoteCommand {
 
     @Command(
             name = "test",
-            header = "Sends a test notification.",
+            header = "Send a test notification.",
             description =
-                    "Has the leader send a test notification, once, and shows what became of it. Ends with 7 when it did not arrive. Needs the role"
-                            + " operator. The other coordinators have configurations of their own: 'rota-coordinator check --notify NAME' tries"
-                            + " one on its host.",
+                    "Send one test notification from the leader and show the result. Exits with 7 if it was not"
+                            + " delivered. Requires the operator role. Each coordinator has its own configuration: to test"
+                            + " another, run 'rota-coordinator check --notify NAME' on its host.",
             footerHeading = "%nExamples:%n",
             footer = "  rota notifications test pager")
     public static final class Test extends RemoteCommand {
-        @Parameters(paramLabel = "NAME", description = "Who is told, as 'rota notifications' shows it.")
+        @Parameters(paramLabel = "NAME", description = "The target, as listed by 'rota notifications'.")
         String name = "";
 
         public Test(CommandContext context) {

@@ -13,9 +13,10 @@ import picocli.CommandLine.Command;
 /** {@code rota status}: shows the leader and the state of every cluster. */
 @Command(
         name = "status",
-        header = "Shows the coordinators and every cluster.",
+        header = "Show the coordinators and all clusters.",
         description =
-                "Shows the coordinator that answered, who leads, and every cluster: nodes, versions that run, and the rollout under way.",
+                "Show the coordinator that answered, the leader, and each cluster's nodes, running versions and"
+                        + " active rollout.",
         footerHeading = "%nExamples:%n",
         footer = {"  rota status", "  rota status --output json"})
 public final class StatusCommand extends RemoteCommand {

@@ -29,16 +29,16 @@ import picocli.CommandLine.Option;
             "rota freezes add [--from TIME] (--to TIME | --for TIME) --reason TEXT",
             "           [OPTIONS]",
         },
-        header = "Adds a freeze.",
+        header = "Add a freeze.",
         description = {
-            "From --from to --to nothing new begins, whatever the windows say. Nodes whose turn has begun go on to where they serve. What"
-                    + " takes something back is stopped only when --operation names it.",
+            "Block new work between --from and --to, even inside a window. Turns in progress continue until"
+                    + " their nodes serve. Rollbacks and restores are blocked only if --operation names them.",
             "",
             "A TIME is one of these:",
-            "  2026-12-24               all of that day",
-            "  2026-12-24T18:00         by the clocks of --zone",
+            "  2026-12-24               the whole day",
+            "  2026-12-24T18:00         local time in --zone",
             "  2026-12-24T18:00+01:00   with its offset",
-            "  now, +2h, +3d            from now, as the leading coordinator has it"
+            "  now, +2h, +3d            relative to the leader's clock"
         },
         footerHeading = "%nExamples:%n",
         footer = {
@@ -54,7 +54,7 @@ public final class AddFreezeCommand extends RemoteCommand {
             names = "--from",
             paramLabel = "TIME",
             converter = TimeArgument.Converter.class,
-            description = "When it begins. Default: now.")
+            description = "Start of the freeze. Default: now.")
     TimeArgument from = new TimeArgument.Ahead(Duration.ZERO);
 
     @ArgGroup(multiplicity = "1")
@@ -66,14 +66,14 @@ public final class AddFreezeCommand extends RemoteCommand {
                 names = "--to",
                 paramLabel = "TIME",
                 converter = TimeArgument.Converter.class,
-                description = "When it ends; a day alone: at the end of that day.")
+                description = "End of the freeze. A date alone means the end of that day.")
         @Nullable TimeArgument to;
 
         @Option(
                 names = "--for",
                 paramLabel = "TIME",
                 converter = LengthConverter.class,
-                description = "How long it lasts from its beginning, such as 2h or 14d.")
+                description = "Duration from the start, such as 2h or 14d.")
         @Nullable Duration length;
     }
 
@@ -81,26 +81,26 @@ public final class AddFreezeCommand extends RemoteCommand {
             names = "--reason",
             required = true,
             paramLabel = "TEXT",
-            description = "Why; shown to whoever is stopped by it.")
+            description = "The reason, shown when the freeze blocks work.")
     String reason = "";
 
     @Option(
             names = "--name",
             paramLabel = "NAME",
             defaultValue = "",
-            description = "What it is called. Default: the coordinator finds a name.")
+            description = "Name of the freeze. Default: chosen by the coordinator.")
     String name = "";
 
     @Option(
             names = "--zone",
             paramLabel = "ZONE",
-            description = "Whose clocks days and local times go by, such as Europe/Berlin. Default: those here.")
+            description = "Time zone of dates and local times, such as Europe/Berlin. Default: this host's.")
     @Nullable ZoneId zone;
 
     @Mixin
     ScopeOptions scope = new ScopeOptions();
 
-    @Option(names = "--replace", description = "It may take the place of the freeze with its name.")
+    @Option(names = "--replace", description = "Replace an existing freeze of the same name.")
     boolean replace;
 
     public AddFreezeCommand(CommandContext context) {
@@ -124,10 +124,10 @@ public final class AddFreezeCommand extends RemoteCommand {
         if (!ends.isAfter(begins)) {
             CommandFailure failure = CommandFailure.of(
                     ExitCode.USAGE,
-                    "the freeze would end at " + ends.atZone(clocks).toOffsetDateTime() + ", not after it begins at "
+                    "the freeze would end at " + ends.atZone(clocks).toOffsetDateTime() + ", which is not after its start at "
                             + begins.atZone(clocks).toOffsetDateTime());
             throw end.to != null && end.to.relative()
-                    ? failure.hint("--to +2h counts from now; --for 2h counts from the beginning")
+                    ? failure.hint("--to +2h counts from now; --for 2h counts from the start")
                     : failure;
         }
         Freeze freeze = Freeze.newBuilder()

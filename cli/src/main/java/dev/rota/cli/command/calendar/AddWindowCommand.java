@@ -32,11 +32,11 @@ import picocli.CommandLine.Parameters;
             "           [--daily | --weekly DAY,... | --monthly DAY,... | --rule RRULE]",
             "           [OPTIONS]",
         },
-        header = "Adds a maintenance window.",
+        header = "Add a maintenance window.",
         description = {
-            "Adds a window, and shows its next openings in its own time and in UTC, so that a mistake is seen. It opens once, unless one of"
-                    + " --daily, --weekly, --monthly and --rule says how it recurs. The time of day stays the same when clocks are changed; the"
-                    + " duration is time that passes.",
+            "Add a window and show its next openings in its own time zone and in UTC. It opens once, unless"
+                    + " --daily, --weekly, --monthly or --rule makes it recur. The local start time stays the same"
+                    + " across daylight saving changes; the duration is elapsed time.",
         },
         footerHeading = "%nExamples:%n",
         footer = {
@@ -59,14 +59,14 @@ public final class AddWindowCommand extends RemoteCommand {
     private static final Duration SHORTEST = Duration.ofMinutes(1);
     private static final Duration LONGEST = Duration.ofDays(31);
 
-    @Parameters(paramLabel = "NAME", description = "What it is called: letters, digits, '-', '_' and '.'.")
+    @Parameters(paramLabel = "NAME", description = "Name of the window: letters, digits, '-', '_' and '.'.")
     String name = "";
 
     @Option(
             names = "--zone",
             required = true,
             paramLabel = "ZONE",
-            description = "Whose clocks it goes by, as an IANA name such as Europe/Berlin.")
+            description = "Time zone, as an IANA name such as Europe/Berlin.")
     String zone = "";
 
     @Option(
@@ -75,8 +75,8 @@ public final class AddWindowCommand extends RemoteCommand {
             paramLabel = "TIME",
             converter = WallClockTime.Converter.class,
             description =
-                    "When it first opens, such as 2027-03-28T02:00, or the next day that fits. The time alone (02:00) will do with"
-                            + " --daily, --weekly and --monthly.")
+                    "First opening, such as 2027-03-28T02:00, or the next matching day after it. With --daily,"
+                            + " --weekly or --monthly, a time alone (02:00) is enough.")
     WallClockTime start = new WallClockTime(Optional.empty(), Optional.empty());
 
     @Option(
@@ -95,7 +95,7 @@ public final class AddWindowCommand extends RemoteCommand {
             paramLabel = "TIME",
             split = ",",
             converter = WallClockTime.Converter.class,
-            description = "Opens then, too: a day, at the time of --start, or a day and a time. Repeatable.")
+            description = "An additional opening: a date (at the time of --start), or a date and time. Repeatable.")
     List<WallClockTime> dates = List.of();
 
     @Option(
@@ -103,16 +103,16 @@ public final class AddWindowCommand extends RemoteCommand {
             paramLabel = "TIME",
             split = ",",
             converter = WallClockTime.Converter.class,
-            description = "Does not open then, say on a holiday: a day, or a day and a time. Repeatable.")
+            description = "An opening to skip, such as a holiday: a date, or a date and time. Repeatable.")
     List<WallClockTime> except = List.of();
 
     @Mixin
     ScopeOptions scope = new ScopeOptions();
 
-    @Option(names = "--replace", description = "It may take the place of the window with its name.")
+    @Option(names = "--replace", description = "Replace an existing window of the same name.")
     boolean replace;
 
-    @Option(names = "--dry-run", description = "Only show when it would open. Nothing is added, and viewers may.")
+    @Option(names = "--dry-run", description = "Show when the window would open, without adding it. The viewer role is sufficient.")
     boolean dryRun;
 
     public AddWindowCommand(CommandContext context) {
@@ -125,19 +125,19 @@ public final class AddWindowCommand extends RemoteCommand {
         require(start.time().isPresent(), "--start needs a time of day, such as 02:00");
         require(
                 start.date().isPresent() || recurrence.common(),
-                "--start needs a day, such as 2027-03-28T02:00, unless --daily, --weekly or --monthly says which");
+                "--start needs a date, such as 2027-03-28T02:00, unless --daily, --weekly or --monthly is given");
         require(
                 dates.stream().allMatch(d -> d.date().isPresent())
                         && except.stream().allMatch(d -> d.date().isPresent()),
-                "--date and --except need a day, such as 2027-12-26");
+                "--date and --except need a date, such as 2027-12-26");
         require(
                 duration.compareTo(SHORTEST) >= 0 && duration.compareTo(LONGEST) <= 0,
-                "--duration is from 1m to 31d, not " + Units.length(duration));
+                "--duration must be from 1m to 31d, not " + Units.length(duration));
     }
 
     private static void require(boolean holds, String otherwise) {
         if (!holds) {
-            throw CommandFailure.of(ExitCode.USAGE, otherwise, "more about it: rota help windows add");
+            throw CommandFailure.of(ExitCode.USAGE, otherwise, "see: rota help windows add");
         }
     }
 
@@ -201,6 +201,6 @@ public final class AddWindowCommand extends RemoteCommand {
                 .orElseThrow(() -> CommandFailure.of(
                         ExitCode.USAGE,
                         "Invalid value for option '--zone': " + ZoneParser.unknown(zone),
-                        "with a day in --start only the coordinators need to know the zone"));
+                        "if --start includes a date, only the coordinators need to know the zone"));
     }
 }

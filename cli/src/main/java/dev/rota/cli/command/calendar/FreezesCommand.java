@@ -13,7 +13,7 @@ import picocli.CommandLine.Parameters;
 /** {@code rota freezes}: lists and removes freezes. */
 @Command(
         name = "freezes",
-        header = "Shows, adds and removes freezes.",
+        header = "List, add and remove freezes.",
         customSynopsis = {
             "rota freezes [list]",
             "       rota freezes add [OPTIONS] (--to TIME | --for TIME) --reason TEXT",
@@ -21,9 +21,9 @@ import picocli.CommandLine.Parameters;
             "       rota freezes remove NAME",
         },
         description =
-                "Shows the freezes that are in force or ahead: times in which nothing new begins, whatever the windows say. Nodes whose turn"
-                        + " has begun go on to where they serve. What takes something back is only stopped by a freeze that names its"
-                        + " operation.",
+                "List the current and upcoming freezes. A freeze blocks new work, even inside a window. Turns in"
+                        + " progress continue until their nodes serve. A freeze blocks rollbacks and restores only if it"
+                        + " names those operations.",
         footerHeading = "%nExamples:%n",
         footer = {
             "  rota freezes",
@@ -46,8 +46,8 @@ public final class FreezesCommand extends RemoteCommand {
 
     @Command(
             name = "list",
-            header = "Shows the freezes.",
-            description = "Shows the freezes that are in force or ahead, as 'rota freezes' does.",
+            header = "List freezes.",
+            description = "List the current and upcoming freezes. Same as 'rota freezes'.",
             footerHeading = "%nExamples:%n",
             footer = {"  rota freezes list", "  rota freezes list --output json"})
     public static final class List extends RemoteCommand {
@@ -63,8 +63,8 @@ public final class FreezesCommand extends RemoteCommand {
 
     @Command(
             name = "remove",
-            header = "Lifts a freeze.",
-            description = "Removes a freeze. Rollouts that wait for nothing else go on at once.",
+            header = "Remove a freeze.",
+            description = "Remove a freeze. Rollouts that were waiting only for this freeze resume immediately.",
             footerHeading = "%nExamples:%n",
             footer = "  rota freezes remove freeze-1")
     public static final class Remove extends RemoteCommand {

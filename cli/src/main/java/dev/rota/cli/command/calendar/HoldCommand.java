@@ -26,11 +26,12 @@ import picocli.CommandLine.Option;
             "       rota hold --all REASON",
             "       rota hold --release",
         },
-        header = "Stops everything, or lets it go on.",
+        header = "Pause all rollouts at the next safe point, or resume them.",
         description =
-                "Without an option shows whether everything is held, and where that stops each rollout. --all stops every rollout of every"
-                        + " cluster at its next safe point and lets none begin, whatever it does: nodes whose turn has begun go on to where"
-                        + " they serve. To stop one rollout: rota rollouts pause.",
+                "Without options, show whether all rollouts are paused, and where each one stops. --all pauses"
+                        + " every rollout of every cluster at its next safe point and blocks new ones, including"
+                        + " rollbacks. Turns in progress continue until their nodes serve. To pause one rollout, use 'rota"
+                        + " rollouts pause'.",
         footerHeading = "%nExamples:%n",
         footer = {"  rota hold --all 'the storage is failing'", "  rota hold", "  rota hold --release"})
 public final class HoldCommand extends RemoteCommand {
@@ -39,10 +40,10 @@ public final class HoldCommand extends RemoteCommand {
 
     /** At most one of the two. */
     static final class Change {
-        @Option(names = "--all", paramLabel = "REASON", description = "Hold everything, and why.")
+        @Option(names = "--all", paramLabel = "REASON", description = "Pause all rollouts, with this reason.")
         @Nullable String reason;
 
-        @Option(names = "--release", description = "Let everything go on, as windows and freezes allow.")
+        @Option(names = "--release", description = "Resume all rollouts, subject to windows and freezes.")
         boolean release;
     }
 
@@ -53,7 +54,7 @@ public final class HoldCommand extends RemoteCommand {
     @Override
     public void validate() {
         if (change != null && change.reason != null && change.reason.isBlank()) {
-            throw CommandFailure.of(ExitCode.USAGE, "--all needs a reason, and it is empty");
+            throw CommandFailure.of(ExitCode.USAGE, "--all needs a non-empty reason");
         }
     }
 
@@ -85,7 +86,7 @@ public final class HoldCommand extends RemoteCommand {
                             ListRolloutsRequest.newBuilder().setActiveOnly(true).build())
                     .getRolloutsList();
         } catch (CommandFailure failure) {
-            context().console().note("rota: the rollouts under way cannot be listed: " + failure.sentence());
+            context().console().note("rota: cannot list the active rollouts: " + failure.sentence());
             return List.of();
         }
     }

@@ -33,7 +33,7 @@ public abstract class ImportCalendarCommand extends RemoteCommand {
             names = "--prefix",
             paramLabel = "NAME",
             defaultValue = "",
-            description = "Begins the name of all that comes from the file, and tells it from that of other files.")
+            description = "Prefix for the imported names. It also distinguishes this file's entries from those of other files.")
     String prefix = "";
 
     @Option(
@@ -41,16 +41,16 @@ public abstract class ImportCalendarCommand extends RemoteCommand {
             paramLabel = "ZONE",
             defaultValue = "",
             description =
-                    "Whose clocks times go by that do not say it, such as Europe/Berlin. Default: those of the file.")
+                    "Time zone for times that specify none, such as Europe/Berlin. Default: the file's.")
     String zone = "";
 
     @Mixin
     ScopeOptions scope = new ScopeOptions();
 
-    @Option(names = "--prune", description = "Remove what came from the file before and is no longer in it.")
+    @Option(names = "--prune", description = "Remove previously imported entries that are no longer in the file.")
     boolean prune;
 
-    @Option(names = "--dry-run", description = "Only show what would change. Viewers may.")
+    @Option(names = "--dry-run", description = "Show the changes without making them. The viewer role is sufficient.")
     boolean dryRun;
 
     private final boolean freezes;
@@ -65,7 +65,7 @@ public abstract class ImportCalendarCommand extends RemoteCommand {
     public void validate() {
         if (!Files.exists(file) || Files.isDirectory(file)) {
             throw CommandFailure.of(
-                    ExitCode.USAGE, file + (Files.isDirectory(file) ? " is a folder" : " does not exist"));
+                    ExitCode.USAGE, file + (Files.isDirectory(file) ? " is a directory" : " does not exist"));
         }
         try {
             content = ByteString.copyFrom(InputFiles.bytes(file, MAX_BYTES));
@@ -101,20 +101,20 @@ public abstract class ImportCalendarCommand extends RemoteCommand {
                 .forEach(p -> context().console().note(ImportView.problem(file.toString(), p)));
         return CommandFailure.of(
                 ExitCode.USAGE,
-                (problems.size() == 1 ? "there is a problem" : "there are " + problems.size() + " problems") + " in "
+                (problems.size() == 1 ? "1 problem" : problems.size() + " problems") + " in "
                         + file + "; nothing was imported",
-                "correct it in the calendar it comes from, or in the file");
+                "correct the source calendar or the file");
     }
 
     @Command(
             name = "import",
-            header = "Imports windows from a calendar file.",
+            header = "Import windows from a calendar file.",
             description = {
-                "Makes a window of every event of an iCalendar file (.ics), as Google Calendar, Outlook, Thunderbird and others export it, with"
-                        + " its recurrence: of all of them, or of none if one cannot be a window. Each is called as its event. Events that are over"
-                        + " or called off are passed over.",
-                "Imported again, an event replaces the window it was before, whatever it is called or when it is now; a file that has not"
-                        + " changed changes nothing. Windows that were added by hand stay as they are.",
+                "Create a window, with its recurrence, from each event of an iCalendar file (.ics), as exported"
+                        + " by Google Calendar, Outlook, Thunderbird and others. If one event is invalid, nothing is"
+                        + " imported. Each window is named after its event. Past and cancelled events are skipped.",
+                "On a later import, an event replaces its window, even if it was renamed or moved. An unchanged"
+                        + " file changes nothing. Manually added windows are kept.",
             },
             footerHeading = "%nExamples:%n",
             footer = {
@@ -131,12 +131,12 @@ public abstract class ImportCalendarCommand extends RemoteCommand {
 
     @Command(
             name = "import",
-            header = "Imports freezes from a calendar file.",
+            header = "Import freezes from a calendar file.",
             description = {
-                "Makes a freeze of every event of an iCalendar file (.ics), with its title as the reason: of all of them, or of none if one"
-                        + " cannot be a freeze. Days are whole days. Of an event that recurs come the freezes of the next 400 days; import it again"
-                        + " now and then.",
-                "Imported again, an event replaces the freezes it was before. Freezes that were added by hand stay as they are.",
+                "Create a freeze from each event of an iCalendar file (.ics), with its title as the reason. If"
+                        + " one event is invalid, nothing is imported. All-day events cover whole days. A recurring event"
+                        + " yields freezes for the next 400 days, so repeat the import regularly.",
+                "On a later import, an event replaces its freezes. Manually added freezes are kept.",
             },
             footerHeading = "%nExamples:%n",
             footer = {

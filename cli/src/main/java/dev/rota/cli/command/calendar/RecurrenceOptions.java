@@ -41,13 +41,13 @@ final class RecurrenceOptions {
                 split = ",",
                 converter = MonthDay.Converter.class,
                 description =
-                        "Every month on these days, such as 'second tue', 'last fri', 15 or 'last day'. What a month lacks is left out.")
+                        "Every month on these days, such as 'second tue', 'last fri', 15 or 'last day'. Days that a month lacks are skipped.")
         List<MonthDay> monthly = List.of();
 
         @Option(
                 names = "--rule",
                 paramLabel = "RRULE",
-                description = "By any rule of RFC 5545, such as FREQ=WEEKLY;INTERVAL=2;BYDAY=SU.")
+                description = "An RFC 5545 recurrence rule, such as FREQ=WEEKLY;INTERVAL=2;BYDAY=SU.")
         String rule = "";
 
         boolean nothing() {
@@ -70,7 +70,7 @@ final class RecurrenceOptions {
     @Option(
             names = "--until",
             paramLabel = "YYYY-MM-DD",
-            description = "With these: the last day on which it opens. Default: it goes on for good.")
+            description = "With --daily, --weekly or --monthly: the last day on which it opens. Default: no end.")
     @Nullable LocalDate until;
 
     /** Whether it recurs by words, so that its first day can be found. */
@@ -81,15 +81,15 @@ final class RecurrenceOptions {
     /** What is wrong with the options; empty if nothing is. */
     String problem() {
         if (how != null && how.nothing()) {
-            return "--rule is empty; leave it out for a window that does not recur";
+            return "--rule is empty; omit it for a window that does not recur";
         }
         if (!common()) {
             return every != 1 || until != null
-                    ? "--every and --until go with --daily, --weekly or --monthly; a --rule has INTERVAL and UNTIL"
+                    ? "--every and --until require --daily, --weekly or --monthly; in a --rule, use INTERVAL and UNTIL"
                     : "";
         }
         if (every < 1 || every > MOST) {
-            return "--every is from 1 to " + MOST + ", not " + every;
+            return "--every must be from 1 to " + MOST + ", not " + every;
         }
         List<MonthDay> monthly = how == null ? List.of() : how.monthly;
         long weekdays =

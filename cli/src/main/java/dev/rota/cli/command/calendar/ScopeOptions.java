@@ -21,7 +21,8 @@ final class ScopeOptions {
             paramLabel = "OPERATION",
             split = ",",
             completionCandidates = Choices.Operations.class,
-            description = "Only for these: upgrade, rollback, restore, restart, reload, patch. Default: all.")
+            description = "Only for these operations: upgrade, rollback, restore, restart, reload, patch. Default: all,"
+                    + " except that a freeze blocks rollback and restore only if they are named here.")
     List<OperationKind> operations = List.of();
 
     @Option(

@@ -19,7 +19,7 @@ import picocli.CommandLine.Parameters;
 /** {@code rota windows}: lists, shows, previews and removes maintenance windows. */
 @Command(
         name = "windows",
-        header = "Shows, adds and removes maintenance windows.",
+        header = "List, add and remove maintenance windows.",
         customSynopsis = {
             "rota windows [list]",
             "       rota windows add [OPTIONS] NAME --zone ZONE --start TIME --duration TIME",
@@ -29,8 +29,9 @@ import picocli.CommandLine.Parameters;
             "       rota windows remove NAME",
         },
         description =
-                "Shows the calendar: maintenance windows with their next openings, and freezes. A window is when plans that are bound to it"
-                        + " with --in-window may let a node's turn begin; what is not bound to one begins when it is applied.",
+                "List the maintenance windows with their next openings, and the freezes. A plan bound to a"
+                        + " window with --in-window starts a node's turn only while that window is open. Other plans start"
+                        + " when they are applied.",
         footerHeading = "%nExamples:%n",
         footer = {
             "  rota windows",
@@ -55,8 +56,8 @@ public final class WindowsCommand extends RemoteCommand {
 
     @Command(
             name = "list",
-            header = "Shows the calendar.",
-            description = "Shows all windows with their next openings, and freezes, as 'rota windows' does.",
+            header = "List windows and freezes.",
+            description = "List all windows with their next openings, and the freezes. Same as 'rota windows'.",
             footerHeading = "%nExamples:%n",
             footer = {"  rota windows list", "  rota windows list --output json"})
     public static final class List extends RemoteCommand {
@@ -72,8 +73,8 @@ public final class WindowsCommand extends RemoteCommand {
 
     @Command(
             name = "show",
-            header = "Shows one window.",
-            description = "Shows a window with its rule and its next openings, in its own time and in UTC.",
+            header = "Show one window.",
+            description = "Show a window's rule and next openings, in its own time zone and in UTC.",
             footerHeading = "%nExamples:%n",
             footer = "  rota windows show sunday")
     public static final class Show extends OneWindow {
@@ -94,8 +95,8 @@ public final class WindowsCommand extends RemoteCommand {
                             ExitCode.NOT_FOUND,
                             "there is no window '" + name + "'",
                             calendar.getWindowsCount() == 0
-                                    ? "there is none at all; rota windows add makes one"
-                                    : "there are: "
+                                    ? "no windows are defined; add one with: rota windows add"
+                                    : "known windows: "
                                             + String.join(
                                                     ", ",
                                                     calendar.getWindowsList().stream()
@@ -107,10 +108,10 @@ public final class WindowsCommand extends RemoteCommand {
 
     @Command(
             name = "preview",
-            header = "Shows the next openings.",
+            header = "List the next openings.",
             description =
-                    "Shows the next openings one by one: in the window's own time with its offset, in UTC, which freezes cut into them, and what"
-                            + " would be done in them by the rollouts that wait.",
+                    "List the next openings in the window's time zone and in UTC, with the freezes that overlap them"
+                            + " and the work that waiting rollouts would do in them.",
             footerHeading = "%nExamples:%n",
             footer = {
                 "  rota windows preview",
@@ -124,17 +125,17 @@ public final class WindowsCommand extends RemoteCommand {
                 arity = "0..1",
                 paramLabel = "NAME",
                 defaultValue = "",
-                description = "Only this window; default: all.")
+                description = "Only this window. Default: all.")
         String name = "";
 
-        @Option(names = "--count", paramLabel = "N", description = "How many openings, at most 1000. Default: 10.")
+        @Option(names = "--count", paramLabel = "N", description = "Number of openings, at most 1000. Default: 10.")
         int count = 10;
 
         @Option(
                 names = "--cluster",
                 paramLabel = "CLUSTER",
                 defaultValue = "",
-                description = "Only windows that are about this cluster.")
+                description = "Only windows that apply to this cluster.")
         String cluster = "";
 
         public Preview(CommandContext context) {
@@ -144,7 +145,7 @@ public final class WindowsCommand extends RemoteCommand {
         @Override
         public void validate() {
             if (count < 1 || count > MOST) {
-                throw CommandFailure.of(ExitCode.USAGE, "--count is from 1 to " + MOST + ", not " + count);
+                throw CommandFailure.of(ExitCode.USAGE, "--count must be from 1 to " + MOST + ", not " + count);
             }
         }
 
@@ -161,15 +162,15 @@ public final class WindowsCommand extends RemoteCommand {
 
     @Command(
             name = "remove",
-            header = "Removes a window.",
-            description = "Removes a window. Refused while a rollout or a script that has not ended is bound to it.",
+            header = "Remove a window.",
+            description = "Remove a window. Refused while an unfinished rollout or script run is bound to it.",
             footerHeading = "%nExamples:%n",
             footer = "  rota windows remove sunday")
     public static final class Remove extends OneWindow {
         @Option(
                 names = "--force",
                 description =
-                        "Even if plans that can still be applied are bound to it: they have to be made anew then.")
+                        "Remove the window even if unapplied plans are bound to it. Those plans must then be created again.")
         boolean force;
 
         public Remove(CommandContext context) {

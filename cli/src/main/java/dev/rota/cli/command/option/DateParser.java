@@ -21,7 +21,7 @@ final class DateParser {
         try {
             return LocalDate.parse(text.strip());
         } catch (DateTimeParseException e) {
-            throw wrong(text, e, "a day such as 2027-12-31");
+            throw wrong(text, e, "a date such as 2027-12-31");
         }
     }
 
@@ -35,6 +35,6 @@ final class DateParser {
         return new TypeConversionException(
                 thrown.getCause() == null
                         ? "'" + text + "' is not " + expected
-                        : "there is no '" + text + "': " + thrown.getCause().getMessage());
+                        : "'" + text + "' is not a valid date or time: " + thrown.getCause().getMessage());
     }
 }

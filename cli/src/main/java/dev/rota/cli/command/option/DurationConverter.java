@@ -19,7 +19,7 @@ final class DurationConverter implements ITypeConverter<Duration> {
     public Duration convert(String text) {
         Matcher parts = FORM.matcher(text.equals("0") ? "0s" : text);
         if (text.isEmpty() || !parts.matches()) {
-            throw new TypeConversionException("'" + text + "' is not a time such as 500ms, 30s, 10m or 1m30s");
+            throw new TypeConversionException("'" + text + "' is not a duration such as 500ms, 30s, 10m or 1m30s");
         }
         Duration time = Duration.ofHours(number(parts.group(1)))
                 .plusMinutes(number(parts.group(2)))

@@ -13,7 +13,7 @@ import picocli.CommandLine.TypeConversionException;
  * day is 24 hours.
  */
 public final class LengthConverter implements ITypeConverter<Duration> {
-    private static final String EXPECTED = "a length such as 30m, 4h, 1h30m or 2d";
+    private static final String EXPECTED = "a duration such as 30m, 4h, 1h30m or 2d";
     private static final Pattern FORM =
             Pattern.compile("(?:(\\d{1,4})d)?(?:(\\d{1,6})h)?(?:(\\d{1,6})m)?(?:(\\d{1,7})s)?");
 

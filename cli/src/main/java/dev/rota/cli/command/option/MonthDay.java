@@ -76,7 +76,7 @@ public record MonthDay(int place, Optional<DayOfWeek> weekday) {
         private static TypeConversionException wrong(String text) {
             return new TypeConversionException(
                     "'" + text
-                            + "' is not a day of the month such as 'second tue', 'last fri', 15 or 'last day'; --rule can say more");
+                            + "' is not a day of the month such as 'second tue', 'last fri', 15 or 'last day'; use --rule for other patterns");
         }
     }
 }

@@ -34,10 +34,10 @@ public final class ZoneParser {
 
     /** That there is no such zone, and which one was most likely meant. */
     public static String unknown(String text) {
-        return "'" + text + "' is no time zone"
+        return "'" + text + "' is not a known time zone"
                 + meant(text)
                         .map(zone -> "; did you mean " + zone + "?")
-                        .orElse(" that is known here; name a place, such as Europe/Berlin, or UTC");
+                        .orElse("; use an IANA name such as Europe/Berlin, or UTC");
     }
 
     /** The zone whose place is written almost like that; empty where there is none, or the text is a zone itself. */

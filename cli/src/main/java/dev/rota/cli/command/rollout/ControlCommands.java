@@ -19,9 +19,9 @@ public final class ControlCommands {
 
     @Command(
             name = "pause",
-            header = "Pauses a rollout.",
+            header = "Pause a rollout.",
             description =
-                    "Lets the nodes under way finish their turn and starts no other until the rollout is resumed.",
+                    "Let the turns in progress finish, and start no others until the rollout is resumed.",
             footerHeading = "%nExamples:%n",
             footer = "  rota rollouts pause chat")
     public static final class Pause extends Control {
@@ -32,8 +32,8 @@ public final class ControlCommands {
 
     @Command(
             name = "resume",
-            header = "Resumes a paused rollout.",
-            description = "Lets a paused rollout go on.",
+            header = "Resume a paused rollout.",
+            description = "Continue a paused rollout.",
             footerHeading = "%nExamples:%n",
             footer = "  rota rollouts resume chat")
     public static final class Resume extends Control {
@@ -44,8 +44,8 @@ public final class ControlCommands {
 
     @Command(
             name = "abort",
-            header = "Ends a rollout early.",
-            description = "Ends a rollout: no other node is started. Nodes that are done stay upgraded.",
+            header = "Abort a rollout.",
+            description = "End a rollout without starting another node's turn. Finished nodes stay upgraded.",
             footerHeading = "%nExamples:%n",
             footer = "  rota rollouts abort chat")
     public static final class Abort extends Control {
@@ -56,8 +56,8 @@ public final class ControlCommands {
 
     @Command(
             name = "retry",
-            header = "Runs the step that failed once more.",
-            description = "Runs the step a rollout is held at once more.",
+            header = "Retry the failed step.",
+            description = "Retry the step at which a rollout is held.",
             footerHeading = "%nExamples:%n",
             footer = "  rota rollouts retry chat")
     public static final class Retry extends Control {
@@ -68,19 +68,19 @@ public final class ControlCommands {
 
     @Command(
             name = "rollback",
-            header = "Takes back the turn of the node a rollout is held by.",
+            header = "Roll back the node at which a rollout is held.",
             description =
-                    "Takes the node a rollout is held by back to the release it comes from, in reverse order and by the same gates, and then"
-                            + " ends the rollout. Nodes that were upgraded before stay upgraded, unless --all is given. When the way back"
-                            + " itself is held, goes on with it. rota why says whether there is a way back, and what it consists of.",
+                    "Roll back the node at which a rollout is held to its previous release, in reverse order and"
+                            + " with the same gates, then end the rollout. Nodes upgraded earlier stay upgraded unless --all"
+                            + " is given. If the rollback itself is held, continue it. 'rota why' shows whether a rollback is"
+                            + " possible, and its steps.",
             footerHeading = "%nExamples:%n",
             footer = {"  rota rollouts rollback chat", "  rota rollouts rollback chat --all"})
     public static final class Rollback extends Control {
         @Option(
                 names = "--all",
                 description =
-                        "Then take back every node that was upgraded before, too, one after the other, the last one"
-                                + " first.")
+                        "Also roll back the nodes upgraded earlier, one at a time, in reverse order.")
         boolean all;
 
         public Rollback(CommandContext context) {
@@ -95,10 +95,10 @@ public final class ControlCommands {
 
     @Command(
             name = "skip",
-            header = "Goes on without what a rollout is held by.",
+            header = "Skip the node or step at which a rollout is held.",
             description =
-                    "Goes on without the node a rollout is held by, which stays as it is, as long as nothing has been done to it; or without"
-                            + " an announcement or clean-up that failed. Refused for all else.",
+                    "Continue without the held node, if the rollout has not changed it yet, or without a failed"
+                            + " announcement or cleanup. Nothing else can be skipped.",
             footerHeading = "%nExamples:%n",
             footer = "  rota rollouts skip chat")
     public static final class Skip extends Control {
@@ -109,10 +109,10 @@ public final class ControlCommands {
 
     @Command(
             name = "confirm",
-            header = "Confirms manual steps a rollout waits for.",
+            header = "Confirm a rollout's manual steps.",
             description = {
-                "Says that what only a person can do is done, or is not needed here, and lets the rollout go on. rota why shows what it"
-                        + " waits for and where the notes ask for it.",
+                "Confirm that manual steps are done or not needed, so that the rollout continues. 'rota why'"
+                        + " shows the pending steps and their source in the release notes.",
             },
             footerHeading = "%nExamples:%n",
             footer = {"  rota rollouts confirm chat m1 m2", "  rota rollouts confirm chat --all"})
@@ -120,7 +120,7 @@ public final class ControlCommands {
         @Parameters(index = "1..*", paramLabel = "STEP", description = "Ids of manual steps, such as m1.")
         List<String> steps = new ArrayList<>();
 
-        @Option(names = "--all", description = "All that the rollout waits for now.")
+        @Option(names = "--all", description = "Confirm all pending manual steps.")
         boolean all;
 
         public Confirm(CommandContext context) {
@@ -132,7 +132,7 @@ public final class ControlCommands {
             if (all != steps.isEmpty()) {
                 throw CommandFailure.of(
                         ExitCode.USAGE,
-                        all ? "either name steps or say --all" : "confirm which steps? name them, or say --all",
+                        all ? "give either step ids or --all, not both" : "name the steps to confirm, or use --all",
                         "rota why " + name() + " shows them");
             }
         }
@@ -151,12 +151,12 @@ public final class ControlCommands {
 
     @Command(
             name = "accept-migration",
-            header = "Continues after a failed migration that you repaired by hand.",
+            header = "Continue after a failed migration that you repaired manually.",
             description =
-                    "Records your name and reason, and continues the held rollout after the failed migration. Later migrations"
-                            + " still run. Rota does not check your repair. Available when rota why offers it.",
+                    "Record your name and reason, and continue the held rollout after the failed migration. Later"
+                            + " migrations still run. Rota does not check your repair. Available when 'rota why' offers it.",
             footerHeading = "%nExamples:%n",
-            footer = "  rota rollouts accept-migration files --reason 'added the column by hand'")
+            footer = "  rota rollouts accept-migration files --reason 'added the column manually'")
     public static final class AcceptMigration extends RolloutsCommand.OneRollout {
         @Option(names = "--reason", required = true, paramLabel = "TEXT", description = "What you repaired.")
         String reason;

@@ -22,9 +22,9 @@ import picocli.CommandLine.Parameters;
 /** {@code rota logs}: prints the step output of a rollout. */
 @Command(
         name = "logs",
-        header = "Shows what the steps wrote.",
+        header = "Show the output of a rollout's steps.",
         description =
-                "Shows what the steps of a rollout wrote, oldest first, each line behind its time, node and phase.",
+                "Show the output of a rollout's steps, oldest first. Each line starts with its time, node and phase.",
         footerHeading = "%nExamples:%n",
         footer = {"  rota logs chat", "  rota logs chat --node n2 --phase leave", "  rota logs 7c1d90 --follow"})
 public final class LogsCommand extends RemoteCommand {
@@ -32,7 +32,7 @@ public final class LogsCommand extends RemoteCommand {
 
     @Parameters(
             paramLabel = "ROLLOUT",
-            description = "The rollout's id, its beginning, or a cluster (its active or else newest rollout).")
+            description = "A rollout id or id prefix, or a cluster (its active rollout, otherwise its newest).")
     String name = "";
 
     @Option(names = "--node", paramLabel = "NODE", defaultValue = "", description = "Only this node.")
@@ -41,7 +41,7 @@ public final class LogsCommand extends RemoteCommand {
     @Option(names = "--phase", paramLabel = "PHASE", defaultValue = "", description = "Only this phase.")
     String phase = "";
 
-    @Option(names = "--follow", description = "Go on with new lines until the rollout ends.")
+    @Option(names = "--follow", description = "Print new lines until the rollout ends.")
     boolean follow;
 
     public LogsCommand(CommandContext context) {

@@ -19,14 +19,14 @@ import picocli.CommandLine.Parameters;
 /** {@code rota rollouts}: lists, shows, reports on and watches rollouts. */
 @Command(
         name = "rollouts",
-        header = "Lists, shows, follows and steers rollouts.",
-        description = "Rollouts: list and show them, follow one, and tell one what to do.")
+        header = "List, show, follow and control rollouts.",
+        description = "Inspect rollouts, follow their progress, and pause, resume, abort or resolve them.")
 public final class RolloutsCommand extends CommandGroup {
 
     @Command(
             name = "list",
-            header = "Lists rollouts.",
-            description = "Lists rollouts of one cluster or of all, as the coordinator orders them.",
+            header = "List rollouts.",
+            description = "List the rollouts of one cluster or of all clusters.",
             footerHeading = "%nExamples:%n",
             footer = {"  rota rollouts list", "  rota rollouts list chat --active"})
     public static final class List extends RemoteCommand {
@@ -34,10 +34,10 @@ public final class RolloutsCommand extends CommandGroup {
                 arity = "0..1",
                 paramLabel = "CLUSTER",
                 defaultValue = "",
-                description = "Only this cluster; default: all.")
+                description = "Only this cluster. Default: all.")
         String cluster = "";
 
-        @Option(names = "--active", description = "Only those that have not ended.")
+        @Option(names = "--active", description = "Only rollouts that have not ended.")
         boolean active;
 
         public List(CommandContext context) {
@@ -62,9 +62,9 @@ public final class RolloutsCommand extends CommandGroup {
 
     @Command(
             name = "show",
-            header = "Shows one rollout.",
+            header = "Show one rollout.",
             description =
-                    "Shows a rollout: where every node stands, how long each phase took, and, if it is held, why.",
+                    "Show a rollout: the state of each node, the duration of each phase, and the cause of any hold.",
             footerHeading = "%nExamples:%n",
             footer = {"  rota rollouts show chat", "  rota rollouts show 7c1d90 --output json"})
     public static final class Show extends OneRollout {
@@ -80,10 +80,11 @@ public final class RolloutsCommand extends CommandGroup {
 
     @Command(
             name = "report",
-            header = "Reports what a rollout measured.",
+            header = "Report a rollout's measurements.",
             description =
-                    "Reports a rollout's figures: how long it took and what of that was the product's, what the outside probe saw of the "
-                            + "service, in all and in each batch, and how long each phase took. Of one that goes on, until now.",
+                    "Report a rollout's duration, the product's share of it, the outside probe's results in total"
+                            + " and per batch, and the duration of each phase. For a rollout in progress, report the figures"
+                            + " so far.",
             footerHeading = "%nExamples:%n",
             footer = {"  rota rollouts report chat", "  rota rollouts report 7c1d90 --output json"})
     public static final class Report extends OneRollout {
@@ -99,10 +100,11 @@ public final class RolloutsCommand extends CommandGroup {
 
     @Command(
             name = "watch",
-            header = "Follows a rollout to its end.",
+            header = "Follow a rollout until it ends.",
             description =
-                    "Follows a rollout to its end: a live view on a terminal, else one line for each change. Stops with exit code 7 "
-                            + "when the rollout needs a person, 6 when it ended badly. Interrupting the watch does not touch the rollout.",
+                    "Follow a rollout: a live view on a terminal, otherwise one line per change. Exits with 7 if the"
+                            + " rollout needs an operator, and with 6 if it failed, was aborted or was rolled back."
+                            + " Interrupting the command does not affect the rollout.",
             footerHeading = "%nExamples:%n",
             footer = {"  rota rollouts watch chat", "  rota rollouts watch 7c1d90 --output json"})
     public static final class Watch extends OneRollout {
@@ -120,7 +122,7 @@ public final class RolloutsCommand extends CommandGroup {
     abstract static class OneRollout extends RemoteCommand {
         @Parameters(
                 paramLabel = "ROLLOUT",
-                description = "The rollout's id, its beginning, or a cluster (its active or else newest rollout).")
+                description = "A rollout id or id prefix, or a cluster (its active rollout, otherwise its newest).")
         String name = "";
 
         OneRollout(CommandContext context) {

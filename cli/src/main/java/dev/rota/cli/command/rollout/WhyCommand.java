@@ -17,15 +17,15 @@ import picocli.CommandLine.Parameters;
 /** {@code rota why}: explains why a rollout, cluster, node or plan is waiting. */
 @Command(
         name = "why",
-        header = "Tells what is being waited for.",
+        header = "Explain a hold or a wait, and show the next command.",
         description =
-                "Tells what a rollout, a cluster, a node or a plan that was not applied yet is waiting for, since when, on what evidence, and"
-                        + " with which command it can be cleared. Of a rollout that waits for the calendar also when it goes on, with what,"
-                        + " and when it will be over.",
+                "Explain why a rollout, script run, cluster, node or unapplied plan is held or waiting: the"
+                        + " cause, the next command, the evidence and the other options. For a rollout that waits for the"
+                        + " calendar, also show when it resumes, its next work and its expected end.",
         footerHeading = "%nExamples:%n",
         footer = {"  rota why chat", "  rota why n2", "  rota why 7c1d90", "  rota why 3f9a2c41d07e"})
 public final class WhyCommand extends RemoteCommand {
-    @Parameters(paramLabel = "SUBJECT", description = "A rollout (id or its beginning), a cluster, a node, or a plan.")
+    @Parameters(paramLabel = "SUBJECT", description = "A rollout (id or id prefix), script run, cluster, node or plan.")
     String subject = "";
 
     @Option(names = "--all", description = "Show all evidence, however long. Default: what fits on one screen.")

@@ -140,7 +140,7 @@ final class OperationReader {
         } catch (CommandFailure failure) {
             problem(map, failure.sentence(), failure);
         } catch (IOException e) {
-            throw new IllegalStateException("a plan without files has read one", e);
+            throw new IllegalStateException("unexpected file access while building a plan request", e);
         }
     }
 

@@ -27,18 +27,19 @@ import picocli.CommandLine.Parameters;
 /** {@code rota run}: checks and starts scripts, and controls their runs. */
 @Command(
         name = "run",
-        header = "Runs a maintenance script.",
+        header = "Run a maintenance script.",
         customSynopsis = {
             "rota run [--check | --wait] [--no-wait] [--once WHAT] FILE",
             "       rota run list [NAME]",
             "       rota run show|watch|confirm|abort RUN",
         },
         description =
-                "Has the coordinators carry out what a YAML file says: upgrades, reloads, restarts, checks, announcements and work by hand, one"
-                        + " after the other. The file is checked as a whole first; if anything is wrong, all of it is said and nothing begins. The run"
-                        + " stops at a step that fails. The same command again goes on with that step, and never has two runs of a script at a time:"
-                        + " one that is under way is left alone.%n%nWith --wait follows the run to its end, and ends with exit code 7 when it needs"
-                        + " a person, 6 when it was ended early.",
+                "Run the steps of a YAML script on the coordinators, in order: upgrades, reloads, restarts,"
+                        + " patches, checks, announcements, waits and manual steps. The whole file is validated first; if"
+                        + " it has errors, all are reported and nothing starts. The run stops at a failed step, and the"
+                        + " same command resumes it there. A script has at most one run at a time: a run in progress is"
+                        + " left alone.%n%nWith --wait, follow the run. Exits with 7 if it needs an operator, and with 6"
+                        + " if it ended early.",
         footerHeading = "%nExamples:%n",
         footer = {
             "  rota run sunday.yaml --check",
@@ -48,22 +49,24 @@ import picocli.CommandLine.Parameters;
             "  rota run list"
         })
 public final class RunCommand extends RemoteCommand {
-    @Parameters(arity = "0..1", paramLabel = "FILE", description = "The script. Without one the runs are listed.")
+    @Parameters(arity = "0..1", paramLabel = "FILE", description = "The script. If omitted, list the runs.")
     @Nullable Path file;
 
     @Option(
             names = "--check",
             description =
-                    "Only say what is wrong with it, or what each step would do now. Nothing begins, and viewers may.")
+                    "Validate the script and show what each step would do now, without starting it. The viewer role"
+                            + " is sufficient.")
     boolean check;
 
-    @Option(names = "--wait", description = "Follow the run until it ends or needs a person.")
+    @Option(names = "--wait", description = "Follow the run until it ends or needs an operator.")
     boolean wait;
 
     @Option(
             names = "--no-wait",
             description =
-                    "Run it only if it may begin at once: ends with exit code 9 outside its window, in a freeze, and while everything is held.")
+                    "Run only if the script can start now. Exits with 9 outside its window, in a freeze, or during"
+                            + " 'rota hold --all'.")
     boolean noWait;
 
     @Option(
@@ -71,7 +74,8 @@ public final class RunCommand extends RemoteCommand {
             paramLabel = "WHAT",
             defaultValue = "",
             description =
-                    "Run it once for this, such as a date or the number of a job: when that run has ended, the same command only says how.")
+                    "Run at most once for this key, such as a date or a job number. After that run has ended, the"
+                            + " same command only reports its result.")
     String once = "";
 
     private @Nullable ScriptFile script;
@@ -83,10 +87,10 @@ public final class RunCommand extends RemoteCommand {
     @Override
     public void validate() throws IOException {
         if (file == null && (check || wait || noWait)) {
-            throw CommandFailure.of(ExitCode.USAGE, "run which script? rota run FILE", "more about it: rota help run");
+            throw CommandFailure.of(ExitCode.USAGE, "no script given: rota run FILE", "see: rota help run");
         }
         if (check && wait) {
-            throw CommandFailure.of(ExitCode.USAGE, "either --check or --wait, not both: --check begins nothing");
+            throw CommandFailure.of(ExitCode.USAGE, "--check and --wait cannot be combined: --check starts nothing");
         }
         script = file == null ? null : ScriptFile.read(file, new OperationReader(context()));
     }
@@ -132,7 +136,7 @@ public final class RunCommand extends RemoteCommand {
         context()
                 .console()
                 .note("rota: " + (problems.size() == 1 ? "1 problem" : problems.size() + " problems")
-                        + "; nothing was begun");
+                        + "; nothing was started");
         if (problems.stream().allMatch(p -> RefusalCode.OUTSIDE_WINDOW.matches(p.getCode()))) {
             return ExitCode.OUTSIDE_WINDOW;
         }
@@ -141,9 +145,9 @@ public final class RunCommand extends RemoteCommand {
 
     @Command(
             name = "list",
-            header = "Lists runs of scripts.",
+            header = "List script runs.",
             description =
-                    "Lists the runs that are remembered, oldest first, and what those wait for that have not ended.",
+                    "List the stored runs, oldest first, and what the unfinished ones are waiting for.",
             footerHeading = "%nExamples:%n",
             footer = {"  rota run list", "  rota run list sunday"})
     public static final class Runs extends RemoteCommand {
@@ -151,7 +155,7 @@ public final class RunCommand extends RemoteCommand {
                 arity = "0..1",
                 paramLabel = "NAME",
                 defaultValue = "",
-                description = "Only runs of the script with this name; default: all.")
+                description = "Only runs of this script. Default: all.")
         String name = "";
 
         public Runs(CommandContext context) {
@@ -167,9 +171,9 @@ public final class RunCommand extends RemoteCommand {
 
     @Command(
             name = "show",
-            header = "Shows one run.",
+            header = "Show one run.",
             description =
-                    "Shows a run: what came of each step, which rollout it led to, and, if it needs a person, why.",
+                    "Show a run: the result and rollout of each step, and the cause of any hold.",
             footerHeading = "%nExamples:%n",
             footer = {"  rota run show sunday", "  rota run show sunday-3 --output json"})
     public static final class Show extends OneRun {
@@ -185,10 +189,11 @@ public final class RunCommand extends RemoteCommand {
 
     @Command(
             name = "watch",
-            header = "Follows a run to its end.",
+            header = "Follow a run until it ends.",
             description =
-                    "Follows a run and its rollouts: a live view on a terminal, else one line for each change. Stops with exit code 7 when"
-                            + " the run needs a person, 6 when it was ended early. Interrupting the watch does not touch the run.",
+                    "Follow a run and its rollouts: a live view on a terminal, otherwise one line per change. Exits"
+                            + " with 7 if the run needs an operator, and with 6 if it ended early. Interrupting the command"
+                            + " does not affect the run.",
             footerHeading = "%nExamples:%n",
             footer = {"  rota run watch sunday", "  rota run watch sunday-3 --output json"})
     public static final class Watch extends OneRun {
@@ -204,10 +209,10 @@ public final class RunCommand extends RemoteCommand {
 
     @Command(
             name = "confirm",
-            header = "Says that what a run waits for is done.",
+            header = "Confirm a run's manual step.",
             description =
-                    "Lets a run go on that waits for a person to do something by hand. What a rollout of it waits for is"
-                            + " confirmed with 'rota rollouts confirm'.",
+                    "Confirm that the script's manual step is done, so that the run continues. For the manual steps"
+                            + " of its rollouts, use 'rota rollouts confirm'.",
             footerHeading = "%nExamples:%n",
             footer = "  rota run confirm sunday")
     public static final class Confirm extends Control {
@@ -218,10 +223,10 @@ public final class RunCommand extends RemoteCommand {
 
     @Command(
             name = "abort",
-            header = "Ends a run early.",
+            header = "Abort a run.",
             description =
-                    "Ends a run: no further step begins, and the rollout under way ends at its next safe point. What is done stays as it is. A"
-                            + " rollout that is held stays so until a person has decided what becomes of its node.",
+                    "End a run: no further step starts, and the rollout in progress ends at its next safe point."
+                            + " Completed work is kept. A held rollout stays held until an operator resolves it.",
             footerHeading = "%nExamples:%n",
             footer = "  rota run abort sunday")
     public static final class Abort extends Control {
@@ -255,7 +260,7 @@ public final class RunCommand extends RemoteCommand {
         @Parameters(
                 paramLabel = "RUN",
                 description =
-                        "The run's id, or the name of its script (the run that has not ended, or else the newest).")
+                        "A run id, or a script name (its active run, otherwise its newest).")
         String name = "";
 
         OneRun(CommandContext context) {

@@ -47,8 +47,8 @@ record ScriptFile(Script script, List<ScriptProblem> problems, Set<Integer> unre
         if (!Files.exists(path) || Files.isDirectory(path)) {
             throw CommandFailure.of(
                     ExitCode.USAGE,
-                    Files.isDirectory(path) ? path + " is a folder" : "there is no file " + path,
-                    "a script is a YAML file; more about it: rota help run");
+                    Files.isDirectory(path) ? path + " is a directory" : path + " does not exist",
+                    "a script is a YAML file; see: rota help run");
         }
         try {
             return read(YamlFiles.read(path), operations);
@@ -65,7 +65,7 @@ record ScriptFile(Script script, List<ScriptProblem> problems, Set<Integer> unre
         file.get("at-close").ifPresent(what -> script.setAtClose(what.oneOf("finish", "rollback", "hold")));
         List<YamlNode> steps = file.require("steps").list();
         if (steps.size() > MAX_STEPS) {
-            file.require("steps").problem("a script has up to " + MAX_STEPS + " steps, not " + steps.size());
+            file.require("steps").problem("a script may contain at most " + MAX_STEPS + " steps, not " + steps.size());
         }
         Set<Integer> unread = new HashSet<>();
         Problems problems = root.problems();
@@ -95,8 +95,8 @@ record ScriptFile(Script script, List<ScriptProblem> problems, Set<Integer> unre
                 .ifPresent(what -> step.setGoOn(what.oneOf("stop", "continue").equals("continue")));
         List<String> tasks = map.keys().stream().filter(TASKS::contains).toList();
         if (tasks.size() != 1) {
-            map.problem("a step does one thing, one of " + String.join(", ", TASKS)
-                    + (tasks.isEmpty() ? "; this one does nothing" : "; this one has " + String.join(" and ", tasks)));
+            map.problem("a step needs exactly one of " + String.join(", ", TASKS)
+                    + (tasks.isEmpty() ? "; found none" : "; found " + String.join(" and ", tasks)));
             return step.build();
         }
         String task = tasks.get(0);
@@ -125,7 +125,7 @@ record ScriptFile(Script script, List<ScriptProblem> problems, Set<Integer> unre
         map.allowOnly("http", "status", "contains", "within", "command");
         if (!map.has("http")) {
             map.problem(
-                    "what is to be asked? http: ADDRESS, or command: NAME of one in the coordinators' configuration");
+                    "a check needs http: ADDRESS, or command: NAME of a command in the coordinators' configuration");
             return check.build();
         }
         HttpCheck.Builder http =

@@ -36,7 +36,7 @@ final class JsonOutput<T extends Message> implements WatchOutput<T> {
 
     @Override
     public void regained() {
-        console.note("rota: a coordinator answers again");
+        console.note("rota: reconnected to a coordinator");
     }
 
     @Override

@@ -34,7 +34,7 @@ final class PlainOutput<T extends Message> implements WatchOutput<T> {
 
     @Override
     public void regained() {
-        console.note("rota: a coordinator answers again");
+        console.note("rota: reconnected to a coordinator");
     }
 
     @Override
@@ -46,7 +46,7 @@ final class PlainOutput<T extends Message> implements WatchOutput<T> {
     public void close() {}
 
     static String lostNotice(CommandFailure failure) {
-        return "rota: lost the coordinator (" + failure.sentence() + "); trying again for "
+        return "rota: lost the connection to the coordinator (" + failure.sentence() + "); retrying for "
                 + Units.setting(ReconnectingFeed.LONGEST_OUTAGE.toMillis());
     }
 }

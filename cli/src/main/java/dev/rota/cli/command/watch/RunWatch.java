@@ -35,7 +35,7 @@ public final class RunWatch extends Watch<Run> {
 
     @Override
     String detachMessage(Run last, Page page) {
-        return "the run " + (last.hasBarred() ? RunView.waits(last, page) + "; look again with" : "goes on")
+        return "the run " + (last.hasBarred() ? RunView.waits(last, page) + "; check again with" : "continues")
                 + ": rota run watch " + last.getId();
     }
 

@@ -25,7 +25,7 @@ public final class BackupsView {
             Table table = Table.of(
                     Column.left("NODE"),
                     Column.left("BACKUP"),
-                    Column.left("TAKEN"),
+                    Column.left("CREATED"),
                     Column.left("VERSION"),
                     Column.right("SIZE"),
                     Column.right("FILES"),

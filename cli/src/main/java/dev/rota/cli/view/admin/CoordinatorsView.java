@@ -15,7 +15,7 @@ import java.util.stream.Collectors;
 /** Renders a table of coordinators, followed by their problems. */
 public final class CoordinatorsView {
     /** What stands above everything that no majority has confirmed. */
-    static final String OLD = "Nobody leads, or no majority confirms it: what is shown may be old.";
+    static final String OLD = "There is no leader, or no majority confirms it: this information may be stale.";
 
     private CoordinatorsView() {}
 
@@ -44,7 +44,7 @@ public final class CoordinatorsView {
                 list.getLeaderName().isEmpty() ? "none" : list.getLeaderName(),
                 list.getLeaderName().isEmpty() ? Tone.BAD : Tone.PLAIN);
         text.field("journal", "term " + list.getTerm() + ", index " + list.getCommittedIndex() + featureLevel(list));
-        text.field("seen by", TextWidth.orDash(list.getCoordinator()));
+        text.field("reported by", TextWidth.orDash(list.getCoordinator()));
         return problems(text, list.getCoordinatorsList()).toString();
     }
 
@@ -76,7 +76,8 @@ public final class CoordinatorsView {
             text.heading("Problems");
             differ.forEach(c -> text.field(
                     c.getName(),
-                    "its configuration has other clusters than are in force; they change when it leads: make the files the same",
+                    "its configured clusters differ from the active ones and would take effect if it became leader:"
+                            + " make the configuration files match",
                     Tone.BAD));
         }
         return text;

@@ -17,7 +17,7 @@ public final class DoctorView {
 
     public static String text(Diagnosis diagnosis, Page page) {
         if (diagnosis.getProblemsList().isEmpty()) {
-            return "Nothing to look at.\n";
+            return "No problems found.\n";
         }
         Text text = new Text(page);
         add(diagnosis.getProblemsList(), text);
@@ -34,11 +34,11 @@ public final class DoctorView {
         Text text = new Text(page);
         text.line(
                 result.hasRollout()
-                        ? "Repair is under way as rollout "
+                        ? "Repair started as rollout "
                                 + page.paint(
                                         Tone.STRONG,
                                         IdFormat.shown(result.getRollout().getId()))
-                        : "Nothing is repaired.");
+                        : "Nothing was repaired.");
         left(result, text);
         return text.toString();
     }
@@ -46,14 +46,14 @@ public final class DoctorView {
     /** After a person has said what was undone by hand. */
     public static String undone(RepairResult result, Page page) {
         Text text = new Text(page);
-        text.line("It is no longer on record as left over.");
+        text.line("The manual repair was recorded.");
         left(result, text);
         return text.toString();
     }
 
     private static void left(RepairResult result, Text text) {
         if (!result.getLeftList().isEmpty()) {
-            text.line("").line("Left as it is:");
+            text.line("").line("Not repaired:");
             add(result.getLeftList(), text);
         }
     }
@@ -69,10 +69,10 @@ public final class DoctorView {
                             + of
                             + node)
                     .field("id", p.getId())
-                    .field("what", TimeFormat.readable(p.getSentence()))
+                    .field("cause", TimeFormat.readable(p.getSentence()))
                     .field("since", p.hasSince() ? TimeFormat.withAge(p.getSince(), text.page()) : "")
                     .field("rollout", p.getRollout().isEmpty() ? "" : IdFormat.shown(p.getRollout()))
-                    .field(p.getRepairable() ? "to do" : "advice", p.getAdvice());
+                    .field(p.getRepairable() ? "repair" : "advice", p.getAdvice());
         }
     }
 }

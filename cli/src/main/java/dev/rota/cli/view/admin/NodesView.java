@@ -37,7 +37,7 @@ public final class NodesView {
                         Cell.of(node.getName()),
                         Cell.of(node.getZone()),
                         Cell.of(node.getVersion()),
-                        node.getConnected() ? Cell.expected(node.getServing()) : Cell.of("not known", Tone.WARN),
+                        node.getConnected() ? Cell.expected(node.getServing()) : Cell.of("unknown", Tone.WARN),
                         agent(node, page),
                         Cell.state(node.getPhase()),
                         Cell.of(node.getMembersCount() == 0 ? "" : Integer.toString(node.getMembersCount())),
@@ -70,7 +70,7 @@ public final class NodesView {
         node.getDriftList().forEach(d -> all.add("DRIFT: " + d + since));
         if (node.getStaleModulesCount() > 0) {
             all.add("STALE_MODULES: the files of " + String.join(", ", node.getStaleModulesList())
-                    + " were changed, and it may still run the code of before: rota nodes modules " + node.getName());
+                    + " changed, but the node may still run the old code: rota nodes modules " + node.getName());
         }
         return all;
     }

@@ -24,27 +24,27 @@ public final class NotificationsView {
         if (list.getTargetsCount() == 0) {
             return text.paragraph(
                             0,
-                            "Nobody is told what happens. Who is stands in the coordinators' configuration, under 'notifications'.")
+                            "No notification targets. Define them under 'notifications' in the coordinators' configuration.")
                     .toString();
         }
         for (NotificationTarget t : list.getTargetsList()) {
             text.line(page.paint(Tone.STRONG, TextWidth.orDash(t.getName())))
-                    .field("how", t.getHow())
+                    .field("delivery", t.getHow())
                     .field("events", t.getEventsCount() == 0 ? "all" : String.join(", ", t.getEventsList()))
                     .field("clusters", String.join(", ", t.getClustersList()))
                     .field("state", state(t, page), healthy(t) ? Tone.PLAIN : Tone.BAD)
-                    .field("try it with", healthy(t) ? "" : "rota notifications test " + t.getName())
+                    .field("to test", healthy(t) ? "" : "rota notifications test " + t.getName())
                     .line("");
         }
         if (list.getNotificationsCount() == 0) {
             return text.line("No notifications.").toString();
         }
         Table table = Table.of(
-                Column.left("AT"),
-                Column.left("TO"),
+                Column.left("TIME"),
+                Column.left("TARGET"),
                 Column.left("EVENT"),
                 Column.folded("RESULT", 9),
-                Column.folded("SENTENCE", 10));
+                Column.folded("MESSAGE", 10));
         list.getNotificationsList()
                 .forEach(n -> table.row(
                         Cell.of(TimeFormat.full(n.getAt())),
@@ -61,13 +61,13 @@ public final class NotificationsView {
 
     private static String state(NotificationTarget t, Page page) {
         String now = t.hasFailingSince()
-                ? "takes none since " + TimeFormat.withAge(t.getFailingSince(), page) + ": " + t.getSaid()
+                ? "failing since " + TimeFormat.withAge(t.getFailingSince(), page) + ": " + t.getSaid()
                 : t.hasTookLast()
-                        ? "took the last one " + TimeFormat.withAge(t.getTookLast(), page)
-                        : "was told nothing yet";
+                        ? "last delivery " + TimeFormat.withAge(t.getTookLast(), page)
+                        : "nothing sent yet";
         return now
-                + (t.getWaiting() == 0 ? "" : "; " + t.getWaiting() + " waiting")
-                + (t.getLost() == 0 ? "" : "; " + t.getLost() + " given up");
+                + (t.getWaiting() == 0 ? "" : "; " + t.getWaiting() + " pending")
+                + (t.getLost() == 0 ? "" : "; " + t.getLost() + " dropped");
     }
 
     private static Cell result(Notification n) {
@@ -85,8 +85,8 @@ public final class NotificationsView {
         return new Text(page)
                 .line(page.paint(
                         arrived ? Tone.GOOD : Tone.BAD,
-                        TextWidth.orDash(n.getTarget()) + (arrived ? " took it" : " did not take it")))
-                .field("answer", n.getSaid())
+                        TextWidth.orDash(n.getTarget()) + (arrived ? ": delivered" : ": not delivered")))
+                .field("response", n.getSaid())
                 .toString();
     }
 }

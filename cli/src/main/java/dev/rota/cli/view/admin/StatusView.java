@@ -69,7 +69,7 @@ public final class StatusView {
                 .forEach(cluster -> text.line("")
                         .paragraph(
                                 0,
-                                "Going back from where " + IdFormat.shown(cluster.getActiveRollout()) + " is: "
+                                "Rollback of " + IdFormat.shown(cluster.getActiveRollout()) + " at this point: "
                                         + TextWidth.printable(cluster.getGoingBack())));
         status.getClustersList()
                 .forEach(cluster -> cluster.getAlarmsList()
@@ -113,8 +113,8 @@ public final class StatusView {
             text.line("")
                     .field(
                             cluster.getName(),
-                            "two versions side by side since "
-                                    + TimeFormat.withAge(cluster.getMixedSince(), text.page()) + "; they may for "
+                            "mixed versions since "
+                                    + TimeFormat.withAge(cluster.getMixedSince(), text.page()) + "; the limit is "
                                     + Units.setting(cluster.getMixedLimitMs()),
                             Tone.WARN);
         }
@@ -122,8 +122,8 @@ public final class StatusView {
             text.line("")
                     .field(
                             cluster.getName(),
-                            "DRIFT: " + cluster.getDrifting() + (cluster.getDrifting() == 1 ? " node is" : " nodes are")
-                                    + " not what was recorded: rota nodes " + cluster.getName(),
+                            "DRIFT: " + cluster.getDrifting() + (cluster.getDrifting() == 1 ? " node differs" : " nodes differ")
+                                    + " from the recorded state: rota nodes " + cluster.getName(),
                             Tone.BAD);
         }
         if (cluster.getStale() > 0) {
@@ -131,7 +131,7 @@ public final class StatusView {
                     .field(
                             cluster.getName(),
                             "STALE_MODULES: on " + cluster.getStale() + (cluster.getStale() == 1 ? " node" : " nodes")
-                                    + " files of modules are newer than what may run: rota doctor "
+                                    + " the module files may be newer than the running code: rota doctor "
                                     + cluster.getName(),
                             Tone.BAD);
         }
@@ -139,7 +139,7 @@ public final class StatusView {
             text.line("")
                     .field(
                             cluster.getName(),
-                            "earlier rollouts left something over: rota doctor " + cluster.getName(),
+                            "earlier rollouts have leftovers: rota doctor " + cluster.getName(),
                             Tone.WARN);
         }
     }
@@ -156,7 +156,7 @@ public final class StatusView {
         int silent = cluster.getNodes() - cluster.getConnected();
         return silent <= 0
                 ? share(cluster.getServing(), cluster)
-                : Cell.of(cluster.getServing() + ", " + silent + " not known", Tone.WARN);
+                : Cell.of(cluster.getServing() + ", " + silent + " unknown", Tone.WARN);
     }
 
     private static Cell share(int nodes, Cluster cluster) {

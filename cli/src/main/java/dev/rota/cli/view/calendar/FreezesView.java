@@ -27,7 +27,7 @@ public final class FreezesView {
                         .toString()
                 : text.table(0, table(calendar.getFreezesList(), WindowsView.now(calendar, page), page))
                         .line("")
-                        .line("To lift one: rota freezes remove NAME")
+                        .line("To remove one: rota freezes remove NAME")
                         .toString();
     }
 
@@ -37,7 +37,7 @@ public final class FreezesView {
                 Column.left("STATE"),
                 Column.folded("FROM", 14),
                 Column.folded("TO", 14),
-                Column.folded("ABOUT", 8),
+                Column.folded("SCOPE", 8),
                 Column.folded("REASON", 12),
                 Column.left("BY"));
         freezes.forEach(freeze -> table.row(
@@ -68,25 +68,25 @@ public final class FreezesView {
     /** After it was added: what it stops, and how it is lifted. */
     public static String added(Freeze freeze, Page page) {
         Text text = facts(freeze, page);
-        return text.field("stops", stops(freeze))
-                .field("lift it with", "rota freezes remove " + freeze.getName())
+        return text.field("blocks", stops(freeze))
+                .field("to remove", "rota freezes remove " + freeze.getName())
                 .toString();
     }
 
     public static String removed(Freeze freeze, Page page) {
         if (!TimeFormat.instant(freeze.getTo()).isAfter(page.now())) {
-            return "Freeze " + TextWidth.orDash(freeze.getName()) + " was removed; it is over.\n";
+            return "Freeze " + TextWidth.orDash(freeze.getName()) + " was removed; it has ended.\n";
         }
         return facts(freeze, page)
-                .heading("It was removed; to add it again")
+                .heading("Removed. To add it again")
                 .line("  " + CalendarCommandLines.add(freeze))
                 .toString();
     }
 
     private static String stops(Freeze freeze) {
         return freeze.getScope().getOperationsCount() == 0
-                ? "whatever would begin, but for what takes something back: rollback, restore, repair"
-                : "whatever would begin of these operations";
+                ? "all new work except rollback, restore and repair"
+                : "new work of these operations";
     }
 
     private static Text facts(Freeze freeze, Page page) {
@@ -94,8 +94,8 @@ public final class FreezesView {
                 .line(page.paint(Tone.STRONG, "freeze " + TextWidth.orDash(freeze.getName())))
                 .field("from", TimeFormat.planned(freeze.getFrom(), page))
                 .field("to", TimeFormat.planned(freeze.getTo(), page))
-                .field("for", Units.length(TimeFormat.between(freeze.getFrom(), freeze.getTo())))
-                .field("about", ScopeFormat.of(freeze.getScope()))
+                .field("duration", Units.length(TimeFormat.between(freeze.getFrom(), freeze.getTo())))
+                .field("scope", ScopeFormat.of(freeze.getScope()))
                 .field("reason", freeze.getReason())
                 .field("added", freeze.hasAt() ? TimeFormat.full(freeze.getAt()) + " by " + freeze.getBy() : "");
     }

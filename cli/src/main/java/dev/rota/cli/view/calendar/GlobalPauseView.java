@@ -26,14 +26,14 @@ public final class GlobalPauseView {
     public static String text(Calendar calendar, List<Rollout> rollouts, Page page) {
         Text text = new Text(page);
         if (!calendar.hasStandstill()) {
-            text.line("Nobody has stopped everything. To do so: rota hold --all REASON");
+            text.line("No global pause is active. To pause all rollouts: rota hold --all REASON");
         } else {
             Standstill standstill = calendar.getStandstill();
-            text.line(page.paint(Tone.WARN, "everything is held"))
+            text.line(page.paint(Tone.WARN, "all rollouts are paused"))
                     .field("reason", standstill.getReason())
                     .field("by", standstill.getBy())
                     .field("since", standstill.hasAt() ? TimeFormat.withAge(standstill.getAt(), page) : "")
-                    .field("end it with", "rota hold --release");
+                    .field("to resume", "rota hold --release");
         }
         if (!rollouts.isEmpty()) {
             text.heading("Rollouts").table(2, rollouts(rollouts, calendar.hasStandstill()));
@@ -47,7 +47,7 @@ public final class GlobalPauseView {
                         Column.left("CLUSTER"),
                         Column.left("ROLLOUT"),
                         Column.left("STATE"),
-                        Column.folded("WHERE", 16))
+                        Column.folded("PROGRESS", 16))
                 : Table.of(Column.left("CLUSTER"), Column.left("ROLLOUT"), Column.left("STATE"));
         for (Rollout rollout : rollouts) {
             Cell cluster = Cell.of(rollout.getCluster());
@@ -64,7 +64,7 @@ public final class GlobalPauseView {
 
     private static String where(Rollout rollout) {
         return rollout.getStopsAfter().isEmpty()
-                ? "stands still"
+                ? "stopped"
                 : "stops after " + TextWidth.printable(rollout.getStopsAfter());
     }
 
@@ -80,8 +80,8 @@ public final class GlobalPauseView {
         text.line(text.page().paint(Tone.BAD, "ALL_HELD"))
                 .paragraph(
                         2,
-                        "everything is held by " + TextWidth.orDash(standstill.getBy()) + ": "
+                        "all rollouts were paused by " + TextWidth.orDash(standstill.getBy()) + ": "
                                 + TextWidth.printable(standstill.getReason())
-                                + "; it goes on with: rota hold --release");
+                                + "; to resume: rota hold --release");
     }
 }

@@ -28,7 +28,7 @@ public final class ImportView {
         Text text =
                 new Text(page).line(page.paint(Tone.STRONG, counts(done) + (dryRun ? " (nothing was changed)" : "")));
         if (done.getPassed() > 0) {
-            text.line(done.getPassed() + (done.getPassed() == 1 ? " event is" : " events are") + " over or called off");
+            text.line(done.getPassed() + (done.getPassed() == 1 ? " past or cancelled event" : " past or cancelled events") + " skipped");
         }
         if (done.getChangesCount() == 0) {
             return text.toString();
@@ -38,7 +38,7 @@ public final class ImportView {
                 Column.folded("NAME", 12),
                 Column.folded("WHEN", 14),
                 Column.folded("NEXT", 14),
-                Column.folded("ABOUT", 8));
+                Column.folded("SCOPE", 8));
         done.getChangesList().forEach(change -> table.row(cells(change, page)));
         return text.line("").table(0, table).toString();
     }

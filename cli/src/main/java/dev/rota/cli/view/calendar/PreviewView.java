@@ -24,7 +24,7 @@ public final class PreviewView {
     public static String text(WindowPreview preview, Page page) {
         Text text = new Text(page);
         if (preview.getOpeningsCount() == 0) {
-            text.line("No window opens. To add one: rota windows add");
+            text.line("No upcoming openings. To add a window: rota windows add");
         } else {
             text.table(0, table(preview, true));
         }
@@ -48,7 +48,7 @@ public final class PreviewView {
                     new ArrayList<>(named ? List.of(Cell.of(window.isEmpty() ? "several" : window)) : List.of());
             cells.addAll(OpeningFormat.cells(previewed.getOpening()));
             cells.add(Cell.of(
-                    (previewed.getFrozen() ? "wholly " : "") + String.join(", ", previewed.getFreezesList()),
+                    (previewed.getFrozen() ? "fully: " : "") + String.join(", ", previewed.getFreezesList()),
                     Tone.WARN));
             cells.add(Cell.of(work(previewed.getWorkList())));
             table.row(cells);

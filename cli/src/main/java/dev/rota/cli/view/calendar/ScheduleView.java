@@ -31,29 +31,29 @@ public final class ScheduleView {
         Binding binding = plan.getBinding();
         List<Forecast> turns = turns(binding);
         text.field("window", window(binding))
-                .field("has to fit", binding.getNeedsMs() == 0 ? "" : needs(binding))
+                .field("time needed", binding.getNeedsMs() == 0 ? "" : needs(binding))
                 .field(
-                        "turns begin",
+                        "first turn",
                         turns.isEmpty()
                                 ? ""
-                                : TimeFormat.ahead(turns.get(0).getFrom(), text.page()) + ", if it is applied now")
+                                : TimeFormat.ahead(turns.get(0).getFrom(), text.page()) + ", if applied now")
                 .field("ends", end(binding, text.page()));
         alarm(binding, text);
     }
 
     private static String window(Binding binding) {
-        String name = binding.getWindow().isEmpty() ? "any that is about it" : binding.getWindow();
+        String name = binding.getWindow().isEmpty() ? "any matching window" : binding.getWindow();
         String then = switch (binding.getAtClose()) {
-            case "rollback" -> "a node that is in its turn when it closes goes back, and the rollout ends";
-            case "hold" -> "a node that is in its turn when it closes holds the rollout";
-            default -> "a node that is in its turn when it closes goes on until it serves";
+            case "rollback" -> "if it closes during a turn, the node is rolled back and the rollout ends";
+            case "hold" -> "if it closes during a turn, the rollout is held";
+            default -> "if it closes during a turn, that turn is finished";
         };
         return name + "; " + then;
     }
 
     private static String needs(Binding binding) {
         return Units.length(Duration.ofMillis(binding.getNeedsMs()))
-                + " before it closes: the longest turn, and the way back";
+                + " before the window closes, for the longest turn and its rollback";
     }
 
     /** What is done while a window is open; all else, such as staging, comes when it can. */
@@ -67,7 +67,7 @@ public final class ScheduleView {
         int parts = binding.getForecastCount();
         return parts == 0
                 ? ""
-                : TimeFormat.planned(binding.getForecast(parts - 1).getTo(), page) + ", if all takes as long as it may";
+                : TimeFormat.planned(binding.getForecast(parts - 1).getTo(), page) + ", if every step takes its full allowance";
     }
 
     private static void alarm(Binding binding, Text text) {
@@ -82,7 +82,7 @@ public final class ScheduleView {
             return;
         }
         Table table = Table.of(
-                Column.folded("FROM", 14), Column.folded("TO", 14), Column.right("TAKES"), Column.folded("WORK", 16));
+                Column.folded("FROM", 14), Column.folded("TO", 14), Column.right("DURATION"), Column.folded("WORK", 16));
         for (List<Forecast> part : parts(binding.getForecastList())) {
             Forecast first = part.get(0);
             Forecast last = part.get(part.size() - 1);
@@ -123,7 +123,7 @@ public final class ScheduleView {
         }
         addWaits(rollout, text);
         if (!rollout.hasBarred() && rollout.hasClosesAt() && !rollout.hasEndedAt()) {
-            text.field("closes", TimeFormat.ahead(rollout.getClosesAt(), text.page()) + "; no other turn begins then");
+            text.field("closes", TimeFormat.ahead(rollout.getClosesAt(), text.page()) + "; no turn starts after that");
         }
         if (neverFits(rollout)) {
             alarm(rollout.getBinding(), text);
@@ -141,17 +141,17 @@ public final class ScheduleView {
             return;
         }
         Barred barred = rollout.getBarred();
-        text.field("waits", reason(barred, text.page()), Tone.WARN)
+        text.field("waiting", reason(barred, text.page()), Tone.WARN)
                 .field("since", barred.hasSince() ? TimeFormat.withAge(barred.getSince(), text.page()) : "");
         addGoesOn(barred, text);
     }
 
     private static void addGoesOn(Barred barred, Text text) {
         text.field(
-                "goes on",
+                "resumes",
                 barred.hasNext()
                         ? TimeFormat.ahead(barred.getNext(), text.page())
-                        : "when that has changed; no time is known");
+                        : "when this clears; the time is unknown");
     }
 
     /** What comes next, and when all would be over; nothing where nothing is known. */
@@ -160,7 +160,7 @@ public final class ScheduleView {
         if (!turns.isEmpty()) {
             String next = work(parts(turns).get(0));
             text.field(
-                    "then",
+                    "next work",
                     rollout.hasBarred()
                             ? next
                             : next + ", from " + TimeFormat.ahead(turns.get(0).getFrom(), text.page()));
@@ -180,13 +180,13 @@ public final class ScheduleView {
 
     /** In one line, that a rollout waits for the calendar, and until when. */
     public static String waits(Barred barred, Page page) {
-        return "waits for the calendar (" + TextWidth.printable(barred.getCode()) + "); " + until(barred, page);
+        return "is waiting for the calendar (" + TextWidth.printable(barred.getCode()) + "); " + until(barred, page);
     }
 
     private static String until(Barred barred, Page page) {
         return barred.hasNext()
-                ? "goes on " + TimeFormat.ahead(barred.getNext(), page)
-                : "when it goes on is not known";
+                ? "resumes " + TimeFormat.ahead(barred.getNext(), page)
+                : "the resume time is unknown";
     }
 
     /** The same of one among others, with why and since when, and the command that says more. */
@@ -196,7 +196,7 @@ public final class ScheduleView {
         text.line("")
                 .paragraph(
                         0,
-                        id + " waits" + since + " (" + reason(barred, text.page()) + "); " + until(barred, text.page())
+                        id + " has been waiting" + since + " (" + reason(barred, text.page()) + "); " + until(barred, text.page())
                                 + ": rota why " + id);
     }
 

@@ -26,7 +26,7 @@ public final class WindowsView {
         GlobalPauseView.notice(calendar, text);
         Instant now = now(calendar, page);
         if (calendar.getWindowsCount() == 0) {
-            text.line("No windows: what is applied begins at once. To add one: rota windows add");
+            text.line("No windows: plans start as soon as they are applied. To add one: rota windows add");
         } else {
             text.table(0, windows(calendar, now));
         }
@@ -41,7 +41,7 @@ public final class WindowsView {
         return calendar.getWindowsCount() == 0
                 ? text.toString()
                 : text.line("")
-                        .line("What would be done in them: rota windows preview")
+                        .line("To see the scheduled work: rota windows preview")
                         .toString();
     }
 
@@ -54,9 +54,9 @@ public final class WindowsView {
         Table table = Table.of(
                 Column.left("WINDOW"),
                 Column.folded("OPENS", 14),
-                Column.right("FOR"),
+                Column.right("LENGTH"),
                 Column.folded("ZONE", 10),
-                Column.folded("ABOUT", 8),
+                Column.folded("SCOPE", 8),
                 Column.folded("NEXT", 14));
         calendar.getWindowsList()
                 .forEach(window -> table.row(
@@ -87,11 +87,11 @@ public final class WindowsView {
         Text text = facts(window, page);
         if (!window.getProblem().isEmpty()) {
             text.field("never opens", TimeFormat.readable(window.getProblem()), Tone.BAD);
-            return text.heading("Put it right with").line(replace(window)).toString();
+            return text.heading("To correct it").line(replace(window)).toString();
         }
         if (window.getNextCount() == 0) {
             text.line("").line(page.paint(Tone.WARN, "It never opens again."));
-            return text.heading("Give it other times with")
+            return text.heading("To reschedule it")
                     .line(replace(window))
                     .toString();
         }
@@ -99,7 +99,7 @@ public final class WindowsView {
         window.getNextList().forEach(opening -> table.row(OpeningFormat.cells(opening)));
         return text.heading("Next openings")
                 .table(2, table)
-                .heading("Have a plan keep to it with")
+                .heading("To bind a plan to it")
                 .line("  rota plan CLUSTER --to VERSION --in-window " + window.getName())
                 .toString();
     }
@@ -117,17 +117,17 @@ public final class WindowsView {
         } else {
             text.heading("Next openings").table(2, PreviewView.table(preview, false));
         }
-        return text.heading("Nothing was added: the same without --dry-run adds it")
+        return text.heading("Nothing was added. To add the window, omit --dry-run")
                 .toString();
     }
 
     /** After it was removed; all but its name is missing where a repeated request found that done. */
     public static String removed(Window window, Page page) {
         if (window.getZone().isEmpty()) {
-            return "Window " + TextWidth.orDash(window.getName()) + " was removed before.\n";
+            return "Window " + TextWidth.orDash(window.getName()) + " was already removed.\n";
         }
         return facts(window, page)
-                .heading("It was removed; to add it again")
+                .heading("Removed. To add it again")
                 .line("  " + CalendarCommandLines.add(window))
                 .toString();
     }
@@ -136,13 +136,13 @@ public final class WindowsView {
         return new Text(page)
                 .line(page.paint(Tone.STRONG, "window " + TextWidth.orDash(window.getName())))
                 .field("opens", RecurrenceFormat.of(window))
-                .field("for", length(window))
+                .field("length", length(window))
                 .field("zone", window.getZone())
-                .field("about", ScopeFormat.of(window.getScope()))
+                .field("scope", ScopeFormat.of(window.getScope()))
                 .field("starts", window.getStart())
                 .field("rule", window.getRule())
                 .field("also on", String.join(", ", window.getDatesList()))
-                .field("not on", String.join(", ", window.getExceptList()))
+                .field("except", String.join(", ", window.getExceptList()))
                 .field("added", window.hasAt() ? TimeFormat.full(window.getAt()) + " by " + window.getBy() : "");
     }
 

@@ -26,13 +26,13 @@ public final class NotesView {
                 .line("  " + total(done.getNoteCount(), done.getSizeBytes(), done.getHopCount()));
         paths(text, "Replaced", done.getReplacedList());
         paths(text, "Removed", done.getRemovedList());
-        paths(text, "Cannot be read", done.getProblemsList());
+        paths(text, "Unreadable", done.getProblemsList());
         if (done.getHopCount() == 0) {
             text.heading("No hops")
                     .paragraph(
                             2,
-                            "No note names a release it leads to: not by its path, such as 24.02/upgrade.md or "
-                                    + "from_23.10_to_24.02.md, nor in a heading, table or list.");
+                            "No note names a target release in its path (such as 24.02/upgrade.md or from_23.10_to_24.02.md)"
+                                    + " or in a heading, table or list.");
         } else {
             hops(text, done.getHopsList());
             int more = done.getHopCount() - done.getHopsCount();
@@ -84,7 +84,7 @@ public final class NotesView {
         if (hops.isEmpty()) {
             return;
         }
-        Table table = Table.of(Column.folded("FROM", 7), Column.folded("TO", 7), Column.folded("WHERE", 12));
+        Table table = Table.of(Column.folded("FROM", 7), Column.folded("TO", 7), Column.folded("SOURCE", 12));
         hops.forEach(hop -> table.row(
                 Cell.of(hop.getFrom()),
                 Cell.of(hop.getTo()),

@@ -19,10 +19,10 @@ public final class RecipesView {
     public static String list(RecipeList recipes, Page page) {
         Table table = Table.of(
                 Column.left("RECIPE"),
-                Column.folded("FROM", 12),
+                Column.folded("SOURCE", 12),
                 Column.left("DIGEST"),
                 Column.folded("NEEDS", 12),
-                Column.folded("ABOUT", 20));
+                Column.folded("DESCRIPTION", 20));
         recipes.getRecipesList()
                 .forEach(recipe -> table.row(
                         Cell.of(recipe.getName()),

@@ -77,7 +77,7 @@ public final class ReleasesView {
                 .field("sha256", release.getSha256())
                 .field("date", release.getReleased())
                 .field("follows", release.getFollows())
-                .field("mode", release.hasSoft() ? mode(release) : "as the product's procedure says")
+                .field("mode", release.hasSoft() ? mode(release) : "the product's default")
                 .field("reason", release.getReason())
                 .field("added", release.hasAddedAt() ? TimeFormat.full(release.getAddedAt()) : "")
                 .field("by", release.getAddedBy());
@@ -102,7 +102,7 @@ public final class ReleasesView {
                 .field(
                         "artifact",
                         IdFormat.shown(removed.getSha256())
-                                + (removed.getBytesRemoved() ? ", removed" : ", kept: something else refers to it"))
+                                + (removed.getBytesRemoved() ? ", removed" : ", kept: still referenced"))
                 .toString();
     }
 

@@ -7,11 +7,14 @@ import dev.rota.cli.view.layout.Page;
 import dev.rota.cli.view.layout.Text;
 import dev.rota.cli.view.layout.TextWidth;
 import dev.rota.cli.view.layout.Tone;
+import dev.rota.wire.operator.v1.Answer;
 import dev.rota.wire.operator.v1.Explanation;
 import dev.rota.wire.operator.v1.Rollout;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
+import java.util.regex.Pattern;
 
 /** Renders the cause, duration and evidence of a wait, and the commands that resolve it. */
 public final class ExplanationView {
@@ -23,6 +26,12 @@ public final class ExplanationView {
 
     /** States in which all that is said is about the time to come, and nothing is quoted from a product. */
     private static final Set<String> AHEAD = Set.of("waiting", "planned");
+
+    /** States that only an operator can end. */
+    private static final Set<String> STOPPED = Set.of("held", "paused");
+
+    /** Marks a wait for an operator; the first form comes from older coordinators. */
+    private static final Pattern OPERATOR = Pattern.compile("^(a\\sperson|an operator): ");
 
     private ExplanationView() {}
 
@@ -39,20 +48,30 @@ public final class ExplanationView {
      */
     public static String text(Explanation explanation, Rollout rollout, Page page, boolean all) {
         boolean ahead = AHEAD.contains(explanation.getState());
+        String code = explanation.getCode().isEmpty() ? "" : " (" + TextWidth.printable(explanation.getCode()) + ")";
         Text head = new Text(page)
                 .line(page.paint(Tone.STRONG, IdFormat.shown(explanation.getSubject())) + ": "
-                        + page.paint(Tone.of(explanation.getState()), TextWidth.orDash(explanation.getState())))
-                .field("waits for", waitsFor(explanation, ahead, page))
-                .field("since", explanation.hasSince() ? TimeFormat.withAge(explanation.getSince(), page) : "")
+                        + page.paint(Tone.of(explanation.getState()), TextWidth.orDash(explanation.getState()))
+                        + code);
+        List<Answer> allowed = explanation.getAnswersList();
+        Optional<Answer> next = allowed.stream().findFirst().filter(first -> resolves(first, explanation));
+        List<String> remaining = HoldView.addLead(
+                new HoldView.Lead(
+                        isCause(explanation) ? "cause" : "waits for",
+                        waitsFor(explanation, ahead, page),
+                        explanation.getCode(),
+                        explanation.getEvidenceList(),
+                        next),
+                head);
+        head.field("since", explanation.hasSince() ? TimeFormat.withAge(explanation.getSince(), page) : "")
                 .field("node", explanation.getNode())
-                .field("phase", explanation.getPhase())
-                .field("code", explanation.getCode());
+                .field("phase", explanation.getPhase());
         ScheduleView.explain(rollout, head);
         Text answers = new Text(page);
-        HoldView.addAnswers(explanation.getAnswersList(), answers);
+        HoldView.addOptions(allowed, next.isPresent(), answers);
         Text whole = new Text(page);
         HoldView.addEvidence(
-                explanation.getEvidenceList().stream()
+                remaining.stream()
                         .map(line -> ahead ? TimeFormat.readable(line, page) : line)
                         .toList(),
                 whole);
@@ -61,8 +80,24 @@ public final class ExplanationView {
         return head.indented(0, evidence).indented(0, answers.lines()).toString();
     }
 
+    /** Whether an answer is the next thing to do, rather than a way to interrupt work that continues by itself. */
+    private static boolean resolves(Answer answer, Explanation explanation) {
+        String state = explanation.getState();
+        return switch (answer.getName()) {
+            case "pause" -> false;
+            case "abort", "resume" -> STOPPED.contains(state);
+            default -> !state.equals("waiting") || isCause(explanation);
+        };
+    }
+
+    /** Whether the text states a cause, rather than naming an event that is awaited. */
+    private static boolean isCause(Explanation explanation) {
+        return STOPPED.contains(explanation.getState())
+                || OPERATOR.matcher(explanation.getWaitingFor()).find();
+    }
+
     private static String waitsFor(Explanation explanation, boolean ahead, Page page) {
-        String what = explanation.getWaitingFor();
+        String what = OPERATOR.matcher(explanation.getWaitingFor()).replaceFirst("");
         if (what.isEmpty()) {
             return "nothing";
         }

@@ -8,10 +8,31 @@ import dev.rota.cli.view.layout.Tone;
 import dev.rota.wire.operator.v1.Answer;
 import dev.rota.wire.operator.v1.Hold;
 import java.util.List;
+import java.util.Optional;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** Renders a hold with its cause, evidence and allowed answers. */
 public final class HoldView {
+    private static final String MANUAL_STEP = "MANUAL_STEP";
+
+    /** A manual step's evidence is {@code ID: TITLE (SOURCE)}, followed by its indented text. */
+    private static final Pattern TASK_LINE = Pattern.compile("\\S+: | {2}");
+
+    private static final Pattern ID_AND_SOURCE = Pattern.compile("^\\S+: | \\([^()]*:[\\d-]+\\)$");
+
+    /** The column at which {@link Text#field} starts a value. */
+    private static final int VALUE_COLUMN = 15;
+
+    /** The terminal width for which the first lines are budgeted. */
+    private static final int LEAD_WIDTH = 100;
+
+    /** The most lines that a cause may take before the next command. */
+    private static final int CAUSE_LINES = 2;
+
+    /** The content of the first lines: why work has stopped, and the answer to try first. */
+    record Lead(String label, String cause, String code, List<String> evidence, Optional<Answer> next) {}
+
     private HoldView() {}
 
     public static String text(Hold hold, Page page) {
@@ -22,13 +43,97 @@ public final class HoldView {
 
     public static void add(Hold hold, Text text) {
         Page page = text.page();
-        text.line(page.paint(Tone.WARN, "held: " + TextWidth.printable(hold.getCode())))
+        text.line(page.paint(Tone.WARN, "held: " + TextWidth.printable(hold.getCode())));
+        List<String> evidence = addLead(
+                new Lead(
+                        "cause",
+                        TimeFormat.readable(hold.getSentence()),
+                        hold.getCode(),
+                        hold.getEvidenceList(),
+                        hold.getAnswersList().stream().findFirst()),
+                text);
+        text.field("since", hold.hasSince() ? TimeFormat.withAge(hold.getSince(), page) : "")
                 .field("node", hold.getNode())
-                .field("phase", hold.getPhase())
-                .field("since", hold.hasSince() ? TimeFormat.withAge(hold.getSince(), page) : "")
-                .field("what", TimeFormat.readable(hold.getSentence()));
-        addEvidence(hold.getEvidenceList(), text);
-        addAnswers(hold.getAnswersList(), text);
+                .field("phase", hold.getPhase());
+        addEvidence(evidence, text);
+        addOptions(hold.getAnswersList(), hold.getAnswersCount() > 0, text);
+    }
+
+    /**
+     * Adds the cause, the task of a manual step, and the next command. After a one-line heading, the command is within
+     * the first five lines at 100 columns.
+     *
+     * @return the evidence that is still to be shown
+     */
+    static List<String> addLead(Lead lead, Text text) {
+        List<String> cause = folded(lead.cause(), text.page());
+        boolean shortened = lead.next().isPresent() && cause.size() > CAUSE_LINES;
+        text.field(lead.label(), shortened ? shortened(lead.cause(), CAUSE_LINES, " ...", text.page()) : lead.cause());
+        List<String> evidence = lead.evidence();
+        if (lead.code().equals(MANUAL_STEP) && !evidence.isEmpty()) {
+            int room = CAUSE_LINES + 1 - Math.min(cause.size(), CAUSE_LINES);
+            evidence = addTask(evidence, lead.cause(), room, text) ? List.of() : evidence;
+        }
+        lead.next().ifPresent(answer -> addNext(answer, text));
+        if (shortened) {
+            text.field("full cause", lead.cause());
+        }
+        return evidence;
+    }
+
+    /**
+     * Adds the text of the manual steps, without a title that the cause already states. Part of a statement is never
+     * shown as the whole.
+     *
+     * @return whether this showed all of the evidence
+     */
+    private static boolean addTask(List<String> evidence, String cause, int room, Text text) {
+        Page page = text.page();
+        List<String> lines = evidence.stream().flatMap(String::lines).toList();
+        List<String> task = lines.stream()
+                .takeWhile(line -> TASK_LINE.matcher(line).lookingAt())
+                .map(String::strip)
+                .filter(line -> !line.isEmpty())
+                .toList();
+        if (!task.isEmpty() && cause.contains(ID_AND_SOURCE.matcher(task.get(0)).replaceAll(""))) {
+            task = task.subList(1, task.size());
+        }
+        if (task.stream().mapToInt(line -> folded(line, page).size()).sum() > room) {
+            text.field("to do", shortened(task.get(0), room, " ... (full text below)", page));
+            return false;
+        }
+        for (int i = 0; i < task.size(); i++) {
+            text.field(i == 0 ? "to do" : "", task.get(i));
+        }
+        return task.size() == lines.size();
+    }
+
+    private static void addNext(Answer answer, Text text) {
+        Page page = text.page();
+        text.line("  " + page.paint(Tone.FAINT, TextWidth.pad("next", VALUE_COLUMN - 3)) + " "
+                        + page.paint(Tone.STRONG, command(answer)))
+                .field("", answer.getEffect());
+    }
+
+    /** As much of a value as fits in so many lines together with a mark, and the mark. */
+    private static String shortened(String value, int lines, String mark, Page page) {
+        String kept = value;
+        while (folded(kept + mark, page).size() > lines) {
+            int space = kept.lastIndexOf(' ');
+            kept = kept.substring(0, space > 0 ? space : kept.offsetByCodePoints(kept.length(), -1));
+        }
+        return kept + mark;
+    }
+
+    /** A field's value as lines. A narrower terminal gets more lines rather than less text. */
+    private static List<String> folded(String value, Page page) {
+        return page.width() == Page.UNLIMITED
+                ? List.of(value)
+                : TextWidth.wrap(TextWidth.printable(value), Math.max(page.width(), LEAD_WIDTH) - VALUE_COLUMN);
+    }
+
+    private static String command(Answer answer) {
+        return TextWidth.printable(answer.getCommand().isEmpty() ? answer.getName() : answer.getCommand());
     }
 
     /** Evidence, oldest first, every line behind a bar. */
@@ -47,21 +152,19 @@ public final class HoldView {
                 .forEach(line -> text.line(("  | " + line).stripTrailing()));
     }
 
-    /** The legal answers; the commands are never folded, so that they can be copied. */
-    static void addAnswers(List<Answer> answers, Text text) {
-        if (answers.isEmpty()) {
+    /**
+     * The allowed answers; the commands are never folded, so that they can be copied.
+     *
+     * @param firstShown whether the first one is already shown as the next command
+     */
+    static void addOptions(List<Answer> answers, boolean firstShown, Text text) {
+        List<Answer> options = firstShown ? answers.subList(1, answers.size()) : answers;
+        if (options.isEmpty()) {
             return;
         }
-        text.line("answers:");
-        for (Answer answer : answers) {
-            text.line("  "
-                    + text.page()
-                            .paint(
-                                    Tone.STRONG,
-                                    answer.getCommand().isEmpty() ? answer.getName() : answer.getCommand()));
-            text.paragraph(
-                    6,
-                    answer.getCommand().isEmpty() ? answer.getEffect() : answer.getName() + ": " + answer.getEffect());
+        text.line(firstShown ? "other options:" : "options:");
+        for (Answer answer : options) {
+            text.line("  " + text.page().paint(Tone.STRONG, command(answer))).paragraph(6, answer.getEffect());
         }
     }
 }

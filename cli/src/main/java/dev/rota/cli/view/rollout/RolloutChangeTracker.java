@@ -104,7 +104,7 @@ public final class RolloutChangeTracker {
                         "-",
                         "rollout",
                         "STALLED",
-                        TextWidth.printable(rollout.getStalled().getSubject() + " should have ended; likely cause: "
+                        TextWidth.printable(rollout.getStalled().getSubject() + " is overdue; likely cause: "
                                 + rollout.getStalled().getCause())))
                 : Optional.empty();
     }

@@ -33,7 +33,7 @@ public final class RolloutView {
         text.heading("Nodes").table(2, nodes(rollout, page));
         ModulesView.add(rollout, text);
         MonitoringView.broken(rollout.getAlreadyBrokenList(), text);
-        ScheduleView.addForecast("What is left, and when", rollout.getBinding(), text);
+        ScheduleView.addForecast("Remaining work", rollout.getBinding(), text);
         addProbe(rollout, text);
         addPhases(rollout, text);
         if (rollout.hasHold()) {
@@ -76,8 +76,8 @@ public final class RolloutView {
                 .field("mode", rollout.getMode())
                 .field("reason", rollout.hasReason() ? ReasonView.inline(rollout.getReason()) : "")
                 .field("plan", IdFormat.shown(rollout.getPlanId()))
-                .field("takes back", rollout.getRollbackOf())
-                .field("puts back", rollout.getRestores().isEmpty() ? "" : "backup " + rollout.getRestores())
+                .field("rollback of", rollout.getRollbackOf())
+                .field("restores", rollout.getRestores().isEmpty() ? "" : "backup " + rollout.getRestores())
                 .field("started", started(rollout))
                 .field("ended", rollout.hasEndedAt() ? TimeFormat.full(rollout.getEndedAt()) : "")
                 .field("duration", RolloutsView.took(rollout, page))
@@ -85,7 +85,7 @@ public final class RolloutView {
                 .field("held", rollout.getHeldMs() == 0 ? "" : share(rollout.getHeldMs()))
                 .field("overhead", share(rollout.getOverheadMs()))
                 .field("steps", rollout.getStepsDone() + " of " + rollout.getStepsTotal())
-                .field("going back", rollout.getGoingBack());
+                .field("rollback", rollout.getGoingBack());
         addAcceptedMigrations(rollout, text);
         ScheduleView.add(rollout, text);
         if (rollout.hasRollback()) {
@@ -94,7 +94,7 @@ public final class RolloutView {
         if (rollout.hasMixedSince()) {
             text.field(
                     "mixed",
-                    "two versions side by side since " + TimeFormat.withAge(rollout.getMixedSince(), page)
+                    "two versions running since " + TimeFormat.withAge(rollout.getMixedSince(), page)
                             + limit(rollout.getMixedLimitMs(), rollout.getMixedTooLong()),
                     rollout.getMixedTooLong() ? Tone.BAD : Tone.WARN);
         }
@@ -108,7 +108,7 @@ public final class RolloutView {
         if (ms == 0) {
             return "";
         }
-        return over ? ", longer than the " + Units.setting(ms) + " they may" : "; they may for " + Units.setting(ms);
+        return over ? ", over the limit of " + Units.setting(ms) : "; the limit is " + Units.setting(ms);
     }
 
     private static void rollback(Rollout rollout, Text text) {
@@ -116,29 +116,29 @@ public final class RolloutView {
         String nodes = TextWidth.printable(String.join(", ", back.getNodesList()));
         text.field(
                         "rollback",
-                        nodes + (rollout.hasEndedAt() ? " went" : " to go") + " back to " + back.getTo() + ", by "
+                        nodes + (rollout.hasEndedAt() ? " rolled" : " rolling") + " back to " + back.getTo() + ", by "
                                 + TextWidth.printable(back.getBy()) + " at " + TimeFormat.full(back.getAt()),
                         Tone.WARN)
-                .field("because", TextWidth.printable(back.getWhy()));
+                .field("cause", TextWidth.printable(back.getWhy()));
         if (back.getAll()) {
-            text.field("also", "every node that was upgraded before", Tone.WARN);
+            text.field("also", "all nodes upgraded earlier", Tone.WARN);
         }
     }
 
     /** In one line: what does not move, since when, and why. */
     static String stalled(Stall stall, Page page) {
         return "since " + TimeFormat.withAge(stall.getSince(), page) + ": " + stall.getSubject()
-                + " should have ended; likely cause: " + stall.getCause();
+                + " is overdue; likely cause: " + stall.getCause();
     }
 
     private static String path(Rollout rollout) {
         if (PlanView.keepsReleaseAndData(rollout.getOperation())) {
-            return rollout.getFrom() + " stays";
+            return rollout.getFrom() + " (unchanged)";
         }
         return rollout.getPathCount() <= 2
                 ? rollout.getFrom() + " -> " + rollout.getTo()
                 : String.join(" -> ", rollout.getPathList())
-                        + (rollout.hasEndedAt() ? "" : ", now to " + rollout.getPath(rollout.getHop()));
+                        + (rollout.hasEndedAt() ? "" : ", current hop to " + rollout.getPath(rollout.getHop()));
     }
 
     private static String state(Rollout rollout, Page page) {

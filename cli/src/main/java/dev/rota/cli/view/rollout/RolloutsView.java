@@ -28,7 +28,7 @@ public final class RolloutsView {
                 Column.left("STATE"),
                 Column.right("STEPS"),
                 Column.folded("STARTED", 10),
-                Column.right("TOOK"));
+                Column.right("DURATION"));
         rollouts.getRolloutsList()
                 .forEach(rollout -> table.row(
                         Cell.of(IdFormat.shown(rollout.getId())),

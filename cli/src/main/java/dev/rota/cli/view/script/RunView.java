@@ -29,7 +29,7 @@ public final class RunView {
     /** One row for each run. */
     public static String list(RunList runs, Page page) {
         if (runs.getRunsCount() == 0) {
-            return "No runs. 'rota run FILE' has a script run.\n";
+            return "No runs. To start one: rota run FILE\n";
         }
         Table table = Table.of(
                 Column.left("RUN"),
@@ -37,7 +37,7 @@ public final class RunView {
                 Column.right("STEPS"),
                 Column.left("WINDOW"),
                 Column.folded("STARTED", 10),
-                Column.right("TOOK"),
+                Column.right("DURATION"),
                 Column.folded("BY", 6));
         runs.getRunsList()
                 .forEach(run -> table.row(
@@ -60,7 +60,7 @@ public final class RunView {
                 text.line("")
                         .paragraph(
                                 0,
-                                run.getId() + " waits for a person: "
+                                run.getId() + " needs an operator: "
                                         + TimeFormat.readable(run.getHold().getSentence()))
                         .line("  rota why " + run.getId());
             } else if (run.hasBarred()) {
@@ -75,16 +75,16 @@ public final class RunView {
                 .line(page.paint(Tone.STRONG, "run " + TextWidth.orDash(run.getId())) + " "
                         + page.paint(tone(run), TextWidth.orDash(run.getState())))
                 .field("window", run.getInWindow())
-                .field("for", run.getOnce())
+                .field("once for", run.getOnce())
                 .field("by", run.getBy())
                 .field("started", TimeFormat.full(run.getStartedAt()))
                 .field("ended", run.hasEndedAt() ? TimeFormat.full(run.getEndedAt()) : "")
                 .field("duration", took(run, page))
-                .field("steps", run.getStepsDone() + " of " + run.getStepsTotal() + " are over");
+                .field("steps", run.getStepsDone() + " of " + run.getStepsTotal() + " finished");
         if (run.hasBarred()) {
-            text.field("waits", TimeFormat.readable(run.getBarred().getSentence(), page), Tone.WARN)
+            text.field("waiting", TimeFormat.readable(run.getBarred().getSentence(), page), Tone.WARN)
                     .field(
-                            "goes on",
+                            "resumes",
                             run.getBarred().hasNext()
                                     ? TimeFormat.ahead(run.getBarred().getNext(), page)
                                     : "");
@@ -100,7 +100,7 @@ public final class RunView {
     /** The state after a command, and how to follow the run. */
     public static String acknowledged(Run run, Page page) {
         return "run " + run.getId() + ": " + page.paint(tone(run), TextWidth.orDash(run.getState())) + ", "
-                + run.getStepsDone() + " of " + run.getStepsTotal() + " steps are over\n"
+                + run.getStepsDone() + " of " + run.getStepsTotal() + " steps finished\n"
                 + (run.hasBarred() ? "it " + waits(run, page) + "\n" : "")
                 + "follow it with: rota run watch " + run.getId() + "\n";
     }
@@ -143,7 +143,7 @@ public final class RunView {
                 Column.left("STATE"),
                 Column.right("FOR"),
                 Column.left("ROLLOUT"),
-                Column.folded("WHAT", 16),
+                Column.folded("TASK", 16),
                 Column.folded("RESULT", 12));
         steps.forEach(step -> table.row(
                 Cell.of(step.getNumber()),

@@ -16,7 +16,7 @@ public final class ScriptView {
 
     /** What each step would do now. */
     public static String outlook(ScriptAnswer answer, Page page) {
-        Table table = Table.of(Column.right("STEP"), Column.folded("WHAT", 16), Column.folded("AS THINGS ARE NOW", 16));
+        Table table = Table.of(Column.right("STEP"), Column.folded("TASK", 16), Column.folded("IF RUN NOW", 16));
         answer.getStepsList()
                 .forEach(step ->
                         table.row(Cell.of(step.getNumber()), Cell.of(step.getTitle()), Cell.of(step.getSentence())));

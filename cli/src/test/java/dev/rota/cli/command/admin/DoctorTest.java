@@ -32,7 +32,7 @@ class DoctorTest {
         Result result = rota.line("doctor chat --fix chat-7/n2/drain");
 
         assertThat(result.exitCode()).isEqualTo(7);
-        assertThat(result.out()).contains("Left as it is:").contains("rule 4");
+        assertThat(result.out()).contains("Not repaired:").contains("rule 4");
         assertThat(rota.operator.request(RepairRequest.class))
                 .isEqualTo(RepairRequest.newBuilder()
                         .setRequestId("request-1")

@@ -39,7 +39,7 @@ class NotificationsTest {
         Result failed = rota.line("notifications test pager");
 
         assertThat(failed.exitCode()).isEqualTo(7);
-        assertThat(failed.out()).contains("pager did not take it", "no modem");
+        assertThat(failed.out()).contains("pager: not delivered", "no modem");
         assertThat(rota.operator.requests())
                 .contains(
                         TestNotificationRequest.newBuilder().setTarget("pager").build());

@@ -35,7 +35,7 @@ class HoldTest {
                                 .setReason("the storage is failing")
                                 .build(),
                         UNDER_WAY);
-        assertThat(result.out()).startsWith("everything is held\n").contains("rota hold --release", "60303ae22b99");
+        assertThat(result.out()).startsWith("all rollouts are paused\n").contains("rota hold --release", "60303ae22b99");
     }
 
     @Test
@@ -45,8 +45,8 @@ class HoldTest {
         Result result = rota.run("hold", "--all", "the storage is failing");
 
         assertThat(result.exitCode()).isZero();
-        assertThat(result.out()).startsWith("everything is held\n");
-        assertThat(result.err()).isEqualTo("rota: the rollouts under way cannot be listed: a disk is broken\n");
+        assertThat(result.out()).startsWith("all rollouts are paused\n");
+        assertThat(result.err()).isEqualTo("rota: cannot list the active rollouts: a disk is broken\n");
     }
 
     @Test
@@ -57,7 +57,7 @@ class HoldTest {
         assertThat(rota.operator.requests())
                 .containsExactly(
                         ReleaseAllRequest.newBuilder().setRequestId("request-1").build(), UNDER_WAY);
-        assertThat(result.out()).startsWith("Nobody has stopped everything.");
+        assertThat(result.out()).startsWith("No global pause is active.");
     }
 
     @Test

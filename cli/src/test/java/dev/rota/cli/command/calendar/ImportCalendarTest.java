@@ -99,7 +99,7 @@ class ImportCalendarTest {
                 .startsWith(
                         file + ":14: Sunday \\x1b[2J: it has no UID",
                         file + ":90: the file ends before END:VCALENDAR",
-                        "rota: there are 2 problems in " + file + "; nothing was imported");
+                        "rota: 2 problems in " + file + "; nothing was imported");
 
         Result json = rota.run("windows", "import", file.toString(), "--output=json");
         assertThat(json.exitCode()).isEqualTo(2);
@@ -111,7 +111,7 @@ class ImportCalendarTest {
         Path big = Files.write(directory.resolve("big.ics"), new byte[(1 << 20) + 1]);
 
         assertThat(rota.run("windows", "import", "nowhere.ics").err()).startsWith("rota: nowhere.ics does not exist");
-        assertThat(rota.run("windows", "import", directory.toString()).err()).contains("is a folder");
+        assertThat(rota.run("windows", "import", directory.toString()).err()).contains("is a directory");
         assertThat(rota.run("windows", "import", big.toString()).err()).contains("larger than 1 MB");
         assertThat(rota.operator.requests()).isEmpty();
     }

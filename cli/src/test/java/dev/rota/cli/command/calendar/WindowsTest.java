@@ -181,7 +181,7 @@ class WindowsTest {
         Result result = rota.line("windows show monday");
 
         assertThat(result.exitCode()).isEqualTo(4);
-        assertThat(result.err()).contains("there is no window 'monday'", "there are: days, far, move, sunday");
+        assertThat(result.err()).contains("there is no window 'monday'", "known windows: days, far, move, sunday");
         assertThat(rota.line("windows show sunday").out()).startsWith("window sunday\n");
     }
 }

@@ -76,7 +76,7 @@ class RunTest {
         assertThat(result.err()).isEmpty();
         assertThat(result.exitCode()).isZero();
         assertThat(result.out())
-                .isEqualTo("run sunday-3: running, 1 of 4 steps are over\nfollow it with: rota run watch sunday-3\n");
+                .isEqualTo("run sunday-3: running, 1 of 4 steps finished\nfollow it with: rota run watch sunday-3\n");
         ScriptCheck balancer = ScriptCheck.newBuilder()
                 .setHttp(HttpCheck.newBuilder()
                         .setUrl("https://lb.example.org/chat")
@@ -187,7 +187,7 @@ class RunTest {
 
         assertThat(result.exitCode()).isEqualTo(2);
         assertThat(told(result)).startsWith("rota: ").contains("sunday.yaml:1:");
-        assertThat(rota.line("run nowhere.yaml").err()).startsWith("rota: there is no file nowhere.yaml\n");
+        assertThat(rota.line("run nowhere.yaml").err()).startsWith("rota: nowhere.yaml does not exist\n");
         assertThat(rota.operator.requests()).isEmpty();
     }
 
@@ -206,7 +206,7 @@ class RunTest {
         assertThat(result.exitCode()).isEqualTo(9);
         assertThat(told(result)).isEqualTo("""
                         sunday.yaml:2:1: it would have to wait [OUTSIDE_WINDOW]
-                        rota: 1 problem; nothing was begun
+                        rota: 1 problem; nothing was started
                         """);
     }
 
@@ -276,7 +276,7 @@ class RunTest {
         rota.operator.run(RunSamples.succeeded());
         Result confirmed = rota.line("run confirm sunday");
 
-        assertThat(confirmed.out()).startsWith("run sunday-3: succeeded, 4 of 4 steps are over\n");
+        assertThat(confirmed.out()).startsWith("run sunday-3: succeeded, 4 of 4 steps finished\n");
         assertThat(rota.operator.request(ControlRunRequest.class).getControl())
                 .isEqualTo(RunControl.RUN_CONTROL_CONFIRM);
         assertThat(rota.line("run abort sunday").exitCode()).isZero();
