@@ -26,7 +26,7 @@ final class DecodedStream extends InputStream {
             throw new BadArchiveException(
                     e instanceof MemoryLimitException || cause.contains("too much memory")
                             ? "decompressing it needs too much memory (" + cause + "); repack it with default settings"
-                            : "it is damaged or cut short: " + cause,
+                            : "it is damaged or truncated: " + cause,
                     e);
         }
     }

@@ -53,7 +53,7 @@ public final class EntryRules {
         RawPath name = normalize(entry.name());
         Kind earlier = seen.get(name);
         if (earlier != null && (earlier != Kind.DIRECTORY || entry.kind() != Kind.DIRECTORY)) {
-            throw new BadArchiveException("entry " + entry.name() + " is there twice");
+            throw new BadArchiveException("entry " + entry.name() + " appears twice");
         }
         RawPath target = switch (entry.kind()) {
             case HARD_LINK -> hardLinkTarget(name, normalize(entry.target()));
@@ -69,7 +69,7 @@ public final class EntryRules {
 
     void finish() throws BadArchiveException {
         if (empty) {
-            throw new BadArchiveException("it is an archive without entries");
+            throw new BadArchiveException("the archive is empty");
         }
     }
 
@@ -122,7 +122,7 @@ public final class EntryRules {
     private RawPath hardLinkTarget(RawPath name, RawPath target) throws BadArchiveException {
         if (seen.get(target) != Kind.FILE) {
             throw new BadArchiveException(
-                    "link " + name + " is to " + target + ", which is no earlier file of the archive");
+                    "link " + name + " is to " + target + ", which is not an earlier file of the archive");
         }
         return target;
     }

@@ -63,7 +63,7 @@ final class TarReader extends TarArchiveInputStream {
 
     private String headerProblem() {
         return number == 1
-                ? "it is no tar, tar.gz, tar.bz2, tar.xz, tar.zst or zip; repack it as one of these"
+                ? "it is not a tar, tar.gz, tar.bz2, tar.xz, tar.zst or zip; repack it as one of these"
                 : "entry " + number + " is damaged";
     }
 

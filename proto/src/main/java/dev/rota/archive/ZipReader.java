@@ -69,7 +69,7 @@ final class ZipReader {
         } catch (UncheckedIOException e) {
             throw e.getCause();
         } catch (IOException | RuntimeException e) {
-            throw new BadArchiveException("it is damaged or cut short: the zip's list of entries cannot be read", e);
+            throw new BadArchiveException("it is damaged or truncated: the zip's list of entries cannot be read", e);
         }
     }
 

@@ -36,7 +36,7 @@ public record BundleManifest(
                                 .filter(size -> size > 0)
                                 .count()
                         == 1,
-                "a bundle holds either repository packages, package files, or one file per architecture");
+                "a bundle contains either repository packages, package files, or one file per architecture");
         repositoryPackages.forEach((name, version) -> {
             require(isPackageName(name), "'" + name + "' is not a package name");
             require(version.matches("[0-9][A-Za-z0-9.+~^:_-]*(?<!-)"), "'" + version + "' is not a package version");
@@ -52,7 +52,7 @@ public record BundleManifest(
 
     /** Reads what {@link #text} wrote. Throws {@link IllegalArgumentException} for anything else. */
     public static BundleManifest parse(String text) {
-        require(text.startsWith(HEADER + "\n"), "the manifest does not begin with '" + HEADER + "'");
+        require(text.startsWith(HEADER + "\n"), "the manifest does not start with '" + HEADER + "'");
         Map<String, String> repository = new TreeMap<>();
         List<String> packages = new ArrayList<>();
         Map<Architecture, String> files = new TreeMap<>();

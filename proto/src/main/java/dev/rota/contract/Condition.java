@@ -17,7 +17,7 @@ public sealed interface Condition {
     record CommandAnswers(Work.Run run) implements Condition {
         @Override
         public String describe() {
-            return "command answers: " + String.join(" ", run.command());
+            return "command succeeds: " + String.join(" ", run.command());
         }
 
         @Override
@@ -30,7 +30,7 @@ public sealed interface Condition {
     record HttpAnswers(Work.Http http) implements Condition {
         @Override
         public String describe() {
-            return http.method() + " " + http.url() + " answers";
+            return http.method() + " " + http.url() + " succeeds";
         }
 
         @Override
@@ -64,7 +64,7 @@ public sealed interface Condition {
     record MemberListed(String member, boolean listed) implements Condition {
         @Override
         public String describe() {
-            return (listed ? "members have " : "members lack ") + member;
+            return (listed ? "members include " : "members do not include ") + member;
         }
 
         @Override
@@ -77,7 +77,7 @@ public sealed interface Condition {
     record ProcessRuns(Optional<String> pidFile, Optional<String> commandLine, boolean runs) implements Condition {
         @Override
         public String describe() {
-            return "process " + pidFile.or(() -> commandLine).orElse("") + (runs ? " runs" : " has gone");
+            return "process " + pidFile.or(() -> commandLine).orElse("") + (runs ? " is running" : " is not running");
         }
     }
 
@@ -85,7 +85,7 @@ public sealed interface Condition {
     record LinkPoints(String link, String target) implements Condition {
         @Override
         public String describe() {
-            return link + " points at " + target;
+            return link + " points to " + target;
         }
     }
 
@@ -93,7 +93,7 @@ public sealed interface Condition {
     record VersionRuns(String version) implements Condition {
         @Override
         public String describe() {
-            return "version " + version + " runs";
+            return "version " + version + " is running";
         }
 
         @Override

@@ -44,7 +44,7 @@ final class ModulesReader {
             node.map().require(Phase.VERIFY.label());
         });
         if (modules.phases().containsKey(Phase.INSTALL) && !modules.rollback().containsKey(Phase.INSTALL)) {
-            map.problem("phase 'install' changes files: 'rollback' needs an 'install' that puts the old ones back");
+            map.problem("phase 'install' changes files: 'rollback' needs an 'install' that restores the old ones");
         }
     }
 }

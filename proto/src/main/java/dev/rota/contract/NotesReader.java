@@ -52,9 +52,9 @@ final class NotesReader {
         String text = node.string().strip().toLowerCase(Locale.ROOT);
         if (text.length() > MAX_LENGTH || !PHRASE.matcher(text).matches() || text.startsWith("..")) {
             node.problem("'" + text
-                    + "' is no phrase: words separated by one space, each a word, alternatives a|b, a beginning"
+                    + "' is not a valid phrase: words separated by one space, each a word, alternatives a|b, a prefix"
                     + " such as upgrad*, with ? when it may be missing, or ..3 for up to three words of any kind; at most "
-                    + MAX_LENGTH + " characters, and it begins with a word");
+                    + MAX_LENGTH + " characters, starting with a word");
         }
         return text;
     }

@@ -35,7 +35,7 @@ final class ParameterReader {
                 map.problems()
                         .add(
                                 map.at(name),
-                                "parameter '" + name + "' is used nowhere; remove it, or write ${" + name
+                                "parameter '" + name + "' is never used; remove it, or write ${" + name
                                         + "} where it belongs");
             }
         }
@@ -47,7 +47,7 @@ final class ParameterReader {
                     .add(
                             map.at(name),
                             "'" + name
-                                    + "' is no name of a parameter: lower-case letters, digits, _ and -, at most 32");
+                                    + "' is not a valid parameter name: lower-case letters, digits, _ and -, at most 32");
         }
         YamlMap declared = node.map();
         declared.allowOnly("default", "about");
@@ -70,7 +70,7 @@ final class ParameterReader {
                 map.problems()
                         .add(
                                 map.at(name),
-                                "parameter defaults go in a circle: " + String.join(" -> ", way) + " -> " + name);
+                                "parameter defaults form a cycle: " + String.join(" -> ", way) + " -> " + name);
             }
             return;
         }

@@ -118,7 +118,7 @@ final class PathReader {
         String text = node.word();
         Optional<VersionRange> range = VersionRange.tryParse(text);
         if (range.isEmpty() && !text.isEmpty()) {
-            node.problem("'" + text + "' is no range: expected " + VersionRange.FORM);
+            node.problem("'" + text + "' is not a valid range: expected " + VersionRange.FORM);
         }
         return range;
     }

@@ -99,14 +99,14 @@ final class PhaseReader {
                 .forEach(spec -> node.problems()
                         .add(
                                 node.map().at(spec.phase().label()),
-                                "phase '" + spec.phase().label() + "' never goes back; those that may: "
+                                "phase '" + spec.phase().label() + "' is not allowed in a rollback; allowed: "
                                         + labels(back)));
         phases.values().stream()
                 .filter(Recipe.PhaseSpec::once)
                 .forEach(spec -> node.problems()
                         .add(
                                 node.map().at(spec.phase().label()),
-                                "'once' has no place here: one node goes back by itself"));
+                                "'once' is not allowed here: a node can be rolled back alone"));
         return phases;
     }
 
@@ -128,7 +128,7 @@ final class PhaseReader {
             map.problems()
                     .add(
                             map.at(key),
-                            "phase '" + key + "' has no place " + (modules ? "in" : "outside")
+                            "phase '" + key + "' is not allowed " + (modules ? "in" : "outside")
                                     + " the section 'modules'; phases here: " + labels(known));
             return;
         }
@@ -175,8 +175,8 @@ final class PhaseReader {
 
     private List<Recipe.Action> undo(Phase phase, YamlNode node, TemplateCheck.Scope scope, Duration within) {
         if (!UNDO_PHASES.contains(phase) && !(system && phase == Phase.STAGE)) {
-            node.problem("what '" + phase.label()
-                    + "' does is taken back by another phase, or not at all; undo may be in: " + labels(UNDO_PHASES));
+            node.problem("phase '" + phase.label()
+                    + "' cannot have 'undo'; allowed in: " + labels(UNDO_PHASES));
         }
         return actions(phase, node, templates.in(scope), within);
     }
@@ -185,7 +185,7 @@ final class PhaseReader {
         return map.get("estimate").map(node -> {
             Duration estimate = node.duration(MIN_WITHIN, MAX_WITHIN);
             if (estimate.compareTo(within) > 0) {
-                node.problem("longer than the phase may take (" + Units.format(within) + ")");
+                node.problem("exceeds the phase's time limit (" + Units.format(within) + ")");
             }
             return estimate;
         });
@@ -195,7 +195,7 @@ final class PhaseReader {
         boolean peer = node.oneOf("self", "peer").equals("peer");
         if (peer && !PEER_PHASES.contains(phase)) {
             node.problem(
-                    "phase '" + phase.label() + "' is always the node's own; on a peer may be: " + labels(PEER_PHASES));
+                    "phase '" + phase.label() + "' cannot run on a peer; 'on: peer' is allowed in: " + labels(PEER_PHASES));
         }
         return peer;
     }
@@ -203,7 +203,7 @@ final class PhaseReader {
     private static boolean once(Phase phase, YamlNode node) {
         boolean once = node.bool();
         if (once && !ONCE_PHASES.contains(phase)) {
-            node.problem("phase '" + phase.label() + "' is for every node; once may be: " + labels(ONCE_PHASES));
+            node.problem("phase '" + phase.label() + "' runs on every node; 'once' is allowed in: " + labels(ONCE_PHASES));
         }
         return once;
     }
@@ -211,7 +211,7 @@ final class PhaseReader {
     private static boolean stopped(Phase phase, YamlNode node) {
         boolean stopped = node.bool();
         if (stopped && phase != Phase.BACKUP) {
-            node.problem("phase '" + phase.label() + "' has its fixed place in a full stop; stopped may be: backup");
+            node.problem("phase '" + phase.label() + "' has a fixed place in a full stop; 'stopped' is allowed in: backup");
         }
         return stopped;
     }
@@ -242,7 +242,7 @@ final class PhaseReader {
                 map.problems()
                         .add(
                                 map.at("alive"),
-                                "'alive' is for the time in which 'until' is waited for, and there is none");
+                                "'alive' needs 'until': it is checked while the action waits for 'until'");
             }
             if (phase == Phase.STOP) {
                 provenWhenSkipped(action, map);
@@ -259,14 +259,14 @@ final class PhaseReader {
                 .ifPresent(c -> map.problems()
                         .add(
                                 map.at("unless"),
-                                "a stop that is skipped must be proven like one that is carried out; add to 'unless' what only 'until' says: "
+                                "a skipped stop needs the same proof as one that runs; add this 'until' condition to 'unless': "
                                         + c.describe()));
     }
 
     private static Duration within(YamlNode node, Duration phaseWithin) {
         Duration within = node.duration(MIN_WITHIN, MAX_WITHIN);
         if (within.compareTo(phaseWithin) > 0 && phaseWithin.compareTo(MIN_WITHIN) > 0) {
-            node.problem("longer than the whole phase may take (" + Units.format(phaseWithin)
+            node.problem("exceeds the phase's time limit (" + Units.format(phaseWithin)
                     + "); raise the phase's own 'within' too");
         }
         return within;

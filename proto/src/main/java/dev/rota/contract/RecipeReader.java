@@ -161,7 +161,7 @@ final class RecipeReader {
         YamlNode name = required("recipe");
         String text = name.word();
         if (!text.isEmpty() && !Recipe.isName(text)) {
-            name.problem("'" + text + "' is no name of a recipe: lower-case letters, digits and -, at most 32");
+            name.problem("'" + text + "' is not a valid recipe name: lower-case letters, digits and -, at most 32");
         }
         return text;
     }

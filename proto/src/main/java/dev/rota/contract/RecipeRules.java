@@ -32,7 +32,7 @@ final class RecipeRules {
 
     private void membership() {
         if (recipe.clustered() && !root.has("members")) {
-            root.problem("key 'members' is missing; only a recipe with 'clustered: false' goes without");
+            root.problem("key 'members' is missing; it is required unless the recipe has 'clustered: false'");
         }
         if (!recipe.clustered()) {
             Set.of(Phase.LEAVE, Phase.JOIN).stream()
@@ -41,7 +41,7 @@ final class RecipeRules {
                     .forEach(phase -> problem(
                             phase,
                             "a product with 'clustered: false' has no phase '" + phase.label()
-                                    + "'; remove the one or the other"));
+                                    + "'; remove one of the two"));
             recipe.phases().values().stream()
                     .filter(spec -> spec.on() == Recipe.On.PEER)
                     .forEach(spec ->
@@ -52,7 +52,7 @@ final class RecipeRules {
         }
         if (recipe.master().isPresent() && recipe.members().isEmpty()) {
             root.require("master")
-                    .problem("the master is one of the members, and the recipe does not list them; add 'members'");
+                    .problem("'master' needs the list of members; add 'members'");
         }
         if (recipe.phases().containsKey(Phase.JOIN)) {
             joinNeeds(Phase.LEAVE, "a node joins only after it left");
@@ -68,7 +68,7 @@ final class RecipeRules {
                 .forEach(phase -> problem(
                         phase,
                         "a product with 'members: none' has no phase '" + phase.label()
-                                + "'; remove it, or say in 'members' how they are listed"));
+                                + "'; remove it, or define a 'members' query"));
     }
 
     private void migrations() {
@@ -85,7 +85,7 @@ final class RecipeRules {
                                                     + PathRule.Kind.CHAIN_MIGRATIONS.label() + " has"));
         }
         if (chain && recipe.downgradeAllowed()) {
-            root.require("downgrade").problem("a chain of migrations leads forwards only; remove 'downgrade'");
+            root.require("downgrade").problem("a migration chain cannot run backwards; remove 'downgrade'");
         }
     }
 
@@ -104,7 +104,7 @@ final class RecipeRules {
                             + " archive: {paths: [PATH], to: \"${backup.dir}/data.tar.gz\"}");
         }
         if (backup != null && backup.stopped() && recipe.phases().containsKey(Phase.LEAVE)) {
-            problem(Phase.BACKUP, "a node that leaves the others needs its backup before; take out 'stopped'");
+            problem(Phase.BACKUP, "a node must be backed up before it leaves the cluster; remove 'stopped'");
         }
     }
 
@@ -125,10 +125,10 @@ final class RecipeRules {
                 .filter(p ->
                         recipe.rollback().containsKey(p) && !recipe.phases().containsKey(p))
                 .forEach(p -> back.ifPresent(map -> root.problems()
-                        .add(map.at(p.label()), "'phases' has no '" + p.label() + "' that this could take back")));
+                        .add(map.at(p.label()), "'phases' has no '" + p.label() + "' to roll back")));
         if (recipe.rollback().containsKey(Phase.RESTORE) && !recipe.phases().containsKey(Phase.BACKUP)) {
             back.ifPresent(map -> root.problems()
-                    .add(map.at(Phase.RESTORE.label()), "'phases' has no 'backup' that this could put back"));
+                    .add(map.at(Phase.RESTORE.label()), "'phases' has no 'backup' to restore"));
         }
         if (!recipe.clustered()) {
             recipe.rollback().values().stream()

@@ -14,15 +14,15 @@ final class RecipeWarnings {
     /** Phases whose effect the next one relies on, with what goes wrong when it is not there yet. */
     private static final Map<Phase, String> PROVEN = Map.of(
             Phase.DRAIN,
-                    "the node is stopped while clients still use it; add 'until' with what shows that it has none, such as the proxy's status",
+                    "the node is stopped while clients still use it; add an 'until' that shows it has no clients, such as the proxy's status",
             Phase.LEAVE,
-                    "the node is stopped while the others still count on it; add until: [{members: {lacks: \"${node.member}\"}}]",
+                    "the node is stopped while it is still a member; add until: [{members: {lacks: \"${node.member}\"}}]",
             Phase.STOP,
-                    "a product that still runs would be upgraded under its feet; add until: [{process: {pid: FILE, runs: false}}], or {process: {command: REGEX, runs: false}}",
+                    "the product could be upgraded while it is still running; add until: [{process: {pid: FILE, runs: false}}], or {process: {command: REGEX, runs: false}}",
             Phase.START,
-                    "a product that does not come up is noticed late; add until: [{version: \"${release.version}\"}], or another sign that it answers",
+                    "a failed start is detected late; add until: [{version: \"${release.version}\"}], or another check that it responds",
             Phase.JOIN,
-                    "the next node is taken out while this one is no member yet; add until: [{members: {has: \"${peer.member}\"}}]");
+                    "the next node is taken out of service before this one has joined; add until: [{members: {has: \"${peer.member}\"}}]");
 
     private final Recipe recipe;
     private final YamlMap root;
@@ -38,7 +38,7 @@ final class RecipeWarnings {
         YamlMap phases = root.require("phases").map();
         recipe.phases().values().forEach(spec -> phase(spec, phases));
         if (has(Phase.DRAIN) && !has(Phase.UNDRAIN)) {
-            warn(phases, Phase.DRAIN, "nothing brings the clients back to the node; add the phase 'undrain'");
+            warn(phases, Phase.DRAIN, "the node never receives clients again; add the phase 'undrain'");
         }
         if (has(Phase.LEAVE) && !has(Phase.JOIN)) {
             warn(phases, Phase.LEAVE, "the node never becomes a member again; add the phase 'join'");
@@ -47,11 +47,11 @@ final class RecipeWarnings {
             warn(
                     phases,
                     Phase.MIGRATE,
-                    "data is changed that nobody has saved; add the phase 'backup' with an archive");
+                    "data is changed without a backup; add the phase 'backup' with an archive");
         }
         boolean stops = has(Phase.STOP) || recipe.name().equals(Recipes.SYSTEM);
         if (has(Phase.INSTALL) && !stops) {
-            warn(phases, Phase.INSTALL, "files are replaced under a product that runs; add the phase 'stop'");
+            warn(phases, Phase.INSTALL, "files are replaced while the product is running; add the phase 'stop'");
         }
     }
 
@@ -108,7 +108,7 @@ final class RecipeWarnings {
         if (run.exit().isEmpty() && !judged) {
             warnings.add(
                     map.at("exit"),
-                    "this succeeds whatever happens; name the exit codes that are good, or add 'until' or 'expect'");
+                    "this action can never fail; list the accepted exit codes, or add 'until' or 'expect'");
         }
         List<String> command = run.command();
         if (command.size() > 2
@@ -117,7 +117,7 @@ final class RecipeWarnings {
                 && usesValue(command.get(2))) {
             warnings.add(
                     map.at("run"),
-                    "a value becomes part of a shell's program, and its spaces and quotes with it; hand it over as an argument: [sh, -c, 'echo \"$1\"', sh, \"${value}\"]");
+                    "a value is inserted into shell code, including its spaces and quotes; pass it as an argument: [sh, -c, 'echo \"$1\"', sh, \"${value}\"]");
         }
     }
 

@@ -36,7 +36,7 @@ final class ScriptReader {
                         .add(
                                 map.at(name),
                                 "'" + name
-                                        + "' is no name of a script: lower-case letters, digits, _ and -, at most 32");
+                                        + "' is not a valid script name: lower-case letters, digits, _ and -, at most 32");
             }
             YamlNode script = map.require(name);
             scripts.put(name, script.isMap() ? file(script.map(), directory) : script.word());
@@ -132,7 +132,7 @@ final class ScriptReader {
         for (String name : map.keys()) {
             if (!used.contains(Values.script(name))) {
                 map.problems()
-                        .add(map.at(name), "script '" + name + "' is used nowhere: ${" + Values.script(name) + "}");
+                        .add(map.at(name), "script '" + name + "' is never used: ${" + Values.script(name) + "}");
             }
         }
     }

@@ -69,7 +69,7 @@ public final class Template {
                 String name = template.substring(i + 2, end);
                 if (!NAME.matcher(name).matches()) {
                     throw new IllegalArgumentException(
-                            "'${" + name + "}' is no value (write '$${' for a literal '${')");
+                            "'${" + name + "}' is not a valid value name (write '$${' for a literal '${')");
                 }
                 out.append(value.apply(name));
                 i = end + 1;

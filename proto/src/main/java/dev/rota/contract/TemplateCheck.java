@@ -142,7 +142,7 @@ final class TemplateCheck {
     String path(YamlNode node) {
         String path = word(node);
         if (!path.isEmpty() && !path.startsWith("/") && !path.startsWith("${")) {
-            node.problem("expected an absolute path, or one that begins with a value, found '" + path + "'");
+            node.problem("expected an absolute path, or one that starts with a value, found '" + path + "'");
         }
         return path;
     }
@@ -219,7 +219,7 @@ final class TemplateCheck {
         Map<String, String> variables = new LinkedHashMap<>();
         for (String name : map.keys()) {
             if (!VARIABLE.matcher(name).matches()) {
-                map.problems().add(map.at(name), "'" + name + "' is no name of a variable: letters, digits and _ only");
+                map.problems().add(map.at(name), "'" + name + "' is not a valid variable name: letters, digits and _ only");
             }
             variables.put(name, text(map.require(name)));
         }

@@ -52,7 +52,7 @@ public final class PemFiles {
             throw new TlsFileException(file, "has no readable PEM certificate, or a damaged one: " + e.getMessage(), e);
         }
         if (all.isEmpty()) {
-            throw new TlsFileException(file, "holds no certificate");
+            throw new TlsFileException(file, "contains no certificate");
         }
         return all.stream().map(X509Certificate.class::cast).distinct().toList();
     }

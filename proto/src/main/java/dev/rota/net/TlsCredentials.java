@@ -99,7 +99,7 @@ public final class TlsCredentials {
             List<String> usages = leaf.getExtendedKeyUsage();
             if (usages != null && !usages.contains(usage.oid) && !usages.contains(ANY_USAGE)) {
                 throw new CertificateException(
-                        "its extended key usage lacks " + usage.label + "; have it issued again with " + usage.label);
+                        "its extended key usage lacks " + usage.label + "; reissue it with " + usage.label);
             }
             // The handshake's own check covers the rest: constraints, key usage and weak algorithms.
             // TLS 1.3 has no authentication type.
@@ -144,7 +144,7 @@ public final class TlsCredentials {
         return new TlsFileException(
                 file,
                 CertificateChains.isExpired(link, now)
-                        ? "has expired on " + link.getNotAfter().toInstant() + subject + "renew that certificate"
+                        ? "expired on " + link.getNotAfter().toInstant() + subject + "renew that certificate and replace it in this file"
                         : "is not valid before " + link.getNotBefore().toInstant() + subject
                                 + "check this host's clock");
     }

@@ -55,7 +55,7 @@ parameters:
   records: {default: "${root}", about: "Directory with the link current, which names the installed artifact."}
   reloads: {default: "${records}/reloads", about: "Where module files that a reload replaces are kept; ejabberd must be able to read it."}
   # Optional.
-  root: {default: /opt/ejabberd, about: "Layout tree: directory of the releases; ${root}/current points at the one that runs."}
+  root: {default: /opt/ejabberd, about: "Layout tree: directory of the releases; ${root}/current points to the running one."}
   api: {default: "", about: "Base address of mod_http_api, if it must answer before a node returns to service."}
   c2s: {default: "", about: "An address (host:port) that must accept connections for the node to be healthy."}
   balancer: {default: "", about: "haproxy's statistics page (a URL) or admin socket (host:port or a path)."}
@@ -67,7 +67,7 @@ parameters:
   sql_backup: {default: "yes", about: "no: the SQL database is backed up in another way."}
   validate: {default: "yes", about: "no: skip trying the configuration and contributed modules with the staged release."}
   ignored_tables: {default: "", about: "Mnesia tables whose copies may differ, separated by spaces."}
-  restarted: {default: "", about: "Modules that are stopped and started again on every host when a reload has loaded them, separated by spaces."}
+  restarted: {default: "", about: "Modules to restart on every host after a reload, separated by spaces."}
 environment:
   ROTA_WORK: "${state.dir}"
   ROTA_STATE: "${state.dir}/private"
@@ -330,25 +330,25 @@ modules:
       within: 1m
       estimate: 200ms
       do:
-        - title: the modules can be loaded, and no process would be killed by it
+        - title: the modules can be loaded without killing a process
           run: [sh, "${script.modules}", check, "${reloads}/${rollout.id}", "${module.names}", "${artifact.file}"]
     install:
       within: 1m
       estimate: 200ms
       do:
-        - title: put the new files in place and keep the old ones
+        - title: install the new files and keep the old ones
           run: [sh, "${script.modules}", install, "${reloads}/${rollout.id}", "${module.names}", "${artifact.file}"]
     reload:
       within: 1m
       estimate: 200ms
       do:
-        - title: load them, all or none
+        - title: load the modules, all or none
           run: [sh, "${script.modules}", load, "${reloads}/${rollout.id}", "${module.names}", "${artifact.file}"]
     verify:
       within: 1m
       estimate: 300ms
       do:
-        - title: what runs is what the files hold
+        - title: the loaded modules match their files
           run: [sh, "${script.modules}", prove, "${reloads}/${rollout.id}", "${module.names}", "${artifact.file}"]
     cleanup:
       within: 1m
@@ -360,19 +360,19 @@ modules:
       within: 1m
       estimate: 100ms
       do:
-        - title: put the old files back
+        - title: restore the old files
           run: [sh, "${script.modules}", restore, "${reloads}/${rollout.id}", "${module.names}", ""]
     reload:
       within: 1m
       estimate: 200ms
       do:
-        - title: load what ran before
+        - title: load the previous modules
           run: [sh, "${script.modules}", load-back, "${reloads}/${rollout.id}", "${module.names}", ""]
     verify:
       within: 1m
       estimate: 200ms
       do:
-        - title: what ran before runs again
+        - title: the previous modules are loaded
           run: [sh, "${script.modules}", prove-back, "${reloads}/${rollout.id}", "${module.names}", ""]
 scripts:
   common: {file: ejabberd/common.sh}

@@ -23,30 +23,30 @@ path:
     "11.0", "11.1", "11.2", "11.3", "11.4", "11.5", "11.6", "11.7", "11.8", "11.9", "11.10"]
   stepping_stones:
     # Migrations are kept compatible with the extended support release before, and with none older.
-    - {via: "4.10", why: no extended support release may be jumped over}
-    - {via: "5.9", why: no extended support release may be jumped over}
-    - {via: "5.19", why: no extended support release may be jumped over}
-    - {via: "5.25", why: no extended support release may be jumped over}
-    - {via: "5.31", why: no extended support release may be jumped over}
-    - {via: "5.37", why: no extended support release may be jumped over}
-    - {via: "5.37.10", from: "5", to: ">=7", why: 7.x is reached from 5.x by way of 5.37.10}
-    - {via: "6.3", why: no extended support release may be jumped over}
-    - {via: "7.1", why: no extended support release may be jumped over}
-    - {via: "7.8", why: no extended support release may be jumped over}
-    - {via: "8.1", why: no extended support release may be jumped over}
-    - {via: "9.5", why: no extended support release may be jumped over}
-    - {via: "9.11", why: no extended support release may be jumped over}
-    - {via: "10.5", why: no extended support release may be jumped over}
-    - {via: "10.11", why: no extended support release may be jumped over}
-    - {via: "11.7", why: no extended support release may be jumped over}
+    - {via: "4.10", why: extended support releases cannot be skipped}
+    - {via: "5.9", why: extended support releases cannot be skipped}
+    - {via: "5.19", why: extended support releases cannot be skipped}
+    - {via: "5.25", why: extended support releases cannot be skipped}
+    - {via: "5.31", why: extended support releases cannot be skipped}
+    - {via: "5.37", why: extended support releases cannot be skipped}
+    - {via: "5.37.10", from: "5", to: ">=7", why: upgrades from 5.x to 7.x must go through 5.37.10}
+    - {via: "6.3", why: extended support releases cannot be skipped}
+    - {via: "7.1", why: extended support releases cannot be skipped}
+    - {via: "7.8", why: extended support releases cannot be skipped}
+    - {via: "8.1", why: extended support releases cannot be skipped}
+    - {via: "9.5", why: extended support releases cannot be skipped}
+    - {via: "9.11", why: extended support releases cannot be skipped}
+    - {via: "10.5", why: extended support releases cannot be skipped}
+    - {via: "10.11", why: extended support releases cannot be skipped}
+    - {via: "11.7", why: extended support releases cannot be skipped}
   banned:
     - from: ">=10.11.17 <10.12"
       to: ">=10.12 <=11.7.2"
       why: the numbers of their database migrations collide
       instead: "11.7.3"
 hazards:
-  - {release: "5.36", when: {gossip: "off"}, why: "has all nodes talk by gossip, which older ones do not where it is off"}
-  - {release: "6.0", why: must not run beside 5.x}
+  - {release: "5.36", when: {gossip: "off"}, why: "always uses gossip, which older nodes do not use when it is off"}
+  - {release: "6.0", why: cannot run in one cluster with 5.x}
 manual:
   - {release: "3.8", when: {proxy: nginx}, what: "change nginx's location for websockets as the notes of 3.8 show"}
   - {release: "5.33", when: {proxy: nginx}, what: "add proxy_http_version 1.1 to nginx's locations of Mattermost"}
@@ -78,7 +78,7 @@ parameters:
   proxy: {default: "", about: "Program that is called with drain, drained, undrain or serves and the node's name. drained exits with 0 when the node is out of the proxy and idle, serves when it receives requests."}
   announce: {default: "", about: "Incoming webhook that is notified before the service stops; empty for none."}
   cluster: {default: "no", about: "yes when high availability is switched on, with two nodes or more."}
-  token: {default: "", about: "Access token of a system administrator, to ask for the cluster's state."}
+  token: {default: "", about: "Access token of a system administrator, to query the cluster's state."}
   releases: {default: "${root}.rota/releases", about: Where releases are unpacked before they are installed.}
   reloads: {default: "${root}.rota/reloads", about: Where a reload saves the plugins that it replaces.}
 member: "${node.name}"

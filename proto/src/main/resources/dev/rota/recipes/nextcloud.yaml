@@ -19,16 +19,16 @@ procedure: full-stop
 full_stop: {strategy: stop-all}
 # In the order of the releases; Apache takes what it needs from the installation's .htaccess.
 manual:
-  - {release: "13", when: {web_server: nginx}, what: "take the header X-Frame-Options out of nginx's configuration: Nextcloud sends it itself"}
+  - {release: "13", when: {web_server: nginx}, what: "remove the header X-Frame-Options from nginx's configuration: Nextcloud sends it itself"}
   - {release: "26", when: {web_server: nginx}, what: "compare nginx's configuration with the one in Nextcloud's manual, which has changed"}
-  - {release: "28", when: {web_server: nginx}, what: "have nginx serve files that end in .mjs (as text/javascript), .ogg and .flac as static files"}
-  - {release: "30", when: {web_server: nginx}, what: "have nginx serve files that end in .webp as static files"}
-  - {release: "32", when: {web_server: nginx}, what: "take the header X-XSS-Protection out of nginx's configuration"}
-  - {release: "33", when: {app_servers: several}, what: "give every app server a serverid of its own, 0 to 1023, in its config.php; where they share that file, by the variable NC_serverid of both the web server and occ"}
+  - {release: "28", when: {web_server: nginx}, what: "configure nginx to serve files that end in .mjs (as text/javascript), .ogg and .flac as static files"}
+  - {release: "30", when: {web_server: nginx}, what: "configure nginx to serve files that end in .webp as static files"}
+  - {release: "32", when: {web_server: nginx}, what: "remove the header X-XSS-Protection from nginx's configuration"}
+  - {release: "33", when: {app_servers: several}, what: "give every app server a unique serverid, 0 to 1023, in its config.php; if they share that file, set the variable NC_serverid for both the web server and occ"}
 parameters:
-  root: {default: /var/www/nextcloud, about: The installation; its archive holds a directory nextcloud.}
-  user: {default: www-data, about: "Owner of config/config.php, as whom occ must run."}
-  php: {default: php, about: The PHP of the command line.}
+  root: {default: /var/www/nextcloud, about: The installation; its archive contains a directory nextcloud.}
+  user: {default: www-data, about: "Owner of config/config.php; occ must run as this user."}
+  php: {default: php, about: The command-line PHP program.}
   url: {default: "http://127.0.0.1", about: "The address at which this node answers status.php without a redirect, with the sub-directory if there is one."}
   web: {default: apache2, about: "The systemd unit that runs PHP for the web: apache2, or php8.2-fpm. Its restart clears the code cache."}
   data: {default: "${root}/data", about: "Directory of the users' files; the path of the directory config leaves them out of the backup."}
@@ -105,7 +105,7 @@ phases:
         unless: [{run: ["${php}", -r, 'exit((int) version_compare($argv[1], $argv[2], ">"));', --, "${release.version}", "${release.previous}"]}]
       - title: the new release runs with this PHP
         run: [sh, -c, '[ ! -f "$1" ] || exec "$0" "$1"', "${php}", "${releases}/${release.version}/nextcloud/lib/versioncheck.php"]
-      - title: the archive holds the release it was added as
+      - title: the archive has the expected version
         run:
           - "${php}"
           - -r

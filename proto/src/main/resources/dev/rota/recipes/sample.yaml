@@ -11,10 +11,10 @@ full_stop: {strategy: stop-all}
 parameters:
   root:     {default: /opt/sample, about: "The node's directory: releases, current, node.properties, data."}
   address:  {default: "127.0.0.1:7800", about: Host and port the node listens on.}
-  url:      {default: "http://${address}", about: The same as an address.}
+  url:      {default: "http://${address}", about: The same address as a URL.}
   balancer: {default: "http://127.0.0.1:7799", about: Admin address of the load balancer in front of the cluster.}
   ctl:      {default: "${root}/current/bin/samplectl", about: "The product's command line."}
-  pid:      {default: "${root}/run/sample.pid", about: "File with the process id of the node's process."}
+  pid:      {default: "${root}/run/sample.pid", about: "The node's PID file."}
 members:   {http: {get: "${url}/members"}, each: '^(?<member>\S+)$'}
 replicas:  {http: {get: "${url}/replicas"}, each: '^(?<name>\S+) (?<value>\d+)$'}
 health:
@@ -32,7 +32,7 @@ phases:
         wait: true
         until: [{free: "${root}", at_least: 50MB}]
         within: 1s
-      - title: the node finds itself fit
+      - title: the node passes its self-check
         run: ["${ctl}", "${root}", check]
   backup:
     within: 1m
@@ -71,7 +71,7 @@ phases:
   start:
     within: 30s
     do:
-      - title: end what is left of an earlier try
+      - title: stop any process left by an earlier attempt
         service: {stop: "${pid}"}
         unless: [{version: "${release.version}"}]
       - service: {start: ["${root}/current/bin/sampled", "${root}"], pid: "${pid}", log: "${root}/log/sample.log", dir: "${root}"}
@@ -94,7 +94,7 @@ phases:
   undrain:
     within: 30s
     do:
-      - title: put the node back into the balancer
+      - title: return the node to the balancer
         http: {post: "${balancer}/undrain?${node.member}"}
         unless: [{http: {get: "${balancer}/backends", expect: ['^${node.member} up ']}}]
         until:  [{http: {get: "${balancer}/backends", expect: ['^${node.member} up ']}}]
@@ -109,7 +109,7 @@ rollback:
     do:
       - title: unpack the backup
         restore: {from: "${backup.dir}/backup.tar.zst", to: "${root}/restored"}
-      - title: put its entries in the place of all that is there
+      - title: replace all entries with those of the backup
         run: ["${ctl}", "${root}", restore, "${root}/restored/entries.dump", "${hop.id}/${node.name}/restore"]
       - title: remove the unpacked backup
         remove: {paths: ["${root}/restored"]}
@@ -130,17 +130,17 @@ modules:
     install:
       within: 30s
       do:
-        - title: put the new files in place and keep the old ones
+        - title: install the new files and keep the old ones
           http: {post: "${url}/admin/modules/install", body: "names=${module.names}\nartifact=${artifact.file}\nkept=${root}/reloads/${rollout.id}"}
     reload:
       within: 30s
       do:
-        - title: load them, all or none
+        - title: load the modules, all or none
           http: {post: "${url}/admin/modules/load", body: "names=${module.names}"}
     verify:
       within: 30s
       do:
-        - title: what runs is what the files hold
+        - title: the loaded modules match their files
           http: {post: "${url}/admin/modules/prove", body: "names=${module.names}\nartifact=${artifact.file}"}
     cleanup:
       within: 30s
@@ -150,15 +150,15 @@ modules:
     install:
       within: 30s
       do:
-        - title: put the old files back
+        - title: restore the old files
           http: {post: "${url}/admin/modules/restore", body: "names=${module.names}\nkept=${root}/reloads/${rollout.id}"}
     reload:
       within: 30s
       do:
-        - title: load what ran before
+        - title: load the previous modules
           http: {post: "${url}/admin/modules/load-back", body: "names=${module.names}\nkept=${root}/reloads/${rollout.id}"}
     verify:
       within: 30s
       do:
-        - title: what runs is what the files hold
+        - title: the loaded modules match their files
           http: {post: "${url}/admin/modules/prove", body: "names=${module.names}"}

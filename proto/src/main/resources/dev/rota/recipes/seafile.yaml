@@ -73,7 +73,7 @@ full_stop: {strategy: stop-all}
 manual:
   # Without them the web part does not start, on databases that have been migrated.
   - {change: upgrade, what: "install the Python libraries that the notes of the new release list, on every node"}
-  - {release: "5.0", due: end, what: "take the parameter conf out of the agents' configuration: 5.0 moved the files to the directory conf"}
+  - {release: "5.0", due: end, what: "remove the parameter conf from the agents' configuration: 5.0 moved the files to the directory conf"}
   - {release: "7.1", when: {seafdav: "yes"}, what: "forward seafdav's path to http://127.0.0.1:8080 in the proxy: seafdav no longer supports FastCGI"}
   - {release: "13.0", what: "leave [database] in seafile.conf and DATABASES in seahub_settings.py until the rollout has ended, although the notes say to remove them: the old release and the upgrade still read them"}
   - {release: "11.0", when: {proxy: "yes"}, what: "add CSRF_TRUSTED_ORIGINS with the address clients use to seahub_settings.py, or logging in may fail"}
@@ -100,7 +100,7 @@ parameters:
   balancer: {default: "", about: "URL of haproxy's statistics page with administration enabled, or its admin socket; empty: the node is not drained."}
   balancer_authorization: {default: "", about: "Authorization header for that page, such as 'Basic cm90YTpzZWNyZXQ='."}
   balancer_backend: {default: seafile, about: haproxy's backend with the frontend nodes.}
-  balancer_server: {default: "${node.name}", about: The node's name in it.}
+  balancer_server: {default: "${node.name}", about: The node's name in that backend.}
 discover: {run: [sh, "${script.units}", "${top}", "${web}"], each: '^(?<name>\w+)=(?<value>.*)$'}
 survey:
   run: [sh, "${script.installation}", survey, Seafile, "${top}", seafile-server-latest/seafile.sh, "seaf-[s]erver", /scripts/enterpoint.sh]
@@ -131,7 +131,7 @@ phases:
     do:
       - title: the installation is not a container or a snap
         run: [sh, "${script.installation}", check, Seafile, "${top}", seafile-server-latest/seafile.sh, "seaf-[s]erver", /scripts/enterpoint.sh]
-      - title: the scripts find what they need
+      - title: the scripts' prerequisites are met
         run: [sh, "${script.needs}", "${top}", "${conf}", "${databases}", "${release.previous}", "${release.version}", "${web_config}", "${package}"]
       - title: the running release is as expected, and there is room
         wait: true
@@ -195,7 +195,7 @@ phases:
     within: 5m
     do:
       # The manual steps come after check, and the release notes advise deleting settings too early.
-      - title: the scripts still find what they need
+      - title: the scripts' prerequisites are still met
         run: [sh, "${script.needs}", "${top}", "${conf}", "${databases}", "${release.previous}", "${release.version}", "${web_config}", "${package}"]
         unless: [{run: [sh, -c, '[ -z "$0" ] || [ "$0" = minor-upgrade.sh ]', "${hop.migrations}"]}]
       - title: the upgrade SQL still fits the databases

@@ -2,7 +2,7 @@
 # replace the product's. Parameters are set under 'system' in the agent's configuration. See deploy/doc/how-to/patching.md.
 format: 1
 recipe: system
-about: Packages of the operating system, by apt or dnf; for hosts without a product also a recipe of their own.
+about: Packages of the operating system, by apt or dnf; also the recipe for hosts without a product.
 version:
   series: 1
   detect:
@@ -16,9 +16,9 @@ parameters:
   state: {default: /var/lib/rota-system, about: Directory that records the suspended updaters and the boot id.}
   reboot: {default: systemctl reboot, about: The command that reboots the host.}
   boot: {default: /proc/sys/kernel/random/boot_id, about: A file whose content differs from boot to boot.}
-  reboot_required: {default: /var/run/reboot-required, about: A file that is there while packages wait for the next boot.}
-  kernels: {default: /boot, about: Where the kernels of the host are.}
-  cron: {default: /etc, about: "Directory of cron.d, cron.daily and the like, where automatic updaters are looked for."}
+  reboot_required: {default: /var/run/reboot-required, about: A file that exists while a reboot is pending.}
+  kernels: {default: /boot, about: Directory of the host's kernels.}
+  cron: {default: /etc, about: "Directory of cron.d, cron.daily and the like, which is searched for automatic updaters."}
 environment: {PACKAGE_MANAGER: "${manager}", KERNEL_DIRECTORY: "${kernels}", ROTA_USE_PROXY: "yes"}
 health:
   - {run: ["true"]}

@@ -85,10 +85,10 @@ class RecipeLintTest {
                 "stop: {do: [{service: {unit: shop, do: stop}}]} | 3 | 'stop' proves nothing",
                 "stop: {do: [{wait: true, until: [{tcp: '127.0.0.1:1', open: false}]}, {service: {unit: shop, do: stop}}]} | 3 | 'stop' proves nothing",
                 "start: {do: [{run: [x]}]} | 3 | 'start' proves nothing",
-                "verify: {do: [{run: [x], exit: any}]} | 28 | this succeeds whatever happens",
-                "verify: {do: [{run: [sh, -c, 'rm ${node.name}']}]} | 18 | a value becomes part of a shell's program",
-                "migrate: {do: [{run: [x]}]} | 3 | data is changed that nobody has saved",
-                "install: {do: [{run: [x]}]} | 3 | files are replaced under a product that runs",
+                "verify: {do: [{run: [x], exit: any}]} | 28 | this action can never fail",
+                "verify: {do: [{run: [sh, -c, 'rm ${node.name}']}]} | 18 | a value is inserted into shell code",
+                "migrate: {do: [{run: [x]}]} | 3 | data is changed without a backup",
+                "install: {do: [{run: [x]}]} | 3 | files are replaced while the product is running",
             })
     void whatIsLegalAndDangerousIsAWarning(String phase, int column, String text) throws IOException {
         assertThat(lint(TOP + "  " + phase + "\n")).singleElement().satisfies(found -> {
@@ -112,7 +112,7 @@ class RecipeLintTest {
                 .extracting(Finding::text)
                 .satisfiesExactly(
                         text -> assertThat(text).startsWith("'drain' proves nothing"),
-                        text -> assertThat(text).startsWith("nothing brings the clients back"),
+                        text -> assertThat(text).startsWith("the node never receives clients again"),
                         text -> assertThat(text).startsWith("'leave' proves nothing"),
                         text -> assertThat(text).startsWith("'join' proves nothing"));
     }

@@ -150,7 +150,7 @@ class SeafileScriptsTest {
                 .with("release.previous", from)
                 .with("release.version", to)
                 .with("web_config", top.resolve("sites").toString())
-                .run(Phase.CHECK, "the scripts find what they need");
+                .run(Phase.CHECK, "the scripts' prerequisites are met");
     }
 
     /** Their notes have steps that packages do not know, such as moving certificates. */
@@ -158,7 +158,7 @@ class SeafileScriptsTest {
     void containersAreNotForThisRecipe() throws IOException, InterruptedException {
         Files.createDirectories(top.resolve("seafile-data"));
         seafile.with("release.previous", "9.0.5").with("release.version", "9.0.6");
-        assertThat(seafile.run(Phase.CHECK, "the scripts find what they need").output())
+        assertThat(seafile.run(Phase.CHECK, "the scripts' prerequisites are met").output())
                 .contains("this recipe is for packages");
     }
 
@@ -261,7 +261,7 @@ class SeafileScriptsTest {
         file("conf/seahub_settings.py", "DEBUG = False\n");
         assertThat(needs("12.0.4", "13.0.2").output()).contains("needs DATABASES until the migrations have run");
         seafile.with("hop.migrations", "upgrade_12.0_13.0.sh");
-        assertThat(seafile.run(Phase.DRAIN, "the scripts still find what they need")
+        assertThat(seafile.run(Phase.DRAIN, "the scripts' prerequisites are still met")
                         .output())
                 .as("somebody may have followed the notes meanwhile")
                 .contains("needs DATABASES until the migrations have run");

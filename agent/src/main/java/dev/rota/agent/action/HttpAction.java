@@ -36,7 +36,7 @@ final class HttpAction implements Action<Work.Http> {
         HttpClient.Answer answer = answer(work, task, what);
         Optional<String> refusal = HttpClient.refusal(work, answer);
         if (refusal.isPresent()) {
-            throw new ActionFailure(StepCode.HTTP_STATUS, what + " " + refusal.get(), answer.body());
+            throw new ActionFailure(StepCode.HTTP_STATUS, refusal.get(), answer.body());
         }
         Instant now = task.context().clock().instant();
         return new ActionResult(now, Duration.between(begun, now).toMillis(), Map.of(), answer.body());
@@ -49,7 +49,7 @@ final class HttpAction implements Action<Work.Http> {
         work.headers().keySet().forEach(name -> lines.add("with header " + name));
         work.body().ifPresent(body -> lines.add("sends " + PreviewText.quoted(body)));
         if (!work.status().isEmpty()) {
-            lines.add("good answers: " + PreviewText.numbers(work.status()));
+            lines.add("accepted statuses: " + PreviewText.numbers(work.status()));
         }
         lines.addAll(PreviewText.answers(work.expect(), work.reject()));
         return lines;
@@ -69,7 +69,7 @@ final class HttpAction implements Action<Work.Http> {
                 boolean late = task.deadline().remaining().compareTo(TIMER_SLACK) <= 0;
                 throw new ActionFailure(
                         late ? StepCode.TIMED_OUT : StepCode.HTTP_STATUS,
-                        what + " was not answered" + (late ? " before its deadline" : ": " + e.getMessage()));
+                        what + (late ? " timed out" : " failed: " + e.getMessage()));
             }
         }
     }

@@ -59,19 +59,19 @@ public final class PhasePreview {
         for (Condition condition : all) {
             String answer;
             if (isUnknown(condition)) {
-                answer = "not asked: a value is not known";
+                answer = "not checked: a value is unknown";
                 done = false;
             } else {
                 ConditionEvaluator.Answer now =
                         conditions.evaluate(context.values().condition(condition), Deadline.in(LOOK, context.clock()));
-                answer = (now.holds() ? "holds now: " : "does not hold now: ") + now.found();
+                answer = (now.holds() ? "passes now: " : "fails now: ") + now.found();
                 done &= now.holds();
             }
             add(lines, "   ", "unless " + text(condition));
             add(lines, "     ", answer);
         }
         if (done) {
-            lines.add("   => is done already, and would be skipped");
+            lines.add("   => already done, would be skipped");
         }
     }
 

@@ -22,12 +22,10 @@ final class RunAction implements Action<Work.Run> {
             throws ActionFailure, IOException, InterruptedException {
         CommandLine command = task.context().commandLine(work);
         JobCommandRunner.Ended ended = JobCommandRunner.run(command, task);
-        Optional<OutputExpectations.Mismatch> refusal = OutputExpectations.mismatch(work, ended.exit(), ended.output());
+        Optional<OutputExpectations.Mismatch> refusal =
+                OutputExpectations.mismatch(command.text(), work, ended.exit(), ended.output());
         if (refusal.isPresent()) {
-            throw new ActionFailure(
-                    refusal.get().code(),
-                    "'" + command.text() + "' " + refusal.get().text(),
-                    ended.output());
+            throw new ActionFailure(refusal.get().code(), refusal.get().text(), ended.output());
         }
         return new ActionResult(ended.at(), ended.spentMs(), Map.of(), ended.output());
     }
@@ -41,8 +39,8 @@ final class RunAction implements Action<Work.Run> {
         if (!work.exit().equals(List.of(0))) {
             lines.add(
                     work.exit().isEmpty()
-                            ? "any exit code is good"
-                            : "good exit codes: " + PreviewText.numbers(work.exit()));
+                            ? "any exit code is accepted"
+                            : "accepted exit codes: " + PreviewText.numbers(work.exit()));
         }
         lines.addAll(PreviewText.answers(work.expect(), work.reject()));
         return lines;

@@ -45,9 +45,9 @@ final class ServiceAction implements Action<Work.Service> {
         if (!work.unit().isEmpty()) {
             return List.of("run systemctl " + verb + " -- " + work.unit());
         }
-        String file = "process id file " + work.pidFile().orElse("");
+        String file = "PID file " + work.pidFile().orElse("");
         return work.command().isEmpty()
-                ? List.of("end the process of " + work.pidFile().orElse("") + " with TERM, near the deadline with KILL")
+                ? List.of("stop the process in " + work.pidFile().orElse("") + " with TERM, then KILL near the deadline")
                 : List.of("start " + PreviewText.command(work.command()), file);
     }
 
@@ -74,7 +74,7 @@ final class ServiceAction implements Action<Work.Service> {
 
     private static Path pidFile(Work.Service work) throws ActionFailure {
         return Path.of(work.pidFile()
-                .orElseThrow(() -> new ActionFailure(StepCode.BAD_REQUEST, "a plain daemon needs a process id file")));
+                .orElseThrow(() -> new ActionFailure(StepCode.BAD_REQUEST, "a plain daemon needs a PID file")));
     }
 
     /** Units are the system's: the recipe's user does not apply. */
@@ -108,11 +108,9 @@ final class ServiceAction implements Action<Work.Service> {
 
     private static ActionResult ended(CommandLine command, JobCommandRunner.Ended ended) throws ActionFailure {
         if (ended.exit() != 0) {
-            String said = OutputExpectations.excerpt(ended.output());
             throw new ActionFailure(
                     StepCode.EXIT_STATUS,
-                    "'" + command.text() + "' ended with exit code " + ended.exit()
-                            + (said.isEmpty() ? "" : ": " + said),
+                    OutputExpectations.exited(command.text(), ended.exit(), ended.output()),
                     ended.output());
         }
         return new ActionResult(ended.at(), ended.spentMs(), Map.of(), ended.output());
@@ -127,7 +125,7 @@ final class ServiceAction implements Action<Work.Service> {
         if (!Daemons.stop(file, task.context().user(), giveUp.minus(ahead), giveUp)) {
             throw new ActionFailure(
                     StepCode.TIMED_OUT,
-                    "the process of " + work.pidFile().orElse("") + " still runs after it was killed");
+                    "the process in " + work.pidFile().orElse("") + " is still running after KILL");
         }
         Instant now = task.context().clock().instant();
         return new ActionResult(now, Duration.between(begun, now).toMillis(), Map.of(), "");

@@ -100,7 +100,7 @@ final class AgentProcess {
         Instant begun = Instant.now();
         Optional<String> problem = SelfTest.run(contexts);
         if (problem.isPresent()) {
-            LOG.error("this host fails the agent's self-test, and so will steps that need the same: {}", problem.get());
+            LOG.error("self-test failed, so steps may fail too: {}", problem.get());
         } else {
             LOG.info(
                     "self-test passed in {} ms",

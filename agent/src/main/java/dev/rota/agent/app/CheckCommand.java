@@ -24,8 +24,8 @@ final class CheckCommand implements Callable<Integer> {
     @Option(
             names = "--self-test",
             description =
-                    "Also try what steps are made of (files, archives, a command as the recipe's user) in a directory below"
-                            + " the data directory, which is deleted afterwards.")
+                    "Also test file operations, archives and running a command as the recipe's user, in a temporary"
+                            + " directory under the data directory.")
     private boolean selfTest;
 
     @Spec
@@ -43,7 +43,7 @@ final class CheckCommand implements Callable<Integer> {
         }
         spec.commandLine()
                 .getOut()
-                .println(config.file() + ": good: node " + settings.node() + ", recipe "
+                .println(config.file() + ": valid: node " + settings.node() + ", recipe "
                         + settings.recipe().name() + " (" + settings.recipe().source() + ", "
                         + settings.recipe().digest().substring(0, 12) + ")");
         return ExitCode.OK.code();
@@ -53,7 +53,7 @@ final class CheckCommand implements Callable<Integer> {
         DurableFiles.directories(settings.data(), DataLock.MODE);
         Optional<String> problem = LogSilencer.run(() -> SelfTest.run(Wiring.offline(settings)));
         if (problem.isPresent()) {
-            throw new IOException(config.file() + " is good, but this host fails the agent's self-test in "
+            throw new IOException(config.file() + " is valid, but this host fails the agent's self-test in "
                     + settings.data() + ": " + problem.get());
         }
     }

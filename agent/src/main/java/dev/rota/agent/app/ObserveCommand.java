@@ -19,7 +19,7 @@ import picocli.CommandLine.Spec;
 @Command(
         name = "observe",
         mixinStandardHelpOptions = true,
-        description = "Look at the product once and print what was seen, without connecting.")
+        description = "Observe the product once and print the result, without connecting.")
 final class ObserveCommand implements Callable<Integer> {
     @Mixin
     private ConfigOption config;

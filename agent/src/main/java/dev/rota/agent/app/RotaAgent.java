@@ -22,7 +22,7 @@ import picocli.CommandLine.Spec;
 /** The agent's entry point. Exit codes: 0 success, 1 agent or host failure, 2 usage or configuration error. */
 @Command(
         name = "rota-agent",
-        description = "Carries out the steps of a rolling upgrade on this node.",
+        description = "Run the steps of a rolling upgrade on this node.",
         subcommands = {RunCommand.class, CheckCommand.class, ObserveCommand.class, TryCommand.class},
         mixinStandardHelpOptions = true,
         versionProvider = RotaAgent.Version.class)
@@ -33,7 +33,7 @@ public final class RotaAgent implements Runnable {
     @Option(
             names = "--verbose",
             scope = ScopeType.INHERIT,
-            description = "Show where an error comes from; log what is of interest to developers.")
+            description = "Print stack traces and debug logs.")
     private boolean verbose;
 
     /** For picocli. */
@@ -58,7 +58,7 @@ public final class RotaAgent implements Runnable {
 
     @Override
     public void run() {
-        throw new ParameterException(spec.commandLine(), "say what to do: run, check, observe or try");
+        throw new ParameterException(spec.commandLine(), "missing command: run, check, observe or try");
     }
 
     /** Tells users what is wrong; only {@code --verbose} shows where it comes from. */

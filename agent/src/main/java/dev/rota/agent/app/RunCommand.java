@@ -13,7 +13,7 @@ import picocli.CommandLine.Spec;
 @Command(
         name = "run",
         mixinStandardHelpOptions = true,
-        description = "Connect to the coordinators and carry out what they order, until stopped.")
+        description = "Connect to the coordinators and run their steps until stopped.")
 final class RunCommand implements Callable<Integer> {
     @Mixin
     private ConfigOption config;

@@ -37,7 +37,7 @@ import picocli.CommandLine.Spec;
         name = "try",
         mixinStandardHelpOptions = true,
         description =
-                "Show what a phase of a recipe would do on this node, or with --yes do it. No coordinator is asked.")
+                "Preview a recipe's phase on this node, or run it with --yes, without a coordinator.")
 final class TryCommand implements Callable<Integer> {
     @Parameters(paramLabel = "RECIPE", description = "A recipe file, or the name of a built-in recipe.")
     private String named;
@@ -45,31 +45,31 @@ final class TryCommand implements Callable<Integer> {
     @Option(names = "--phase", required = true, paramLabel = "PHASE", description = "The phase, such as stop.")
     private String phase;
 
-    @Option(names = "--dry-run", description = "Only show it, with its values and what of it is done already.")
+    @Option(names = "--dry-run", description = "Only show the actions, their values and which are already done.")
     private boolean dryRun;
 
-    @Option(names = "--yes", description = "Do it. Commands are run and services are stopped, now, on this node.")
+    @Option(names = "--yes", description = "Run the phase now. This runs commands and stops services on this node.")
     private boolean yes;
 
     @Option(
             names = "--config",
             paramLabel = "FILE",
-            description = "The agent's configuration file; else parameters are their defaults and what --set says.")
+            description = "The agent's configuration file. Without it, parameters come from their defaults and --set.")
     private @Nullable Path config;
 
     @Option(
             names = "--set",
             paramLabel = "NAME=VALUE",
-            description = "A parameter, or a value that a coordinator would say: peer.member=..., release.version=...")
+            description = "Set a parameter, or a value that the coordinator supplies: peer.member=..., release.version=...")
     Map<String, String> given = new LinkedHashMap<>();
 
     @Option(names = "--artifact", paramLabel = "FILE", description = "The release's artifact, for 'fetch'.")
     private @Nullable Path artifact;
 
-    @Option(names = "--back", description = "As on a node that goes back to the release before.")
+    @Option(names = "--back", description = "Use the phase as it runs during a rollback.")
     private boolean back;
 
-    @Option(names = "--undo", description = "What takes the phase back, instead of the phase.")
+    @Option(names = "--undo", description = "Use the phase's undo actions instead.")
     private boolean undo;
 
     @Spec
@@ -81,7 +81,7 @@ final class TryCommand implements Callable<Integer> {
     @Override
     public Integer call() throws IOException, InterruptedException {
         if (dryRun && yes) {
-            throw new ParameterException(spec.commandLine(), "--dry-run and --yes exclude each other");
+            throw new ParameterException(spec.commandLine(), "--dry-run and --yes cannot be combined");
         }
         TrySetup setup = new TrySetup(TrySetup.recipe(named), Optional.ofNullable(config), given);
         PhaseTrial.Part part = part();
@@ -89,7 +89,7 @@ final class TryCommand implements Callable<Integer> {
                 .orElseThrow(() -> new ParameterException(
                         spec.commandLine(),
                         "recipe '" + setup.recipe().name() + "' has no " + (undo ? "undo of " : "") + "phase '" + phase
-                                + "'; it has: "
+                                + "'; available: "
                                 + String.join(
                                         ", ",
                                         setup.recipe().phases().keySet().stream()
@@ -102,14 +102,14 @@ final class TryCommand implements Callable<Integer> {
         }
         show(contexts, trial, found);
         if (!dryRun) {
-            spec.commandLine().getErr().println("Nothing was done. --yes does it, now, on this node.");
+            spec.commandLine().getErr().println("Nothing was changed. Add --yes to run the phase on this node.");
         }
         return (dryRun ? ExitCode.OK : ExitCode.USAGE).code();
     }
 
     private PhaseTrial.Part part() {
         Phase known = Phase.of(phase)
-                .orElseThrow(() -> new ParameterException(spec.commandLine(), "'" + phase + "' is no phase"));
+                .orElseThrow(() -> new ParameterException(spec.commandLine(), "'" + phase + "' is not a valid phase"));
         return new PhaseTrial.Part(known, back, undo);
     }
 
@@ -146,7 +146,7 @@ final class TryCommand implements Callable<Integer> {
 
     private void show(ContextFactory contexts, PhaseTrial trial, Recipe.PhaseSpec found) throws InterruptedException {
         PrintWriter out = spec.commandLine().getOut();
-        String where = found.on() == Recipe.On.PEER ? ", which a serving peer of it carries out" : "";
+        String where = found.on() == Recipe.On.PEER ? ", run by a serving peer" : "";
         String once = found.once() ? ", on one node of the cluster only" : "";
         out.println((undo ? "undo of " : "") + "phase " + phase + " of recipe "
                 + contexts.recipe().name() + " for node "
@@ -162,13 +162,13 @@ final class TryCommand implements Callable<Integer> {
             List<String> busy = PhaseTrial.inProgress(
                     new DataLayout(contexts.places().data().resolveSibling("")));
             if (!busy.isEmpty()) {
-                throw new IOException("this node's agent is in the middle of a step: " + String.join(", ", busy));
+                throw new IOException("this node's agent has a step in progress: " + String.join(", ", busy));
             }
         }
         err.println(
                 "WARNING: phase " + phase + " of recipe " + contexts.recipe().name()
-                        + " is carried out on this node, now. No coordinator watches, no other node is asked whether it can do without this one,"
-                        + " and nothing takes it back.");
+                        + " is running on this node now. No coordinator supervises it, nothing checks that the cluster can spare this node,"
+                        + " and there is no rollback.");
         StringBuffer told = new StringBuffer();
         AtomicInteger current = new AtomicInteger(-1);
         StepResult result = LogSilencer.run(() -> trial.run(progress -> {

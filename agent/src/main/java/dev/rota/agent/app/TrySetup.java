@@ -50,7 +50,7 @@ record TrySetup(Recipe recipe, Optional<Path> config, Map<String, String> given)
                 .find(named)
                 .orElseThrow(() -> new ConfigException(
                         named,
-                        "there is no built-in recipe of that name; name the file of your own: " + named + ".yaml"));
+                        "no built-in recipe has this name; to use your own, pass its file: " + named + ".yaml"));
     }
 
     /** Those of the given values that a coordinator would say. */
@@ -94,7 +94,7 @@ record TrySetup(Recipe recipe, Optional<Path> config, Map<String, String> given)
                 RunAs.user(Settings.user(recipe, node, parameters.values())),
                 new DataLayout(data),
                 (sha256, offset, limit, sink) -> {
-                    throw new ArtifactSource.UnavailableException("no artifact was given: --artifact FILE");
+                    throw new ArtifactSource.UnavailableException("no artifact was given; pass --artifact FILE");
                 },
                 OUTPUT,
                 FLOOR,
@@ -151,7 +151,7 @@ record TrySetup(Recipe recipe, Optional<Path> config, Map<String, String> given)
             }
             if (config.isPresent() && recipe.parameters().containsKey(name)) {
                 throw new ConfigException(
-                        AT + " " + name, "parameters are those of the configuration: change it in " + config.get());
+                        AT + " " + name, "this parameter comes from the configuration; change it in " + config.get());
             }
         }
     }

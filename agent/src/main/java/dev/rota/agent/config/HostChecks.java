@@ -37,7 +37,7 @@ public final class HostChecks {
     /** The data directory, or the nearest directory above it that exists, can be written to. */
     void data(String at, Path data, Problems problems) {
         if (Files.exists(data) && !Files.isDirectory(data)) {
-            problems.add(at, "data: " + data + " is no directory");
+            problems.add(at, "data: " + data + " is not a directory");
             return;
         }
         Path existing = data;
@@ -45,7 +45,7 @@ public final class HostChecks {
             existing = Optional.ofNullable(existing.getParent()).orElse(Path.of("/"));
         }
         if (!Files.isWritable(existing)) {
-            problems.add(at, "data: " + existing + " cannot be written to by this user");
+            problems.add(at, "data: " + existing + " is not writable by this user");
         }
     }
 

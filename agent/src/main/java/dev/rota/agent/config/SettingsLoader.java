@@ -87,7 +87,7 @@ public final class SettingsLoader {
         Map<String, String> parameters =
                 recipe.map(r -> resolve(r, node, "parameters", map)).orElse(Map.of());
         if (recipe.isPresent() && recipe.equals(recipes.map(Recipes::system))) {
-            map.get("system").ifPresent(own -> own.problem("for 'recipe: system' these stand under 'parameters'"));
+            map.get("system").ifPresent(own -> own.problem("with 'recipe: system', put these under 'parameters'"));
         }
         Optional<Handling> system = recipes.map(Recipes::system)
                 .map(r ->
@@ -150,7 +150,7 @@ public final class SettingsLoader {
         String name = node.string();
         if (!name.matches("[A-Za-z0-9][A-Za-z0-9._-]{0,62}")) {
             node.problem("'" + name
-                    + "' is no node name: 1 to 63 letters, digits, '.', '_' or '-', the first a letter or digit");
+                    + "' is not a valid node name: 1 to 63 letters, digits, '.', '_' or '-', the first a letter or digit");
         }
         return name;
     }
@@ -159,7 +159,7 @@ public final class SettingsLoader {
         List<String> all = node.list(item -> {
             String address = item.string();
             if (!address.matches("(\\[[0-9A-Fa-f:.]+]|[A-Za-z0-9._-]+):\\d{1,5}")) {
-                item.problem("'" + address + "' is no address: expected host:port");
+                item.problem("'" + address + "' is not a valid address: expected host:port");
             } else {
                 port(item, address);
             }
@@ -174,7 +174,7 @@ public final class SettingsLoader {
     private static void port(YamlNode item, String address) {
         int port = Integer.parseInt(address.substring(address.lastIndexOf(':') + 1));
         if (port < 1 || port > MAX_PORT) {
-            item.problem("'" + address + "' has no possible port: a port is a number from 1 to " + MAX_PORT);
+            item.problem("'" + address + "' has an invalid port: expected a number from 1 to " + MAX_PORT);
         }
     }
 
@@ -213,7 +213,7 @@ public final class SettingsLoader {
     private Optional<Recipes> recipes(YamlMap map, List<ConfigException> others) {
         Optional<Path> directory = map.get("recipes").map(this::path);
         if (directory.isPresent() && !Files.isDirectory(directory.get())) {
-            map.problems().add(map.at("recipes"), directory.get() + " is no directory");
+            map.problems().add(map.at("recipes"), directory.get() + " is not a directory");
         }
         try {
             return Optional.of(Recipes.load(directory.orElse(null)));
@@ -228,7 +228,7 @@ public final class SettingsLoader {
         if (given.isPresent()) {
             if (!name.string().equals(given.get().name())) {
                 name.problem("this agent is for recipe '" + name.string() + "', not for '"
-                        + given.get().name() + "'; use the configuration of an agent that is");
+                        + given.get().name() + "'; use a configuration for that recipe");
             }
             return given;
         }

@@ -25,7 +25,7 @@ public final class FileSystemSync {
         if (result.timedOut() || result.exit() != 0) {
             throw new IOException("cannot write " + path + " to the disk: "
                     + (result.timedOut()
-                            ? "not done after 5 minutes"
+                            ? "timed out after 5 minutes"
                             : result.output().strip()));
         }
     }

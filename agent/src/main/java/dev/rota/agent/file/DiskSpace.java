@@ -33,7 +33,7 @@ public final class DiskSpace {
         // Not by its FileStore, which is looked for among the mounts: the root directory of a chroot need not be one.
         File file = at.toFile();
         if (file.getTotalSpace() == 0) {
-            throw new IOException("the file system of " + at + " does not say how large it is");
+            throw new IOException("the file system of " + at + " does not report its size");
         }
         return file.getUsableSpace();
     }

@@ -47,6 +47,10 @@ public final class BackupStore {
     private static final int MAX_PROBLEMS = 20;
     private static final int MAX_PROBLEM = 500;
 
+    /** The list reports these until a verification passes. Other failures, such as a time-out, say nothing about the backup. */
+    private static final Set<StepCode> DAMAGE =
+            Set.of(StepCode.BACKUP_UNREADABLE, StepCode.BACKUP_CHANGED, StepCode.BACKUP_MISSING);
+
     private static final Comparator<Backup> NEWEST_FIRST = Comparator.comparing(BackupStore::madeAt)
             .thenComparing(Backup::getHop)
             .reversed();
@@ -98,8 +102,7 @@ public final class BackupStore {
             recordProblem(directory, sha256, "");
             return facts;
         } catch (ActionFailure e) {
-            // The other failures can be repaired, and the list must not keep reporting them.
-            if (e.code() == StepCode.BACKUP_UNREADABLE) {
+            if (DAMAGE.contains(e.code())) {
                 recordProblem(directory, sha256, shortened(e.message()));
             }
             throw e;
@@ -188,7 +191,7 @@ public final class BackupStore {
             if (isEmpty(hop)) {
                 Files.deleteIfExists(hop);
             }
-            LOG.info("backup {} of {} is removed: {} newer ones are kept", b.getHop(), b.getNode(), keep);
+            LOG.info("backup {} of {} was removed: {} newer ones are kept", b.getHop(), b.getNode(), keep);
         } catch (IOException e) {
             LOG.warn("backup {} of {} cannot be removed: {}", b.getHop(), b.getNode(), e.toString());
         }
@@ -247,12 +250,12 @@ public final class BackupStore {
                     : b.toBuilder()
                             .setProblem(
                                     size < 0
-                                            ? "the archive is gone"
-                                            : "the archive has " + size + " bytes, and had " + b.getSizeBytes())
+                                            ? "the archive is missing"
+                                            : "expected an archive of " + b.getSizeBytes() + " bytes, found " + size)
                             .build();
         } catch (IOException | InvalidPathException e) {
             return b.toBuilder()
-                    .setProblem("the archive cannot be looked at: " + e.getMessage())
+                    .setProblem("cannot check the archive: " + e.getMessage())
                     .build();
         }
     }

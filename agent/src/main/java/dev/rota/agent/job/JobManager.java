@@ -115,7 +115,7 @@ public final class JobManager implements AutoCloseable {
             Optional<StepResult> result = directory.result();
             open.put(e.getKey(), result);
             if (result.isEmpty()) {
-                LOG.info("going on with step {}", e.getKey());
+                LOG.info("resuming step {}", e.getKey());
                 start(e.getKey(), directory);
             }
         }
@@ -150,7 +150,7 @@ public final class JobManager implements AutoCloseable {
             ArtifactRef artifact = ContextFactory.artifact(order.getArtifact());
             prefetcher.begin(artifact, contexts.prefetch(artifact));
         } catch (IllegalArgumentException e) {
-            LOG.warn("asked to prefetch what is no artifact: {}", e.getMessage());
+            LOG.warn("cannot prefetch an invalid artifact: {}", e.getMessage());
         }
     }
 
@@ -167,7 +167,7 @@ public final class JobManager implements AutoCloseable {
         if (!terms.admit(order.getTerm())) {
             return Optional.of(Verdict.refused(
                     StepCode.STALE_TERM,
-                    "term " + order.getTerm() + " is over: this agent has seen term " + terms.highest()));
+                    "term " + order.getTerm() + " is stale: this agent has seen term " + terms.highest()));
         }
         JobDirectory directory = store.directory(id);
         if (directory.exists()) {
@@ -187,7 +187,7 @@ public final class JobManager implements AutoCloseable {
             refusal = underWay(id);
         }
         if (refusal.isEmpty() && workers.size() >= MAX_RUNNING) {
-            refusal = Optional.of(Verdict.refused(StepCode.BUSY, MAX_RUNNING + " steps are running already"));
+            refusal = Optional.of(Verdict.refused(StepCode.BUSY, MAX_RUNNING + " steps are already running"));
         }
         if (refusal.isPresent()) {
             return refusal;
@@ -214,8 +214,8 @@ public final class JobManager implements AutoCloseable {
         OptionalLong group = store.directory(w).group();
         return Optional.of(Verdict.refused(
                 StepCode.BUSY,
-                w.phase().label() + " of rollout " + w.rollout() + " is still under way for " + w.node()
-                        + ": retry when it has ended, or end its command there"
+                w.phase().label() + " of rollout " + w.rollout() + " is still in progress for " + w.node()
+                        + "; retry when it has ended, or stop its command on that node"
                         + (group.isPresent() ? " (kill -- -" + group.getAsLong() + ")" : "")));
     }
 
@@ -236,7 +236,7 @@ public final class JobManager implements AutoCloseable {
             LOG.info("step {}: {} {} {}", id, result.getOutcome(), result.getCode(), result.getMessage());
             listener.ended(result);
         } catch (InterruptedException e) {
-            LOG.info("step {} goes on when the agent is back", id);
+            LOG.info("step {} will resume when the agent restarts", id);
         } finally {
             synchronized (this) {
                 workers.remove(id);
@@ -256,15 +256,15 @@ public final class JobManager implements AutoCloseable {
                 // the agent is going down, which breaks reading and writing: the step has not failed
                 throw new InterruptedException(e.toString());
             }
-            LOG.error("step {} cannot go on", id, e);
+            LOG.error("step {} cannot continue", id, e);
             return ended(
                     id,
                     token,
                     StepCode.IO_ERROR,
                     "the agent cannot read or write the step's directory: " + e.getMessage());
         } catch (RuntimeException e) {
-            LOG.error("step {} met a fault of the agent", id, e);
-            return ended(id, token, StepCode.INTERNAL, "fault of the agent, see its log: " + e);
+            LOG.error("internal error in step {}", id, e);
+            return ended(id, token, StepCode.INTERNAL, "internal agent error, see the agent's log: " + e);
         }
     }
 
@@ -296,7 +296,7 @@ public final class JobManager implements AutoCloseable {
         try {
             restorable = backups.verified(order, new Progress(contexts.clock(), reporter::transfer));
         } catch (ActionFailure e) {
-            Verdict unfit = Verdict.failed(e.code(), e.message(), "read the backup back", "");
+            Verdict unfit = Verdict.failed(e.code(), e.message(), "verify the backup", "");
             return new JobState.Finished(
                     unfit, StepMeasurements.begin(contexts.clock().instant()));
         }
@@ -394,7 +394,7 @@ public final class JobManager implements AutoCloseable {
                 return;
             } catch (IOException e) {
                 if (Thread.interrupted()) {
-                    throw new InterruptedException("the agent is going down");
+                    throw new InterruptedException("the agent is shutting down");
                 }
                 LOG.error("cannot write the result of {}: {}; trying again", directory.path(), e.toString());
                 Thread.sleep(RETRY_WRITE.toMillis());
@@ -408,7 +408,7 @@ public final class JobManager implements AutoCloseable {
         try {
             id = JobId.of(wire);
         } catch (IllegalArgumentException e) {
-            LOG.warn("acknowledgement of a step that is none: {}", e.getMessage());
+            LOG.warn("acknowledgement of an invalid step: {}", e.getMessage());
             return;
         }
         Optional<StepResult> result = open.getOrDefault(id, Optional.empty());

@@ -6,6 +6,7 @@ import dev.rota.agent.action.api.ActionFailure;
 import dev.rota.agent.action.api.ActionResult;
 import dev.rota.agent.action.api.ActionTask;
 import dev.rota.agent.action.api.Deadline;
+import dev.rota.agent.action.api.FailureLine;
 import dev.rota.agent.action.api.Progress;
 import dev.rota.agent.action.api.StepContext;
 import dev.rota.agent.action.observe.ConditionEvaluator;
@@ -20,6 +21,7 @@ import dev.rota.agent.step.Outcome;
 import dev.rota.agent.step.Verdict;
 import dev.rota.contract.Recipe;
 import dev.rota.contract.StepCode;
+import dev.rota.contract.Text;
 import dev.rota.contract.Work;
 import java.io.IOException;
 import java.time.Duration;
@@ -33,6 +35,9 @@ final class JobRunner {
 
     private static final Duration REPORT_EVERY = Duration.ofSeconds(2);
 
+    /** Characters kept of a failed condition's output, so that a large response does not displace the step's own. */
+    private static final int CONDITION_TAIL = 4096;
+
     private final JobDirectory directory;
     private final Recipe.PhaseSpec phase;
     private final StepContext context;
@@ -43,6 +48,9 @@ final class JobRunner {
     private final boolean takesFacts;
     private final JobMachine machine;
     private boolean resuming;
+
+    /** The output of the work that ended last; empty after an agent restart. */
+    private String workOutput = "";
     /** Whether a restarted agent, going on from what is on the disk, would do nothing again that has ended. */
     private boolean upToDate = true;
 
@@ -137,8 +145,8 @@ final class JobRunner {
         reporter.begin(s.index(), phase.actions().size(), title(s.index()));
         Deadline deadline = stepDeadline(s);
         if (deadline.passed()) {
-            return failed(
-                    s, StepCode.TIMED_OUT, "the step's time of " + seconds(timeout) + " was over before this", "");
+            String message = "the step timed out after " + Text.duration(timeout) + ", before this action started";
+            return failed(s, StepCode.TIMED_OUT, message, "");
         }
         Duration before = conditions.answering();
         boolean done = !action.unless().isEmpty()
@@ -164,7 +172,8 @@ final class JobRunner {
             }
             resuming = false;
             ActionResult done = actions.perform(work, task);
-            reporter.keep(done.output());
+            workOutput = done.output();
+            reporter.keep(workOutput);
             return new JobEvent.WorkEnded(
                     done.endedAt(), done.spentMs(), takesFacts ? FactParser.of(done) : done.facts());
         } catch (ActionFailure e) {
@@ -202,24 +211,33 @@ final class JobRunner {
         while (true) {
             boolean last = deadline.passed();
             Deadline look = new Deadline(later(deadline.at(), now().plus(SHORTEST_LOOK)), context.clock());
-            Optional<String> missing = conditions.missing(action.until(), look);
+            Optional<ConditionEvaluator.Answer> missing = conditions.missing(action.until(), look);
             if (missing.isEmpty()) {
                 return new JobEvent.Proven(now());
             }
-            Optional<String> dead = lifeline.broken();
+            Optional<ConditionEvaluator.Answer> dead = lifeline.broken();
             if (last || dead.isPresent() || deadline.passed()) {
                 Duration waited = Duration.between(s.since(), now());
-                String message = missing.get() + " (not so after " + seconds(waited)
-                        + dead.map(why -> ", and it will not be: " + why).orElse("") + ")";
-                reporter.keep(actions.evidence(context.values().work(action.work())));
+                String log = actions.evidence(context.values().work(action.work()));
+                String message = dead.map(guard -> exited(guard, log))
+                        .orElseGet(() -> missing.get().found() + " (waited " + Text.duration(waited) + ")");
+                String seen = dead.orElseGet(missing::get).output();
+                reporter.keep(withEvidence(seen.substring(Math.max(0, seen.length() - CONDITION_TAIL)), log));
                 return failed(s, StepCode.NOT_PROVEN, message, reporter.output());
             }
             if (now().isAfter(reportAt)) {
-                reporter.output("waiting: " + missing.get() + "\n");
+                reporter.output("waiting: " + missing.get().found() + "\n");
                 reportAt = now().plus(REPORT_EVERY);
             }
             deadline.pause(action.every());
         }
+    }
+
+    /** The message for a failed {@code alive} guard. An error in the guard's own output is the most recent one. */
+    private String exited(ConditionEvaluator.Answer guard, String log) {
+        String cause = FailureLine.of(String.join("\n", workOutput, log, guard.output()))
+                .orElse(guard.found());
+        return "the process exited (" + cause + ")";
     }
 
     private JobEvent failed(JobState state, StepCode code, String message, String output) {
@@ -255,10 +273,5 @@ final class JobRunner {
 
     private static Instant later(Instant one, Instant other) {
         return one.isAfter(other) ? one : other;
-    }
-
-    private static String seconds(Duration duration) {
-        long ms = duration.toMillis();
-        return ms >= 10_000 || ms % 1000 == 0 ? ms / 1000 + "s" : ms + "ms";
     }
 }

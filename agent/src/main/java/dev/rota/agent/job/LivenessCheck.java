@@ -33,11 +33,11 @@ final class LivenessCheck {
     }
 
     /** What is gone, if it has been for a while. */
-    Optional<String> broken() throws InterruptedException {
+    Optional<ConditionEvaluator.Answer> broken() throws InterruptedException {
         if (alive.isEmpty() || clock.instant().isBefore(next)) {
             return Optional.empty();
         }
-        Optional<String> missing = conditions.missing(alive, Deadline.in(LOOK, clock));
+        Optional<ConditionEvaluator.Answer> missing = conditions.missing(alive, Deadline.in(LOOK, clock));
         Instant now = clock.instant();
         next = now.plus(EVERY);
         since = missing.flatMap(why -> since.or(() -> Optional.of(now)));

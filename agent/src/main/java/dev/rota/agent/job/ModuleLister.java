@@ -59,13 +59,13 @@ public final class ModuleLister {
         if (!request.getRecipe().isEmpty()
                 && !(contexts.recipe().name().equals(request.getRecipe())
                         && contexts.recipe().digest().equals(request.getRecipeDigest()))) {
-            String message = "this agent has another recipe " + request.getRecipe()
-                    + " than the coordinator; install the same file on both";
+            String message = "this agent's recipe " + request.getRecipe()
+                    + " differs from the coordinator's; install the same file on both";
             return refused(request, StepCode.RECIPE_MISMATCH.name(), message);
         }
         Optional<Recipe.Modules> modules = contexts.recipe().modules();
         if (modules.isEmpty()) {
-            String message = "recipe " + contexts.recipe().name() + " does not say what can be loaded again while the"
+            String message = "recipe " + contexts.recipe().name() + " has no modules that can be reloaded while the"
                     + " product runs";
             return refused(request, RefusalCode.NO_MODULES.name(), message);
         }
@@ -74,7 +74,7 @@ public final class ModuleLister {
         }
         try {
             if (waiting.incrementAndGet() > MAX_WAITING) {
-                return refused(request, StepCode.BUSY.name(), "the product is being asked for its modules already");
+                return refused(request, StepCode.BUSY.name(), "a module query is already in progress");
             }
             return ask(contexts, request, modules.get());
         } catch (IllegalArgumentException e) {
@@ -120,7 +120,7 @@ public final class ModuleLister {
                 ModuleList.newBuilder().setRequestId(request.getRequestId()).setRecipe(request.getRecipe());
         all.stream().limit(MAX_LISTED).forEach(list::addModules);
         if (all.size() > MAX_LISTED) {
-            list.addProblems((all.size() - MAX_LISTED) + " more modules are not listed: ask for them by name");
+            list.addProblems((all.size() - MAX_LISTED) + " more modules are not listed; request them by name");
         }
         answer.problems().stream()
                 .limit(MAX_PROBLEMS - 1L)
@@ -135,7 +135,7 @@ public final class ModuleLister {
                 context, context.places().artifacts(), Deadline.in(FETCH_LIMIT, context.clock()), output -> {});
         var unused = actions.perform(new Work.Fetch(), task);
         LOG.info(
-                "{} is here to be compared",
+                "fetched {} for comparison",
                 context.artifact().map(ArtifactRef::fileName).orElse(""));
     }
 

@@ -61,15 +61,15 @@ final class Prefetcher {
             ActionTask task = new ActionTask(
                     context, context.places().artifacts(), Deadline.in(LIMIT, context.clock()), output -> {});
             actions.prepare(task);
-            LOG.info("{} is here ahead of its rollout", artifact.fileName());
+            LOG.info("prefetched {}", artifact.fileName());
         } catch (ActionFailure | IOException e) {
             if (Thread.currentThread().isInterrupted()) {
-                LOG.info("{} is left for its rollout to fetch", artifact.fileName());
+                LOG.info("{} was not prefetched; its rollout will fetch it", artifact.fileName());
                 return;
             }
-            LOG.warn("{} was not fetched ahead of its rollout: {}", artifact.fileName(), e.getMessage());
+            LOG.warn("cannot prefetch {}: {}", artifact.fileName(), e.getMessage());
         } catch (InterruptedException e) {
-            LOG.info("{} is left for its rollout to fetch", artifact.fileName());
+            LOG.info("{} was not prefetched; its rollout will fetch it", artifact.fileName());
         }
     }
 }

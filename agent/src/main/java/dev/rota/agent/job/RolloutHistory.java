@@ -44,7 +44,7 @@ final class RolloutHistory {
         file = places.data().resolve("highest-rollout");
         String text = DurableFiles.readText(file).orElse("0").strip();
         if (!text.matches("\\d{1,18}")) {
-            throw new IOException(file + " does not hold a number: '" + text
+            throw new IOException(file + " does not contain a number: '" + text
                     + "'; remove it to derive the number from the job and backup directories");
         }
         stored = Long.parseLong(text);

@@ -149,7 +149,7 @@ public final class SelfTest {
     private Optional<String> failure() throws InterruptedException {
         StepResult result = results.poll(LIMIT.toSeconds(), TimeUnit.SECONDS);
         if (result == null) {
-            return Optional.of("it did not end within " + LIMIT.toMinutes() + " minutes");
+            return Optional.of("timed out after " + LIMIT.toMinutes() + " minutes");
         }
         if (result.getOutcome() == StepOutcome.STEP_OUTCOME_DONE) {
             return Optional.empty();

@@ -35,8 +35,8 @@ final class StepValidator {
         if (!order.getRecipe().equals(recipe.name()) || !order.getRecipeDigest().equals(recipe.digest())) {
             return refused(
                     StepCode.RECIPE_MISMATCH,
-                    "the coordinator means recipe " + order.getRecipe() + " with digest " + order.getRecipeDigest()
-                            + "; this agent has " + recipe.name() + " with " + recipe.digest() + " from "
+                    "expected recipe " + order.getRecipe() + " with digest " + order.getRecipeDigest()
+                            + " (the coordinator's), found " + recipe.name() + " with " + recipe.digest() + " from "
                             + recipe.source()
                             + (Recipes.isBuiltIn(recipe)
                                     ? "; it runs the revision of an earlier release only if its configuration sets"
@@ -47,9 +47,9 @@ final class StepValidator {
         if (found.isEmpty()) {
             return refused(
                     StepCode.NO_PHASE,
-                    "recipe " + recipe.name() + " has no " + (order.getModules() ? "modules, or for them no " : "")
+                    "recipe " + recipe.name() + " has no "
                             + (order.getUndo() ? "undo of phase " : "phase ")
-                            + id.phase().label());
+                            + id.phase().label() + (order.getModules() ? " for modules" : ""));
         }
         Recipe.PhaseSpec phase = found.get();
         if (order.getValuesCount() > MAX_VALUES
@@ -59,7 +59,7 @@ final class StepValidator {
                     StepCode.BAD_REQUEST, "more than " + MAX_VALUES + " values, or one longer than " + MAX_VALUE);
         }
         if (!ModuleSteps.isBounded(order)) {
-            return refused(StepCode.BAD_REQUEST, "the step names no modules, or more than it may");
+            return refused(StepCode.BAD_REQUEST, "the step names no modules, or too many");
         }
         try {
             contexts.backup(order);

@@ -90,7 +90,7 @@ final class StoppedNodeGuard {
             return Optional.empty();
         }
         LOG.warn(
-                "{} runs although it was stopped: stopping it again",
+                "{} is running although it was stopped; stopping it again",
                 order.getId().getNode());
         JobDirectory own = new JobDirectory(step.path().resolve("stop"));
         FileTrees.delete(own.path()); // of a try before: to stop a node twice does no harm

@@ -48,7 +48,7 @@ final class CoordinatorArtifacts implements ArtifactSource {
             }
         } catch (StatusRuntimeException e) {
             if (Thread.interrupted()) {
-                throw new InterruptedException("the agent is going down");
+                throw new InterruptedException("the agent is shutting down");
             }
             throw failure(sha256, offset, e.getStatus());
         }

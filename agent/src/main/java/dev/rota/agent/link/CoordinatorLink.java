@@ -137,7 +137,7 @@ public final class CoordinatorLink implements JobListener, AutoCloseable {
                 try {
                     task.run();
                 } catch (RuntimeException e) {
-                    LOG.error("fault in the link", e);
+                    LOG.error("internal error in the coordinator connection", e);
                 }
             });
         } catch (RejectedExecutionException e) {
@@ -219,7 +219,7 @@ public final class CoordinatorLink implements JobListener, AutoCloseable {
             try {
                 CoordinatorLink.this.message(from, coordinator, message);
             } catch (IOException e) {
-                LOG.error("cannot record what {} said", coordinator, e);
+                LOG.error("cannot record a message from {}", coordinator, e);
                 from.end("the agent cannot write to its data directory");
             }
         }
@@ -275,7 +275,7 @@ public final class CoordinatorLink implements JobListener, AutoCloseable {
                     roundTripMs = (System.nanoTime() - heartbeatNanos) / 1_000_000;
                 }
                 if (!terms.admit(message.getHeartbeatAck().getTerm())) {
-                    from.end("its term " + message.getHeartbeatAck().getTerm() + " is over");
+                    from.end("its term " + message.getHeartbeatAck().getTerm() + " is stale");
                 }
             }
             case BODY_NOT_SET -> LOG.debug("{} sent a message this version does not know", coordinator);
@@ -286,7 +286,7 @@ public final class CoordinatorLink implements JobListener, AutoCloseable {
             LinkSession from, String coordinator, Welcome welcome, JobManager steps, ObservationQueue looks)
             throws IOException {
         if (!terms.admit(welcome.getTerm())) {
-            from.end("its term " + welcome.getTerm() + " is over, this agent has seen " + terms.highest());
+            from.end("its term " + welcome.getTerm() + " is stale: this agent has seen term " + terms.highest());
             return;
         }
         LOG.info("connected to {}, term {}", coordinator, welcome.getTerm());

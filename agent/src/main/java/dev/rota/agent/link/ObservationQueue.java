@@ -100,7 +100,7 @@ final class ObservationQueue {
                 } catch (InterruptedException e) {
                     Thread.currentThread().interrupt();
                 } catch (ExecutionException | RuntimeException e) {
-                    LOG.error("cannot look at the product", e);
+                    LOG.error("cannot observe the product", e);
                     linkThread.execute(this::next);
                 }
             });

@@ -35,7 +35,7 @@ final class RejectionLog {
     boolean ended(String coordinator, Status.Code code, String why, Optional<String> leader) {
         if (code == Status.Code.ABORTED) {
             say(coordinator + " ended the connection: " + why + "; two agents use the certificate of node " + node
-                    + ": end one of them, or issue it a certificate of its own");
+                    + ": stop one of them, or issue it its own certificate");
             return true;
         }
         if (leader.isPresent() || (code != Status.Code.FAILED_PRECONDITION && code != Status.Code.PERMISSION_DENIED)) {

@@ -1,12 +1,12 @@
 # What the agent tries on its own host before it serves: every way of working on files, and a command, in a directory of its own.
 format: 1
 recipe: selftest
-about: The agent's own test of its host.
+about: The agent's self-test of its host.
 clustered: false
 version: {detect: {run: ["true"], capture: '(?<version>.+)'}}
 path: {rule: direct}
 parameters:
-  root: {about: A directory of the test.}
+  root: {about: The test's working directory.}
 installed: "${root}/link"
 health:
   - {file: "${root}"}

@@ -45,15 +45,15 @@ class CommandsTest {
         bench.perform(judged(List.of(0, 3), List.of("^fin"), List.of("error"), "echo begun; echo fine; exit 3"));
         bench.perform(judged(List.of(), List.of(), List.of(), "exit 42"));
         assertFails(
-                judged(List.of(0, 3), List.of(), List.of(), "exit 4"), StepCode.EXIT_STATUS, "exit code 4, not 0 or 3");
+                judged(List.of(0, 3), List.of(), List.of(), "exit 4"), StepCode.EXIT_STATUS, "exited with code 4, expected 0 or 3");
         assertFails(
                 judged(List.of(0), List.of("^ine"), List.of(), "echo fine"),
                 StepCode.UNEXPECTED_OUTPUT,
-                "lacks '^ine'");
+                "to match '^ine', found 'fine'");
         assertFails(
                 judged(List.of(0), List.of(), List.of("Err.r"), "echo Error"),
                 StepCode.UNEXPECTED_OUTPUT,
-                "has 'Err.r'");
+                "not to match 'Err.r', found 'Error'");
     }
 
     @Test

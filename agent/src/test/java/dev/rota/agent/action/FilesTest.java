@@ -58,9 +58,9 @@ class FilesTest {
     @Test
     void doesNotSwitchToWhatIsNotThereNorReplaceADirectory() throws ActionFailure, IOException, InterruptedException {
         bench.perform(link("${root}/1.0"));
-        assertFails(link("${root}/2.0"), "which is not there");
+        assertFails(link("${root}/2.0"), "which does not exist");
         assertThat(target("current")).isEqualTo(dir.resolve("1.0"));
-        assertFails(new Work.Link("${root}/1.0", "${root}/1.1"), "no symbolic link");
+        assertFails(new Work.Link("${root}/1.0", "${root}/1.1"), "is not a symbolic link");
     }
 
     @Test
@@ -83,7 +83,7 @@ class FilesTest {
     @Test
     void refusesToCopyWhatIsNotThereOrIntoItself() throws Exception {
         bench.file("from/a", "x");
-        assertFails(new Work.Copy("${root}/none", "${root}/to"), "is not there");
+        assertFails(new Work.Copy("${root}/none", "${root}/to"), "none: it does not exist");
         assertFails(new Work.Copy("${root}/from", "${root}/from/inside"), "into itself");
     }
 

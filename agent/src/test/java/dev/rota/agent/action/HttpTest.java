@@ -104,20 +104,20 @@ class HttpTest {
 
     @Test
     void judgesStatusAndAnswer() throws ActionFailure, IOException, InterruptedException {
-        assertFails(Bench.get(url("/status/503")), StepCode.HTTP_STATUS, "status 503: it is well");
-        assertFails(Bench.get(url("/status/302")), StepCode.HTTP_STATUS, "status 302");
+        assertFails(Bench.get(url("/status/503")), StepCode.HTTP_STATUS, "found 503: it is well");
+        assertFails(Bench.get(url("/status/302")), StepCode.HTTP_STATUS, "found 302");
         bench.perform(new Work.Http(
                 "GET", url("/status/302"), Optional.empty(), Map.of(), List.of(302), List.of(), List.of()));
         bench.perform(Bench.get(url("/status/204")));
         Work.Http rejects =
                 new Work.Http("GET", url("/"), Optional.empty(), Map.of(), List.of(), List.of(), List.of("well"));
-        assertFails(rejects, StepCode.HTTP_STATUS, "has 'well'");
+        assertFails(rejects, StepCode.HTTP_STATUS, "not to match 'well'");
         assertThat(requests).noneMatch(r -> r.contains("elsewhere"));
     }
 
     @Test
     void sendsNothingTwiceWhenTheConnectionBreaks() {
-        assertFails(Bench.http("POST", url("/breaks")), StepCode.HTTP_STATUS, "was not answered");
+        assertFails(Bench.http("POST", url("/breaks")), StepCode.HTTP_STATUS, " failed: ");
         assertThat(requests).hasSize(1);
     }
 
@@ -132,7 +132,7 @@ class HttpTest {
     @Test
     void saysThatNobodyListens() throws Exception {
         assertFails(Bench.get("http://127.0.0.1:" + freePort() + "/"), StepCode.HTTP_STATUS, "cannot connect");
-        assertFails(Bench.get("ftp://127.0.0.1/"), StepCode.HTTP_STATUS, "does not begin with http");
+        assertFails(Bench.get("ftp://127.0.0.1/"), StepCode.HTTP_STATUS, "does not start with http");
     }
 
     @Test
@@ -141,7 +141,7 @@ class HttpTest {
                 .isTrue();
         assertThat(bench.ask(new Condition.HttpAnswers(Bench.get(url("/status/500")))))
                 .isEqualTo(new ConditionEvaluator.Answer(
-                        false, "GET " + url("/status/500") + " was answered with status 500: it is well"));
+                        false, "expected status 2xx from GET " + url("/status/500") + ", found 500: it is well", "it is well"));
         assertThat(bench.ask(new Condition.HttpAnswers(Bench.get("http://127.0.0.1:" + freePort() + "/")))
                         .holds())
                 .isFalse();
@@ -241,7 +241,7 @@ class HttpTest {
             exchange.close();
         });
 
-        assertFails(Bench.get(url("/short")), StepCode.HTTP_STATUS, "was not answered");
+        assertFails(Bench.get(url("/short")), StepCode.HTTP_STATUS, " failed: ");
         bench.perform(Bench.get(url("/long")));
         assertFails(
                 new Work.Http("GET", url("/long"), Optional.empty(), Map.of(), List.of(), List.of(), List.of("error")),

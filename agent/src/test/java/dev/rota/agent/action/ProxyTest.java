@@ -82,7 +82,7 @@ class ProxyTest {
         answer(command -> statistics(command, "0", "UP"));
 
         assertThatThrownBy(() -> tell(ProxyState.DRAIN, Duration.ofMillis(100)))
-                .hasMessageContaining("is UP, not MAINT");
+                .hasMessageContaining("is UP, expected MAINT");
     }
 
     @Test
@@ -108,7 +108,7 @@ class ProxyTest {
         answer(command -> statistics(command, "0", "DOWN"));
 
         assertThatThrownBy(() -> tell(ProxyState.READY, Duration.ofMillis(100)))
-                .hasMessage("haproxy's server web/n1 is DOWN, not UP");
+                .hasMessage("haproxy's server web/n1 is DOWN, expected UP");
     }
 
     @Test
@@ -124,7 +124,7 @@ class ProxyTest {
         socket.close();
 
         assertThatThrownBy(() -> tell(ProxyState.DRAIN, Duration.ofSeconds(10)))
-                .hasMessageContaining("haproxy cannot be asked 'show stat' through 127.0.0.1:");
+                .hasMessageContaining("cannot send 'show stat' to haproxy at 127.0.0.1:");
     }
 
     @Test
@@ -167,7 +167,7 @@ class ProxyTest {
         bench.file(".up.conf.previous", "server a:80 down;\n");
 
         assertThatThrownBy(() -> bench.perform(nginx(file, ProxyState.READY, "false")))
-                .hasMessageContaining("is as it was");
+                .hasMessageContaining("was restored");
         assertThat(file).hasContent("server a:80;\nserver b:80;\n");
     }
 
@@ -177,7 +177,7 @@ class ProxyTest {
         Path link = Files.createSymbolicLink(root.resolve("enabled"), Files.write(root.resolve("available"), text));
 
         assertThatThrownBy(() -> new Bench(root).perform(nginx(link, ProxyState.DRAIN, "false")))
-                .hasMessageContaining("is as it was");
+                .hasMessageContaining("was restored");
         assertThat(link).isSymbolicLink().hasBinaryContent(text);
     }
 
@@ -199,7 +199,7 @@ class ProxyTest {
         bench.file(task.directory().resolve("nginx-original").toString(), "server a:80;\n");
 
         assertThatThrownBy(() -> new ActionDispatcher().perform(nginx(file, ProxyState.DRAIN, "false"), task))
-                .hasMessageContaining("is as it was");
+                .hasMessageContaining("was restored");
         assertThat(file).hasContent("server a:80;\n");
     }
 }

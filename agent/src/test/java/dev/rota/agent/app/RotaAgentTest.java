@@ -70,7 +70,7 @@ class RotaAgentTest {
     @Test
     void checksWithoutTouchingAnything() {
         assertThat(run("check", "--config", config)).isZero();
-        assertThat(out.toString()).contains("agent.yaml: good: node n1, recipe files (");
+        assertThat(out.toString()).contains("agent.yaml: valid: node n1, recipe files (");
         assertThat(dir.resolve("var")).doesNotExist();
     }
 
@@ -108,7 +108,7 @@ class RotaAgentTest {
                 dir.resolve("agent.yaml"),
                 Files.readString(dir.resolve("agent.yaml")) + "limits: {disk_floor: 1000000GB}\n");
         assertThat(run("check", "--self-test", "--config", config)).isEqualTo(1);
-        assertThat(err.toString()).contains("agent.yaml is good, but", "self-test", "var: DISK_FULL: ", "disk_floor");
+        assertThat(err.toString()).contains("agent.yaml is valid, but", "self-test", "var: DISK_FULL: ", "disk_floor");
         assertThat(dir.resolve("var")).isEmptyDirectory();
     }
 
@@ -126,7 +126,7 @@ class RotaAgentTest {
         Files.writeString(dir.resolve("version"), "1.2");
         assertThat(run("observe", "--config", config)).isZero();
         assertThat(out.toString())
-                .contains("member: n1\n", "version: 1.2\n", "healthy: no: ", "it is not there", "members: unknown");
+                .contains("member: n1\n", "version: 1.2\n", "healthy: no: ", "healthy does not exist", "members: unknown");
     }
 
     @Test

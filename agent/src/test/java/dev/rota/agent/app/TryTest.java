@@ -80,7 +80,7 @@ class TryTest {
                 1. end it  (within 1m)
                    run rm ROOT/run
                    unless ROOT/run does not exist
-                     does not hold now: it is there
+                     fails now: ROOT/run exists
                    until ROOT/run does not exist
                 2. run sh  (within 1m)
                    run sh -c 'echo "$1" >&2' sh 'it'\\''s 1.2'
@@ -90,14 +90,14 @@ class TryTest {
 
         Files.delete(dir.resolve("run"));
         assertThat(attemptHere("stop", "--dry-run")).isZero();
-        assertThat(out.toString()).contains("holds now: it is not there\n", "=> is done already, and would be skipped");
+        assertThat(out.toString()).contains("passes now: " + dir + "/run does not exist\n", "=> already done, would be skipped");
     }
 
     @Test
     void nothingIsDoneWithoutAYes() {
         assertThat(attemptHere("stop")).isEqualTo(2);
 
-        assertThat(err.toString()).contains("Nothing was done. --yes does it");
+        assertThat(err.toString()).contains("Nothing was changed. Add --yes to run the phase");
         assertThat(dir.resolve("run")).exists();
         assertThat(attemptHere("stop", "--yes", "--dry-run")).isEqualTo(2);
         assertThat(dir.resolve("run")).exists();
@@ -107,7 +107,7 @@ class TryTest {
     void withAYesItIsCarriedOutAsInARollout() {
         assertThat(attemptHere("stop", "--yes")).as(err.toString()).isZero();
 
-        assertThat(err.toString()).startsWith("WARNING: phase stop of recipe files is carried out on this node, now.");
+        assertThat(err.toString()).startsWith("WARNING: phase stop of recipe files is running on this node now.");
         assertThat(out.toString()).contains("1/2 end it\n", "2/2 run sh\n", "done: commands ");
         assertThat(dir.resolve("run")).doesNotExist();
     }
@@ -118,14 +118,14 @@ class TryTest {
 
         assertThat(err.toString())
                 .contains("failed: run echo: UNEXPECTED_OUTPUT: ")
-                .contains("lacks 'yes'");
+                .contains("to match 'yes', found 'no'");
     }
 
     @Test
     void whatOnlyACoordinatorKnowsIsShownByNameAndNeededForTheRealThing() {
         assertThat(attemptHere("leave", "--dry-run")).isZero();
         assertThat(out.toString())
-                .contains("for node n1, which a serving peer of it carries out", "run echo n1 leaves '<peer.member>'");
+                .contains("for node n1, run by a serving peer", "run echo n1 leaves '<peer.member>'");
 
         assertThat(attemptHere("leave", "--yes")).isEqualTo(1);
         assertThat(err.toString()).contains("MISSING_VALUE: no value for '${peer.member}'");
@@ -163,7 +163,7 @@ class TryTest {
         assertThat(out.toString()).contains("backup.path: " + dir.resolve("var/try/backups"), "backup.sha256: ");
         assertThat(attempt("backup", "--dry-run", "--config", config.toString(), "--set", "root=/"))
                 .isEqualTo(2);
-        assertThat(err.toString()).contains("parameters are those of the configuration");
+        assertThat(err.toString()).contains("this parameter comes from the configuration");
     }
 
     @Test
@@ -171,10 +171,10 @@ class TryTest {
         assertThat(attempt("stop", "--dry-run")).isEqualTo(2);
         assertThat(err.toString()).contains("--set root=VALUE: recipe 'files' needs parameter 'root'");
         assertThat(attemptHere("halt", "--dry-run")).isEqualTo(2);
-        assertThat(err.toString()).contains("'halt' is no phase");
+        assertThat(err.toString()).contains("'halt' is not a valid phase");
         assertThat(attemptHere("drain", "--dry-run")).isEqualTo(2);
         assertThat(err.toString())
-                .contains("recipe 'files' has no phase 'drain'; it has: stage, backup, leave, stop, start");
+                .contains("recipe 'files' has no phase 'drain'; available: stage, backup, leave, stop, start");
         assertThat(attemptHere("stop", "--dry-run", "--set", "rot=x")).isEqualTo(2);
         assertThat(err.toString()).contains("--set rot: the recipe has no such value, did you mean 'root'?");
     }

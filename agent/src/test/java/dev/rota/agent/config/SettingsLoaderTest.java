@@ -77,7 +77,7 @@ class SettingsLoaderTest {
         assertThat(problems(host))
                 .singleElement()
                 .asString()
-                .contains("for 'recipe: system' these stand under 'parameters'");
+                .contains("with 'recipe: system', put these under 'parameters'");
         assertThat(host).contains("recipe: system");
     }
 
@@ -137,7 +137,7 @@ class SettingsLoaderTest {
             colour: blue
             """))
                 .anySatisfy(p -> assertThat(p).startsWith("agent.yaml:9:1: ").contains("colour"))
-                .anySatisfy(p -> assertThat(p).startsWith("agent.yaml:1:7: ").contains("'n 1' is no node name"))
+                .anySatisfy(p -> assertThat(p).startsWith("agent.yaml:1:7: ").contains("'n 1' is not a valid node name"))
                 .anySatisfy(p -> assertThat(p).startsWith("agent.yaml:2:16: ").contains("expected host:port"))
                 .anySatisfy(p -> assertThat(p).startsWith("agent.yaml:4:").contains("there is no such file"))
                 .anySatisfy(p -> assertThat(p).startsWith("agent.yaml:7:3: ").contains("no parameter 'rot'"))
@@ -157,7 +157,7 @@ class SettingsLoaderTest {
         assertThat(problems(GOOD.replace("recipe: sample", "recipe: shop\nrecipes: recipes")))
                 .anySatisfy(p -> assertThat(p).startsWith("recipes/shop.yaml:1:1: "));
         assertThat(problems(GOOD.replace("recipe: sample", "recipe: sample\nrecipes: none")))
-                .anySatisfy(p -> assertThat(p).contains("is no directory"));
+                .anySatisfy(p -> assertThat(p).contains("is not a directory"));
     }
 
     @Test
@@ -169,7 +169,7 @@ class SettingsLoaderTest {
     @Test
     void checksCertificates() throws IOException {
         authority.expired(dir.resolve("tls"), "n1");
-        assertThat(problems(GOOD)).singleElement().asString().contains("has expired");
+        assertThat(problems(GOOD)).singleElement().asString().contains("cert.pem expired on ");
         authority.agent(dir.resolve("tls"), "n2");
         assertThat(problems(GOOD)).singleElement().asString().contains("is for node 'n2', not for node 'n1'");
         authority.agent(dir.resolve("tls"), "n1");
@@ -201,7 +201,7 @@ class SettingsLoaderTest {
         assertThat(problems(GOOD.replace("[::1]:7443", "c1:70000")))
                 .singleElement()
                 .asString()
-                .contains("'c1:70000' has no possible port: a port is a number from 1 to 65535");
+                .contains("'c1:70000' has an invalid port: expected a number from 1 to 65535");
     }
 
     @Test
@@ -225,7 +225,7 @@ class SettingsLoaderTest {
     @Test
     void aDirectoryMustBeOne() throws IOException {
         Files.writeString(dir.resolve("var"), "a file");
-        assertThat(problems(GOOD)).singleElement().asString().contains("var is no directory");
+        assertThat(problems(GOOD)).singleElement().asString().contains("var is not a directory");
     }
 
     @Test

@@ -20,6 +20,8 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class BackupStoreTest {
     private static final Instant T0 = Instant.parse("2026-01-05T22:00:00Z");
@@ -67,12 +69,15 @@ class BackupStoreTest {
         });
     }
 
-    @Test
-    void aBackupThatFailsVerificationIsNoLongerListedAsVerified() throws IOException {
+    @ParameterizedTest
+    @CsvSource({"saved, b.tar.gz.sha256, cannot be restored", "savEd, b.tar.gz.sha256, expected SHA-256", "saved, moved, .sha256 file"})
+    void aBackupThatFailsVerificationIsNoLongerListedAsVerified(String content, String digestFile, String problem)
+            throws IOException {
         BackupStore backups = new BackupStore(new DataLayout(data), 3);
         Path archive = backUp(backups, "chat-1");
         String sha256 = Digests.of(archive);
-        Files.writeString(Path.of(archive + ".sha256"), sha256);
+        Files.writeString(archive, content);
+        Files.writeString(archive.resolveSibling(digestFile), sha256);
         RunStep check = order("chat-2", "check").toBuilder()
                 .setBackupHop("chat-1.1")
                 .setBackupSha256(sha256)
@@ -82,7 +87,7 @@ class BackupStoreTest {
                 .isInstanceOf(ActionFailure.class);
 
         assertThat(backups.list(1).getBackups(0).getVerified()).isFalse();
-        assertThat(backups.list(1).getBackups(0).getProblem()).contains("cannot be restored");
+        assertThat(backups.list(1).getBackups(0).getProblem()).contains(problem);
     }
 
     @Test
@@ -124,7 +129,7 @@ class BackupStoreTest {
         Files.writeString(backUp(backups, "chat-2"), "longer than before");
         assertThat(backups.list(1).getBackupsList())
                 .extracting(Backup::getProblem)
-                .containsExactly("the archive has 18 bytes, and had 5", "the archive is gone");
+                .containsExactly("expected an archive of 5 bytes, found 18", "the archive is missing");
     }
 
     @Test

@@ -165,7 +165,7 @@ class CrashTest {
         await().until(() -> earlier.status() == JobCommand.Status.EXITED);
         StepResult result = resumed(s);
         assertThat(result.getCode()).isEqualTo("EXIT_STATUS");
-        assertThat(result.getMessage()).contains("exit code 5");
+        assertThat(result.getMessage()).contains("exited with code 5");
         assertThat(s.lines("count")).isEmpty();
     }
 

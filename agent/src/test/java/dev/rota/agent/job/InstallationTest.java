@@ -95,14 +95,14 @@ class InstallationTest {
 
         ContextFactory restarted = agent(Map.of("root", root.toString()));
 
-        assertThat(restarted.discover(true)).get().asString().contains("exit code 1");
+        assertThat(restarted.discover(true)).get().asString().contains("exited with code 1");
         assertThat(restarted.parameters().values()).containsEntry("home", "/srv/Müller = a\\b");
     }
 
     @Test
     void aSurveyHasFactsAndWarningsOrAnError() throws IOException, InterruptedException {
         ContextFactory agent = agent(Map.of("root", root.toString()));
-        assertThat(Survey.of(agent.observation()).error()).contains("exit code 1");
+        assertThat(Survey.of(agent.observation()).error()).contains("exited with code 1");
         Files.writeString(root.resolve("facts"), "storage=sqlite\nwarning=one\nwarning=two\n");
 
         Survey survey = Survey.of(agent.observation());

@@ -182,7 +182,7 @@ class JobManagerTest {
             assertThat(refused.getCode()).isEqualTo("BUSY");
             assertThat(refused.getMessage())
                     .matches(
-                            "stop of rollout r1 is still under way for n1: retry when it has ended, or end its command there( \\(kill -- -\\d+\\))?");
+                            "stop of rollout r1 is still in progress for n1; retry when it has ended, or stop its command on that node( \\(kill -- -\\d+\\))?");
         });
         Files.createFile(dir.resolve("go"));
         await().atMost(Duration.ofSeconds(30)).until(() -> s.results.size() == 2);
@@ -256,7 +256,7 @@ class JobManagerTest {
         assertThat(result.getCode()).isEqualTo("NOT_PROVEN");
         assertThat(result.getFailedAction()).isEqualTo("leave");
         assertThat(result.getMessage())
-                .startsWith("members lack m-n2: members are m-n1, m-n2 (not so after ")
+                .startsWith("expected no member m-n2, found members m-n1, m-n2 (waited ")
                 .endsWith(")");
         assertThat(result.getOutputTail()).contains("as if");
     }
@@ -288,7 +288,7 @@ class JobManagerTest {
                 """);
         StepResult result = ran(s);
         assertThat(result.getCode()).isEqualTo("EXIT_STATUS");
-        assertThat(result.getMessage()).contains("exit code 3, not 0: why");
+        assertThat(result.getMessage()).contains("why ('sh -c echo why; exit 3' exited with code 3)");
         assertThat(result.getFailedAction()).isEqualTo("breaks");
         assertThat(dir.resolve("ran")).doesNotExist();
     }

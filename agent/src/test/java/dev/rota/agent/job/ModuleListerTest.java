@@ -133,7 +133,7 @@ class ModuleListerTest {
         Files.delete(dir.resolve("files"));
         ModuleList list = scene.jobs().modules().list(request().build());
         assertThat(list.getCode()).isEqualTo("NOT_PROVEN");
-        assertThat(list.getProblemsList()).singleElement().asString().contains("cannot ask for the modules");
+        assertThat(list.getProblemsList()).singleElement().asString().contains("cannot query the modules");
     }
 
     @Test

@@ -116,6 +116,6 @@ class StepIdentityTest {
     @Test
     void aDamagedNumberIsNotGuessed() throws IOException {
         Files.writeString(scene.root.resolve("data/highest-rollout"), "many");
-        assertThatThrownBy(scene::jobs).hasMessageContaining("highest-rollout does not hold a number");
+        assertThatThrownBy(scene::jobs).hasMessageContaining("highest-rollout does not contain a number");
     }
 }

@@ -164,7 +164,7 @@ class LinkContractTest {
         assertThat(seen.getMembersKnown()).isTrue();
         assertThat(seen.getReplicasKnown()).isFalse();
         assertThat(seen.getHealthy()).isFalse();
-        assertThat(seen.getUnhealthyReason()).contains("healthy exists: it is not there");
+        assertThat(seen.getUnhealthyReason()).contains("healthy does not exist");
         assertThat(seen.getDiskFreeBytes()).isPositive();
     }
 

@@ -143,7 +143,7 @@ public final class YamlDocument {
             String name = key.string();
             YamlNode.Entry earlier = entries.putIfAbsent(name, new YamlNode.Entry(key.at(), value));
             if (earlier != null) {
-                key.problem("key '" + name + "' is there twice, first at " + earlier.at());
+                key.problem("key '" + name + "' appears twice, first at " + earlier.at());
             }
         }
         return Collections.unmodifiableMap(entries);

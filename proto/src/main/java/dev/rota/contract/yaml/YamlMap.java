@@ -59,7 +59,7 @@ public final class YamlMap {
     /** The same, where the problem says what might be written; nothing if {@code example} is empty. */
     public YamlNode require(String key, String example) {
         return get(key).orElseGet(() -> {
-            node.problem("key '" + key + "' is missing" + (example.isEmpty() ? "" : "; such as " + example));
+            node.problem("key '" + key + "' is missing" + (example.isEmpty() ? "" : "; for example " + example));
             return YamlNode.absent(node.at(), node.problems());
         });
     }

@@ -19,7 +19,7 @@ case $1 in
     done
     ;;
   stage) # INSTALLER
-    head -c 1000 "$2" | grep -aqi makeself || fail "this node was installed with ProcessOne's installer, but ${2##*/} is no .run installer"
+    head -c 1000 "$2" | grep -aqi makeself || fail "this node was installed with ProcessOne's installer, but ${2##*/} is not a .run installer"
     rm -rf "${ROTA_WORK:?}/staged"
     sh "$2" --quiet --nox11 --noexec --target "$ROTA_WORK/staged"
     chmod -R a+rX,ug-s "$ROTA_WORK/staged"

@@ -48,11 +48,11 @@ end,
 %% Loadable, without loading it: a beam that is cut off would leave the product without the module.
 Broken = fun(M, File) ->
     case {code:is_sticky(M), file:read_file(File)} of
-        {true, _} -> "it is part of Erlang itself, which replaces no such module while it runs";
+        {true, _} -> "it is part of Erlang itself and cannot be replaced at run time";
         {_, {error, Why}} -> io_lib:format("~ts cannot be read: ~p", [File, Why]);
         {_, {ok, Bytes}} ->
             case beam_lib:info(Bytes) of
-                {error, _, _} -> io_lib:format("~ts is no whole beam file", [filename:basename(File)]);
+                {error, _, _} -> io_lib:format("~ts is not a complete beam file", [filename:basename(File)]);
                 _ ->
                     case code:prepare_loading([{M, File, Bytes}]) of
                         {ok, _} -> "";
@@ -79,7 +79,7 @@ Definition = fun
     (_) -> []
 end,
 Definitions = fun(Code) -> lists:usort([{lists:flatten(Name), Is} || {Name, Is} <- lists:flatmap(Definition, Code)]) end,
-Text = fun({converts, _}) -> "converts a state otherwise, and a load does not call it"; (Is) -> Is end,
+Text = fun({converts, _}) -> "converts the state differently, and a reload does not call it"; (Is) -> Is end,
 Differ = fun(Old, New) ->
     [case {lists:keyfind(Name, 1, Old), lists:keyfind(Name, 1, New)} of
         {{_, Was}, false} -> io_lib:format("~ts is gone (was ~ts)", [Name, Text(Was)]);
@@ -99,8 +99,8 @@ Compare = fun(M, New) ->
     Old = Source(M, Running(M)),
     case {Gone, Old =/= none andalso Forms(Old), Forms(New)} of
         {[{F, A} | _], _, _} -> {"structure", io_lib:format("~s/~b is no longer exported, and others may call it", [F, A])};
-        {_, false, _} -> {"unknown", "the file of the code that runs is gone: records, behaviours and code_change were not compared"};
-        {_, none, _} -> {"unknown", "the code that runs has no debug information: records, behaviours and code_change were not compared"};
+        {_, false, _} -> {"unknown", "the file of the running code is missing: records, behaviours and code_change were not compared"};
+        {_, none, _} -> {"unknown", "the running code has no debug information: records, behaviours and code_change were not compared"};
         {_, _, none} -> {"unknown", "the new file has no debug information: records, behaviours and code_change were not compared"};
         {_, Was, Is} ->
             case Differ(Definitions(Was), Definitions(Is)) of
@@ -114,7 +114,7 @@ Change = fun(M, New) ->
     case {Running(M), filelib:is_regular(New)} of
         {_, false} -> {"none", ""};
         {Sum, _} when Sum =/= none -> {"none", ""};
-        {none, _} when Offered =:= "" -> {"none", "not loaded yet: ejabberd takes the file when it first needs it"};
+        {none, _} when Offered =:= "" -> {"none", "not loaded yet: ejabberd loads the file when it first needs it"};
         {Loaded, _} ->
             case {lists:flatten(Broken(M, New)), Loaded} of
                 {"", none} -> {"code", "not loaded yet"};
@@ -173,7 +173,7 @@ Outdated = fun(M) ->
         {_, Sum, Sum} -> false;
         {_, "", _} -> true;
         {_, File, _} -> true;
-        {_, Sum, _} -> Fail("~s: the code that ran before, ~s, is kept nowhere; its file had been replaced already", [M, Sum])
+        {_, Sum, _} -> Fail("~s: there is no copy of the previous code, ~s; its file had already been replaced", [M, Sum])
     end
 end,
 
@@ -196,7 +196,7 @@ end,
 
 %% A module that keeps what it was told at its start. The command says 0 when it has done it, and ends well in any case.
 Restart = fun(M, Host) ->
-    erlang:function_exported(mod_admin_extra, restart_module, 2) orelse Fail("~s is to be restarted, which needs mod_admin_extra", [M]),
+    erlang:function_exported(mod_admin_extra, restart_module, 2) orelse Fail("restarting ~s needs mod_admin_extra", [M]),
     case mod_admin_extra:restart_module(Host, atom_to_binary(M, utf8)) of
         0 -> Say("~s restarted on ~s", [M, Host]);
         2 -> Fail("~s was restarted on ~s, but processes of it still run the old code", [M, Host]);

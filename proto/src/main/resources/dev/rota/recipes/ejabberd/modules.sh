@@ -20,7 +20,7 @@ if [ -n "$artifact" ]; then
     tar -xzf "$artifact" -C "$part/all" || fail "$artifact cannot be unpacked"
     find "$part/all" -name '*.beam' -type f -exec mv -f -t "$part/beams" {} +
     chmod -R a+rX "$part/beams"
-    mv -T "$part/beams" "$beams" 2>/dev/null || [ -d "$beams" ] || fail "$beams cannot be made"
+    mv -T "$part/beams" "$beams" 2>/dev/null || [ -d "$beams" ] || fail "cannot create $beams"
     rm -rf "$part"
   fi
 fi
@@ -54,7 +54,7 @@ case $command in
       [ -e "$kept/$name.before" ] || continue
       file=$(head -n 1 "$kept/$name.before")
       if [ -e "$kept/$name.beam" ]; then replace "$kept/$name.beam" "$file"; else rm -f "$file"; fi
-      echo "$name is as it was"
+      echo "$name is restored"
     done
     ;;
   *)

@@ -83,7 +83,7 @@ start() {
   absent=0
   until serves; do
     runs || absent=$((absent + 1))
-    [ "$absent" -lt 15 ] || fail "ejabberd exited while it started"
+    [ "$absent" -lt 15 ] || fail "ejabberd exited during startup"
     sleep 0.2
   done
   problem=$(unit_problem)

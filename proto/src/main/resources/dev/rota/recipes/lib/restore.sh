@@ -21,7 +21,7 @@ require_access() {
   find / -prune -readable >/dev/null || { echo "error: cannot check access to $1: install GNU findutils"; exit 1; }
   other=$(find "$1/" -name lost+found ! -readable -prune -o \( -type d ! \( -readable -writable -executable \) -o -type f ! -readable \) \
     -exec test -e {} \; -print -quit 2>/dev/null)
-  [ -z "$other" ] || { echo "error: $(id -un), who puts backups back, cannot replace $other: give it to that user (chown, chmod), or move it away"; exit 1; }
+  [ -z "$other" ] || { echo "error: $(id -un), who restores backups, cannot replace $other: give it to that user (chown, chmod), or move it away"; exit 1; }
 }
 
 require_replaceable() {
@@ -31,7 +31,7 @@ require_replaceable() {
     *) echo "error: '$1' is no directory that can be put back"; exit 1 ;;
   esac
   case $(readlink -m "$restored")/ in
-    "$(readlink -m "$1")"/*) echo "error: $restored, where a backup is unpacked, is inside $1 and would be deleted with it: give it another place"; exit 1 ;;
+    "$(readlink -m "$1")"/*) echo "error: $restored, where a backup is unpacked, is inside $1 and would be deleted with it: choose another location"; exit 1 ;;
   esac
   require_access "$1"
 }

@@ -52,7 +52,7 @@ case $command in
   load)
     for id in $names; do
       bundle=$(of "$new" "$id")
-      [ -n "$bundle" ] || fail "there is no bundle of $id: give it with --from"
+      [ -n "$bundle" ] || fail "there is no bundle of $id: pass it with --from"
       [ "$(of "$now" "$id")" = "${bundle%% *}" ] && continue
       echo "fact: module.$id.before=$(of "$now" "$id")"
       api -F force=true -F "plugin=@${bundle#* }" "$url/api/v4/plugins" >"$work/answer" || fail "the server rejected the plugin $id; see its log"

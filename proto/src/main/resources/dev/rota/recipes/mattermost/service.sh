@@ -4,10 +4,12 @@
 . "$ROTA_COMMON"
 
 # An error before the server has opened its log file is only in the journal. The server prints its usage after the error.
+# The journal comes last, because the agent reports the last error line.
 fail_with_journal() {
+  printf 'error: %s\n' "$1" >&2
   journalctl --lines 60 --output cat --no-pager "_SYSTEMD_UNIT=${unit%.service}.service" |
     sed '/^Usage:/,/^Use "/d; /^$/d' | tail -n 10 | cut -c 1-600 >&2
-  fail "$1"
+  exit 1
 }
 
 case $1 in
@@ -18,7 +20,7 @@ case $1 in
     ;;
   alive)
     restarts=$(unit_property NRestarts) || exit 1
-    { systemctl --quiet is-active -- "$unit" && [ "${restarts:-0}" = 0 ]; } || fail_with_journal "the server exited while it started"
+    { systemctl --quiet is-active -- "$unit" && [ "${restarts:-0}" = 0 ]; } || fail_with_journal "the server exited during startup"
     ;;
   headless)
     inspect_server

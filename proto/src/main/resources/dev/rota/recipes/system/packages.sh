@@ -307,7 +307,7 @@ refuse_unplanned() {
   while read -r name new _; do
     case " $plan " in *" $name=$new "* | *" $name=0:$new "*) continue ;; esac
     [ "$new" = removed ] || new="installed, too (version $new)"
-    fail "$name would be $new, which the plan does not have; if it is kept, also keep the updates that affect it; then make a new plan"
+    fail "$name would be $new, which is not in the plan; if it is kept, also keep the updates that affect it; then make a new plan"
   done <"$work/changes"
 }
 

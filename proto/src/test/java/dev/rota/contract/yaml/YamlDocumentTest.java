@@ -191,7 +191,7 @@ class YamlDocumentTest {
     @CsvSource(
             delimiter = '|',
             value = {
-                "a: 1\\na: 2 | 2:1: key 'a' is there twice, first at f.yaml:1:1",
+                "a: 1\\na: 2 | 2:1: key 'a' appears twice, first at f.yaml:1:1",
                 "a: &x 1 | 1:4: anchors (&name) are not allowed",
                 "a: &x [1]\\nb: *x | 1:4: anchors (&name) are not allowed\\nf.yaml:2:4: aliases (*name) are not allowed",
                 "a: !!java.net.URL x | 1:4: tag 'tag:yaml.org,2002:java.net.URL' is not allowed here",

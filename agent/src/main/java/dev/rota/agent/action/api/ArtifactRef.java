@@ -13,14 +13,14 @@ public record ArtifactRef(String sha256, long sizeBytes, String fileName) {
     /** Refuses what could not be a digest or could leave its directory. */
     public ArtifactRef {
         if (!sha256.matches("[0-9a-f]{64}")) {
-            throw new IllegalArgumentException("'" + sha256 + "' is no SHA-256");
+            throw new IllegalArgumentException("'" + sha256 + "' is not a valid SHA-256");
         }
         if (sizeBytes < 0) {
-            throw new IllegalArgumentException("size " + sizeBytes + " is below zero");
+            throw new IllegalArgumentException("size " + sizeBytes + " is negative");
         }
         if (!fileName.matches("[A-Za-z0-9_+~-][A-Za-z0-9._+~-]{0,127}")) {
             throw new IllegalArgumentException(
-                    "'" + fileName + "' is no plain file name (letters, digits and ._+~- only, at most 128)");
+                    "'" + fileName + "' is not a plain file name (letters, digits and ._+~- only, at most 128)");
         }
     }
 

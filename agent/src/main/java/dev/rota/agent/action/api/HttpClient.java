@@ -19,6 +19,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** Sends single HTTP requests without a proxy, redirects, connection reuse or retries. */
@@ -50,7 +51,7 @@ public final class HttpClient {
         long end = System.nanoTime() + limit.toNanos();
         URL url = url(request.url());
         if (!(url.openConnection(Proxy.NO_PROXY) instanceof HttpURLConnection connection)) {
-            throw new IOException(request.url() + " is no HTTP address");
+            throw new IOException(request.url() + " is not an HTTP URL");
         }
         try {
             connection.setConnectTimeout(millis(limit.compareTo(CONNECT_LIMIT) < 0 ? limit : CONNECT_LIMIT));
@@ -83,11 +84,11 @@ public final class HttpClient {
         try {
             URI uri = URI.create(text);
             if (!List.of("http", "https").contains(String.valueOf(uri.getScheme()))) {
-                throw new IOException("'" + text + "' does not begin with http:// or https://");
+                throw new IOException("'" + text + "' does not start with http:// or https://");
             }
             return uri.toURL();
         } catch (IllegalArgumentException e) {
-            throw new IOException("'" + text + "' is no web address: " + e.getMessage(), e);
+            throw new IOException("'" + text + "' is not a valid URL: " + e.getMessage(), e);
         }
     }
 
@@ -131,7 +132,7 @@ public final class HttpClient {
             for (int n = in.read(buffer); n >= 0 && body.size() <= MAX_BODY_BYTES; n = in.read(buffer)) {
                 body.write(buffer, 0, n);
                 if (System.nanoTime() - end > 0) {
-                    throw new SocketTimeoutException("the answer was not complete in time");
+                    throw new SocketTimeoutException("timed out reading the response");
                 }
             }
         }
@@ -147,14 +148,17 @@ public final class HttpClient {
         boolean accepted = request.status().isEmpty()
                 ? answer.status() / 100 == 2
                 : request.status().contains(answer.status());
-        String said = answer.body().isBlank() ? "" : ": " + OutputExpectations.excerpt(answer.body());
+        String name = request.method() + " " + request.url();
         if (!accepted) {
-            return Optional.of("was answered with status " + answer.status() + said);
+            String expected = request.status().isEmpty()
+                    ? "2xx"
+                    : request.status().stream().map(String::valueOf).collect(Collectors.joining(" or "));
+            String body = answer.body().isBlank() ? "" : ": " + OutputExpectations.excerpt(answer.body());
+            return Optional.of("expected status " + expected + " from " + name + ", found " + answer.status() + body);
         }
         if (answer.truncated() && !request.reject().isEmpty()) {
-            return Optional.of("was answered with more than 1 MB, too much to check for the 'reject' patterns");
+            return Optional.of(name + " returned more than 1 MB, too much to check for the 'reject' patterns");
         }
-        return OutputExpectations.broken(answer.body(), request.expect(), request.reject())
-                .map(text -> "was answered, but the answer " + text + said);
+        return OutputExpectations.broken("the response to " + name, answer.body(), request.expect(), request.reject());
     }
 }

@@ -90,7 +90,7 @@ public final class JobCommandRunner {
                 show(shown, task);
                 throw new ActionFailure(
                         StepCode.TIMED_OUT,
-                        "'" + command.text() + "' was still running at its deadline and was stopped",
+                        "'" + command.text() + "' timed out and was stopped",
                         job.output().tail(TAIL));
             }
             if (System.nanoTime() - showAt >= 0) {

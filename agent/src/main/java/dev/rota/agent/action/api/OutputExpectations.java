@@ -11,19 +11,32 @@ import java.util.stream.Collectors;
 public final class OutputExpectations {
     private OutputExpectations() {}
 
-    /** What is wrong with an answer, if anything. The patterns are multi-line regular expressions with their values. */
-    static Optional<String> broken(String answer, List<String> expect, List<String> reject) {
+    /**
+     * The first mismatch of an answer, if any. The patterns are multi-line regular expressions with their values.
+     *
+     * @param subject names the answer, such as "the output of 'ls'"
+     */
+    static Optional<String> broken(String subject, String answer, List<String> expect, List<String> reject) {
         for (String pattern : expect) {
             if (!found(pattern, answer)) {
-                return Optional.of("lacks '" + readable(pattern) + "'");
+                return Optional.of(unexpected(subject + " to match", pattern, answer));
             }
         }
         for (String pattern : reject) {
             if (found(pattern, answer)) {
-                return Optional.of("has '" + readable(pattern) + "'");
+                return Optional.of(unexpected(subject + " not to match", pattern, answer));
             }
         }
         return Optional.empty();
+    }
+
+    private static String unexpected(String expectation, String pattern, String answer) {
+        return "expected " + expectation + " '" + readable(pattern) + "', found " + quoted(answer);
+    }
+
+    /** An {@link #excerpt} in quotes, or "nothing". */
+    public static String quoted(String answer) {
+        return answer.isBlank() ? "nothing" : "'" + excerpt(answer) + "'";
     }
 
     private static boolean found(String pattern, String text) {
@@ -45,16 +58,24 @@ public final class OutputExpectations {
     public record Mismatch(StepCode code, String text) {}
 
     /** Judges exit code and output of a command, also for conditions and queries. */
-    public static Optional<Mismatch> mismatch(Work.Run work, int exit, String output) {
+    public static Optional<Mismatch> mismatch(String command, Work.Run work, int exit, String output) {
         List<Integer> accepted = work.exit();
         if (!accepted.isEmpty() && !accepted.contains(exit)) {
             String expected = accepted.stream().map(String::valueOf).collect(Collectors.joining(" or "));
-            String said = output.isBlank() ? "" : ": " + excerpt(output);
-            return Optional.of(
-                    new Mismatch(StepCode.EXIT_STATUS, "ended with exit code " + exit + ", not " + expected + said));
+            String note = accepted.equals(List.of(0)) ? "" : ", expected " + expected;
+            return Optional.of(new Mismatch(StepCode.EXIT_STATUS, exited(command, exit + note, output)));
         }
-        return broken(output, work.expect(), work.reject())
-                .map(text -> new Mismatch(
-                        StepCode.UNEXPECTED_OUTPUT, "ended, but its output " + text + ": " + excerpt(output)));
+        return broken("the output of '" + command + "'", output, work.expect(), work.reject())
+                .map(text -> new Mismatch(StepCode.UNEXPECTED_OUTPUT, text));
+    }
+
+    /** The message for a command that failed: its {@link FailureLine}, then the command and its exit code. */
+    public static String exited(String command, int exit, String output) {
+        return exited(command, Integer.toString(exit), output);
+    }
+
+    private static String exited(String command, String exit, String output) {
+        String ending = "'" + command + "' exited with code " + exit;
+        return FailureLine.of(output).map(line -> line + " (" + ending + ")").orElse(ending);
     }
 }

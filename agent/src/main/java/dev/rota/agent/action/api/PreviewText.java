@@ -12,8 +12,8 @@ public final class PreviewText {
 
     public static List<String> answers(List<String> expect, List<String> reject) {
         List<String> lines = new ArrayList<>();
-        expect.forEach(pattern -> lines.add("must say " + OutputExpectations.readable(pattern)));
-        reject.forEach(pattern -> lines.add("must not say " + OutputExpectations.readable(pattern)));
+        expect.forEach(pattern -> lines.add("must match " + OutputExpectations.readable(pattern)));
+        reject.forEach(pattern -> lines.add("must not match " + OutputExpectations.readable(pattern)));
         return lines;
     }
 

@@ -62,19 +62,19 @@ public final class ArchiveAction implements Action<Work.Archive> {
         for (String text : paths) {
             if (!text.startsWith("/")) { // an empty one would be the agent's own directory
                 throw new ActionFailure(
-                        StepCode.BAD_PATH, "'" + text + "' is no path to archive: it must begin with /");
+                        StepCode.BAD_PATH, "'" + text + "' cannot be archived: the path must be absolute");
             }
         }
         Set<String> names = new HashSet<>();
         for (String text : distinct(paths)) {
             Path path = Path.of(text);
             if (!Files.exists(path)) {
-                throw new ActionFailure(StepCode.BAD_PATH, path + " is not there to be archived");
+                throw new ActionFailure(StepCode.BAD_PATH, "cannot archive " + path + ": it does not exist");
             }
             if (path.getFileName() == null || !names.add(path.getFileName().toString())) {
                 throw new ActionFailure(
                         StepCode.BAD_PATH,
-                        "two paths of the archive end in " + path.getFileName() + "; archive them apart");
+                        "two paths of the archive end in " + path.getFileName() + "; archive them separately");
             }
             if (realPath(to).startsWith(path.toRealPath())) {
                 throw new ActionFailure(StepCode.BAD_PATH, "the archive " + to + " would be inside " + path);

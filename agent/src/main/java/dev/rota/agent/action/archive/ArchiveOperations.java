@@ -160,7 +160,7 @@ final class ArchiveOperations {
     private void requireDigest(String found, StepCode mismatch) throws ActionFailure {
         if (!found.equals(job.sha256())) {
             throw new ActionFailure(
-                    mismatch, "backup " + archive + " has SHA-256 " + found + " instead of " + job.sha256());
+                    mismatch, "backup " + archive + ": expected SHA-256 " + job.sha256() + ", found " + found);
         }
     }
 

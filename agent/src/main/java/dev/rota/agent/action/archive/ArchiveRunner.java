@@ -77,7 +77,7 @@ public final class ArchiveRunner implements ArchiveJob.Listener {
         if (result == null) {
             throw new ActionFailure(
                     StepCode.IO_ERROR,
-                    "the worker process for " + job.archive() + " ended with exit code " + exit
+                    "the worker process for " + job.archive() + " exited with code " + exit
                             + "; check the node's free memory, and restart the agent if Rota or Java was updated since its start",
                     output.toString());
         }

@@ -44,7 +44,7 @@ public final class BackupVerifier {
                 .orElseThrow(() -> new ActionFailure(
                         StepCode.BACKUP_MISSING,
                         "there is no backup with SHA-256 " + sha256 + " in " + directory
-                                + "; without it the data cannot be restored"));
+                                + "; a restore needs the archive and its .sha256 file"));
         ArchiveJob.Result known = latest;
         if (known.sha256().equals(sha256)) {
             ArchiveRunner.run(

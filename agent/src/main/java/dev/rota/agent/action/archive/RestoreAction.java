@@ -93,7 +93,7 @@ public final class RestoreAction implements Action<Work.Restore> {
 
     private static String recordedDigest(Path from) throws IOException, ActionFailure {
         if (!Files.isRegularFile(from)) {
-            throw new ActionFailure(StepCode.BAD_PATH, "backup " + from + " is not there");
+            throw new ActionFailure(StepCode.BAD_PATH, "backup " + from + " does not exist");
         }
         Path sidecar = ArchiveAction.sidecar(from);
         return DurableFiles.readText(sidecar)

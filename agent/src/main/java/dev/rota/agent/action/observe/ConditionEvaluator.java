@@ -52,22 +52,21 @@ public final class ConditionEvaluator {
     /**
      * An answer.
      *
-     * @param found what was seen, for messages
+     * @param found what was observed; if the condition fails, also what was expected, or why it cannot be checked
+     * @param output what the condition's command or request returned, if the condition fails
      */
-    public record Answer(boolean holds, String found) {}
+    public record Answer(boolean holds, String found, String output) {
+        Answer(boolean holds, String found) {
+            this(holds, found, "");
+        }
+    }
 
-    /**
-     * Asks all conditions until one does not hold.
-     *
-     * @return what is missing ("members lack n2: members are n1, n2"); empty when all hold
-     */
-    public Optional<String> missing(List<Condition> conditions, Deadline deadline) throws InterruptedException {
+    /** Evaluates conditions until one fails, and returns that one's answer; empty when all pass. */
+    public Optional<Answer> missing(List<Condition> conditions, Deadline deadline) throws InterruptedException {
         for (Condition template : conditions) {
-            Condition condition = context.values().condition(template);
-            Answer answer = evaluate(condition, deadline);
+            Answer answer = evaluate(context.values().condition(template), deadline);
             if (!answer.holds()) {
-                return Optional.of(
-                        namesItself(condition) ? answer.found() : describe(condition) + ": " + answer.found());
+                return Optional.of(answer);
             }
         }
         return Optional.empty();
@@ -77,18 +76,9 @@ public final class ConditionEvaluator {
     public List<String> allMissing(List<Condition> conditions, Deadline deadline) throws InterruptedException {
         List<String> all = new ArrayList<>();
         for (Condition condition : conditions) {
-            missing(List.of(condition), deadline).ifPresent(all::add);
+            missing(List.of(condition), deadline).map(Answer::found).ifPresent(all::add);
         }
         return all;
-    }
-
-    /** Whether what was seen begins with the request or the command, so that saying the condition too would say it twice. */
-    private static boolean namesItself(Condition condition) {
-        return condition instanceof Condition.HttpAnswers || condition instanceof Condition.CommandAnswers;
-    }
-
-    private static String describe(Condition condition) {
-        return OutputExpectations.readable(condition.describe());
     }
 
     /** How long the product has taken to answer so far. */
@@ -121,12 +111,14 @@ public final class ConditionEvaluator {
             }
             if (condition instanceof Condition.FileThere c) {
                 boolean there = exists(Path.of(c.path()));
-                return new Answer(there == c.exists(), there ? "it is there" : "it is not there");
+                return new Answer(there == c.exists(), c.path() + (there ? " exists" : " does not exist"));
             }
             if (condition instanceof Condition.MemberListed c) {
                 SortedSet<String> members = product.members(deadline);
-                return new Answer(
-                        members.contains(c.member()) == c.listed(), "members are " + String.join(", ", members));
+                return compared(
+                        members.contains(c.member()) == c.listed(),
+                        (c.listed() ? "member " : "no member ") + c.member(),
+                        "members " + String.join(", ", members));
             }
             if (condition instanceof Condition.ProcessRuns c) {
                 return process(c);
@@ -142,13 +134,13 @@ public final class ConditionEvaluator {
             }
             if (condition instanceof Condition.DiskFree c) {
                 long free = DiskSpace.free(Path.of(c.path()));
-                return new Answer(free >= c.bytes(), free + " bytes are free");
+                return compared(free >= c.bytes(), size(c.bytes()) + " free at " + c.path(), size(free) + " free");
             }
             throw new IllegalStateException("no answer to " + condition.getClass());
         } catch (ActionFailure e) {
-            return new Answer(false, e.message());
+            return new Answer(false, e.message(), e.output());
         } catch (IOException e) {
-            return new Answer(false, "cannot be found out: " + e);
+            return new Answer(false, "cannot check whether " + condition.describe() + ": " + e);
         }
     }
 
@@ -170,12 +162,18 @@ public final class ConditionEvaluator {
     }
 
     private static Answer answer(ProductQueries.QueryResult asked) {
-        return new Answer(asked.refusal().isEmpty(), asked.refusal().orElse("so it is"));
+        return asked.refusal()
+                .map(cause -> new Answer(false, cause, asked.answer()))
+                .orElseGet(() -> new Answer(true, "found the expected result"));
+    }
+
+    private static Answer compared(boolean holds, String expected, String found) {
+        return new Answer(holds, (holds ? "" : "expected " + expected + ", ") + "found " + found);
     }
 
     private Answer room(Condition.BackupFits c) throws ActionFailure, IOException, InterruptedException {
         if (context.values().isEmpty(Values.HOP_BACKUP)) {
-            return new Answer(true, "there will be no backup");
+            return new Answer(true, "no backup is planned");
         }
         Path backups = context.places().backups();
         ArchiveAction.checkPaths(c.paths(), backups);
@@ -184,10 +182,11 @@ public final class ConditionEvaluator {
             needed += FileTrees.size(Path.of(text).toRealPath());
         }
         long free = DiskSpace.free(backups);
-        return new Answer(
+        return compared(
                 free - needed >= context.diskFloorBytes(),
-                "it may take " + size(needed) + "; at " + backups + " " + size(free) + " are free, of which "
-                        + size(context.diskFloorBytes()) + " must stay so (limits.disk_floor)");
+                "room at " + backups + " for a backup of up to " + size(needed) + " plus a reserve of "
+                        + size(context.diskFloorBytes()) + " (limits.disk_floor)",
+                size(free) + " free");
     }
 
     /** A port counts as closed only when the connection is refused: silence may be a broken network. */
@@ -198,50 +197,56 @@ public final class ConditionEvaluator {
         try {
             port = Integer.parseInt(c.address().substring(colon + 1));
         } catch (NumberFormatException e) {
-            return new Answer(false, "'" + c.address() + "' is no host:port (" + e.getMessage() + ")");
+            return new Answer(false, "expected host:port, found '" + c.address() + "'");
         }
         long limit = Math.max(1, deadline.remaining(CONNECT_LIMIT).toMillis());
         try (Socket socket = new Socket()) {
             socket.connect(new InetSocketAddress(host, port), (int) limit);
-            return new Answer(c.open(), "it accepts connections");
+            return compared(c.open(), c.address() + " to be closed", "it open");
         } catch (ConnectException e) {
-            return new Answer(!c.open(), "it refuses connections: " + e.getMessage());
+            return compared(!c.open(), c.address() + " to be open", "it closed (" + e.getMessage() + ")");
         }
     }
 
     private static Answer process(Condition.ProcessRuns c) throws IOException {
         if (c.pidFile().isPresent()) {
             OptionalLong pid = new PidFile(Path.of(c.pidFile().get())).running();
-            return new Answer(
-                    pid.isPresent() == c.runs(),
-                    pid.isPresent() ? "process " + pid.getAsLong() + " runs" : "none runs");
+            return process(c, "for PID file " + c.pidFile().get(), pid);
         }
         Pattern pattern = Pattern.compile(c.commandLine().orElse(""));
-        Optional<ProcessTable.Running> found = ProcessTable.all().stream()
+        OptionalLong pid = ProcessTable.all().stream()
                 .filter(p -> pattern.matcher(p.text()).find())
+                .mapToLong(ProcessTable.Running::pid)
                 .findFirst();
-        return new Answer(
-                found.isPresent() == c.runs(),
-                found.map(p -> "process " + p.pid() + " runs").orElse("none runs"));
+        return process(c, "matching '" + OutputExpectations.readable(pattern.pattern()) + "'", pid);
+    }
+
+    private static Answer process(Condition.ProcessRuns c, String which, OptionalLong pid) {
+        return compared(
+                pid.isPresent() == c.runs(),
+                (c.runs() ? "a running process " : "no process ") + which,
+                pid.isPresent() ? "process " + pid.getAsLong() : "none");
     }
 
     private Answer link(Condition.LinkPoints c) throws IOException {
         Path link = Path.of(c.link());
         if (!Files.isSymbolicLink(link)) {
-            return new Answer(false, FileTrees.exists(link) ? "it is no symbolic link" : "it is not there");
+            return new Answer(false, link + (FileTrees.exists(link) ? " is not a symbolic link" : " does not exist"));
         }
         Path target = Files.readSymbolicLink(link);
         if (!Files.exists(link)) {
-            return new Answer(false, "it points at " + target + ", which does not exist");
+            return new Answer(false, link + " points to " + target + ", which does not exist");
         }
-        return new Answer(
-                target.equals(ReleaseDirectories.target(link, Path.of(c.target()), context)), "it points at " + target);
+        return compared(
+                target.equals(ReleaseDirectories.target(link, Path.of(c.target()), context)),
+                link + " to point to " + c.target(),
+                "a link to " + target);
     }
 
     private Answer version(Condition.VersionRuns c, Deadline deadline) throws ActionFailure, InterruptedException {
         String found = product.version(deadline);
         Optional<Version> wanted = Version.tryParse(c.version());
         boolean same = found.equals(c.version()) || (wanted.isPresent() && wanted.equals(Version.tryParse(found)));
-        return new Answer(same, "version " + found + " runs");
+        return compared(same, "version " + c.version(), found);
     }
 }

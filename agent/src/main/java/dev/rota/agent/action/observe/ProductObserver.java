@@ -114,7 +114,7 @@ public final class ProductObserver {
     /** A recipe without health conditions leaves only one sign of life: that the version could be asked. */
     private String unhealthy(Optional<List<String>> health, Optional<String> version, List<String> problems) {
         if (health.isEmpty()) {
-            return "health could not be asked";
+            return "cannot check health";
         }
         if (context.recipe().health().isEmpty() && version.isEmpty()) {
             return problems.isEmpty() ? "no version" : problems.get(0);

@@ -2,13 +2,13 @@ package dev.rota.agent.action.observe;
 
 import dev.rota.agent.action.api.ActionFailure;
 import dev.rota.agent.action.api.Deadline;
-import dev.rota.agent.action.api.DurationText;
 import dev.rota.agent.action.api.HttpClient;
 import dev.rota.agent.action.api.OutputExpectations;
 import dev.rota.agent.action.api.StepContext;
 import dev.rota.agent.exec.CommandRunner;
 import dev.rota.contract.Recipe;
 import dev.rota.contract.StepCode;
+import dev.rota.contract.Text;
 import dev.rota.contract.Work;
 import java.io.IOException;
 import java.time.Duration;
@@ -118,7 +118,7 @@ public final class ProductQueries {
         String answer = in.replaceAll("$0");
         return new ActionFailure(
                 StepCode.UNEXPECTED_OUTPUT,
-                "found nothing about " + what + " in: " + OutputExpectations.excerpt(answer),
+                "expected " + what + " in the query's output, found " + OutputExpectations.quoted(answer),
                 answer);
     }
 
@@ -137,13 +137,13 @@ public final class ProductQueries {
         if (asked.refusal().isPresent()) {
             throw new ActionFailure(
                     StepCode.NOT_PROVEN,
-                    "cannot ask for " + what + ": " + asked.refusal().get(),
+                    "cannot query " + what + ": " + asked.refusal().get(),
                     asked.answer());
         }
         if (asked.truncated() && query.each()) {
             throw new ActionFailure(
                     StepCode.UNEXPECTED_OUTPUT,
-                    "the answer about " + what
+                    "the output of the query for " + what
                             + " is too long to be read completely; make the recipe's query print less");
         }
         return asked.answer();
@@ -162,19 +162,20 @@ public final class ProductQueries {
     }
 
     private QueryResult command(Work.Run run, Duration limit) throws InterruptedException {
-        String name = "'" + context.commandLine(run).text() + "' ";
+        String command = context.commandLine(run).text();
+        String name = "'" + command + "' ";
         try {
             CommandRunner.Result result = CommandRunner.run(context.commandLine(run), limit);
             if (result.timedOut()) {
-                return QueryResult.failed(result.output(), name + "did not end within " + DurationText.of(limit));
+                return QueryResult.failed(result.output(), name + "timed out after " + Text.duration(limit));
             }
             if (result.truncated() && !run.reject().isEmpty()) {
                 return QueryResult.failed(result.output(), name + "printed too much to be checked against 'reject'");
             }
             return new QueryResult(
                     result.output(),
-                    OutputExpectations.mismatch(run, result.exit(), result.output())
-                            .map(r -> name + r.text()),
+                    OutputExpectations.mismatch(command, run, result.exit(), result.output())
+                            .map(OutputExpectations.Mismatch::text),
                     result.truncated());
         } catch (IOException e) {
             return QueryResult.failed("", name + "cannot be started: " + e.getMessage());
@@ -191,9 +192,9 @@ public final class ProductQueries {
         try {
             HttpClient.Answer answer = HttpClient.send(request, limit);
             return new QueryResult(
-                    answer.body(), HttpClient.refusal(request, answer).map(text -> name + text), answer.truncated());
+                    answer.body(), HttpClient.refusal(request, answer), answer.truncated());
         } catch (IOException e) {
-            return QueryResult.failed("", name + "was not answered: " + e.getMessage());
+            return QueryResult.failed("", name + "failed: " + e.getMessage());
         }
     }
 }

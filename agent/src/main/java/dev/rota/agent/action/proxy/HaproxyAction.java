@@ -147,9 +147,9 @@ public final class HaproxyAction implements Action<Work.Haproxy> {
         String status = status(row);
         if (state == ProxyState.READY || state == ProxyState.CHECK) {
             boolean up = status.equals("UP") || status.equals("no check");
-            return up ? Optional.empty() : Optional.of("is " + status + ", not UP");
+            return up ? Optional.empty() : Optional.of("is " + status + ", expected UP");
         }
-        return status.startsWith("MAINT") ? openSessions(row) : Optional.of("is " + status + ", not MAINT");
+        return status.startsWith("MAINT") ? openSessions(row) : Optional.of("is " + status + ", expected MAINT");
     }
 
     private static String status(Map<String, String> row) {

@@ -77,7 +77,7 @@ final class HaproxySocket implements HaproxyAdmin {
         } catch (IOException e) {
             throw new ActionFailure(
                     StepCode.HTTP_STATUS,
-                    "haproxy cannot be asked '" + command + "' through " + address + ": " + e.getMessage());
+                    "cannot send '" + command + "' to haproxy at " + address + ": " + e.getMessage());
         }
     }
 
@@ -104,7 +104,7 @@ final class HaproxySocket implements HaproxyAdmin {
                 return new String(all.array(), 0, all.position(), StandardCharsets.UTF_8);
             }
             if (end.passed()) {
-                throw new IOException("no answer in time");
+                throw new IOException("timed out");
             }
             if (!all.hasRemaining()) {
                 if (all.capacity() >= MAX_ANSWER) {

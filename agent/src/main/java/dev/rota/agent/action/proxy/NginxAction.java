@@ -93,7 +93,7 @@ public final class NginxAction implements Action<Work.Nginx> {
         }
         CommandRunner.Result test = nginx(work, task, "-t");
         boolean refused = test.exit() != 0 || test.timedOut();
-        String outcome = "is as it was";
+        String outcome = "was restored";
         if (refused && Files.exists(original)) {
             if (read(file).equals(edited(read(original), work))) {
                 replace(file, read(original));
@@ -105,7 +105,7 @@ public final class NginxAction implements Action<Work.Nginx> {
         if (refused) {
             throw new ActionFailure(
                     StepCode.EXIT_STATUS,
-                    "nginx refuses its configuration, and " + named + " " + outcome + ": "
+                    "nginx rejected its configuration, and " + named + " " + outcome + ": "
                             + OutputExpectations.excerpt(test.output()),
                     test.output());
         }
@@ -214,8 +214,8 @@ public final class NginxAction implements Action<Work.Nginx> {
             if (deadline.passed()) {
                 throw new ActionFailure(
                         StepCode.NOT_PROVEN,
-                        left + " workers of nginx still serve connections from before the change;"
-                                + " worker_shutdown_timeout bounds how long they may");
+                        left + " nginx workers still serve connections from before the change;"
+                                + " set worker_shutdown_timeout to limit this");
             }
             deadline.pause(LOOK_EVERY);
         }

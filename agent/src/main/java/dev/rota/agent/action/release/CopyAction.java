@@ -26,7 +26,7 @@ public final class CopyAction implements Action<Work.Copy> {
             return ReleaseDirectories.requireKept(to, task.context());
         }
         if (!Files.exists(from)) {
-            throw new ActionFailure(StepCode.BAD_PATH, from + " is not there to be copied");
+            throw new ActionFailure(StepCode.BAD_PATH, "cannot copy " + from + ": it does not exist");
         }
         Path real = from.toRealPath();
         if (to.toAbsolutePath().normalize().startsWith(real)) {

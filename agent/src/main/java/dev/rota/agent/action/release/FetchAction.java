@@ -66,7 +66,7 @@ public final class FetchAction implements Action<Work.Fetch> {
                 .artifact()
                 .orElseThrow(() -> new ActionFailure(StepCode.BAD_REQUEST, "the step names no artifact to fetch"));
         if (!oneAtATime.tryLock(task.deadline().remaining().toMillis(), TimeUnit.MILLISECONDS)) {
-            throw new ActionFailure(StepCode.TIMED_OUT, "another artifact was being fetched until the deadline");
+            throw new ActionFailure(StepCode.TIMED_OUT, "timed out waiting for another artifact to be fetched");
         }
         try {
             DataLayout places = task.context().places();
@@ -194,7 +194,7 @@ public final class FetchAction implements Action<Work.Fetch> {
         private void take(ByteBuffer bytes, FileChannel out, DiskSpace space, ProgressMeter meter)
                 throws IOException, ActionFailure {
             if (received + bytes.remaining() > artifact.sizeBytes()) {
-                throw mismatch("it is longer than the " + artifact.sizeBytes() + " bytes that were announced");
+                throw mismatch("expected " + artifact.sizeBytes() + " bytes, found more");
             }
             space.use(bytes.remaining());
             digest.update(bytes.duplicate());
@@ -206,7 +206,7 @@ public final class FetchAction implements Action<Work.Fetch> {
 
         private void check() throws ActionFailure, IOException {
             if (received != artifact.sizeBytes()) {
-                throw mismatch("it has " + received + " bytes instead of " + artifact.sizeBytes());
+                throw mismatch("expected " + artifact.sizeBytes() + " bytes, found " + received);
             }
             String found = Digests.hex(digest);
             if (!found.equals(artifact.sha256())) {
@@ -219,7 +219,7 @@ public final class FetchAction implements Action<Work.Fetch> {
             return new ActionFailure(
                     StepCode.DIGEST_MISMATCH,
                     artifact.fileName() + " is not the artifact " + artifact.sha256() + ": " + what
-                            + "; what was fetched is deleted");
+                            + "; the download was deleted");
         }
 
         private static Duration longer(Duration pause) {

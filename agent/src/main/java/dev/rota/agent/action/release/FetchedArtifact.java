@@ -79,7 +79,7 @@ public final class FetchedArtifact {
             throw new ActionFailure(
                     StepCode.BAD_ARCHIVE,
                     "the product is installed as a package on this node, but " + artifact.fileName()
-                            + " holds no packages; add the release with .deb or .rpm files, or with --package");
+                            + " contains no packages; add the release with .deb or .rpm files, or with --package");
         }
         if (!artifact.isBundle()) {
             return new Packages(List.of(download), Map.of());

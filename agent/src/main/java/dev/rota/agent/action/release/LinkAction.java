@@ -27,10 +27,10 @@ public final class LinkAction implements Action<Work.Link> {
         Path target = ReleaseDirectories.target(link, Path.of(work.target()), task.context());
         if (work.target().isEmpty() || !Files.exists(link.resolveSibling(target))) {
             throw new ActionFailure(
-                    StepCode.BAD_PATH, "link " + link + " would point at " + target + ", which is not there");
+                    StepCode.BAD_PATH, "link " + link + " would point to " + target + ", which does not exist");
         }
         if (FileTrees.exists(link) && !Files.isSymbolicLink(link)) {
-            throw new ActionFailure(StepCode.BAD_PATH, link + " is there and is no symbolic link");
+            throw new ActionFailure(StepCode.BAD_PATH, link + " exists and is not a symbolic link");
         }
         recordExecutable(link, link.resolveSibling(target), task.context());
         FileTrees.sweep(link);

@@ -49,7 +49,7 @@ public final class RemoveAction implements Action<Work.Remove> {
     @Override
     public List<String> preview(Work.Remove work) {
         String paths = "remove " + String.join(" ", work.paths());
-        return work.keep() == 0 ? List.of(paths) : List.of(paths, "the newest " + work.keep() + " entries stay");
+        return work.keep() == 0 ? List.of(paths) : List.of(paths, "keep the newest " + work.keep() + " entries");
     }
 
     private static int removeOld(Path directory, int keep) throws IOException {

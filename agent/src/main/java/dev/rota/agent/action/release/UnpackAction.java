@@ -49,11 +49,11 @@ public final class UnpackAction implements Action<Work.Unpack> {
         requireArchive(from, task.context());
         Path parent = to.toAbsolutePath().getParent();
         if (!Files.isRegularFile(from) || parent == null) {
-            throw new ActionFailure(StepCode.BAD_PATH, from + " is not there to be unpacked");
+            throw new ActionFailure(StepCode.BAD_PATH, "cannot unpack " + from + ": it does not exist");
         }
         String digest = digest(from, task.context());
         if (!preparing.tryLock(task.deadline().remaining().toMillis(), TimeUnit.MILLISECONDS)) {
-            throw new ActionFailure(StepCode.TIMED_OUT, "another artifact was being unpacked until the deadline");
+            throw new ActionFailure(StepCode.TIMED_OUT, "timed out waiting for another artifact to be unpacked");
         }
         try {
             unpack(from, digest, to, parent, task.context(), task.progress());
@@ -89,7 +89,7 @@ public final class UnpackAction implements Action<Work.Unpack> {
         }
         if (FileTrees.exists(to) && marker(to).isEmpty()) {
             throw new ActionFailure(
-                    StepCode.BAD_PATH, to + " is there and was not unpacked by Rota: move it away first");
+                    StepCode.BAD_PATH, to + " exists and was not unpacked by Rota; move it away first");
         }
         Files.createDirectories(parent);
         FileTrees.sweep(to);
@@ -174,7 +174,7 @@ public final class UnpackAction implements Action<Work.Unpack> {
         Optional<String> expected = artifact.map(ArtifactRef::sha256);
         if (expected.isPresent() && !expected.get().equals(found)) {
             throw new ActionFailure(
-                    StepCode.DIGEST_MISMATCH, from + " has SHA-256 " + found + " instead of " + expected.get());
+                    StepCode.DIGEST_MISMATCH, from + ": expected SHA-256 " + expected.get() + ", found " + found);
         }
         return found;
     }

@@ -52,12 +52,12 @@ public final class JobDirectory {
     public RunStep order() throws IOException {
         byte[] bytes = file.read().get(StepFile.Kind.ORDER);
         if (bytes == null) {
-            throw new IOException(path + " holds no step");
+            throw new IOException(path + " contains no step");
         }
         try {
             return RunStep.parseFrom(bytes);
         } catch (InvalidProtocolBufferException e) {
-            throw new IOException(path + " holds a broken step", e);
+            throw new IOException(path + " contains a damaged step", e);
         }
     }
 

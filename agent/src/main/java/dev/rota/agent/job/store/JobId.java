@@ -24,10 +24,10 @@ public record JobId(String rollout, String node, Phase phase, int attempt) imple
     /** Refuses names that could leave their directory. */
     public JobId {
         if (!ROLLOUT.matcher(rollout).matches()) {
-            throw new IllegalArgumentException("'" + rollout + "' cannot be a rollout's id");
+            throw new IllegalArgumentException("'" + rollout + "' is not a valid rollout id");
         }
         if (!NODE.matcher(node).matches()) {
-            throw new IllegalArgumentException("'" + node + "' cannot be a node's name");
+            throw new IllegalArgumentException("'" + node + "' is not a valid node name");
         }
         if (attempt < 1 || attempt > MAX_ATTEMPT) {
             throw new IllegalArgumentException("attempt " + attempt + " is not between 1 and " + MAX_ATTEMPT);
@@ -41,7 +41,7 @@ public record JobId(String rollout, String node, Phase phase, int attempt) imple
      */
     public static String hop(String id) {
         if (!HOP.matcher(id).matches()) {
-            throw new IllegalArgumentException("'" + id + "' cannot be a hop's id");
+            throw new IllegalArgumentException("'" + id + "' is not a valid hop id");
         }
         return id;
     }
@@ -53,7 +53,7 @@ public record JobId(String rollout, String node, Phase phase, int attempt) imple
      */
     public static JobId of(StepId id) {
         Phase phase = Phase.of(id.getPhase())
-                .orElseThrow(() -> new IllegalArgumentException("'" + id.getPhase() + "' is no phase"));
+                .orElseThrow(() -> new IllegalArgumentException("'" + id.getPhase() + "' is not a valid phase"));
         return new JobId(id.getRolloutId(), id.getNode(), phase, id.getAttempt());
     }
 

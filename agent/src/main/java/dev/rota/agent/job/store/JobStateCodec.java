@@ -94,7 +94,7 @@ final class JobStateCodec {
                 default -> throw new IOException("the step's state is unknown: " + p.getProperty("state"));
             };
         } catch (IllegalArgumentException | DateTimeException e) {
-            throw new IOException("the step's state is broken: " + e.getMessage(), e);
+            throw new IOException("the step's state is damaged: " + e.getMessage(), e);
         }
     }
 

@@ -101,7 +101,7 @@ public final class StepFile {
         if (!Arrays.equals(all, 0, MAGIC.length, MAGIC, 0, MAGIC.length)) {
             throw new IOException(
                     path + " was not written by this version of the agent; start the one that wrote it, or"
-                            + " move the directory away if the step is over");
+                            + " move the directory away if the step has ended");
         }
         bytes.position(MAGIC.length);
         while (take(bytes, newest)) {

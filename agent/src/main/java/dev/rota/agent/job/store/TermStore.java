@@ -18,7 +18,7 @@ public final class TermStore {
         this.file = data.resolve("term");
         String text = DurableFiles.readText(file).orElse("0").strip();
         if (!text.matches("\\d{1,18}")) {
-            throw new IOException(file + " does not hold a term: '" + text + "'");
+            throw new IOException(file + " does not contain a term: '" + text + "'");
         }
         this.highest = Long.parseLong(text);
     }

@@ -225,7 +225,7 @@ class ArchiveReaderTest {
     @Test
     void refusesHardLinksToWhatIsNotThere() throws Exception {
         Path file = tar("evil", true, tar -> link(tar, "same", TarConstants.LF_LINK, "nothing"));
-        assertFails(unpack(file), StepCode.BAD_ARCHIVE, "no earlier file");
+        assertFails(unpack(file), StepCode.BAD_ARCHIVE, "not an earlier file");
     }
 
     @Test
@@ -324,14 +324,14 @@ class ArchiveReaderTest {
         bytes[bytes.length / 2] ^= 1;
         Files.write(file, bytes);
         Files.writeString(dir.resolve("data/table"), "as it is now");
-        assertFails(new Work.Restore(file.toString(), "${root}"), StepCode.DIGEST_MISMATCH, "instead of");
+        assertFails(new Work.Restore(file.toString(), "${root}"), StepCode.DIGEST_MISMATCH, "expected SHA-256");
         assertThat(dir.resolve("data/table")).hasContent("as it is now");
     }
 
     @Test
     void anArchiveMustBeWhole() throws Exception {
         product();
-        assertFails(archive("${root}/data", "${root}/none"), StepCode.BAD_PATH, "is not there to be archived");
+        assertFails(archive("${root}/data", "${root}/none"), StepCode.BAD_PATH, "none: it does not exist");
         bench.file("other/data", "x");
         assertFails(archive("${root}/data", "${root}/other/data"), StepCode.BAD_PATH, "two paths");
         assertFails(

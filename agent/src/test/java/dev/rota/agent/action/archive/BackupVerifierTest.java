@@ -67,7 +67,7 @@ class BackupVerifierTest {
         byte[] bytes = Files.readAllBytes(archive);
         bytes[bytes.length / 2] ^= 1;
         Files.write(archive, bytes);
-        assertFails(sha256, StepCode.BACKUP_CHANGED, "instead of " + sha256);
+        assertFails(sha256, StepCode.BACKUP_CHANGED, "expected SHA-256 " + sha256);
     }
 
     @Test
@@ -76,7 +76,7 @@ class BackupVerifierTest {
         Files.write(archive, Arrays.copyOf(bytes, bytes.length / 2));
         String cut = Digests.of(archive);
         Files.writeString(archive.resolveSibling("b.tar.gz.sha256"), cut + "  b.tar.gz\n");
-        assertFails(cut, StepCode.BACKUP_UNREADABLE, "cut short");
+        assertFails(cut, StepCode.BACKUP_UNREADABLE, "truncated");
     }
 
     @Test

@@ -146,7 +146,7 @@ class VendorArchivesTest {
         assertThatThrownBy(() -> validate(zip("ü".repeat(128)))).hasMessageContaining("too long");
         String[] many =
                 IntStream.rangeClosed(0, 1000).mapToObj(i -> "f" + i % 1000).toArray(String[]::new);
-        assertThatThrownBy(() -> validate(zip(many))).hasMessage("entry f0 is there twice");
+        assertThatThrownBy(() -> validate(zip(many))).hasMessage("entry f0 appears twice");
         byte[] altered =
                 new String(zip("a"), ISO_8859_1).replace("content", "Content").getBytes(ISO_8859_1);
         assertThatThrownBy(() -> validate(altered)).hasMessageContaining("checksum");

@@ -47,7 +47,7 @@ class ConditionEvaluatorTest {
                 .isTrue();
         ConditionEvaluator.Answer no = bench.ask(new Condition.CommandAnswers(shell("echo because; exit 1")));
         assertThat(no.holds()).isFalse();
-        assertThat(no.found()).contains("exit code 1, not 0: because");
+        assertThat(no.found()).startsWith("because (").endsWith("exited with code 1)");
         assertThat(bench.ask(new Condition.CommandAnswers(Bench.run("/no/such")))
                         .holds())
                 .isFalse();
@@ -57,8 +57,9 @@ class ConditionEvaluatorTest {
     void saysARequestOrACommandOnce() throws InterruptedException {
         Deadline deadline = Deadline.in(Duration.ofSeconds(5), Clock.systemUTC());
         assertThat(new ConditionEvaluator(bench.context)
-                        .missing(List.of(new Condition.CommandAnswers(shell("echo because; exit 1"))), deadline))
-                .contains("'sh -c echo because; exit 1' ended with exit code 1, not 0: because");
+                        .missing(List.of(new Condition.CommandAnswers(shell("echo because; exit 1"))), deadline)
+                        .map(ConditionEvaluator.Answer::found))
+                .contains("because ('sh -c echo because; exit 1' exited with code 1)");
     }
 
     @Test
@@ -67,7 +68,7 @@ class ConditionEvaluatorTest {
         Condition condition = new Condition.CommandAnswers(shell("echo $$ > \"$ROOT/pid\"; sleep 300; sleep 300"));
         ConditionEvaluator.Answer answer = new ConditionEvaluator(bench.context).evaluate(condition, soon);
         assertThat(answer.holds()).isFalse();
-        assertThat(answer.found()).contains("did not end within");
+        assertThat(answer.found()).contains("timed out after");
         long pid = Long.parseLong(Files.readString(dir.resolve("pid")).strip());
         assertThat(ProcessTable.groupRuns(pid)).isFalse();
     }
@@ -88,15 +89,15 @@ class ConditionEvaluatorTest {
         assertThat(bench.ask(new Condition.FileThere("${root}/there", true)).holds())
                 .isTrue();
         assertThat(bench.ask(new Condition.FileThere("${root}/none", true)).found())
-                .isEqualTo("it is not there");
+                .isEqualTo(dir + "/none does not exist");
         assertThat(bench.ask(new Condition.FileThere("${root}/none", false)).holds())
                 .isTrue();
         assertThat(bench.ask(new Condition.LinkPoints("${root}/link", "there")).holds())
                 .isTrue();
         assertThat(bench.ask(new Condition.LinkPoints("${root}/link", "other")).found())
-                .isEqualTo("it points at there");
+                .isEqualTo("expected " + dir + "/link to point to other, found a link to there");
         assertThat(bench.ask(new Condition.LinkPoints("${root}/there", "there")).found())
-                .isEqualTo("it is no symbolic link");
+                .isEqualTo(dir + "/there is not a symbolic link");
     }
 
     @Test
@@ -113,7 +114,7 @@ class ConditionEvaluatorTest {
         assertThat(bench.ask(lacks).holds()).isTrue();
         assertThat(bench.ask(new Condition.MemberListed("${node.member}", true)).holds())
                 .isTrue();
-        assertThat(bench.ask(new Condition.MemberListed("m-n3", true)).found()).isEqualTo("members are m-n1");
+        assertThat(bench.ask(new Condition.MemberListed("m-n3", true)).found()).isEqualTo("expected member m-n3, found members m-n1");
     }
 
     @Test
@@ -121,9 +122,9 @@ class ConditionEvaluatorTest {
         bench.file("version", "product 1.10\n");
         assertThat(bench.ask(new Condition.VersionRuns("1.10")).holds()).isTrue();
         assertThat(bench.ask(new Condition.VersionRuns("1.10.0")).holds()).isTrue();
-        assertThat(bench.ask(new Condition.VersionRuns("1.1")).found()).isEqualTo("version 1.10 runs");
+        assertThat(bench.ask(new Condition.VersionRuns("1.1")).found()).isEqualTo("expected version 1.1, found 1.10");
         bench.file("version", "none");
-        assertThat(bench.ask(new Condition.VersionRuns("1.1")).found()).contains("found nothing about the version");
+        assertThat(bench.ask(new Condition.VersionRuns("1.1")).found()).contains("expected the version in the query's output, found 'none'");
     }
 
     @Test
@@ -155,7 +156,7 @@ class ConditionEvaluatorTest {
         assertThat(bench.ask(new Condition.DiskFree("${root}/not/there/yet", 1)).holds())
                 .isTrue();
         assertThat(bench.ask(new Condition.DiskFree("${root}", Long.MAX_VALUE)).found())
-                .contains("bytes are free");
+                .matches("expected .* TB free at .*, found .*B free");
     }
 
     @Test
@@ -164,7 +165,7 @@ class ConditionEvaluatorTest {
         bench.file("files/2", "x".repeat(24));
         Condition both = new Condition.BackupFits(List.of("${root}/files", "${root}/files/"));
         assertThat(bench.ask(both).holds()).isTrue();
-        assertThat(bench.ask(both).found()).startsWith("it may take 1 KB; at " + dir.resolve("data/backups"));
+        assertThat(bench.ask(both).found()).matches("found .*B free");
 
         try (RandomAccessFile large =
                 new RandomAccessFile(dir.resolve("files/sparse").toFile(), "rw")) {
@@ -172,7 +173,7 @@ class ConditionEvaluatorTest {
         }
         assertThat(bench.ask(both)).satisfies(answer -> {
             assertThat(answer.holds()).isFalse();
-            assertThat(answer.found()).startsWith("it may take 4 TB; ");
+            assertThat(answer.found()).startsWith("expected room at " + dir.resolve("data/backups") + " for a backup of up to 4 TB ");
         });
     }
 
@@ -185,7 +186,7 @@ class ConditionEvaluatorTest {
                         .found())
                 .startsWith("two paths of the archive end in apps");
         assertThat(bench.ask(new Condition.BackupFits(List.of("${root}/gone"))).found())
-                .endsWith("is not there to be archived");
+                .isEqualTo("cannot archive " + dir + "/gone: it does not exist");
     }
 
     /** Putting it back would delete it, and all other backups. */
@@ -234,7 +235,7 @@ class ConditionEvaluatorTest {
             assertThat(seen.members()).isEmpty();
             assertThat(seen.replicas()).contains(new java.util.TreeMap<>(Map.of("a", "1", "b", "2")));
             assertThat(seen.problems()).hasSize(1);
-            assertThat(seen.problems().get(0)).startsWith("members: cannot ask for the members: 'cat ");
+            assertThat(seen.problems().get(0)).startsWith("members: cannot query the members: cat: ");
             assertThat(new ProductObserver(bench.context, pool).observe(false).replicas())
                     .isEmpty();
             assertThat(seen.master()).as("it was not asked").isEmpty();
