@@ -95,6 +95,8 @@ public final class FakeOperator extends RecordingOperator {
     private Run run = RunSamples.upgrading();
     private Optional<RuntimeException> importFailure = Optional.empty();
     private Optional<RuntimeException> listFailure = Optional.empty();
+    private Optional<RuntimeException> uploadFailure = Optional.empty();
+    private Optional<Release> release = Optional.of(Samples.release());
     private NotesImport imported = Samples.notesImport();
 
     /** The next subscription gets these rollouts, then the leadership is lost. */
@@ -225,9 +227,19 @@ public final class FakeOperator extends RecordingOperator {
                 observer);
     }
 
+    /** Fails uploads of releases only. */
+    public void failingUploads(io.grpc.Status status, String rotaCode) {
+        uploadFailure = Optional.of(refusal(status, rotaCode));
+    }
+
+    /** What {@code GetRelease} answers; empty: the release is not in the catalogue. */
+    public void release(Optional<Release> now) {
+        release = now;
+    }
+
     @Override
     public StreamObserver<AddReleaseRequest> addRelease(StreamObserver<Release> observer) {
-        return upload(failure(), Samples::release, observer);
+        return upload(uploadFailure.or(this::failure), Samples::release, observer);
     }
 
     @Override
@@ -237,7 +249,10 @@ public final class FakeOperator extends RecordingOperator {
 
     @Override
     public void getRelease(GetReleaseRequest request, StreamObserver<Release> observer) {
-        answer(request, Samples.release(), observer);
+        release.ifPresentOrElse(
+                found -> answer(request, found, observer),
+                () -> observer.onError(
+                        refusal(io.grpc.Status.NOT_FOUND.withDescription("no such release"), "NO_RELEASE")));
     }
 
     @Override

@@ -40,11 +40,15 @@ public abstract class RecordingOperator extends OperatorGrpc.OperatorImplBase {
 
     /** From now on every call fails. */
     public void failing(Status status, String rotaCode) {
+        failure = Optional.of(refusal(status, rotaCode));
+    }
+
+    static RuntimeException refusal(Status status, String rotaCode) {
         Metadata trailers = new Metadata();
         if (!rotaCode.isEmpty()) {
             trailers.put(Metadata.Key.of("rota-code", Metadata.ASCII_STRING_MARSHALLER), rotaCode);
         }
-        failure = Optional.of(status.asRuntimeException(trailers));
+        return status.asRuntimeException(trailers);
     }
 
     /** From now on another coordinator leads: every call is sent there; empty: nobody does. */

@@ -3,8 +3,11 @@ package dev.rota.cli.app;
 import dev.rota.cli.client.NettyClientFactory;
 import dev.rota.cli.command.Rota;
 import dev.rota.cli.command.base.Session;
+import dev.rota.cli.command.console.Input;
+import java.io.BufferedReader;
 import java.io.FileDescriptor;
 import java.io.FileOutputStream;
+import java.io.InputStreamReader;
 import java.io.OutputStreamWriter;
 import java.io.PrintWriter;
 import java.nio.charset.StandardCharsets;
@@ -30,6 +33,9 @@ public final class Main {
         ROOT_LOGGER.setLevel(verbose ? Level.INFO : Level.OFF);
         SystemPacer pacer = new SystemPacer();
         Session session = new Session(
+                new Input(
+                        new BufferedReader(new InputStreamReader(System.in, StandardCharsets.UTF_8)),
+                        Boolean.getBoolean("rota.interactive")),
                 writer(FileDescriptor.out),
                 writer(FileDescriptor.err),
                 Terminals.standardOutput(System.getProperty("rota.terminal")),

@@ -13,8 +13,8 @@ import picocli.CommandLine.Spec;
 /** {@code rota completion}: prints a bash or zsh completion script. */
 @Command(
         name = "completion",
-        header = "Prints a completion script for the shell.",
-        description = "Prints a script that completes commands and options in bash or zsh.",
+        header = "Print a shell completion script.",
+        description = "Print a script that completes commands and options in bash or zsh.",
         footerHeading = "%nExamples:%n",
         footer = {"  source <(rota completion bash)", "  rota completion zsh > ~/.rota-completion.zsh"})
 final class CompletionCommand implements Callable<Integer> {

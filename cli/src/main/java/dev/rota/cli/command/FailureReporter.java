@@ -62,7 +62,7 @@ final class FailureReporter implements IExecutionExceptionHandler, IParameterExc
         return option < 0 || option + 1 >= arguments.length || arguments[option + 1].startsWith("-")
                 ? Optional.empty()
                 : Optional.of("'" + arguments[option + 1]
-                        + "' was taken for the window's name; if it is none, put it before --in-window");
+                        + "' was read as the window name; if it is not one, put it before --in-window");
     }
 
     private static String unmatched(UnmatchedArgumentException thrown, CommandLine commandLine) {

@@ -16,8 +16,8 @@ import picocli.CommandLine.UnmatchedArgumentException;
 /** {@code rota help}: shows the usage of a command. */
 @Command(
         name = "help",
-        header = "Shows the help of a command.",
-        description = "Shows how a command is used, as --help behind the command does.",
+        header = "Show the help for a command.",
+        description = "Show the help for a command. Same as COMMAND --help.",
         footerHeading = "%nExamples:%n",
         footer = {"  rota help plan", "  rota help releases add"})
 final class HelpCommand implements Callable<Integer> {
@@ -26,7 +26,7 @@ final class HelpCommand implements Callable<Integer> {
     @Spec
     @Nullable CommandSpec spec;
 
-    @Parameters(arity = "0..*", paramLabel = "COMMAND", description = "The command, with its subcommand if it has any.")
+    @Parameters(arity = "0..*", paramLabel = "COMMAND", description = "The command, optionally with a subcommand.")
     List<String> path = new ArrayList<>();
 
     HelpCommand(CommandContext context) {

@@ -30,6 +30,7 @@ import dev.rota.cli.command.plan.PlanCommand;
 import dev.rota.cli.command.plan.ReloadCommand;
 import dev.rota.cli.command.plan.RestartCommand;
 import dev.rota.cli.command.plan.RestoreCommand;
+import dev.rota.cli.command.plan.UpgradeCommand;
 import dev.rota.cli.command.rollout.ControlCommands;
 import dev.rota.cli.command.rollout.LogsCommand;
 import dev.rota.cli.command.rollout.RolloutsCommand;
@@ -39,8 +40,10 @@ import dev.rota.cli.exit.ExitCode;
 import dev.rota.input.CommandLines;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.stream.Stream;
 import picocli.CommandLine;
 import picocli.CommandLine.Help.Ansi;
+import picocli.CommandLine.Model.UsageMessageSpec;
 
 /** Builds the command tree for a session and executes a command line. */
 public final class Rota {
@@ -69,6 +72,7 @@ public final class Rota {
                         .addSubcommand(new ImportNotesCommand(context))
                         .addSubcommand(new WithdrawCommands.Withdraw(context))
                         .addSubcommand(new WithdrawCommands.Remove(context)))
+                .addSubcommand(new UpgradeCommand(context))
                 .addSubcommand(new CommandLine(new PlanCommand(context)).addSubcommand(new PlanCommand.Show(context)))
                 .addSubcommand(new PatchCommand(context))
                 .addSubcommand(new ReloadCommand(context))
@@ -138,6 +142,7 @@ public final class Rota {
                 .exitCodeListHeading("%nExit codes:%n")
                 .exitCodeList(exitCodes());
         layOutHelp(rota);
+        TaskHelp.install(rota);
         return rota;
     }
 
@@ -154,6 +159,20 @@ public final class Rota {
                 .synopsisHeading(commandLine.getParent() == null ? "Usage: " : "%nUsage: ")
                 .descriptionHeading("%n");
         commandLine.getSubcommands().values().forEach(Rota::layOutHelp);
+        inheritExamples(commandLine);
+    }
+
+    /** A group without examples of its own shows the first one-line example of each subcommand. */
+    private static void inheritExamples(CommandLine group) {
+        UsageMessageSpec usage = group.getCommandSpec().usageMessage();
+        if (usage.footer().length == 0) {
+            usage.footerHeading("%nExamples:%n")
+                    .footer(group.getSubcommands().values().stream()
+                            .flatMap(command -> Stream.of(command.getCommandSpec().usageMessage().footer())
+                                    .filter(line -> line.startsWith("  rota ") && !line.endsWith("\\"))
+                                    .limit(1))
+                            .toArray(String[]::new));
+        }
     }
 
     private static Map<String, String> exitCodes() {

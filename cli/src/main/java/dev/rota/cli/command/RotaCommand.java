@@ -11,17 +11,12 @@ import picocli.CommandLine.ScopeType;
 @Command(
         name = "rota",
         description = {
-            "Upgrades self-hosted clusters node by node, so that the service stays up, and by a full stop where the release notes, "
-                    + "the version path or the cluster forbid that. This program asks a coordinator, which does the work."
+            "Upgrade self-hosted clusters node by node while the service stays up, or with a full stop"
+                        + " where the release notes, the version path or the cluster require one. This client sends"
+                        + " requests to a coordinator, which does the work."
         },
         footerHeading = "%nExamples:%n",
-        footer = {
-            "  rota status",
-            "  rota releases add ejabberd 24.02 --file ejabberd-24.02.tar.gz",
-            "  rota plan chat --to 24.02",
-            "  rota apply 3f9a2c41d07e --wait",
-            "  rota why chat"
-        })
+        footer = {"  rota help upgrade", "  rota status --coordinator coordinator.example.org:7443 --output json"})
 final class RotaCommand extends CommandGroup {
     @Mixin
     final GlobalOptions options;

@@ -5,9 +5,12 @@ import dev.rota.cli.ManualPacer;
 import dev.rota.cli.Samples;
 import dev.rota.cli.client.InProcess;
 import dev.rota.cli.command.base.Session;
+import dev.rota.cli.command.console.Input;
 import dev.rota.cli.command.console.Interrupts;
 import dev.rota.cli.command.console.Terminal;
+import java.io.BufferedReader;
 import java.io.PrintWriter;
+import java.io.StringReader;
 import java.io.StringWriter;
 import java.nio.file.Path;
 import java.time.Clock;
@@ -27,7 +30,8 @@ public final class Harness implements AutoCloseable {
     final ManualPacer pacer = new ManualPacer();
     public final Map<String, String> environment = new HashMap<>(Map.of("ROTA_COORDINATOR", ADDRESS));
     public Terminal terminal = Terminal.NONE;
-    Interrupts interrupts = Supplier::get;
+    public Input input = new Input(new BufferedReader(new StringReader("")), false);
+    public Interrupts interrupts = Supplier::get;
 
     private final InProcess coordinators = new InProcess().serve(ADDRESS, operator);
     private final AtomicInteger ids = new AtomicInteger();
@@ -53,6 +57,7 @@ public final class Harness implements AutoCloseable {
 
     public Session session(StringWriter out, StringWriter err) {
         return new Session(
+                input,
                 new PrintWriter(out),
                 new PrintWriter(err),
                 terminal,

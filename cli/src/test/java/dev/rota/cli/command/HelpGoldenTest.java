@@ -8,6 +8,7 @@ import java.io.StringWriter;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import picocli.CommandLine;
@@ -32,12 +33,29 @@ class HelpGoldenTest {
             assertThat(command.getCommandSpec().usageMessage().footer())
                     .as("examples of %s are not folded", name)
                     .allMatch(example -> example.replace("%%", "%").length() <= 80);
-            if (command.getSubcommands().isEmpty()) {
-                assertThat(command.getCommandSpec().usageMessage().footer())
-                        .as("examples of %s", name)
-                        .isNotEmpty();
-            }
+            assertThat(command.getCommandSpec().usageMessage().footer())
+                    .as("examples of %s", name)
+                    .isNotEmpty();
         }
+    }
+
+    @Test
+    void everyCommandIsInExactlyOneGroup() {
+        assertThat(examples().map(example -> example.split(" ", 2)[0]))
+                .containsExactlyInAnyOrderElementsOf(root().getSubcommands().keySet());
+    }
+
+    @Test
+    void theExamplesOfTheTopLevelHelpParse() {
+        examples().forEach(example -> {
+            String[] words = example.replaceAll("'.*'", "text").split(" ", -1);
+            assertThat(root().parseArgs(words).hasSubcommand()).as(example).isTrue();
+        });
+    }
+
+    @Test
+    void theTopLevelHelpFitsIn80Columns() {
+        assertThat(rota.line("--help").lines()).allSatisfy(line -> assertThat(line).hasSizeLessThanOrEqualTo(80));
     }
 
     @Test
@@ -94,6 +112,10 @@ class HelpGoldenTest {
                     .contains("_complete_rota")
                     .contains("releases", "windows", "finish");
         }
+    }
+
+    private static Stream<String> examples() {
+        return TaskHelp.TASKS.stream().flatMap(task -> task.examples().stream());
     }
 
     private CommandLine root() {

@@ -66,7 +66,7 @@ class InWindowTest {
     void theReadersTimeWillDoWhereThatOfTheWindowIsNotKnown() {
         rota.operator.calendar(Calendar.getDefaultInstance());
 
-        assertThat(rota.line("rollouts show chat").out()).contains("goes on      Sun 2026-03-15 01:00Z, in 13d12h");
+        assertThat(rota.line("rollouts show chat").out()).contains("resumes      Sun 2026-03-15 01:00Z, in 13d12h");
     }
 
     @Test
@@ -74,7 +74,7 @@ class InWindowTest {
         rota.operator.status(
                 CalendarSamples.status().toBuilder().setMayBeOld(true).build());
 
-        assertThat(rota.line("status").out()).contains("goes on Sun 2026-03-15 01:00Z");
+        assertThat(rota.line("status").out()).contains("resumes Sun 2026-03-15 01:00Z");
         assertThat(rota.operator.requests()).noneMatch(GetCalendarRequest.class::isInstance);
     }
 
@@ -95,7 +95,7 @@ class InWindowTest {
                 .contains(GetRolloutRequest.newBuilder()
                         .setRollout(CalendarSamples.waiting().getId())
                         .build());
-        assertThat(result.out()).contains("then         turn of n2, turn of n3\n", "it goes on by itself at " + OPENS);
+        assertThat(result.out()).contains("next work    turn of n2, turn of n3\n", "the rollout resumes automatically at " + OPENS);
     }
 
     @Test
@@ -113,6 +113,6 @@ class InWindowTest {
                 .isEqualTo(
                         "rota: it would have to wait: window sunday is closed; the next opening begins at Sun 2026-03-15"
                                 + " 01:00Z [OUTSIDE_WINDOW]\n"
-                                + "hint: to have it begin by itself once it may: rota apply 9f86d0\n");
+                                + "hint: to start it automatically when allowed: rota apply 9f86d0\n");
     }
 }

@@ -331,9 +331,9 @@ class RequestTest {
                                 .setName("c2")
                                 .build());
         assertThat(add.exitCode()).isZero();
-        assertThat(add.err()).startsWith("hint: the configuration files").contains("add c4 to 'coordinators'");
+        assertThat(add.err()).startsWith("hint: also update the other coordinators' configuration files").contains("add c4 to 'coordinators'");
         assertThat(remove.exitCode()).isZero();
-        assertThat(remove.err()).contains("stop c2 for good and take it out of 'coordinators'");
+        assertThat(remove.err()).contains("stop c2 permanently and remove it from 'coordinators'");
     }
 
     @Test
@@ -354,7 +354,7 @@ class RequestTest {
         Result result = rota.line("coordinators step-down");
 
         assertThat(result.exitCode()).isEqualTo(5);
-        assertThat(result.err()).contains("the leader of term 7 has stepped down, and nobody leads yet");
+        assertThat(result.err()).contains("the leader of term 7 has stepped down, but there is no new leader yet");
     }
 
     @ParameterizedTest
@@ -415,7 +415,7 @@ class RequestTest {
         assertThat(rota.line("rollouts confirm chat").exitCode()).isEqualTo(2);
         Result both = rota.line("rollouts confirm chat m1 --all");
         assertThat(both.exitCode()).isEqualTo(2);
-        assertThat(both.err()).contains("either name steps or say --all", "rota why chat");
+        assertThat(both.err()).contains("give either step ids or --all", "rota why chat");
         assertThat(rota.operator.requests()).isEmpty();
     }
 

@@ -83,10 +83,10 @@ class WaitTest {
         assertThat(result.out()).isEqualTo(unbroken);
         assertThat(result.err().lines())
                 .containsExactly(
-                        "rota: lost the coordinator (no coordinator at c1:7000: going down); trying again for 2m",
-                        "rota: a coordinator answers again",
-                        "rota: lost the coordinator (the coordinator ended the stream); trying again for 2m",
-                        "rota: a coordinator answers again");
+                        "rota: lost the connection to the coordinator (no coordinator at c1:7000: going down); retrying for 2m",
+                        "rota: reconnected to a coordinator",
+                        "rota: lost the connection to the coordinator (the coordinator ended the stream); retrying for 2m",
+                        "rota: reconnected to a coordinator");
     }
 
     @Test
@@ -96,7 +96,7 @@ class WaitTest {
         Result result = rota.line("apply 9f86d0 --wait");
 
         assertThat(result.exitCode()).isEqualTo(5);
-        assertThat(result.err()).contains("hint: the rollout goes on: rota rollouts watch 60303ae22b99\n");
+        assertThat(result.err()).contains("hint: the rollout continues: rota rollouts watch 60303ae22b99\n");
         assertThat(rota.pacer.uptime()).isBetween(Duration.ofSeconds(100), Duration.ofMinutes(2));
         assertThat(rota.pacer.pauses()).allMatch(pause -> pause.compareTo(Duration.ofSeconds(5)) <= 0);
     }
@@ -128,7 +128,7 @@ class WaitTest {
         Result result = rota.line("apply 9f86d0 --wait");
 
         assertThat(result.exitCode()).isEqualTo(130);
-        assertThat(result.err()).isEqualTo("rota: the rollout goes on: rota rollouts watch 60303ae22b99\n");
+        assertThat(result.err()).isEqualTo("rota: the rollout continues: rota rollouts watch 60303ae22b99\n");
         assertThat(Thread.interrupted()).isFalse();
     }
 
@@ -167,8 +167,8 @@ class WaitTest {
         assertThat(result.exitCode()).isEqualTo(130);
         assertThat(result.err())
                 .isEqualTo(
-                        "rota: the rollout waits for the calendar (OUTSIDE_WINDOW); goes on Sun 2026-03-15 02:00+01:00 (01:00Z),"
-                                + " in 13d12h; look again with: rota rollouts watch 60303ae22b99\n");
+                        "rota: the rollout is waiting for the calendar (OUTSIDE_WINDOW); resumes Sun 2026-03-15 02:00+01:00 (01:00Z),"
+                                + " in 13d12h; check again with: rota rollouts watch 60303ae22b99\n");
     }
 
     @Test
@@ -178,7 +178,7 @@ class WaitTest {
         Result result = rota.line("rollouts watch chat");
 
         assertThat(result.exitCode()).isEqualTo(7);
-        assertThat(result.out()).contains("NO_WINDOW: there is no window sunday any more");
+        assertThat(result.out()).contains("NO_WINDOW: window sunday no longer exists");
     }
 
     @Test

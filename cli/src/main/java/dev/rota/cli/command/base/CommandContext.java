@@ -123,7 +123,7 @@ public final class CommandContext {
             throw CommandFailure.of(
                     ExitCode.USAGE,
                     "no coordinator given",
-                    "name one with --coordinator HOST:PORT or in ROTA_COORDINATOR");
+                    "pass --coordinator HOST:PORT or set ROTA_COORDINATOR");
         }
         try {
             return Arrays.stream(variable.split(",", -1))

@@ -26,7 +26,8 @@ public final class GlobalOptions {
             scope = ScopeType.INHERIT,
             paramLabel = "HOST:PORT",
             description =
-                    "A coordinator; may be repeated, tried in turn. Default: ROTA_COORDINATOR, separated by commas.")
+                    "Coordinator address. Repeat it to try several in order. Default: ROTA_COORDINATOR"
+                        + " (comma-separated).")
     List<Address> coordinators = new ArrayList<>();
 
     @Option(
@@ -42,7 +43,7 @@ public final class GlobalOptions {
             scope = ScopeType.INHERIT,
             paramLabel = "TIME",
             defaultValue = "30s",
-            description = "How long one coordinator may take to answer (default: ${DEFAULT-VALUE}).")
+            description = "Time-out for each coordinator (default: ${DEFAULT-VALUE}).")
     Duration timeout = Duration.ofSeconds(30);
 
     @Option(

@@ -2,6 +2,7 @@ package dev.rota.cli.command.base;
 
 import dev.rota.cli.client.ClientFactory;
 import dev.rota.cli.client.Pacer;
+import dev.rota.cli.command.console.Input;
 import dev.rota.cli.command.console.Interrupts;
 import dev.rota.cli.command.console.Terminal;
 import java.io.PrintWriter;
@@ -13,6 +14,7 @@ import java.util.function.Supplier;
 /**
  * The streams, environment, clock and client factory of one CLI invocation.
  *
+ * @param input standard input
  * @param out standard output
  * @param err standard error
  * @param terminal what standard output is
@@ -25,6 +27,7 @@ import java.util.function.Supplier;
  * @param interrupts delivers Ctrl-C
  */
 public record Session(
+        Input input,
         PrintWriter out,
         PrintWriter err,
         Terminal terminal,

@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
 /** The mutually exclusive options that specify a release's artifact. */
-final class ArtifactOptions {
+public final class ArtifactOptions {
     @Option(
             names = "--file",
             paramLabel = "[ARCH=]FILE",
@@ -34,7 +34,8 @@ final class ArtifactOptions {
     @Option(
             names = "--url",
             paramLabel = "URL",
-            description = "The artifact's http or https address; it is fetched and verified here. Needs --sha256.")
+            description = "The artifact's http or https URL. It is downloaded and verified on this host. Needs"
+                        + " --sha256.")
     @Nullable String url;
 
     private @Nullable ReleaseBundle bundle;

@@ -19,11 +19,12 @@ import picocli.CommandLine.Parameters;
 /** Uploads a product's release notes and shows the hops they cover. */
 @Command(
         name = "import",
-        header = "Imports a folder of release notes.",
+        header = "Import a directory of release notes.",
         description =
-                "Sends the notes of a product to the coordinators and shows the hops they are about. Files that end with .md, .rst or .txt are "
-                        + "notes, at most 10 MiB each and 2000 for a product; others are skipped. A note replaces the one of the same path; run "
-                        + "again, the import changes nothing. Ends with 4 when there are no notes or none of them names a release.",
+                "Upload a product's release notes and show the hops they cover. Files ending in .md, .rst or"
+                        + " .txt are imported, up to 10 MiB each and 2000 per product; others are skipped. A note"
+                        + " replaces the one with the same path, so repeating an import changes nothing. Exit with code"
+                        + " 4 if there are no notes or none names a release.",
         footerHeading = "%nExamples:%n",
         footer = {
             "  rota releases import ejabberd docs/archive",
@@ -35,10 +36,10 @@ public final class ImportNotesCommand extends RemoteCommand {
     @Parameters(index = "0", paramLabel = "PRODUCT", description = "The product.")
     String product = "";
 
-    @Parameters(index = "1", paramLabel = "DIR", description = "The folder, with all folders in it.")
+    @Parameters(index = "1", paramLabel = "DIR", description = "The directory, including its subdirectories.")
     Path folder = Path.of("");
 
-    @Option(names = "--prune", description = "Remove the product's notes that are not in the folder.")
+    @Option(names = "--prune", description = "Remove the product's notes that are not in the directory.")
     boolean prune;
 
     private NotesFolder found = new NotesFolder(List.of(), List.of());
@@ -51,7 +52,7 @@ public final class ImportNotesCommand extends RemoteCommand {
     public void validate() throws IOException {
         if (!Files.isDirectory(folder)) {
             throw CommandFailure.of(
-                    ExitCode.USAGE, folder + (Files.exists(folder) ? " is not a folder" : " does not exist"));
+                    ExitCode.USAGE, folder + (Files.exists(folder) ? " is not a directory" : " does not exist"));
         }
         found = NotesFolder.read(folder);
         sayWhatWasSkipped();
@@ -68,8 +69,7 @@ public final class ImportNotesCommand extends RemoteCommand {
         if (!skipped.isEmpty()) {
             context()
                     .console()
-                    .note("skipped " + skipped.size() + (skipped.size() == 1 ? " file that is" : " files that are")
-                            + " no notes: "
+                    .note("skipped " + skipped.size() + (skipped.size() == 1 ? " file that is not a note: " : " files that are not notes: ")
                             + String.join(", ", skipped.subList(0, Math.min(skipped.size(), MAX_NAMED)))
                             + (skipped.size() > MAX_NAMED ? ", ..." : ""));
         }

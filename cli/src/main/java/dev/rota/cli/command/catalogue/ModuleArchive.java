@@ -46,7 +46,7 @@ public final class ModuleArchive {
         if (name(file).getBytes(StandardCharsets.UTF_8).length > NAME_BYTES) {
             throw CommandFailure.of(
                     ExitCode.USAGE,
-                    "the name of " + file + " has more than " + NAME_BYTES + " bytes: no module has that");
+                    "the name of " + file + " is longer than " + NAME_BYTES + " bytes, the limit for a module file");
         }
         TarArchiveEntry entry = new TarArchiveEntry(name(file));
         entry.setSize(Files.size(file));

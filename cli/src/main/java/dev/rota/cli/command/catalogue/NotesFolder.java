@@ -54,14 +54,14 @@ record NotesFolder(List<LocalNote> notes, List<String> skipped) {
                     skipped.add(path);
                 }
                 if (found.size() + skipped.size() > MAX_FILES) {
-                    throw usage(folder + " has more than " + MAX_FILES + " files: give the folder of the notes");
+                    throw usage(folder + " contains more than " + MAX_FILES + " files; give the directory that contains only the notes");
                 }
                 return FileVisitResult.CONTINUE;
             }
         });
         if (found.size() > MAX_NOTES) {
-            throw usage(folder + " has " + found.size() + " notes, a product may have " + MAX_NOTES
-                    + ": import only what speaks of upgrades");
+            throw usage(folder + " contains " + found.size() + " notes; the limit per product is " + MAX_NOTES
+                    + ", so import only those about upgrades");
         }
         return new NotesFolder(describe(found), List.copyOf(skipped));
     }
@@ -75,13 +75,13 @@ record NotesFolder(List<LocalNote> notes, List<String> skipped) {
                 throw usage("--notes " + file + (Files.exists(file) ? " is not a regular file" : " does not exist"));
             }
             if (!note(name.toString())) {
-                throw usage("--notes " + file + " is no note: its name must end with " + String.join(", ", ENDINGS));
+                throw usage("--notes " + file + " is not a release note: its name must end with " + String.join(", ", ENDINGS));
             }
             if (Files.size(file) == 0) {
                 throw usage("--notes " + file + " is empty");
             }
             if (named.put(version + "/" + name, file) != null) {
-                throw usage("--notes " + file + ": there is another note of that name");
+                throw usage("--notes " + file + ": another note has the same name");
             }
         }
         return describe(named);
@@ -92,7 +92,7 @@ record NotesFolder(List<LocalNote> notes, List<String> skipped) {
         for (var entry : files.entrySet()) {
             Path file = entry.getValue();
             if (Files.size(file) > MAX_BYTES) {
-                throw usage(file + " has " + Files.size(file) + " bytes, a note may have " + MAX_BYTES);
+                throw usage(file + " is " + Files.size(file) + " bytes; the limit for a note is " + MAX_BYTES);
             }
             if (!Files.isReadable(file)) {
                 throw usage(file + " is not readable");

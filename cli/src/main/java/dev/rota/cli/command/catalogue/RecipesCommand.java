@@ -30,38 +30,40 @@ import picocli.CommandLine.Parameters;
 /** {@code rota recipes}: lists, shows, creates and lints recipes locally. */
 @Command(
         name = "recipes",
-        header = "Lists, shows, begins and checks recipes, without a coordinator.",
+        header = "List, show, create and check recipes locally.",
         description =
-                "A recipe is the file that tells Rota how a product is restarted and upgraded. These commands read and write files of "
-                        + "this host and ask no coordinator.")
+                "A recipe is a YAML file that describes how to restart and upgrade a product. These commands"
+                        + " use local files and need no coordinator.",
+        footerHeading = "%nExamples:%n",
+        footer = {"  rota recipes list", "  rota recipes new shop", "  rota recipes lint shop.yaml"})
 public final class RecipesCommand extends CommandGroup {
     /** Where recipes are beside the built-in ones. */
     static final class Directory {
         @Option(
                 names = "--recipes",
                 paramLabel = "DIR",
-                description = "Also the recipes of this directory, which replace built-in ones of the same name.")
+                description = "Also load the recipes in this directory. They replace built-in recipes of the same name.")
         @Nullable Path path;
 
         Recipes load() {
             if (path != null && !Files.isDirectory(path)) {
-                throw CommandFailure.of(ExitCode.USAGE, path + " is no directory");
+                throw CommandFailure.of(ExitCode.USAGE, path + " is not a directory");
             }
             try {
                 return Recipes.load(path);
             } catch (ConfigException e) {
                 throw CommandFailure.of(
-                        ExitCode.USAGE, String.valueOf(e.getMessage()), "rota recipes lint FILE... says more");
+                        ExitCode.USAGE, String.valueOf(e.getMessage()), "for details: rota recipes lint FILE...");
             }
         }
     }
 
     @Command(
             name = "list",
-            header = "Lists recipes.",
+            header = "List recipes.",
             description =
-                    "Lists the recipes that this installation has: what each is about, and the parameters that every agent must be "
-                            + "given because they have no default.",
+                    "List the installed recipes, each with its description and the parameters that have no"
+                        + " default and must be set on every agent.",
             footerHeading = "%nExamples:%n",
             footer = {"  rota recipes list", "  rota recipes list --recipes /etc/rota/recipes"})
     public static final class List implements Callable<Integer> {
@@ -84,9 +86,9 @@ public final class RecipesCommand extends CommandGroup {
 
     @Command(
             name = "show",
-            header = "Shows the text of a recipe.",
+            header = "Show the text of a recipe.",
             description =
-                    "Shows a recipe as it is written, with its comments: to learn from, or to begin one of your own with.",
+                    "Print a recipe with its comments, to read or to copy as the basis of your own.",
             footerHeading = "%nExamples:%n",
             footer = {"  rota recipes show mattermost", "  rota recipes show ejabberd > /etc/rota/recipes/ejabberd.yaml"
             })
@@ -111,7 +113,7 @@ public final class RecipesCommand extends CommandGroup {
                     .orElseThrow(() -> CommandFailure.of(
                             ExitCode.NOT_FOUND,
                             "there is no recipe '" + name + "'",
-                            "rota recipes list shows them all"));
+                            "list them with: rota recipes list"));
             return context.show(
                             RecipeText.newBuilder()
                                     .setRecipe(summary(recipe))
@@ -124,10 +126,11 @@ public final class RecipesCommand extends CommandGroup {
 
     @Command(
             name = "new",
-            header = "Begins a recipe.",
+            header = "Create a recipe from a template.",
             description =
-                    "Writes NAME.yaml with all that most products need and comments on what to change. It can be checked as it is, and "
-                            + "never replaces a file. The guide is write-a-recipe.md.",
+                    "Write NAME.yaml from a template that covers most products, with comments on what to change."
+                        + " You can lint it as it is. An existing file is never overwritten. See write-a-recipe.md in"
+                        + " the manual.",
             footerHeading = "%nExamples:%n",
             footer = {"  rota recipes new shop", "  rota recipes new shop --to /etc/rota/recipes"})
     public static final class New implements Callable<Integer> {
@@ -140,7 +143,7 @@ public final class RecipesCommand extends CommandGroup {
                 names = "--to",
                 paramLabel = "DIR",
                 defaultValue = "",
-                description = "Directory of the file. Default: this one.")
+                description = "Directory for the file. Default: the current directory.")
         Path directory = Path.of("");
 
         public New(CommandContext context) {
@@ -152,30 +155,30 @@ public final class RecipesCommand extends CommandGroup {
             if (!Recipe.isName(name)) {
                 throw CommandFailure.of(
                         ExitCode.USAGE,
-                        "'" + name + "' is no name of a recipe: lower-case letters, digits and -, at most 32");
+                        "'" + name + "' is not a valid recipe name: use at most 32 lower-case letters, digits and -");
             }
             if (!Files.isDirectory(directory.toAbsolutePath())) {
-                throw CommandFailure.of(ExitCode.USAGE, directory + " is no directory");
+                throw CommandFailure.of(ExitCode.USAGE, directory + " is not a directory");
             }
             Path file = directory.resolve(name + ".yaml");
             if (Files.exists(file, LinkOption.NOFOLLOW_LINKS)) {
                 throw CommandFailure.of(
-                        ExitCode.REFUSED, file + " is there already", "remove it, or take another name");
+                        ExitCode.REFUSED, file + " already exists", "remove it, or choose another name");
             }
             Files.writeString(file, Recipes.begun(name), StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE);
             context.console().print("wrote " + file + "\n");
-            context.console().note("hint: change it, then: rota recipes lint " + file);
+            context.console().note("hint: edit it, then run: rota recipes lint " + file);
             return ExitCode.DONE.code();
         }
     }
 
     @Command(
             name = "lint",
-            header = "Finds what is wrong with recipes.",
+            header = "Check recipes for errors.",
             description =
-                    "Reads recipes as an agent would and says everything that is wrong at once, with file, line, column and what to write "
-                            + "instead. Warns of what is legal and dangerous, such as a stop that proves nothing. Ends with 2 when there are errors, and "
-                            + "with --strict also when there are warnings.",
+                    "Load recipes as an agent would and report every error with its file, line, column and fix."
+                        + " Warn about valid but risky constructs, such as a stop without a proof. Exit with code 2 on"
+                        + " errors, and with --strict also on warnings.",
             footerHeading = "%nExamples:%n",
             footer = {"  rota recipes lint shop.yaml", "  rota recipes lint --strict /etc/rota/recipes/*.yaml"})
     public static final class Lint implements Callable<Integer> {
@@ -184,7 +187,7 @@ public final class RecipesCommand extends CommandGroup {
         @Parameters(arity = "1..*", paramLabel = "FILE", description = "The recipes.")
         java.util.List<Path> files = java.util.List.of();
 
-        @Option(names = "--strict", description = "Warnings count as errors.")
+        @Option(names = "--strict", description = "Treat warnings as errors.")
         boolean strict;
 
         public Lint(CommandContext context) {

@@ -109,7 +109,7 @@ final class ReleaseBundle {
         return built.or(input::architecture)
                 .or(() -> Architecture.inFileName(ModuleArchive.name(input.path())))
                 .orElseThrow(() -> usage(
-                        "cannot tell the architecture of " + input.path() + "; write --file ARCH=FILE with one of "
+                        "cannot determine the architecture of " + input.path() + "; write --file ARCH=FILE with one of "
                                 + Arrays.stream(Architecture.values())
                                         .map(Architecture::label)
                                         .collect(Collectors.joining(", "))));

@@ -14,17 +14,20 @@ import picocli.CommandLine.Parameters;
 /** {@code rota releases}: lists and shows releases. */
 @Command(
         name = "releases",
-        header = "Adds, lists, shows, withdraws and removes releases, and imports their notes.",
+        header = "Manage releases and their release notes.",
         description =
-                "Releases that clusters can be upgraded to, each with its artifact, and the release notes that decide how.")
+                "Manage the catalogue: the releases that clusters can be upgraded to, their artifacts, and"
+                        + " the release notes that decide the upgrade mode.",
+        footerHeading = "%nExamples:%n",
+        footer = {"  rota releases add ejabberd 24.02 --file ejabberd-24.02.tar.gz", "  rota releases list"})
 public final class ReleasesCommand extends CommandGroup {
 
     @Command(
             name = "list",
-            header = "Lists releases.",
+            header = "List releases.",
             description =
-                    "Lists the releases the coordinators hold, of one product or of all: when each came out, whether it was withdrawn, and "
-                            + "how many notes speak of hops to it.",
+                    "List the releases in the catalogue, for one product or all: the release date, whether it was"
+                        + " withdrawn, and how many notes cover hops to it.",
             footerHeading = "%nExamples:%n",
             footer = {"  rota releases list", "  rota releases list ejabberd --output json"})
     public static final class List extends RemoteCommand {
@@ -52,10 +55,10 @@ public final class ReleasesCommand extends CommandGroup {
 
     @Command(
             name = "show",
-            header = "Shows one release.",
+            header = "Show one release.",
             description =
-                    "Shows one release: its artifact with size and SHA-256, whether it may be installed node by node, whether it was withdrawn, "
-                            + "and the lines of the notes about every hop to it.",
+                    "Show a release's artifact with size and SHA-256, whether it allows a soft upgrade, whether"
+                        + " it was withdrawn, and what the release notes say about each hop to it.",
             footerHeading = "%nExamples:%n",
             footer = "  rota releases show ejabberd 24.02")
     public static final class Show extends RemoteCommand {

@@ -18,10 +18,10 @@ public final class WithdrawCommands {
 
     @Command(
             name = "withdraw",
-            header = "Withdraws a release.",
+            header = "Withdraw a release.",
             description =
-                    "Marks a release as one that must not be installed: no plan leads to it any more, and plans that do are refused. It stays "
-                            + "in the catalogue; a rollout that has begun goes on.",
+                    "Mark a release as not installable. New and existing plans that lead to it are refused. It"
+                        + " stays in the catalogue, and a rollout in progress continues.",
             footerHeading = "%nExamples:%n",
             footer = "  rota releases withdraw ejabberd 24.02 --reason 'loses offline messages'")
     public static final class Withdraw extends OneRelease {
@@ -29,7 +29,7 @@ public final class WithdrawCommands {
                 names = "--reason",
                 required = true,
                 paramLabel = "TEXT",
-                description = "Why; shown to whoever plans for it.")
+                description = "The reason. Shown when a plan for this release is refused.")
         String reason = "";
 
         public Withdraw(CommandContext context) {
@@ -57,10 +57,11 @@ public final class WithdrawCommands {
 
     @Command(
             name = "remove",
-            header = "Removes a release.",
+            header = "Remove a release.",
             description =
-                    "Removes a release from the catalogue, and its artifact unless another release has the same. Refused while a rollout that "
-                            + "goes on, or the newest plan of a cluster that is not applied to the end, needs it. Notes are not touched.",
+                    "Remove a release from the catalogue, and its artifact unless another release shares it."
+                        + " Refused while a rollout in progress needs it, or a cluster's newest plan that has not been"
+                        + " fully applied. Release notes are kept.",
             footerHeading = "%nExamples:%n",
             footer = "  rota releases remove ejabberd 22.10")
     public static final class Remove extends OneRelease {

@@ -3,6 +3,7 @@ package dev.rota.cli.command.console;
 import dev.rota.cli.view.layout.Page;
 import java.io.PrintWriter;
 import java.time.ZoneId;
+import java.util.Optional;
 import java.util.function.Supplier;
 
 /** Standard output and error, with the terminal and page settings for views. */
@@ -43,6 +44,22 @@ public final class Console {
     public void note(String line) {
         err.println(line);
         err.flush();
+    }
+
+    /** Asks a question on standard error. Only "yes" or "y", in any case, confirms. */
+    public boolean confirm(String question, Input input) throws InterruptedException {
+        err.print(question + " [y/N] ");
+        err.flush();
+        Optional<String> answer = Optional.empty();
+        try {
+            answer = input.readLine();
+            return answer.filter(line -> line.strip().matches("(?i)y|yes")).isPresent();
+        } finally {
+            if (answer.isEmpty()) {
+                // The terminal echoed no newline.
+                note("");
+            }
+        }
     }
 
     /** Whether nobody reads the answers any more, as when the output was piped into {@code head}. */

@@ -17,12 +17,12 @@ import picocli.CommandLine.Parameters;
 /** {@code rota apply}: starts the rollout of a plan. */
 @Command(
         name = "apply",
-        header = "Starts the rollout of a plan.",
+        header = "Start the rollout of a plan.",
         description =
-                "Starts the rollout of a plan, or refuses when anything the plan rests on has changed since. With --wait follows the "
-                        + "rollout to its end: a live view on a terminal, else one line for each change; stops with exit code 7 when the rollout "
-                        + "needs a person. Interrupting the wait does not touch the rollout. A plan that is bound to a window waits until it opens; "
-                        + "--wait then says until when, and goes on following.",
+                "Start the rollout of a plan. The plan is refused if its inputs have changed. --wait follows"
+                        + " the rollout: a live view on a terminal, otherwise one line per change. It exits with code 7"
+                        + " if the rollout needs an operator. Ctrl-C does not stop the rollout. A plan bound to a"
+                        + " window waits for it to open; --wait shows the opening time and keeps following.",
         footerHeading = "%nExamples:%n",
         footer = {
             "  rota apply 3f9a2c41d07e",
@@ -34,21 +34,21 @@ public final class ApplyCommand extends RemoteCommand {
     @Parameters(paramLabel = "PLAN", description = "The plan's id, or at least its first 6 characters.")
     String plan = "";
 
-    @Option(names = "--wait", description = "Follow the rollout until it ends or needs a person.")
+    @Option(names = "--wait", description = "Follow the rollout until it ends or needs an operator.")
     boolean wait;
 
     @Option(
             names = "--no-wait",
             description =
-                    "Start it only if its first turn may begin at once: ends with exit code 9 outside its window, in a freeze, and while"
-                            + " everything is held.")
+                    "Start only if the first turn can start now. Exit with code 9 outside the window, during a"
+                        + " freeze, or under 'rota hold --all'.")
     boolean noWait;
 
     @Option(
             names = {"--in-window", "--at-close"},
             arity = "0..1",
             hidden = true,
-            description = "Options of what makes a plan.")
+            description = "Planning options; rejected here.")
     @Nullable String binding;
 
     public ApplyCommand(CommandContext context) {
@@ -60,8 +60,8 @@ public final class ApplyCommand extends RemoteCommand {
         if (binding != null) {
             throw CommandFailure.of(
                     ExitCode.USAGE,
-                    "a plan is carried out in the window it was made for, and --in-window and --at-close belong to making it",
-                    "make another one: rota plan CLUSTER --to VERSION --in-window NAME");
+                    "--in-window and --at-close are planning options; apply cannot change a plan's window",
+                    "plan again: rota plan CLUSTER --to VERSION --in-window NAME");
         }
     }
 
@@ -85,7 +85,7 @@ public final class ApplyCommand extends RemoteCommand {
                     .build());
         } catch (CommandFailure refused) {
             throw refused.exitCode() == ExitCode.OUTSIDE_WINDOW
-                    ? refused.hint("to have it begin by itself once it may: rota apply " + IdFormat.shown(plan))
+                    ? refused.hint("to start it automatically when allowed: rota apply " + IdFormat.shown(plan))
                     : refused;
         }
     }

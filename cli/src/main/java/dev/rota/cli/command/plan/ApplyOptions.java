@@ -6,46 +6,51 @@ import dev.rota.cli.exit.ExitCode;
 import dev.rota.cli.view.plan.PlanView;
 import dev.rota.wire.operator.v1.CreatePlanRequest;
 import dev.rota.wire.operator.v1.Plan;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** Options that choose whether a plan is previewed, saved or applied immediately. */
 final class ApplyOptions {
-    @Option(names = "--dry-run", description = "Only show what would be planned. Nothing is kept, and viewers may.")
+    @Mixin
+    ExplainOption explain = new ExplainOption();
+
+    @Option(names = "--dry-run", description = "Show the plan without saving it. The viewer role may do this.")
     boolean dryRun;
 
     @Option(
             names = "--apply",
             description =
-                    "Carry the plan out at once and follow it until it ends or needs a person, as 'rota apply PLAN --wait' does.")
+                    "Apply the plan immediately and follow the rollout until it ends or is held, like 'rota apply"
+                        + " PLAN --wait'.")
     boolean apply;
 
     @Option(
             names = "--no-wait",
-            description = "With --apply: end with exit code 9 instead of waiting for the window to open.")
+            description = "With --apply: exit with code 9 instead of waiting for the window to open.")
     boolean noWait;
 
-    @Option(names = "--wait", hidden = true, description = "What --apply does anyway.")
+    @Option(names = "--wait", hidden = true, description = "Implied by --apply.")
     boolean wait;
 
     /** What is wrong with them, empty if nothing is. */
     String problem() {
         if (dryRun && apply) {
-            return "either --dry-run or --apply, not both";
+            return "use either --dry-run or --apply, not both";
         }
         if (noWait && !apply) {
-            return "--no-wait needs --apply: without it there is only a plan";
+            return "--no-wait needs --apply";
         }
-        return wait && !apply ? "--wait needs --apply: without it there is only a plan" : "";
+        return wait && !apply ? "--wait needs --apply" : "";
     }
 
     /** Makes the plan, shows it, and does with it what was asked for. */
     ExitCode run(CommandContext context, OperatorClient client, CreatePlanRequest.Builder request) {
         Plan plan = client.createPlan(request.setDryRun(dryRun).build());
         if (!apply) {
-            return context.show(client, plan, (p, page) -> PlanView.text(p, page, false));
+            return context.show(client, plan, explain::text);
         }
         if (!context.json()) {
-            context.show(client, plan, PlanView::brief);
+            context.show(client, plan, explain.enabled ? explain::text : PlanView::brief);
         }
         return context.follow(client, ApplyCommand.start(context, client, plan.getId(), noWait));
     }

@@ -16,7 +16,7 @@ final class CanaryOptions {
             paramLabel = "N|NODE",
             split = ",",
             description =
-                    "Nodes that go ahead of the rest, one after the other: how many, or which, separated by commas.")
+                    "Nodes that take their turns first, one at a time: a count, or comma-separated names.")
     List<String> canary = List.of();
 
     @Option(
@@ -24,19 +24,20 @@ final class CanaryOptions {
             paramLabel = "canary",
             completionCandidates = Choices.Pauses.class,
             description =
-                    "Pause once the canaries are done, until 'rota rollouts resume'; for --wait that is a hold (exit code 7).")
+                    "Pause after the canaries until 'rota rollouts resume'. A command that follows the rollout"
+                        + " exits with code 7.")
     Choices.@Nullable Pause pauseAfter;
 
     /** What is wrong with the options; empty when nothing is. */
     String problem() {
         if (counted() && (count() < 1 || count() > MAX_CANARIES)) {
-            return "--canary is a number from 1 to " + MAX_CANARIES + ", or names of nodes, not " + canary.get(0);
+            return "--canary must be node names or a number from 1 to " + MAX_CANARIES + ", found " + canary.get(0);
         }
         if (canary.size() > MAX_CANARIES || new HashSet<>(canary).size() < canary.size()) {
-            return "--canary takes up to " + MAX_CANARIES + " names of nodes, each once";
+            return "--canary takes up to " + MAX_CANARIES + " distinct node names";
         }
         return pauseAfter != null && canary.isEmpty()
-                ? "--pause-after canary needs --canary: how many, or which nodes"
+                ? "--pause-after canary needs --canary with a count or node names"
                 : "";
     }
 

@@ -7,14 +7,14 @@ final class DataLossOptions {
     @Option(
             names = "--accept-loss",
             description =
-                    "What was written since those backups may be lost. Without it a plan that would lose it is refused, unless it is a"
-                            + " dry run.")
+                    "Accept the loss of data written since the backups. Without this, a plan that loses data is"
+                        + " refused, except in a dry run.")
     boolean accept;
 
     @Option(
             names = "--no-backup",
             description =
-                    "Where data is put back: do not back up first what is there now, for a product whose backup cannot work any more. It"
-                            + " is lost then.")
+                    "Do not back up the current data before restoring; it will be lost. Use this if the product"
+                        + " can no longer make a backup.")
     boolean noBackup;
 }

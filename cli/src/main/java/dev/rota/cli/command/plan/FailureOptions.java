@@ -18,30 +18,32 @@ final class FailureOptions {
             paramLabel = "WHAT",
             completionCandidates = Choices.OnFailures.class,
             description =
-                    "What a failed step or health gate leads to: hold waits for a person (default), rollback-node takes the node back"
-                            + " and ends the rollout, rollback-all then takes back every node that was upgraded before, too.")
+                    "Action when a step or health gate fails: hold waits for an operator (default); rollback-node"
+                        + " rolls the node back and ends the rollout; rollback-all also rolls back the nodes already"
+                        + " upgraded.")
     Choices.@Nullable OnFailure then;
 
     @Option(
             names = "--retries",
             paramLabel = "N",
             description =
-                    "How often a step is first tried again by itself, where that may help. Default: 0, at most 20.")
+                    "Automatic retries of a failed step, where a retry may help, before --on-failure applies."
+                        + " Default: 0, at most 20.")
     @Nullable Integer retries;
 
     @Option(
             names = "--retry-backoff",
             paramLabel = "TIME",
-            description = "Pause before the first of these; it doubles each time, up to 10m. Default: 10s.")
+            description = "Delay before the first retry. It doubles each time, up to 10m. Default: 10s.")
     @Nullable Duration backoff;
 
     /** What is wrong with them, empty if nothing is. */
     String problem() {
         if (retries != null && (retries < 0 || retries > MAX_RETRIES)) {
-            return "--retries is from 0 to " + MAX_RETRIES + ", not " + retries;
+            return "--retries must be from 0 to " + MAX_RETRIES + ", found " + retries;
         }
         return backoff != null && (backoff.isZero() || backoff.compareTo(LONGEST_BACKOFF) > 0)
-                ? "--retry-backoff is more than 0 and at most 10m, not " + Units.elapsed(backoff)
+                ? "--retry-backoff must be more than 0 and at most 10m, found " + Units.elapsed(backoff)
                 : "";
     }
 

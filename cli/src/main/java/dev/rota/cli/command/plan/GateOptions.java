@@ -11,25 +11,25 @@ final class GateOptions {
     @Option(
             names = "--stable",
             paramLabel = "TIME",
-            description = "Gate: how long a node must stay healthy. Default: the recipe's.")
+            description = "Health gate: how long a node must stay healthy. Default: from the recipe.")
     @Nullable Duration stable;
 
     @Option(
             names = "--gate-wait",
             paramLabel = "TIME",
-            description = "Gate: pause before the first probe. Default: the recipe's.")
+            description = "Health gate: delay before the first probe. Default: from the recipe.")
     @Nullable Duration gateWait;
 
     @Option(
             names = "--gate-retry",
             paramLabel = "TIME",
-            description = "Gate: how long it may fail first. Default: the recipe's.")
+            description = "Health gate: how long to retry failing probes. Default: from the recipe.")
     @Nullable Duration gateRetry;
 
     @Option(
             names = "--gate-every",
             paramLabel = "TIME",
-            description = "Gate: time between probes. Default: the recipe's.")
+            description = "Health gate: interval between probes. Default: from the recipe.")
     @Nullable Duration gateEvery;
 
     /** Puts what was given into a request. */

@@ -13,13 +13,14 @@ final class MixedVersionOption {
             names = "--mixed-limit",
             paramLabel = "TIME",
             description =
-                    "How long the cluster may run two versions side by side until that is an alarm. At least 1m; default and at most: 24h.")
+                    "Raise an alarm if the cluster runs two versions for longer than this. From 1m to 24h."
+                        + " Default: 24h.")
     @Nullable Duration limit;
 
     /** What is wrong with it, empty if nothing is. */
     String problem() {
         return limit != null && limit.compareTo(SHORTEST) < 0
-                ? "--mixed-limit is at least 1m, not " + Units.elapsed(limit)
+                ? "--mixed-limit must be at least 1m, found " + Units.elapsed(limit)
                 : "";
     }
 }

@@ -52,7 +52,7 @@ record ModuleSource(Optional<Path> archive, List<Path> files, String release, St
         if (!ROLLOUT.matcher(from).matches()) {
             throw CommandFailure.of(
                     ExitCode.USAGE,
-                    "--from " + from + " is no file or directory here, no version of a release and no rollout");
+                    "--from " + from + " is not a local file or directory, a release version or a rollout id");
         }
         return new ModuleSource(Optional.empty(), List.of(), "", from);
     }
@@ -76,7 +76,7 @@ record ModuleSource(Optional<Path> archive, List<Path> files, String release, St
             }
             if (files.isEmpty()) {
                 throw CommandFailure.of(
-                        ExitCode.USAGE, "--from " + path + " has no files; those of its directories do not count");
+                        ExitCode.USAGE, "--from " + path + " contains no files (subdirectories are ignored)");
             }
             return new ModuleSource(Optional.empty(), files, "", "");
         }

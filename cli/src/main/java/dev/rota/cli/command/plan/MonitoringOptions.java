@@ -11,26 +11,28 @@ final class MonitoringOptions {
             names = "--between-stable",
             paramLabel = "TIME",
             description =
-                    "How long the whole cluster must keep being well before the next node is taken out. Default: the recipe's.")
+                    "How long the whole cluster must stay healthy before the next node leaves service. Default:"
+                        + " from the recipe.")
     @Nullable Duration betweenStable;
 
     @Option(
             names = "--downtime-budget",
             paramLabel = "TIME",
             description =
-                    "Hold the rollout when the service was unavailable for longer in all, as the outside probe sees it. Default: no limit.")
+                    "Hold the rollout if the total downtime measured by the outside probe exceeds this. Default:"
+                        + " no limit.")
     @Nullable Duration downtimeBudget;
 
     @Option(
             names = "--failed-probes",
             paramLabel = "N",
-            description = "Hold the rollout when more outside probes have failed. Default: no limit.")
+            description = "Hold the rollout if more than N outside probes fail. Default: no limit.")
     @Nullable Integer failedProbes;
 
     @Option(
             names = "--blocked-limit",
             paramLabel = "TIME",
-            description = "How long blockers may let no node be taken out until the rollout is held. Default: 1h.")
+            description = "Hold the rollout if a blocker stays active this long. Default: 1h.")
     @Nullable Duration blockedLimit;
 
     void into(CreatePlanRequest.Builder request) {

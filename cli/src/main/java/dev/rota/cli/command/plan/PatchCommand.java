@@ -16,14 +16,13 @@ import picocli.CommandLine.Option;
 /** {@code rota patch}: plans operating system package updates. */
 @Command(
         name = "patch",
-        header = "Plans to update the operating systems, node by node.",
+        header = "Plan operating system updates, node by node.",
         description =
-                "Plans the turns of a restart in which packages of the operating system are installed (apt or dnf) while the product is"
-                        + " stopped: every node is backed up, drained, taken out, stopped, updated, started anew where that is needed, and"
-                        + " proven healthy before the next one. All nodes are asked first what they could install, and the plan shows it;"
-                        + " these versions are installed and no others. Packages that are held stay as they are. What updates the systems"
-                        + " automatically is suspended until all nodes are done. Where no node has anything to install, that is said, and"
-                        + " the exit code is 0.",
+                "Plan operating system package updates (apt or dnf). Each node in turn is backed up, drained,"
+                        + " removed from the cluster, stopped, updated, rebooted if needed, started and checked for"
+                        + " health. The plan lists the updates available on the nodes, and exactly those versions are"
+                        + " installed. Held packages are not changed. Automatic updates are suspended until all nodes"
+                        + " are done. If no node has updates, the command says so and exits with code 0.",
         footerHeading = "%nExamples:%n",
         footer = {
             "  rota patch chat --dry-run",
@@ -37,11 +36,11 @@ public final class PatchCommand extends SameVersionCommand {
             paramLabel = "WHEN",
             completionCandidates = Choices.Reboots.class,
             description =
-                    "Whether a node is started anew once its packages are installed: when-needed (default), always or never. With always,"
-                            + " nodes that have nothing to install take their turns, too.")
+                    "Whether to reboot a node after its update: when-needed (default), always or never. With"
+                        + " always, nodes without updates also take a turn.")
     Choices.@Nullable Reboot reboot;
 
-    @Option(names = "--security-only", description = "Only updates that close security holes.")
+    @Option(names = "--security-only", description = "Install only security updates.")
     boolean securityOnly;
 
     public PatchCommand(CommandContext context) {

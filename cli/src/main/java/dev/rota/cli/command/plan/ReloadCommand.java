@@ -26,12 +26,12 @@ import picocli.CommandLine.Parameters;
             "rota reload [OPTIONS] CLUSTER [--all-changed | --modules NAME,...]",
             "                   [--from FILE|DIR|VERSION|ROLLOUT]",
         },
-        header = "Plans to load modules again while the product runs.",
+        header = "Plan a module reload without a restart.",
         description =
-                "Plans to have every node load modules again without a restart: code of an ejabberd, apps of a Nextcloud, plugins of a"
-                        + " Mattermost. All nodes are asked what they run and what is installed. One node after the other then loads"
-                        + " the new files and proves that it runs them; one that fails goes back to what it had by itself, and no"
-                        + " other is touched. What cannot be loaded without a restart is refused, and the answer says why.",
+                "Plan a reload of ejabberd code, Nextcloud apps or Mattermost plugins without a restart. The"
+                        + " plan compares the running and installed modules on every node. One node at a time then"
+                        + " loads the new files and verifies that it runs them. By default, a node that fails is rolled"
+                        + " back and the rollout ends. A change that needs a restart is refused, with the reason.",
         footerHeading = "%nExamples:%n",
         footer = {
             "  rota reload chat",
@@ -44,19 +44,19 @@ import picocli.CommandLine.Parameters;
 public final class ReloadCommand extends RemoteCommand implements PlanRequestSource {
     private static final int MAX_MODULES = 200;
 
-    @Parameters(paramLabel = "CLUSTER", description = "The cluster whose nodes load modules.")
+    @Parameters(paramLabel = "CLUSTER", description = "The cluster to reload modules on.")
     String cluster = "";
 
     @Option(
             names = "--modules",
             paramLabel = "NAME",
             split = ",",
-            description = "Only these, separated by commas. One that no node knows is an error.")
+            description = "Reload only these modules, comma-separated. A module that no node knows is an error.")
     List<String> modules = List.of();
 
     @Option(
             names = "--all-changed",
-            description = "All that have changed. This is what happens without --modules, too.")
+            description = "Reload all changed modules. This is the default without --modules.")
     boolean allChanged;
 
     @Option(
@@ -64,9 +64,9 @@ public final class ReloadCommand extends RemoteCommand implements PlanRequestSou
             paramLabel = "FILE|DIR|VERSION|ROLLOUT",
             defaultValue = "",
             description =
-                    "Where the new files come from: a file, all files of a directory, a tar.gz of them, or a release of the catalogue. They"
-                            + " are installed on every node first. An earlier reload that did not reach all nodes is completed by its id."
-                            + " Default: the files that are installed already.")
+                    "Source of the new files: a file, a directory, a tar.gz archive or a release in the"
+                        + " catalogue. They are installed on every node first. Give the id of an earlier reload to"
+                        + " complete it on the remaining nodes. Default: the files already installed.")
     String from = "";
 
     @Mixin
@@ -80,8 +80,8 @@ public final class ReloadCommand extends RemoteCommand implements PlanRequestSou
             paramLabel = "WHAT",
             completionCandidates = Choices.OnFailures.class,
             description =
-                    "What a node that fails leads to: rollback-node has it load what it had before (default), rollback-all those before it, too;"
-                            + " hold waits for a person.")
+                    "Action when a node fails: rollback-node restores its previous modules (default);"
+                        + " rollback-all also rolls back the nodes already reloaded; hold waits for an operator.")
     Choices.@Nullable OnFailure onFailure;
 
     @Mixin
@@ -99,15 +99,15 @@ public final class ReloadCommand extends RemoteCommand implements PlanRequestSou
     @Override
     public void validate() throws IOException {
         String names = !modules.isEmpty() && allChanged
-                ? "either --modules or --all-changed, not both"
+                ? "use either --modules or --all-changed, not both"
                 : modules.size() > MAX_MODULES || new HashSet<>(modules).size() < modules.size()
-                        ? "--modules takes up to " + MAX_MODULES + " names, each once"
+                        ? "--modules takes up to " + MAX_MODULES + " distinct names"
                         : "";
         Stream.of(names, canaries.problem(), binding.problem(), carryOut.problem())
                 .filter(problem -> !problem.isEmpty())
                 .findFirst()
                 .ifPresent(problem -> {
-                    throw CommandFailure.of(ExitCode.USAGE, problem, "more about it: rota help reload");
+                    throw CommandFailure.of(ExitCode.USAGE, problem, "see rota help reload");
                 });
         source = ModuleSource.of(from);
     }

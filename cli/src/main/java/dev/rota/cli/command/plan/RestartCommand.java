@@ -7,11 +7,12 @@ import picocli.CommandLine.Command;
 /** {@code rota restart}: plans a restart of a cluster's nodes. */
 @Command(
         name = "restart",
-        header = "Plans to restart every node in its turn.",
+        header = "Plan a restart of a cluster, node by node.",
         description =
-                "Plans the turns of an upgrade in which nothing is installed: every node is backed up, drained, taken out, stopped, started and"
-                        + " proven healthy, one after the other, with the release it has. The service stays up. Where it cannot, as with a"
-                        + " single node, the plan is refused until --mode full-stop says that an outage is meant.",
+                "Plan a rolling restart. Each node in turn is backed up, drained, removed from the cluster,"
+                        + " stopped, started and checked for health. Nothing is installed, and the service stays up. If"
+                        + " it cannot stay up, as with a single node, the plan is refused unless you accept the outage"
+                        + " with --mode full-stop.",
         footerHeading = "%nExamples:%n",
         footer = {
             "  rota restart chat",

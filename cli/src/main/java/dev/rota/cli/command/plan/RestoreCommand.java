@@ -5,7 +5,6 @@ import dev.rota.cli.command.base.CommandContext;
 import dev.rota.cli.command.base.RemoteCommand;
 import dev.rota.cli.exit.CommandFailure;
 import dev.rota.cli.exit.ExitCode;
-import dev.rota.cli.view.plan.PlanView;
 import dev.rota.wire.operator.v1.CreatePlanRequest;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -15,12 +14,12 @@ import picocli.CommandLine.Parameters;
 /** {@code rota restore}: plans the restore of a node's backup. */
 @Command(
         name = "restore",
-        header = "Plans to put a backup of a node back.",
+        header = "Plan the restore of a node from a backup.",
         description = {
-            "Plans a full stop of the node's cluster in which the data of a backup is put back on the node, under the"
-                    + " release that is installed there. 'rota nodes backups' lists what there is. Where nodes join each"
-                    + " other all get what the backup holds. The plan says what is lost; 'rota apply' carries it out.",
-            "To go back to the release before as well: 'rota plan CLUSTER --rollback-of ROLLOUT'."
+            "Plan a full stop of the node's cluster that restores a backup on the node and keeps the"
+                        + " installed release. 'rota nodes backups' lists the backups. If the nodes join each other,"
+                        + " all of them get the restored data. The plan shows what is lost; 'rota apply' runs it.",
+            "To also roll back the release, use 'rota plan CLUSTER --rollback-of ROLLOUT'."
         },
         footerHeading = "%nExamples:%n",
         footer = {
@@ -29,7 +28,7 @@ import picocli.CommandLine.Parameters;
             "  rota nodes restore n2 --backup chat-7.1 --accept-loss"
         })
 public final class RestoreCommand extends RemoteCommand {
-    @Parameters(paramLabel = "NODE", description = "The node whose data is put back.")
+    @Parameters(paramLabel = "NODE", description = "The node to restore.")
     String node = "";
 
     @Option(
@@ -37,7 +36,8 @@ public final class RestoreCommand extends RemoteCommand {
             paramLabel = "HOP",
             defaultValue = "",
             description =
-                    "Which one, by its hop, such as chat-7.1; default: the newest of the release that is installed.")
+                    "The backup, identified by its hop, such as chat-7.1. Default: the newest backup of the"
+                        + " installed release.")
     String backup = "";
 
     @Mixin
@@ -49,7 +49,10 @@ public final class RestoreCommand extends RemoteCommand {
     @Mixin
     WindowOptions binding = new WindowOptions();
 
-    @Option(names = "--dry-run", description = "Only show what would be planned. Nothing is kept, and viewers may.")
+    @Mixin
+    ExplainOption explain = new ExplainOption();
+
+    @Option(names = "--dry-run", description = "Show the plan without saving it. The viewer role may do this.")
     boolean dryRun;
 
     public RestoreCommand(CommandContext context) {
@@ -61,11 +64,11 @@ public final class RestoreCommand extends RemoteCommand {
         if (node.isBlank()) {
             throw CommandFailure.of(
                     ExitCode.USAGE,
-                    "restore which node? rota nodes restore NODE",
-                    "more about it: rota help nodes restore");
+                    "missing node: rota nodes restore NODE",
+                    "see rota help nodes restore");
         }
         if (!binding.problem().isEmpty()) {
-            throw CommandFailure.of(ExitCode.USAGE, binding.problem(), "more about it: rota help nodes restore");
+            throw CommandFailure.of(ExitCode.USAGE, binding.problem(), "see rota help nodes restore");
         }
     }
 
@@ -81,6 +84,6 @@ public final class RestoreCommand extends RemoteCommand {
         gate.into(request);
         binding.into(request);
         return context()
-                .show(client, client.createPlan(request.build()), (plan, page) -> PlanView.text(plan, page, false));
+                .show(client, client.createPlan(request.build()), explain::text);
     }
 }

@@ -10,8 +10,8 @@ final class RollbackOptions {
             paramLabel = "ROLLOUT",
             defaultValue = "",
             description =
-                    "Take this rollout back, which has ended: to what ran before it, with the data of its backups where the old release"
-                            + " cannot go on with what is there. The plan says what is lost.")
+                    "Roll back a rollout that has ended. Its backups are restored if the previous release cannot"
+                        + " use the current data. The plan shows what is lost.")
     String of = "";
 
     @Mixin

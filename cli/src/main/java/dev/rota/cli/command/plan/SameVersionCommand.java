@@ -16,7 +16,7 @@ import picocli.CommandLine.Parameters;
 
 /** Base class for commands that give each node a turn without changing its release. */
 abstract class SameVersionCommand extends RemoteCommand implements PlanRequestSource {
-    @Parameters(paramLabel = "CLUSTER", description = "The cluster whose nodes take their turns.")
+    @Parameters(paramLabel = "CLUSTER", description = "The cluster.")
     String cluster = "";
 
     @Option(
@@ -57,7 +57,7 @@ abstract class SameVersionCommand extends RemoteCommand implements PlanRequestSo
                 .filter(problem -> !problem.isEmpty())
                 .findFirst()
                 .ifPresent(problem -> {
-                    throw CommandFailure.of(ExitCode.USAGE, problem, "more about it: rota help " + verb());
+                    throw CommandFailure.of(ExitCode.USAGE, problem, "see rota help " + verb());
                 });
     }
 

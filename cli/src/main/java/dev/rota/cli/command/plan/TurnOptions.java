@@ -13,8 +13,9 @@ final class TurnOptions {
             converter = NodeCount.Converter.class,
             defaultValue = "1",
             description =
-                    "Most nodes out of service at once, as a number or in percent of the cluster's nodes (rounded down, but at least"
-                            + " 1). With more than one, nodes of one zone take their turns side by side (default: ${DEFAULT-VALUE}).")
+                    "Maximum nodes out of service at once: a count, or a percentage of the cluster (rounded down,"
+                        + " at least 1). Above 1, nodes of one zone take their turns in parallel (default:"
+                        + " ${DEFAULT-VALUE}).")
     NodeCount maxUnavailable = new NodeCount(1, 0);
 
     @Option(
@@ -23,7 +24,8 @@ final class TurnOptions {
             converter = NodeCount.Converter.class,
             defaultValue = "1",
             description =
-                    "Fewest nodes serving at any time, as a number or in percent, rounded up (default: ${DEFAULT-VALUE}).")
+                    "Minimum nodes in service at all times: a count, or a percentage, rounded up (default:"
+                        + " ${DEFAULT-VALUE}).")
     NodeCount minServing = new NodeCount(1, 0);
 
     @Mixin
@@ -32,10 +34,10 @@ final class TurnOptions {
     /** What is wrong with the options; empty when nothing is. */
     String problem() {
         if (maxUnavailable.count() < 1) {
-            return "--max-unavailable is at least 1";
+            return "--max-unavailable must be at least 1";
         }
         if (minServing.count() < 1) {
-            return "--min-serving is at least 1";
+            return "--min-serving must be at least 1";
         }
         return canaries.problem();
     }

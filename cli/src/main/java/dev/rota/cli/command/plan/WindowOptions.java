@@ -14,8 +14,8 @@ final class WindowOptions {
             defaultValue = "",
             fallbackValue = "any",
             description =
-                    "Carry it out in this maintenance window, over several openings if need be; without a name in any that is"
-                            + " about it. Default: it begins when it is applied.")
+                    "Run in this maintenance window, across several openings if needed. Without a name, use any"
+                        + " matching window. Default: start when applied.")
     String window = "";
 
     @Option(
@@ -23,13 +23,14 @@ final class WindowOptions {
             paramLabel = "WHAT",
             completionCandidates = Choices.AtCloses.class,
             description =
-                    "What becomes of a node that is still in its turn when the window closes: finish lets it go on until it serves"
-                            + " (default), rollback takes it back and ends the rollout, hold waits for a person.")
+                    "Action for a node that is still in its turn when the window closes: finish continues until"
+                        + " it serves (default); rollback rolls it back and ends the rollout; hold waits for an"
+                        + " operator.")
     Choices.@Nullable AtClose atClose;
 
     /** What is wrong with them, empty if nothing is. */
     String problem() {
-        return atClose != null && window.isEmpty() ? "--at-close needs --in-window: the window that closes" : "";
+        return atClose != null && window.isEmpty() ? "--at-close needs --in-window" : "";
     }
 
     void into(CreatePlanRequest.Builder request) {

@@ -116,7 +116,7 @@ class AddReleaseTest {
         usage("releases add p 2" + deb + installer, "one format");
         usage("releases add p 2" + deb + deb, "two files are called p.deb");
         usage("releases add p 2" + installer + installer, "second file for amd64");
-        usage("releases add p 2" + installer + " --file " + file("p.run", "#!"), "cannot tell the architecture");
+        usage("releases add p 2" + installer + " --file " + file("p.run", "#!"), "cannot determine the architecture");
         usage("releases add p 2 --file i386=/bin/true", "is built for");
         usage("releases add p 2 --package p=2" + deb, "mutually exclusive");
         usage("releases add p 2 --package p", "NAME=VERSION");
@@ -172,8 +172,8 @@ class AddReleaseTest {
         usage(add + directory, "is not a regular file");
         usage(add + empty, "empty.md is empty");
         usage(add + image, "its name must end with .md, .rst, .txt");
-        usage(add + note + " --notes " + same, "there is another note of that name");
-        usage(add + large, "large.txt has 10485761 bytes, a note may have 10485760");
+        usage(add + note + " --notes " + same, "another note has the same name");
+        usage(add + large, "large.txt is 10485761 bytes; the limit for a note is 10485760");
     }
 
     @Test
@@ -183,7 +183,7 @@ class AddReleaseTest {
         Result result = rota.line("releases add p 2 --sha256 " + wrong + " --file " + artifact());
 
         assertThat(result.exitCode()).isEqualTo(3);
-        assertThat(result.err()).contains("has the SHA-256 " + DIGEST + " and not " + wrong + ", nothing was sent");
+        assertThat(result.err()).contains("expected SHA-256 " + wrong + ", found " + DIGEST + "; nothing was uploaded");
         assertThat(rota.operator.requests()).isEmpty();
         assertThat(rota.line("releases add p 2 --sha256 " + DIGEST.toUpperCase(Locale.ROOT) + " --file " + artifact())
                         .exitCode())

@@ -98,14 +98,14 @@ class DownloadReleaseTest {
         Result result = add(url("shop-2.0.tar"), other);
 
         assertThat(result.exitCode()).isEqualTo(3);
-        assertThat(result.err()).contains("shop-2.0.tar has the SHA-256 " + DIGEST + " and not " + other);
+        assertThat(result.err()).contains("shop-2.0.tar: expected SHA-256 " + other + ", found " + DIGEST);
         assertThat(rota.operator.requests()).isEmpty();
     }
 
     @Test
     void whatCannotBeFetchedIsNamed() {
-        notFetched("missing.tar", "the server answers 404");
-        notFetched("round.tar", "it redirects more than 5 times");
+        notFetched("missing.tar", "the server returned 404");
+        notFetched("round.tar", "more than 5 redirects");
         notFetched("short.tar", "short.tar: ");
     }
 
@@ -120,10 +120,10 @@ class DownloadReleaseTest {
     @Test
     void aUrlNeedsADigestAndAName() {
         usage("--url " + url("a.tar"), "--url needs --sha256");
-        usage("--url ftp://example.org/a.tar --sha256 " + DIGEST, "is no http or https URL");
-        usage("--url http://example.org/ --sha256 " + DIGEST, "names no file");
-        usage("--url http://me:secret@example.org/a.tar --sha256 " + DIGEST, "a URL with a password");
-        usage("--url http://exa[mple.org/a.tar --sha256 " + DIGEST, "is no URL");
+        usage("--url ftp://example.org/a.tar --sha256 " + DIGEST, "is not an http or https URL");
+        usage("--url http://example.org/ --sha256 " + DIGEST, "does not name a file");
+        usage("--url http://me:secret@example.org/a.tar --sha256 " + DIGEST, "a URL must not contain a password");
+        usage("--url http://exa[mple.org/a.tar --sha256 " + DIGEST, "is not a valid URL");
         usage("--url " + url("a.tar") + " --file a.tar", "mutually exclusive");
     }
 

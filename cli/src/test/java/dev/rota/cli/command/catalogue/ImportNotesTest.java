@@ -56,7 +56,7 @@ class ImportNotesTest {
         assertThat(result.exitCode()).isZero();
         assertThat(result.out()).startsWith("notes of ejabberd: 2 added, 1 replaced, 1 removed, 1 unchanged\n");
         assertThat(result.err())
-                .isEqualTo("skipped 4 files that are no notes: 24.02/picture.png, empty.md, labels.tsv, link.md\n");
+                .isEqualTo("skipped 4 files that are not notes: 24.02/picture.png, empty.md, labels.tsv, link.md\n");
         assertThat(sent()).containsExactly("24.02/upgrade.md", "index.rst", "old/NEWS.TXT");
         assertThat(rota.operator.received()).isEqualTo(28);
         assertThat(rota.operator.request(NotesHeader.class))
@@ -80,21 +80,21 @@ class ImportNotesTest {
         file("a.md", "x");
 
         failed(2, "missing does not exist", directory.resolve("missing"));
-        failed(2, "a.md is not a folder", directory.resolve("a.md"));
+        failed(2, "a.md is not a directory", directory.resolve("a.md"));
     }
 
     @Test
     void aFolderWithoutNotesIsNotSent() throws IOException {
         failed(4, "there are no notes in " + directory, directory);
         file("picture.png", "x");
-        failed(4, "skipped 1 file that is no notes: picture.png", directory);
+        failed(4, "skipped 1 file that is not a note: picture.png", directory);
     }
 
     @Test
     void aNoteThatIsTooLargeIsNamed() throws IOException {
         Files.write(directory.resolve("large.md"), new byte[(10 << 20) + 1]);
 
-        failed(2, "large.md has 10485761 bytes, a note may have 10485760", directory);
+        failed(2, "large.md is 10485761 bytes; the limit for a note is 10485760", directory);
     }
 
     @Test
@@ -109,7 +109,7 @@ class ImportNotesTest {
         Result result = rota.line("releases import ejabberd " + directory);
 
         assertThat(result.exitCode()).isEqualTo(4);
-        assertThat(result.out()).contains("No hops\n  No note names a release it leads to");
+        assertThat(result.out()).contains("No hops\n  No note names a target release");
     }
 
     @Test

@@ -53,7 +53,7 @@ class RecipesCommandTest {
         Result again = rota.run("recipes", "new", "shop", "--to", directory.toString());
 
         assertThat(again.exitCode()).isEqualTo(3);
-        assertThat(again.err()).contains(file + " is there already");
+        assertThat(again.err()).contains(file + " already exists");
         assertThat(file).hasContent("mine");
     }
 

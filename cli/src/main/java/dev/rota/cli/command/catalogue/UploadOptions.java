@@ -1,0 +1,178 @@
+package dev.rota.cli.command.catalogue;
+
+import dev.rota.cli.client.LocalNote;
+import dev.rota.cli.client.OperatorClient;
+import dev.rota.cli.command.base.CommandContext;
+import dev.rota.cli.command.base.TransferProgress;
+import dev.rota.cli.command.console.ProgressLine;
+import dev.rota.cli.exit.CommandFailure;
+import dev.rota.cli.exit.ExitCode;
+import dev.rota.contract.RefusalCode;
+import dev.rota.net.ProxySettings;
+import dev.rota.wire.operator.v1.GetReleaseRequest;
+import dev.rota.wire.operator.v1.NotesHeader;
+import dev.rota.wire.operator.v1.Release;
+import dev.rota.wire.operator.v1.ReleaseHeader;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Option;
+
+/** The checksum and notes options of {@code rota releases add} and {@code rota upgrade}, and the upload they share. */
+public final class UploadOptions {
+    private static final Pattern SHA_256 = Pattern.compile("[0-9a-f]{64}");
+
+    @Option(
+            names = "--sha256",
+            paramLabel = "HEX",
+            defaultValue = "",
+            description = "The expected SHA-256 of the artifact.")
+    String sha256 = "";
+
+    @Option(
+            names = "--notes",
+            paramLabel = "FILE",
+            description = "A file of release notes (.md, .rst, .txt); may be repeated.")
+    List<Path> notes = new ArrayList<>();
+
+    private List<LocalNote> toSend = List.of();
+
+    /** Validates the options and local files; {@code source} is null if no artifact was given. */
+    public void check(@Nullable ArtifactOptions source, String version) throws IOException {
+        sha256 = sha256.toLowerCase(Locale.ROOT);
+        if (!sha256.isEmpty() && !SHA_256.matcher(sha256).matches()) {
+            throw CommandFailure.of(ExitCode.USAGE, "--sha256 takes 64 hexadecimal digits");
+        }
+        if (source != null) {
+            if (source.url != null && sha256.isEmpty()) {
+                throw CommandFailure.of(
+                        ExitCode.USAGE, "--url needs --sha256; use the checksum published with the release");
+            }
+            source.check();
+        }
+        if (!sha256.isEmpty() && (source == null || source.isBundle())) {
+            throw CommandFailure.of(ExitCode.USAGE, "--sha256 applies to --url or to a single --file without ARCH=");
+        }
+        toSend = NotesFolder.of(version, notes);
+    }
+
+    /**
+     * Ensures that the catalogue contains the release with the given artifact and notes. An existing release with the
+     * same artifact is kept, including its declared mode and date.
+     */
+    public void ensure(
+            CommandContext context,
+            OperatorClient client,
+            @Nullable ArtifactOptions source,
+            String product,
+            String version)
+            throws IOException, InterruptedException {
+        try {
+            if (source == null) {
+                release(client, product, version);
+            } else {
+                ReleaseHeader header = ReleaseHeader.newBuilder()
+                        .setProduct(product)
+                        .setVersion(version)
+                        .build();
+                upload(context, client, source, header, find(client, product, version));
+            }
+        } catch (CommandFailure e) {
+            if (RefusalCode.NO_RELEASE.matches(e.rotaCode())) {
+                throw e.hint("to add it with this command, give --file, --package or --url");
+            }
+            if (RefusalCode.RELEASE_EXISTS.matches(e.rotaCode())) {
+                throw e.hint("to use the artifact in the catalogue, omit --file, --package, --url and --sha256")
+                        .hint("to replace it, first run: rota releases remove " + product + " " + version);
+            }
+            throw e;
+        }
+        importNotes(context, client, product);
+    }
+
+    /** Uploads the artifact; {@code header} lacks the request id and the file's details. */
+    Release add(CommandContext context, OperatorClient client, ArtifactOptions source, ReleaseHeader header)
+            throws IOException, InterruptedException {
+        return upload(context, client, source, header, Optional.empty());
+    }
+
+    /** Uploads the notes, and returns whether there were any. */
+    boolean importNotes(CommandContext context, OperatorClient client, String product)
+            throws IOException, InterruptedException {
+        if (toSend.isEmpty()) {
+            return false;
+        }
+        try {
+            client.importNotes(
+                    NotesHeader.newBuilder()
+                            .setRequestId(context.requestId())
+                            .setProduct(product)
+                            .build(),
+                    toSend);
+            return true;
+        } catch (CommandFailure e) {
+            throw e.hint("the release was added without its notes; run the same command again to add them");
+        }
+    }
+
+    static Release release(OperatorClient client, String product, String version) {
+        return client.release(GetReleaseRequest.newBuilder()
+                .setProduct(product)
+                .setVersion(version)
+                .build());
+    }
+
+    private static Optional<Release> find(OperatorClient client, String product, String version) {
+        try {
+            return Optional.of(release(client, product, version));
+        } catch (CommandFailure e) {
+            if (e.exitCode() != ExitCode.NOT_FOUND) {
+                throw e;
+            }
+            return Optional.empty();
+        }
+    }
+
+    private Release upload(
+            CommandContext context,
+            OperatorClient client,
+            ArtifactOptions source,
+            ReleaseHeader header,
+            Optional<Release> existing)
+            throws IOException, InterruptedException {
+        try (ProgressLine line = context.console().progressLine()) {
+            TransferProgress progress =
+                    new TransferProgress(line, context.session().pacer());
+            ProxySettings proxies = new ProxySettings(context.session().environment());
+            return source.with(header.getProduct() + "-" + header.getVersion(), proxies, progress, (file, name) -> {
+                FileDigest artifact = digest(file, name, progress);
+                if (existing.isPresent() && existing.get().getSha256().equals(artifact.sha256())) {
+                    return existing.get();
+                }
+                ReleaseHeader complete = header.toBuilder()
+                        .setRequestId(context.requestId())
+                        .setFileName(name)
+                        .setSizeBytes(artifact.size())
+                        .setSha256(artifact.sha256())
+                        .build();
+                return client.addRelease(complete, file, progress.of("sending", artifact.size()));
+            });
+        }
+    }
+
+    private FileDigest digest(Path file, String name, TransferProgress progress) throws IOException {
+        FileDigest artifact = FileDigest.read(file, progress.of("hashing", Files.size(file)));
+        if (!sha256.isEmpty() && !sha256.equals(artifact.sha256())) {
+            throw CommandFailure.of(
+                    ExitCode.REFUSED,
+                    name + ": expected SHA-256 " + sha256 + ", found " + artifact.sha256() + "; nothing was uploaded");
+        }
+        return artifact;
+    }
+}

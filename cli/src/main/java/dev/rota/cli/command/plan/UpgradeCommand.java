@@ -1,0 +1,139 @@
+package dev.rota.cli.command.plan;
+
+import dev.rota.cli.client.OperatorClient;
+import dev.rota.cli.command.base.CommandContext;
+import dev.rota.cli.command.base.RemoteCommand;
+import dev.rota.cli.command.catalogue.ArtifactOptions;
+import dev.rota.cli.command.catalogue.UploadOptions;
+import dev.rota.cli.command.console.Console;
+import dev.rota.cli.exit.CommandFailure;
+import dev.rota.cli.exit.ExitCode;
+import dev.rota.cli.view.IdFormat;
+import dev.rota.wire.operator.v1.Cluster;
+import dev.rota.wire.operator.v1.Plan;
+import dev.rota.wire.operator.v1.Status;
+import java.io.IOException;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.ArgGroup;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** {@code rota upgrade}: adds a release, plans the upgrade, asks for confirmation, applies and follows. */
+@Command(
+        name = "upgrade",
+        header = "Add a release, show the plan, confirm and upgrade.",
+        customSynopsis = {
+            "rota upgrade [OPTIONS] CLUSTER --to VERSION [--yes]",
+            "           [--file [ARCH=]FILE... | --package NAME=VERSION... |",
+            "            --url URL --sha256 HEX]",
+        },
+        description = {
+            "Add the release to the catalogue, show the plan, ask for confirmation, apply the plan and follow the"
+                    + " rollout. Without --file, --package or --url, the release must already be in the catalogue.",
+            "",
+            "Only yes or y applies the plan. Any other answer exits with code 3 and keeps the release and the plan."
+                    + " Once the plan is applied, the exit codes are those of 'rota apply --wait', and Ctrl-C does"
+                    + " not stop the rollout."
+        },
+        footerHeading = "%nExamples:%n",
+        footer = {
+            "  rota upgrade chat --to 24.02 --file ejabberd-24.02.tar.gz",
+            "  rota upgrade chat --to 24.12 --package ejabberd=24.12 --notes upgrade.md",
+            "  rota upgrade chat --to 24.02 --canary 1 --pause-after canary",
+            "  rota upgrade chat --to 24.02 --in-window sunday --yes --output json"
+        })
+public final class UpgradeCommand extends RemoteCommand {
+    @Parameters(paramLabel = "CLUSTER", description = "The cluster to upgrade.")
+    String cluster = "";
+
+    @Option(names = "--to", required = true, paramLabel = "VERSION", description = "The target version.")
+    String to = "";
+
+    @Option(
+            names = "--yes",
+            description = "Apply the plan without asking. Required if standard input is not a terminal, and with"
+                    + " --output json.")
+    boolean yes;
+
+    @ArgGroup
+    @Nullable ArtifactOptions source;
+
+    @Mixin
+    UploadOptions upload = new UploadOptions();
+
+    @Mixin
+    UpgradeOptions upgrade = new UpgradeOptions();
+
+    @Mixin
+    ExplainOption explain = new ExplainOption();
+
+    public UpgradeCommand(CommandContext context) {
+        super(context);
+    }
+
+    @Override
+    public void validate() throws IOException {
+        String problem = to.isBlank() ? "--to needs a version" : upgrade.problem();
+        if (!problem.isEmpty()) {
+            throw CommandFailure.of(ExitCode.USAGE, problem, "see rota help upgrade");
+        }
+        if (!yes && context().json()) {
+            throw CommandFailure.of(ExitCode.USAGE, "--output json needs --yes");
+        }
+        if (!yes && !context().session().input().interactive()) {
+            throw CommandFailure.of(
+                    ExitCode.USAGE,
+                    "cannot ask for confirmation: standard input is not a terminal",
+                    "add --yes to apply without asking, or only plan: rota plan " + cluster + " --to " + to);
+        }
+        upload.check(source, to);
+    }
+
+    @Override
+    protected ExitCode run(OperatorClient client) throws IOException, InterruptedException {
+        upload.ensure(context(), client, source, product(client), to);
+        Plan plan = client.createPlan(
+                upgrade.request(cluster, to).setRequestId(context().requestId()).build());
+        if (!context().json()) {
+            context().show(client, plan, (shown, page) -> explain.text(shown, page) + "\n");
+        }
+        ExitCode answer = yes ? ExitCode.DONE : context().session().interrupts().guard(() -> confirm(plan));
+        return answer == ExitCode.DONE
+                ? context().follow(client, ApplyCommand.start(context(), client, plan.getId(), false))
+                : answer;
+    }
+
+    private String product(OperatorClient client) {
+        Status status = client.status();
+        for (Cluster known : status.getClustersList()) {
+            if (known.getName().equals(cluster)) {
+                return known.getRecipe();
+            }
+        }
+        throw status.getMayBeOld()
+                ? CommandFailure.of(
+                        ExitCode.NO_COORDINATOR,
+                        "cannot look up cluster '" + cluster + "': the coordinators have no confirmed leader",
+                        "check them with: rota coordinators list")
+                : CommandFailure.of(
+                        ExitCode.NOT_FOUND, "unknown cluster '" + cluster + "'", "list the clusters with: rota status");
+    }
+
+    /** Returns {@code DONE} if the operator confirms, otherwise the command's exit code. */
+    private ExitCode confirm(Plan plan) {
+        Console console = context().console();
+        ExitCode exitCode = ExitCode.REFUSED;
+        try {
+            if (console.confirm("Apply this plan?", context().session().input())) {
+                return ExitCode.DONE;
+            }
+        } catch (InterruptedException e) {
+            exitCode = ExitCode.INTERRUPTED;
+        }
+        console.note("rota: the plan was not applied");
+        console.note("hint: to apply it later: rota apply " + IdFormat.shown(plan.getId()) + " --wait");
+        return exitCode;
+    }
+}

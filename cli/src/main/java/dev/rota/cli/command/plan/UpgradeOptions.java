@@ -1,0 +1,109 @@
+package dev.rota.cli.command.plan;
+
+import dev.rota.cli.command.option.Choices;
+import dev.rota.cli.command.option.Choices.Mode;
+import dev.rota.wire.operator.v1.CreatePlanRequest;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+
+/** The planning options that {@code rota plan} and {@code rota upgrade} share. Scripts accept them too. */
+final class UpgradeOptions {
+    @Option(
+            names = "--mode",
+            paramLabel = "MODE",
+            completionCandidates = Choices.Modes.class,
+            description =
+                    "soft or full-stop. Default: decided by the rules. soft is refused if a rule forbids it.")
+    @Nullable Mode mode;
+
+    @Mixin
+    GateOptions gate = new GateOptions();
+
+    @Mixin
+    TurnOptions turns = new TurnOptions();
+
+    @Option(
+            names = "--allow-downgrade",
+            description = "Allow a target older than the running version, if the recipe supports it.")
+    boolean allowDowngrade;
+
+    @Option(
+            names = "--assume",
+            paramLabel = "NAME=VALUE",
+            mapFallbackValue = "yes",
+            description =
+                    "State a fact that release notes or manual steps depend on, such as storage=sql, or ldap=no"
+                        + " if the plan says [only ldap=yes]. Applied on top of the coordinator's assume setting."
+                        + " Repeatable.")
+    Map<String, String> assume = new LinkedHashMap<>();
+
+    @Option(
+            names = "--override-notes",
+            paramLabel = "WHY",
+            description =
+                    "Do not treat unclear release notes as a ban on a soft upgrade. Explicit bans still apply."
+                        + " Admins only; the reason is saved with the plan.")
+    @Nullable String overrideNotes;
+
+    @Mixin
+    FailureOptions failure = new FailureOptions();
+
+    @Mixin
+    MixedVersionOption mixed = new MixedVersionOption();
+
+    @Option(
+            names = "--again",
+            paramLabel = "WHY",
+            description = "Retry a version that was rolled back on this cluster. The reason is saved with the plan.")
+    @Nullable String again;
+
+    @Mixin
+    MonitoringOptions oversight = new MonitoringOptions();
+
+    @Mixin
+    WindowOptions binding = new WindowOptions();
+
+    /** The first usage error, or an empty string. */
+    String problem() {
+        return Stream.of(
+                        turns.problem(),
+                        failure.problem(),
+                        mixed.problem(),
+                        blankReason("--again", again),
+                        oversight.failedProbes != null && oversight.failedProbes < 0
+                                ? "--failed-probes must be at least 0"
+                                : "",
+                        binding.problem(),
+                        blankReason("--override-notes", overrideNotes))
+                .filter(problem -> !problem.isEmpty())
+                .findFirst()
+                .orElse("");
+    }
+
+    private static String blankReason(String option, @Nullable String reason) {
+        return reason != null && reason.isBlank() ? option + " needs a non-empty reason" : "";
+    }
+
+    /** The plan request, without a request id. */
+    CreatePlanRequest.Builder request(String cluster, String to) {
+        CreatePlanRequest.Builder request = CreatePlanRequest.newBuilder()
+                .setCluster(cluster)
+                .setTo(to)
+                .setMode(mode == null ? "" : Choices.word(mode))
+                .setAllowDowngrade(allowDowngrade)
+                .putAllAssume(assume)
+                .setOverrideNotes(overrideNotes == null ? "" : overrideNotes)
+                .setAgain(again == null ? "" : again);
+        turns.into(request);
+        failure.policy().ifPresent(request::setFailure);
+        gate.into(request);
+        GateOptions.ifGiven(mixed.limit, request::setMixedLimitMs);
+        oversight.into(request);
+        binding.into(request);
+        return request;
+    }
+}
