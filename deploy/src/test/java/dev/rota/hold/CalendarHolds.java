@@ -58,8 +58,8 @@ final class CalendarHolds {
                         OPEN,
                         CalendarAdmission.closed(
                                 CalendarAdmission.CLOCK_SKEW,
-                                "the clock of coordinator c1 is more than 5s ahead of those of the agents and the other"
-                                        + " coordinators; set it right, and all goes on by itself",
+                                "the clock of coordinator c1 is more than 5s ahead of the agents and the other"
+                                        + " coordinators; correct it, and rollouts resume automatically",
                                 Optional.empty())));
         all.put(
                 "stale-plan",

@@ -64,13 +64,13 @@ final class Holds {
                                 report(
                                         Outcome.REFUSED,
                                         "RECIPE_MISMATCH",
-                                        "the recipe ejabberd of this agent is not the plan's",
+                                        "the agent's recipe ejabberd differs from the plan's",
                                         "",
                                         ""))));
         all.put("backup-missing", unfit("BACKUP_MISSING", "there is no backup of hop 7c1d90 on n1"));
         all.put(
                 "backup-changed",
-                unfit("BACKUP_CHANGED", "the backup of hop 7c1d90 has the digest c0ffee, and 5a8364 was recorded"));
+                unfit("BACKUP_CHANGED", "the backup of hop 7c1d90 has changed: expected digest 5a8364, found c0ffee"));
         all.put(
                 "backup-unreadable",
                 unfit("BACKUP_UNREADABLE", "the backup of hop 7c1d90 cannot be read: it ends after 4096 bytes"));
@@ -95,7 +95,7 @@ final class Holds {
                                 report(
                                         Outcome.TIMED_OUT,
                                         "TIMED_OUT",
-                                        "it did not end within 2 min",
+                                        "the command did not finish within 2 min",
                                         "ejabberdctl leave_cluster ejabberd@n2",
                                         "Node ejabberd@n2 is asked to leave\n"))));
         all.put("step-failed", why(soft().untilWorking("n2", Phase.START).answer("n2", brokenStart())));
@@ -142,7 +142,7 @@ final class Holds {
                 "side-by-side-held",
                 why(beside(Phase.STOP)
                         .only("n2", n -> n instanceof NodeState.Working w && w.phase() == Phase.DRAIN)
-                        .answer("n1", brokenStart())
+                        .answer("n1", brokenStop())
                         .answer("n2", Outcome.DONE)));
         Drive installing = soft().untilWorking("n2", Phase.INSTALL);
         all.put("stalled", screen(installing.rollout(), installing.now().plus(Duration.ofHours(2))));
@@ -154,7 +154,7 @@ final class Holds {
                                 joining.rollout(),
                                 "n2",
                                 "NO_PEER",
-                                "join of n2 needs a serving peer, and there is none",
+                                "no serving peer is available for the join step of n2",
                                 joining.now()),
                         joining.now()));
         all.put(
@@ -175,7 +175,7 @@ final class Holds {
                                 draining.rollout(),
                                 "n2",
                                 "NO_SLOT",
-                                "the take-out gate of n2 does not hold: [n1] is out of service already, 1 at a time may be",
+                                "n2 cannot be taken out: n1 is already out of service, and --max-unavailable is 1",
                                 draining.now()),
                         draining.now()));
         all.putAll(OutsideHolds.screens());
@@ -210,10 +210,14 @@ final class Holds {
     }
 
     private static StepReport brokenStart() {
-        return report(Outcome.FAILED, "NOT_PROVEN", "ejabberd did not run within 1 min", "ejabberdctl started", """
+        return report(Outcome.FAILED, "NOT_PROVEN", "the process exited (Unknown option: no_such_option)", "ejabberdctl started", """
                 [critical] Failed to start ejabberd application: Unknown option: no_such_option
                 [error] the node is stopping
                 """);
+    }
+
+    private static StepReport brokenStop() {
+        return report(Outcome.FAILED, "NOT_PROVEN", "ejabberd is still running after 1 min", "ejabberdctl stop", "");
     }
 
     private static StepReport report(Outcome outcome, String code, String message, String action, String output) {

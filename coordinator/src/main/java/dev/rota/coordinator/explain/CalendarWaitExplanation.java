@@ -30,7 +30,7 @@ final class CalendarWaitExplanation {
         return new WaitExplanation(
                 b.code(),
                 b.label(),
-                (NEEDS_A_PERSON.contains(b.code()) ? "a person: " : "the calendar: ") + b.sentence(),
+                (NEEDS_A_PERSON.contains(b.code()) ? "an operator: " : "the calendar: ") + b.sentence() + remedy(s, b),
                 Optional.of(b.since()),
                 Optional.empty(),
                 Optional.empty(),
@@ -42,20 +42,30 @@ final class CalendarWaitExplanation {
         List<String> lines = new ArrayList<>();
         if (s.rollbacks().isEmpty() && s.currentBatch().isPresent()) {
             PlanSegment next = PlanSegment.from(s.plan(), s.batch());
-            lines.add("next: '" + s.currentBatch().get().title() + "', which needs " + DurationText.text(next.needs())
-                    + " before the close: " + DurationText.text(next.forward()) + ", and "
+            lines.add("the next batch, '" + s.currentBatch().get().title() + "', needs " + DurationText.text(next.needs())
+                    + " of window time: " + DurationText.text(next.forward()) + " to run and "
                     + DurationText.text(next.back())
-                    + " to take it back");
+                    + " to roll back");
         }
-        s.admission().until().ifPresent(end -> lines.add("turns may begin until " + end));
-        lines.add(b.next().map(t -> "it goes on by itself at " + t).orElse(without(b)));
+        s.admission().until().ifPresent(end -> lines.add("turns may start until " + end));
+        lines.add(b.next().map(t -> "the rollout resumes automatically at " + t).orElse(without(b)));
         return lines;
     }
 
     private static String without(WaitingForCalendar b) {
         return b.code().equals(CalendarAdmission.STALE_PLAN)
-                ? "it goes on by itself only if all is again as it was"
-                : "it goes on by itself once that is so no more";
+                ? "the rollout resumes automatically only if the change is undone"
+                : "the rollout resumes automatically when this clears";
+    }
+
+    /** No answer resolves these waits, so the cause itself names the command. */
+    private static String remedy(RolloutState s, WaitingForCalendar b) {
+        return switch (b.code()) {
+            case CalendarAdmission.NO_WINDOW ->
+                b.sentence().contains("rota windows add") ? "" : "; add or replace the window with 'rota windows add'";
+            case CalendarAdmission.STALE_PLAN -> "; end this rollout first: 'rota rollouts abort " + s.id() + "'";
+            default -> "";
+        };
     }
 
     private static List<Answer> lifting(RolloutState s, WaitingForCalendar b, Calendar calendar, Instant now) {
@@ -65,11 +75,11 @@ final class CalendarWaitExplanation {
                         .filter(f -> f.covers(now) && f.stops(s.plan()))
                         .map(f -> new Answer(
                                 "lift",
-                                "end the freeze for all it is about; " + f.by() + " had it made: " + f.reason(),
+                                "remove the freeze for everything it covers (added by " + f.by() + ": " + f.reason() + ")",
                                 "rota freezes remove " + f.name()))
                         .toList();
             case CalendarAdmission.ALL_HELD ->
-                List.of(new Answer("release", "let everything go on that was stopped", "rota hold --release"));
+                List.of(new Answer("release", "resume all rollouts", "rota hold --release"));
             default -> List.of();
         };
     }

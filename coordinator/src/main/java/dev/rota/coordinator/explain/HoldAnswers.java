@@ -3,7 +3,6 @@ package dev.rota.coordinator.explain;
 import dev.rota.contract.Phase;
 import dev.rota.coordinator.domain.plan.Plan.PlannedStep;
 import dev.rota.coordinator.explain.WaitExplanation.Answer;
-import dev.rota.coordinator.rollout.engine.BudgetRules;
 import dev.rota.coordinator.rollout.engine.FailedMigrations;
 import dev.rota.coordinator.rollout.engine.NodeRollbackSteps;
 import dev.rota.coordinator.rollout.engine.SkipRules;
@@ -26,18 +25,13 @@ public final class HoldAnswers {
         SortedMap<String, Stuck> stuck = WindowCloseRules.stuck(s);
         String id = s.id();
         List<Answer> answers = new ArrayList<>();
-        String retry = BudgetRules.spent(s)
-                ? "go on; the budget counts anew from here"
-                : WindowCloseRules.holds(s)
-                        ? "go on with the turn until the node serves, although nothing may begin now"
-                        : "try the failed step again, as a new attempt";
+        String retry = s.status() instanceof RolloutStatus.Held h ? HoldRemedy.of(s, h) : "retry the step";
         answers.add(new Answer("retry", retry, "rota rollouts retry " + id));
         String migrations = FailedMigrations.names(FailedMigrations.acceptable(s));
         if (!migrations.isEmpty()) {
             answers.add(new Answer(
                     "accept-migration",
-                    "after you have completed " + migrations
-                            + " by hand: continue after it; Rota does not check your repair",
+                    "complete " + migrations + " manually, then continue after it; Rota does not check your repair",
                     "rota rollouts accept-migration " + id + " --reason TEXT"));
         }
         boolean back = !stuck.isEmpty()
@@ -78,8 +72,8 @@ public final class HoldAnswers {
 
     /** What comes after every answer that lets it go on. */
     static String asked(RolloutStatus.Stopping st) {
-        return st.by() + " has asked for it to " + (st.abort() ? "end" : "pause") + " at " + st.at()
-                + ": once it goes on, it does so at the next safe point";
+        return st.by() + " requested " + (st.abort() ? "an abort" : "a pause") + " at " + st.at()
+                + "; it takes effect at the next safe point after the hold is resolved";
     }
 
     private static String backwards(RolloutState s, SortedMap<String, Stuck> stuck) {
@@ -89,15 +83,15 @@ public final class HoldAnswers {
     private static String backTo(RolloutState s, SortedMap<String, Stuck> stuck) {
         return stuck.keySet().stream()
                 .map(n -> NodeRollbackSteps.steps(s, n).isEmpty()
-                        ? "leave " + n + " as it is"
-                        : "take " + n + " back to " + before(s, n))
+                        ? "leave " + n + " unchanged"
+                        : "roll " + n + " back to " + before(s, n))
                 .collect(Collectors.joining("; "));
     }
 
     /** What a node had before its turn. */
     static String before(RolloutState s, String node) {
         return s.plan().reload().isPresent()
-                ? "the modules of before"
+                ? "the previous modules"
                 : s.versionBefore(node).text();
     }
 
@@ -105,8 +99,8 @@ public final class HoldAnswers {
         List<String> others = othersToGoBack(s);
         return others.isEmpty() || !(all || alreadyAll(s))
                 ? "; then end the rollout"
-                : "; then " + String.join(", ", others) + " as well"
-                        + (others.size() == 1 ? "" : ", one after the other") + "; then end the rollout";
+                : "; then roll back " + String.join(", ", others)
+                        + (others.size() == 1 ? "" : ", one at a time") + "; then end the rollout";
     }
 
     private static boolean alreadyAll(RolloutState s) {
@@ -123,12 +117,12 @@ public final class HoldAnswers {
 
     private static String backwards(RolloutState s, String node) {
         if (s.rollbacks().containsKey(node)) {
-            return "go on taking " + node + " back to " + before(s, node);
+            return "continue rolling " + node + " back to " + before(s, node);
         }
         List<PlannedStep> way = NodeRollbackSteps.steps(s, node);
         return way.isEmpty()
-                ? "leave " + node + " as it is: nothing has been done to it yet"
-                : "take " + node + " back to " + before(s, node) + " ("
+                ? "leave " + node + " unchanged (nothing to roll back)"
+                : "roll " + node + " back to " + before(s, node) + " ("
                         + way.stream().map(PlannedStep::phase).map(Phase::label).collect(Collectors.joining(", "))
                         + ")";
     }

@@ -30,20 +30,20 @@ public final class ReloadAnswers {
         if (sameEverywhere(plan)) {
             answers.add(new Answer(
                     "complete",
-                    "have every node load what " + r.id() + " has loaded",
+                    "load the modules of " + r.id() + " on every node",
                     "rota reload " + plan.cluster() + " --from " + r.id()));
         } else {
-            answers.add(new Answer("reload", "have every node load the same files, from a directory", anew));
+            answers.add(new Answer("reload", "load the same files on every node, from a directory", anew));
         }
         if (!RolloutHistory.loaded(r).isEmpty()) {
             answers.add(
                     ReloadRollbackPlanner.obstacle(plan).isEmpty()
                             ? new Answer(
                                     "take-back",
-                                    "have every node load what it ran before " + r.id(),
+                                    "roll every node back to the modules it ran before " + r.id(),
                                     "rota plan " + plan.cluster() + " --rollback-of " + r.id())
                             : new Answer(
-                                    "take-back", "have every node load the files of before, from a directory", anew));
+                                    "take-back", "load the previous files on every node, from a directory", anew));
         }
         return answers;
     }

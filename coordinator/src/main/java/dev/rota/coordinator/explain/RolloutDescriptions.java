@@ -21,8 +21,8 @@ public final class RolloutDescriptions {
     public static String does(Plan p) {
         return switch (p.operation().kind()) {
             case REPAIR -> "the repair of " + p.cluster();
-            case RELOAD -> "the reload of modules of " + p.cluster();
-            case PATCH -> "the update of the operating systems of " + p.cluster();
+            case RELOAD -> "the module reload of " + p.cluster();
+            case PATCH -> "the operating system update of " + p.cluster();
             case RESTART -> "the restart of " + p.cluster();
             case RESTORE -> "the restore of a backup in " + p.cluster();
             case ROLLBACK -> "the rollback of " + p.cluster() + " to " + p.to();
@@ -32,18 +32,18 @@ public final class RolloutDescriptions {
 
     public static String started(RolloutState r) {
         boolean whole = r.plan().mode() == Mode.FULL_STOP;
-        return r.startedBy() + " has started " + does(r.plan()) + (whole ? ", by a full stop" : ", node by node");
+        return r.startedBy() + " started " + does(r.plan()) + (whole ? ", as a full stop" : ", node by node");
     }
 
     /** When it goes on, for the end of a sentence. */
     public static String next(Optional<Instant> next) {
-        return next.map(t -> "; the next opening begins at " + t).orElse("");
+        return next.map(t -> "; the next opening starts at " + t).orElse("");
     }
 
     /** A node's turn is over; {@code was} still knows how far the hop had come. */
     public static String done(RolloutState was, RolloutState r, String node) {
         if (r.rollbacks().containsKey(node)) {
-            return "the turn of " + node + " was taken back: it serves with " + HoldAnswers.before(was, node);
+            return node + " was rolled back and is serving with " + HoldAnswers.before(was, node);
         }
         PlannedHop hop = was.hop();
         long turns = was.plan().batches().subList(hop.firstBatch(), was.plan().endOf(hop)).stream()
@@ -54,20 +54,20 @@ public final class RolloutDescriptions {
                 .count();
         int over = was.facts().verified().size() + (was.facts().verified().contains(node) ? 0 : 1);
         String with = was.plan().operation().keepsReleaseAndData() ? "" : " with " + hop.to();
-        return node + " has had its turn and serves" + with + "; " + over + " of " + turns + " are done";
+        return node + " finished its turn and is serving" + with + "; " + over + " of " + turns + " are done";
     }
 
     public static String finished(RolloutState r) {
         String what = does(r.plan());
         if (r.status() instanceof RolloutStatus.Aborted a) {
-            return what + " was ended early by " + a.by() + "; " + out(r);
+            return what + " was aborted by " + a.by() + "; " + out(r);
         } else if (r.status() instanceof RolloutStatus.RolledBack b) {
             String back = r.rollbacks().keySet().stream()
                     .map(n -> n + " to " + HoldAnswers.before(r, n))
                     .collect(Collectors.joining(", "));
-            return what + " was taken back (by " + b.by() + "): " + back + "; " + out(r);
+            return what + " was rolled back (by " + b.by() + "): " + back + "; " + out(r);
         }
-        return what + " has succeeded";
+        return what + " succeeded";
     }
 
     private static String out(RolloutState r) {
@@ -82,7 +82,7 @@ public final class RolloutDescriptions {
         String clusters = f.scope().clusters().isEmpty()
                 ? "all clusters"
                 : String.join(", ", f.scope().clusters());
-        return f.by() + " has added freeze " + f.name() + " for " + clusters
+        return f.by() + " added freeze " + f.name() + " for " + clusters
                 + (which.isEmpty() ? "" : " (" + String.join(", ", which) + ")") + ", from " + f.from() + " to "
                 + f.to()
                 + ": " + f.reason();

@@ -48,14 +48,15 @@ public record Stall(Instant since, Optional<String> node, Optional<Phase> phase,
                     w.deadline(),
                     Optional.of(node),
                     Optional.of(w.phase()),
-                    w.phase().label() + " of " + node + ", which the agent of " + w.executor() + " carries out"));
+                    "the " + w.phase().label() + " step of " + node
+                            + (w.executor().equals(node) ? "" : " (run on " + w.executor() + ")")));
         }
         if (state instanceof NodeState.Retrying r) {
             return Optional.of(new Stall(
                     r.until(),
                     Optional.of(node),
                     Optional.of(r.phase()),
-                    "the pause before " + r.phase().label() + " of " + node + " is tried again"));
+                    "the retry of the " + r.phase().label() + " step of " + node));
         }
         return state instanceof NodeState.Gating g
                 ? Optional.of(new Stall(
@@ -85,14 +86,14 @@ public record Stall(Instant since, Optional<String> node, Optional<Phase> phase,
         NodeState state = node.map(s.nodes()::get).orElse(new NodeState.Waiting());
         if (state instanceof NodeState.Gating g && silent.isEmpty()) {
             return g.evidence().isEmpty()
-                    ? "its result changes again and again, so that it neither holds nor fails for long enough"
-                    : "it fails, but not without a break: " + g.evidence().get(0);
+                    ? "the gate is flapping, so it neither passes nor fails for long enough"
+                    : "the gate fails intermittently: " + g.evidence().get(0);
         }
         if (!silent.isEmpty()) {
             return "silent agents: " + String.join(", ", silent)
-                    + "; 'rota-agent check' on the node says what is wrong";
+                    + "; run 'rota-agent check' on those nodes";
         }
-        return "nothing is committed any more: the journal refuses entries or no coordinator leads;"
-                + " 'rota coordinators list' and the coordinator's log say which";
+        return "nothing is being committed: the journal rejects entries or there is no leader;"
+                + " check 'rota coordinators list' and the coordinator's log";
     }
 }

@@ -68,12 +68,13 @@ public record WaitExplanation(
     }
 
     private static WaitExplanation mixed(WaitExplanation why, MixedVersions mixed, Instant now) {
+        boolean alarm = why.code().isEmpty() && mixed.tooLong(now);
         List<String> evidence = new ArrayList<>(List.of(mixed.sentence(now)));
         evidence.addAll(why.evidence());
         return new WaitExplanation(
-                why.code().isEmpty() && mixed.tooLong(now) ? DiagnosticCode.MIXED_TOO_LONG.name() : why.code(),
+                alarm ? DiagnosticCode.MIXED_TOO_LONG.name() : why.code(),
                 why.state(),
-                why.waitingFor(),
+                alarm ? why.waitingFor() + "; the cluster has run two versions for too long" : why.waitingFor(),
                 why.since(),
                 why.node(),
                 why.phase(),
@@ -83,12 +84,12 @@ public record WaitExplanation(
 
     private static WaitExplanation stalled(WaitExplanation why, Stall stall, String cause) {
         List<String> evidence =
-                new ArrayList<>(List.of("likely cause: " + cause, "it was waiting for " + why.waitingFor()));
+                new ArrayList<>(List.of("likely cause: " + cause, "the rollout was waiting for " + why.waitingFor()));
         evidence.addAll(why.evidence());
         return new WaitExplanation(
                 DiagnosticCode.STALLED.name(),
                 why.state(),
-                "nothing that could still come: " + stall.subject() + " should have ended long ago",
+                stall.subject() + ", which is overdue",
                 Optional.of(stall.since()),
                 stall.node(),
                 stall.phase(),
@@ -101,14 +102,14 @@ public record WaitExplanation(
             List<String> evidence = new ArrayList<>(h.evidence());
             evidence.addAll(outOfService(s));
             if (BudgetRules.anyContinues(s)) {
-                evidence.add("what is out of service goes on all the same until it serves again");
+                evidence.add("nodes that are out of service continue their turns until they serve again");
             }
             evidence.addAll(HoldAnswers.rollbackObstacles(s));
             h.asked().ifPresent(st -> evidence.add(HoldAnswers.asked(st)));
             return new WaitExplanation(
                     h.code(),
                     h.label(),
-                    "a person: " + h.sentence(),
+                    h.sentence(),
                     Optional.of(h.since()),
                     Optional.of(h.node()),
                     Optional.of(h.phase()),
@@ -118,7 +119,7 @@ public record WaitExplanation(
             return new WaitExplanation(
                     DiagnosticCode.MANUAL_STEP.name(),
                     u.label(),
-                    "a person: " + manual(u),
+                    manual(s, u),
                     Optional.of(u.since()),
                     Optional.empty(),
                     Optional.empty(),
@@ -129,24 +130,24 @@ public record WaitExplanation(
                     .map(pause -> new WaitExplanation(
                             DiagnosticCode.PAUSED_AFTER_CANARY.name(),
                             p.label(),
-                            "a person: " + pause.sentence(),
+                            pause.sentence(),
                             Optional.of(p.at()),
                             Optional.empty(),
                             Optional.empty(),
                             pause.evidence(s),
                             answers(s)))
-                    .orElseGet(() -> simple(s, "a person: paused by " + p.by(), Optional.of(p.at())));
+                    .orElseGet(() -> simple(s, "paused by " + p.by(), Optional.of(p.at())));
         } else if (s.status() instanceof RolloutStatus.Aborted
                 && !s.facts().outOfService().isEmpty()) {
             return simple(
                     s,
-                    "a person: it was aborted with nodes out of service" + inProgress(s) + "; 'rota doctor "
-                            + s.plan().cluster() + "' says what is left to do, and with --fix does what it may",
+                    "an operator: the rollout was aborted with nodes out of service" + inProgress(s) + "; 'rota doctor "
+                            + s.plan().cluster() + "' lists the leftovers, and --fix undoes those it can",
                     Optional.empty());
         } else if (s.status() instanceof RolloutStatus.RolledBack r) {
             return simple(s, rolledBack(s, r), Optional.empty());
         } else if (s.status().ended()) {
-            return simple(s, "nothing: it has ended", Optional.empty());
+            return simple(s, "nothing: the rollout has ended", Optional.empty());
         }
         return s.nodes().entrySet().stream()
                 .flatMap(e -> busy(s, e, connected).stream())
@@ -162,7 +163,7 @@ public record WaitExplanation(
                 .collect(Collectors.joining(", "));
         return steps.isEmpty()
                 ? ""
-                : " while " + steps + " was under way, which goes on to its end: start nothing there before";
+                : " while " + steps + " was in progress; let that finish before you start anything there";
     }
 
     private static String rolledBack(RolloutState s, RolloutStatus.RolledBack r) {
@@ -174,23 +175,24 @@ public record WaitExplanation(
                         .orElse(n))
                 .collect(Collectors.joining(", "));
         boolean reload = s.plan().reload().isPresent();
-        return "nothing: it has ended; " + nodes + " went back to "
-                + (reload ? "the modules of before" : s.hop().from()) + " (by " + r.by() + ")"
+        return "nothing: the rollout has ended; " + nodes + " rolled back to "
+                + (reload ? "the previous modules" : s.hop().from()) + " (by " + r.by() + ")"
                 + (upgraded.isEmpty()
                         ? ""
-                        : "; on " + (reload ? "the new ones" : s.hop().to()) + " stayed " + upgraded);
+                        : "; still on " + (reload ? "the new modules" : s.hop().to()) + ": " + upgraded);
     }
 
     /** What a person may answer now. */
     public static List<Answer> answers(RolloutState s) {
         String id = s.id();
-        Answer resume = new Answer("resume", "go on with the next batch", "rota rollouts resume " + id);
-        Answer pause = new Answer("pause", "stop at the next safe point", "rota rollouts pause " + id);
+        String check = CanaryPause.of(s).isPresent() ? "check the canaries, then " : "";
+        Answer resume = new Answer("resume", check + "continue with the next batch", "rota rollouts resume " + id);
+        Answer pause = new Answer("pause", "pause at the next safe point", "rota rollouts pause " + id);
         if (s.status() instanceof RolloutStatus.Unconfirmed u) {
             String which = u.open().size() == 1 ? u.open().get(0) : "--all";
             return List.of(
                     new Answer(
-                            "confirm", "it is done, or not needed: go on", "rota rollouts confirm " + id + " " + which),
+                            "confirm", "do the manual work, or decide that it is not needed, then confirm", "rota rollouts confirm " + id + " " + which),
                     abort(s, leftAsIs(s)));
         } else if (s.status() instanceof RolloutStatus.Held) {
             List<Answer> answers = new ArrayList<>(HoldAnswers.of(s));
@@ -201,7 +203,7 @@ public record WaitExplanation(
             return List.of(resume, abort(s, CanaryPause.abortEffect(s)));
         } else if (s.status() instanceof RolloutStatus.WaitingForCalendar) {
             return List.of(
-                    new Answer("pause", "stay here until a person resumes it", pause.command()),
+                    new Answer("pause", "stay paused until an operator resumes the rollout", pause.command()),
                     abort(s, "end the rollout here; every node is in service"));
         } else if (s.status() instanceof RolloutStatus.Running) {
             return List.of(pause, abort(s, "end the rollout at the next safe point"));
@@ -220,12 +222,11 @@ public record WaitExplanation(
                         + (f.left().contains(n) ? ", outside the cluster" : "")
                         + (f.down().contains(n) ? ", stopped" : "")));
         ReloadRules.unproven(s)
-                .forEach(n -> left.add(n + " has other modules than before, and nobody has proven them"));
-        String first = Compensations.noneOpen(s) ? "" : "undo what can be undone at any time, then ";
+                .forEach(n -> left.add(n + " has changed modules that are not verified"));
+        String first = Compensations.noneOpen(s) ? "" : "undo the side effects that are safe to undo, then ";
         return left.isEmpty()
                 ? first + "end the rollout here; every node stays as it is"
-                : first + "end the rollout here; nodes stay as they are, and 'rota doctor' brings back what it may: "
-                        + String.join("; ", left);
+                : first + "end the rollout here; " + String.join("; ", left) + "; see 'rota doctor' for recovery";
     }
 
     private static Answer abort(RolloutState s, String effect) {
@@ -236,6 +237,16 @@ public record WaitExplanation(
     public static String manual(RolloutStatus.Unconfirmed u) {
         return "manual " + (u.open().size() == 1 ? "step " : "steps ") + String.join(", ", u.open())
                 + " must be confirmed";
+    }
+
+    /** The same, with the title of the first step. */
+    public static String manual(RolloutState s, RolloutStatus.Unconfirmed u) {
+        int more = u.open().size() - 1;
+        return manual(u)
+                + s.unconfirmed().stream()
+                        .findFirst()
+                        .map(step -> ": " + step.title() + (more > 0 ? " (and " + more + " more)" : ""))
+                        .orElse("");
     }
 
     /** The manual steps a rollout waits for, line by line. */
@@ -277,30 +288,31 @@ public record WaitExplanation(
     }
 
     private static String onItsWay(RolloutState s, String node) {
-        return s.rollbacks().containsKey(node) ? " on its way back" : "";
+        return s.rollbacks().containsKey(node) ? " during rollback" : "";
     }
 
     private static List<String> inProgress(RolloutState s, String node) {
         List<String> lines = new ArrayList<>();
         Optional.ofNullable(s.rollbacks().get(node))
                 .ifPresent(t -> lines.add(
-                        node + " goes back to " + HoldAnswers.before(s, node) + " (by " + t.by() + "): " + t.why()));
+                        node + " is rolling back to " + HoldAnswers.before(s, node) + " (by " + t.by() + "): " + t.why()));
         lines.addAll(outOfService(s));
         return lines;
     }
 
     private static String attempt(RolloutState s, String node, NodeState.Working w) {
-        return PendingEffects.title(s, node, w) + " of " + node + onItsWay(s, node) + ", attempt " + w.attempt();
+        return "the " + PendingEffects.title(s, node, w) + " step of " + node + onItsWay(s, node) + " (attempt "
+                + w.attempt() + ")";
     }
 
     private static String silent(RolloutState s, String node, NodeState.Working w) {
-        return "the agent of " + w.executor() + " to come back (is rota-agent running there?); it works on "
-                + attempt(s, node, w) + "; held if it does not answer until " + w.deadline();
+        return "the agent of " + w.executor() + ", which is not responding (is rota-agent running there?); "
+                + attempt(s, node, w) + " fails if there is no result by " + w.deadline();
     }
 
     /** What to tell people when the agent that works on a node's step does not answer. */
     public static String silence(RolloutState s, String node, NodeState.Working w) {
-        return RolloutDescriptions.does(s.plan()) + " waits for " + silent(s, node, w);
+        return RolloutDescriptions.does(s.plan()) + " is waiting for " + silent(s, node, w);
     }
 
     private static Optional<WaitExplanation> busy(
@@ -325,7 +337,7 @@ public record WaitExplanation(
             Optional<BlockedNode> blocked = BlockedNode.of(s, node, g);
             List<String> evidence = new ArrayList<>(g.evidence());
             if (g.trace().flips() > 1) {
-                evidence.add("it went from holding to not holding or back "
+                evidence.add("the gate switched between passing and failing "
                         + g.trace().flips() + " times since " + g.since());
             }
             evidence.addAll(inProgress(s, node));
@@ -333,8 +345,13 @@ public record WaitExplanation(
                     passing ? "" : blocked.isPresent() ? BlockedNode.CODE : DiagnosticCode.GATE_NOT_PASSED.name(),
                     s.status().label(),
                     "the " + g.purpose().label() + " gate of " + node + onItsWay(s, node)
-                            + (passing ? ", which holds and must stay so" : " to hold")
-                            + blocked.map(b -> "; held if the blockers let no node pass until " + b.until())
+                            + (passing ? " to keep passing" : " to pass")
+                            + g.evidence().stream()
+                                    .filter(problem -> !passing)
+                                    .findFirst()
+                                    .map(problem -> ": " + problem)
+                                    .orElse("")
+                            + blocked.map(b -> "; the rollout is held if still blocked at " + b.until())
                                     .orElse(""),
                     Optional.of(g.passingSince().orElse(g.since())),
                     Optional.of(node),
@@ -346,7 +363,7 @@ public record WaitExplanation(
             return Optional.of(new WaitExplanation(
                     DiagnosticCode.RETRYING.name(),
                     s.status().label(),
-                    "the pause before " + r.phase().label() + " of " + node + " is tried again, until " + r.until(),
+                    "the retry of the " + r.phase().label() + " step of " + node + " at " + r.until(),
                     Optional.empty(),
                     Optional.of(node),
                     Optional.of(r.phase()),

@@ -2,6 +2,7 @@ package dev.rota.coordinator.history;
 
 import dev.rota.contract.Phase;
 import dev.rota.coordinator.domain.StepReport;
+import dev.rota.coordinator.domain.plan.Operation;
 import dev.rota.coordinator.domain.plan.Plan;
 import dev.rota.coordinator.domain.plan.RollbackSource;
 import dev.rota.coordinator.ledger.CoordinatorState;
@@ -32,10 +33,34 @@ final class RollbackChain {
         this.after = ofCluster.stream().skip(before.size() + 1L).toList();
     }
 
-    /** Later rollouts that are no {@link #attempts}, oldest first. */
+    /** Later rollouts, oldest first, without {@link #attempts} and {@link #completedRestore completed restores}. */
     List<RolloutState> later() {
         Set<String> attempts = attempts().stream().map(RolloutState::id).collect(Collectors.toSet());
-        return after.stream().filter(r -> !attempts.contains(r.id())).toList();
+        return after.stream()
+                .filter(r -> !attempts.contains(r.id()) && !completedRestore(r))
+                .toList();
+    }
+
+    /**
+     * A restore that succeeded, at once or in a later attempt, leaves whole data of the installed release, as if the product had written it.
+     * It may have replaced modules, so it still stands in the way of rolling back a reload.
+     */
+    private boolean completedRestore(RolloutState r) {
+        return state.plan().reload().isEmpty()
+                && r.plan().operation() instanceof Operation.Restore restore
+                && after.stream()
+                        .dropWhile(other -> !other.id().equals(r.id()))
+                        .anyMatch(other -> other.status() instanceof RolloutStatus.Succeeded
+                                && other.plan().operation() instanceof Operation.Restore again
+                                && again.node().equals(restore.node()));
+    }
+
+    /** The rollback of it that succeeded. */
+    Optional<String> rolledBackBy() {
+        return after.stream()
+                .filter(r -> takesBack(r, state) && r.status() instanceof RolloutStatus.Succeeded)
+                .map(RolloutState::id)
+                .findFirst();
     }
 
     /** Ways back from it that were given up, and ended rollouts that took those back in turn; oldest first. */

@@ -218,14 +218,28 @@ public final class RolloutHistory {
                         .reduce(Reversibility.REVERSIBLE, Reversibility::and);
     }
 
+    /** The {@link #sentence(RolloutState)}, unless later rollouts have rolled it back or are in the way. */
+    public static String sentence(CoordinatorState all, RolloutState state) {
+        if (!state.status().ended() || state.plan().operation().keepsReleaseAndData() || state.plan().operation() instanceof Operation.Restore) {
+            return sentence(state);
+        }
+        return new RollbackChain(all, state)
+                .rolledBackBy()
+                .map(by -> "done by rollout " + by)
+                .or(() -> of(all, state)
+                        .later()
+                        .map(later -> "not possible now: rollout " + later + " ran after it"))
+                .orElseGet(() -> sentence(state));
+    }
+
     /** The same as a sentence for an operator. */
     public static String sentence(RolloutState state) {
         return switch (state.plan().operation().kind()) {
             case UPGRADE, ROLLBACK, RESTORE -> releaseAndData(state);
             case RELOAD -> reload(state);
             case PATCH ->
-                "not possible: packages stay at the versions that were installed; the product has the release it had";
-            case RESTART, REPAIR -> "nothing to go back from: it installs nothing";
+                "not possible: updated packages are not downgraded; the product's release is unchanged";
+            case RESTART, REPAIR -> "not needed: the rollout installs nothing";
         };
     }
 
@@ -233,53 +247,52 @@ public final class RolloutHistory {
         RolloutHistory rolloutHistory = new RolloutHistory(state);
         String from = state.plan().from().text();
         if (!state.plan().rollbackObstacle().isEmpty() && fromHere(state) == Reversibility.IRREVERSIBLE) {
-            return "not possible: " + from + " cannot be installed again ("
+            return "not possible: " + from + " cannot be reinstalled ("
                     + state.plan().rollbackObstacle() + ")";
         }
         if (state.plan().operation() instanceof Operation.Restore restore) {
             String node = restore.node();
             return switch (fromHere(state)) {
-                case REVERSIBLE -> "possible: nothing was put back yet";
+                case REVERSIBLE -> "possible: nothing has been restored yet";
                 case WITH_RESTORE ->
                     "possible: 'rota nodes restore " + node + " --backup " + state.id()
-                            + ".1' puts back what was there before";
-                case IRREVERSIBLE -> "not possible: what was there before was not backed up";
+                            + ".1' restores the previous data";
+                case IRREVERSIBLE -> "not possible: the previous data was not backed up";
             };
         }
         return switch (fromHere(state)) {
             case REVERSIBLE ->
                 rolloutHistory.hops().stream().noneMatch(d -> d.phases().contains(Phase.START))
-                        ? "possible: no node has come up with another release yet"
-                        : "possible: " + from + " goes on with the data as it is";
+                        ? "possible: no node has started with another release yet"
+                        : "possible: " + from + " can run on the current data";
             case WITH_RESTORE ->
-                "possible with the data of the backups"
+                "possible if the backups are intact"
                         + rolloutHistory.hops().stream()
                                 .flatMap(d -> d.backups().values().stream())
                                 .map(RollbackSource.Backup::at)
                                 .min(Comparator.naturalOrder())
-                                .map(at -> " (the oldest is of " + at + ")")
+                                .map(at -> " (the oldest is from " + at + "; see 'rota nodes backups')")
                                 .orElse("")
-                        + ": what was written since is lost";
+                        + ": restoring them loses the data written since";
             case IRREVERSIBLE ->
-                "not possible with Rota: " + from + " does not go on with the data as it is, and"
-                        + " the recipe does not say how a backup is put back";
+                "not possible with Rota: " + from + " cannot run on the current data, and"
+                        + " the recipe does not define how to restore a backup";
         };
     }
 
     private static String reload(RolloutState state) {
         String id = state.id();
         if (state.plan().rollbackOf().isPresent()) {
-            return "possible: a reload with the files of rollout "
-                    + state.plan().rollbackOf().get() + " loads them again";
+            return "possible: reload the files of rollout " + state.plan().rollbackOf().get();
         }
         if (loaded(state).isEmpty()) {
-            return "possible: no node has other modules than before";
+            return "possible: no node's modules have changed";
         }
         return ReloadRollbackPlanner.obstacle(state.plan())
                 .map(why -> "not possible with Rota: " + why)
                 .orElseGet(() -> "possible: 'rota plan " + state.plan().cluster() + " --rollback-of " + id + "'"
-                        + (state.status().ended() ? "" : ", once it has ended,")
-                        + " has the nodes load again what they ran before; each has the files in reloads/" + id);
+                        + (state.status().ended() ? "" : ", once the rollout has ended,")
+                        + " reloads the previous modules; each node keeps them in reloads/" + id);
     }
 
     private List<RolloutSummary.Done> hops() {

@@ -26,7 +26,7 @@ final class CalendarEntries {
     static Outcome removed(CoordinatorState s, Entry.FreezeRemoved e) {
         SortedMap<String, Freeze> freezes = new TreeMap<>(s.calendar().freezes());
         return freezes.remove(e.name()) == null
-                ? new Outcome.Rejected(RefusalCode.NO_FREEZE, "there is no freeze " + e.name())
+                ? new Outcome.Rejected(RefusalCode.NO_FREEZE, "freeze " + e.name() + " does not exist")
                 : CoordinatorStateMachine.accepted(s.with(s.calendar().withFreezes(freezes)), e.requestId(), e.name());
     }
 
@@ -39,7 +39,7 @@ final class CalendarEntries {
 
     static Outcome released(CoordinatorState s, Entry.AllReleased e) {
         return s.calendar().globalPause().isEmpty()
-                ? new Outcome.Rejected(RefusalCode.NOT_HELD, "nothing is held by 'rota hold --all'")
+                ? new Outcome.Rejected(RefusalCode.NOT_HELD, "'rota hold --all' is not active")
                 : CoordinatorStateMachine.accepted(s.with(s.calendar().with(Optional.empty())), e.requestId(), "all");
     }
 
@@ -61,7 +61,7 @@ final class CalendarEntries {
         return windows.size() > Calendar.MAX_WINDOWS
                 ? new Outcome.Rejected(
                         RefusalCode.TOO_MANY_WINDOWS,
-                        "there are " + Calendar.MAX_WINDOWS + " windows already; remove one first")
+                        "there are already " + Calendar.MAX_WINDOWS + " windows; remove one first")
                 : CoordinatorStateMachine.accepted(
                         s.with(s.calendar().withWindows(windows)),
                         e.requestId(),
@@ -71,7 +71,7 @@ final class CalendarEntries {
     static Outcome removed(CoordinatorState s, Entry.WindowRemoved e) {
         SortedMap<String, Window> windows = new TreeMap<>(s.calendar().windows());
         if (windows.remove(e.name()) == null) {
-            return new Outcome.Rejected(RefusalCode.NO_WINDOW, "there is no window " + e.name());
+            return new Outcome.Rejected(RefusalCode.NO_WINDOW, "window " + e.name() + " does not exist");
         }
         Optional<RolloutState> bound = s.rollouts().values().stream()
                 .filter(r -> !r.status().ended())
@@ -83,9 +83,9 @@ final class CalendarEntries {
                 .findFirst();
         return bound.<Outcome>map(r -> new Outcome.Rejected(
                         RefusalCode.WINDOW_IN_USE,
-                        "rollout " + r.id() + " of cluster " + r.plan().cluster() + " is carried out in window "
+                        "rollout " + r.id() + " of cluster " + r.plan().cluster() + " uses window "
                                 + e.name() + "; end it first (rota rollouts abort " + r.id()
-                                + "), or put another window in its place (rota windows add " + e.name()
+                                + "), or replace the window (rota windows add " + e.name()
                                 + " --replace)"))
                 .orElseGet(() -> CoordinatorStateMachine.accepted(
                         s.with(s.calendar().withWindows(windows)), e.requestId(), e.name()));
@@ -99,7 +99,7 @@ final class CalendarEntries {
         if (freezes.size() > Calendar.MAX_FREEZES) {
             return new Outcome.Rejected(
                     RefusalCode.TOO_MANY_FREEZES,
-                    "there are " + Calendar.MAX_FREEZES + " freezes already; remove one first");
+                    "there are already " + Calendar.MAX_FREEZES + " freezes; remove one first");
         }
         CoordinatorState frozen = admitting(
                 s.with(s.calendar().withFreezes(freezes)), f.at(), r -> f.stops(r.plan()) ? cut(r, f) : r.admission());

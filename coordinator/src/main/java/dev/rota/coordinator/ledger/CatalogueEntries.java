@@ -33,14 +33,14 @@ final class CatalogueEntries {
                     ? new Outcome.Accepted(s, known.get().key())
                     : new Outcome.Rejected(
                             RefusalCode.RELEASE_EXISTS,
-                            r.product() + " " + r.version() + " is in the catalogue already and differs, with artifact "
-                                    + known.get().artifact().sha256() + "; a release never changes");
+                            r.product() + " " + r.version() + " is already in the catalogue with different content, artifact "
+                                    + known.get().artifact().sha256() + "; releases are immutable");
         }
         if (s.releases().size() >= CoordinatorState.MAX_RELEASES) {
             return new Outcome.Rejected(
                     RefusalCode.TOO_MANY_RELEASES,
-                    "the catalogue has " + s.releases().size() + " releases, which is the most it takes; "
-                            + "'rota releases remove' takes one out");
+                    "the catalogue has " + s.releases().size() + " releases, which is the limit; "
+                            + "remove one with 'rota releases remove'");
         }
         return CoordinatorStateMachine.accepted(with(s, r), e.requestId(), r.key());
     }
@@ -86,7 +86,7 @@ final class CatalogueEntries {
                 "w" + hop.to().text(),
                 hop.firstBatch(),
                 "release " + hop.to() + " was withdrawn by " + e.by() + ": " + e.reason()
-                        + "; confirm to install it all the same, or abort",
+                        + "; confirm to install it anyway, or abort",
                 List.of(),
                 Optional.empty());
     }
@@ -101,7 +101,7 @@ final class CatalogueEntries {
         Optional<String> need = need(s, r);
         if (need.isPresent()) {
             return new Outcome.Rejected(
-                    RefusalCode.RELEASE_NEEDED, r.product() + " " + r.version() + " is needed: " + need.get());
+                    RefusalCode.RELEASE_NEEDED, r.product() + " " + r.version() + " is still needed: " + need.get());
         }
         SortedMap<String, Release> releases = new TreeMap<>(s.releases());
         releases.remove(r.key());
@@ -154,7 +154,7 @@ final class CatalogueEntries {
                         installs(r, p) && s.inventory().cluster(p.cluster()).isPresent() && !applied(s, p))
                 .findFirst()
                 .map(p -> "plan " + p.id().substring(0, Math.min(12, p.id().length())) + " of cluster " + p.cluster()
-                        + " goes there and is not applied to the end; apply it, or make another plan for the cluster");
+                        + " installs it and has not been completed; apply it, or make another plan for the cluster");
     }
 
     private static boolean applied(CoordinatorState s, Plan plan) {

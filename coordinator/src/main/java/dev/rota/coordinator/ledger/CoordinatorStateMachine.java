@@ -167,7 +167,7 @@ public final class CoordinatorStateMachine {
         for (String id : e.ids()) {
             if (!left.removeIf(c -> c.id().equals(id))) {
                 return new Outcome.Rejected(
-                        RefusalCode.NO_PROBLEM, "nothing called " + id + " is left over in cluster " + e.cluster());
+                        RefusalCode.NO_PROBLEM, "cluster " + e.cluster() + " has no leftover " + id);
             }
         }
         return accepted(
@@ -197,7 +197,7 @@ public final class CoordinatorStateMachine {
         if (stranger.isPresent() || p.members().isEmpty()) {
             return new Outcome.Rejected(
                     RefusalCode.PLAN_BROKEN,
-                    "the plan has steps for '" + stranger.orElse("") + "', which is none of its members");
+                    "the plan has steps for '" + stranger.orElse("") + "', which is not one of its members");
         }
         SortedMap<String, Plan> plans = new TreeMap<>(s.plans());
         plans.put(p.id(), p);
@@ -220,7 +220,7 @@ public final class CoordinatorStateMachine {
         if (same.isPresent()) {
             return new Outcome.Rejected(
                     RefusalCode.PLAN_APPLIED,
-                    "plan " + shortId(plan) + " was applied already, as rollout "
+                    "plan " + shortId(plan) + " was already applied as rollout "
                             + same.get().id() + " (" + same.get().status().label() + ")");
         }
         Optional<Outcome> withdrawn =
@@ -236,7 +236,7 @@ public final class CoordinatorStateMachine {
                             + active.get().status().label() + "; end it first");
         }
         if (s.rollouts().containsKey(e.rolloutId())) {
-            return new Outcome.Rejected(RefusalCode.ROLLOUT_EXISTS, "there is a rollout " + e.rolloutId() + " already");
+            return new Outcome.Rejected(RefusalCode.ROLLOUT_EXISTS, "rollout " + e.rolloutId() + " already exists");
         }
         if (!inventoryHolds(s, plan)) {
             return new Outcome.Rejected(
@@ -259,7 +259,7 @@ public final class CoordinatorStateMachine {
                         e.rolloutId())
                 : new Outcome.Rejected(
                         RefusalCode.NOT_STARTED,
-                        "plan " + shortId(plan) + " cannot begin: " + ((Transition.Rejected) t).reason());
+                        "plan " + shortId(plan) + " cannot start: " + ((Transition.Rejected) t).reason());
     }
 
     /** The plan was made for exactly these nodes of this product in these zones. */

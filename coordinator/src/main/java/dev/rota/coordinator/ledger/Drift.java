@@ -34,15 +34,15 @@ public final class Drift {
         }
         Version runs = o.version().get();
         if (!runs.equals(recorded.version())) {
-            all.add("runs " + runs + ", " + recorded.version() + " was recorded");
+            all.add("runs another version: expected " + recorded.version() + ", found " + runs);
         }
         if (differ(o.artifactSha256(), recorded.artifactSha256())) {
-            all.add("runs from artifact " + shortDigest(o.artifactSha256()) + ", "
-                    + shortDigest(recorded.artifactSha256()) + " was recorded");
+            all.add("runs another artifact: expected " + shortDigest(recorded.artifactSha256()) + ", found "
+                    + shortDigest(o.artifactSha256()));
         }
         if (differ(recipeDigest, recorded.recipeDigest())) {
-            all.add("its agent's recipe is " + shortDigest(recipeDigest) + ", " + shortDigest(recorded.recipeDigest())
-                    + " was recorded");
+            all.add("uses another recipe: expected " + shortDigest(recorded.recipeDigest()) + ", found "
+                    + shortDigest(recipeDigest));
         }
         o.members()
                 .filter(m -> !recorded.members().isEmpty())
@@ -60,7 +60,7 @@ public final class Drift {
             all.add("lists members that were not recorded: " + String.join(", ", more));
         }
         if (!fewer.isEmpty()) {
-            all.add("lists no longer: " + String.join(", ", fewer));
+            all.add("no longer lists members: " + String.join(", ", fewer));
         }
     }
 
@@ -129,7 +129,7 @@ public final class Drift {
         drift.forEach((node, what) -> what.forEach(w -> all.add(node + " " + w)));
         return all.isEmpty()
                 ? Optional.empty()
-                : Optional.of("cluster " + cluster + " is not what was recorded: " + String.join("; ", all)
-                        + ". If it is as it should be: 'rota nodes accept " + cluster + " --reason TEXT'");
+                : Optional.of("cluster " + cluster + " differs from its recorded state: " + String.join("; ", all)
+                        + "; if this is intended, run 'rota nodes accept " + cluster + " --reason TEXT'");
     }
 }

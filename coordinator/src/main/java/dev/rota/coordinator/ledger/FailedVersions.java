@@ -44,7 +44,7 @@ public final class FailedVersions {
                     .get(0)
                     .rollbackOf()
                     .map(t -> new FailedVersion(
-                            r.plan().from(), r.id(), s.at(), "rollout " + t.rollout() + " was taken back"));
+                            r.plan().from(), r.id(), s.at(), "rollout " + t.rollout() + " was rolled back"));
         }
         return !r.plan().operation().keepsReleaseAndData() && r.status() instanceof RolloutStatus.RolledBack b
                 ? r.rollbacks().values().stream()

@@ -48,8 +48,7 @@ public record MixedVersions(Instant since, Duration limit) {
 
     /** For an operator. */
     public String sentence(Instant now) {
-        return "two versions have run side by side since " + since
-                + (tooLong(now) ? ", longer than the " : "; they may for ") + text(limit)
-                + (tooLong(now) ? " they may" : "");
+        return "the cluster has run two versions since " + since
+                + (tooLong(now) ? ", longer than the limit of " : "; the limit is ") + text(limit);
     }
 }

@@ -29,8 +29,8 @@ public final class PendingCompensations {
             return Optional.empty();
         }
         String what = out.stream().map(Compensation::sentence).collect(Collectors.joining("; "));
-        return Optional.of("an earlier rollout of " + plan.cluster() + " was not undone: " + what + ". 'rota doctor "
-                + plan.cluster() + "' shows it, and with --fix brings back what may be brought back");
+        return Optional.of("an earlier rollout of " + plan.cluster() + " has leftovers: " + what + "; 'rota doctor "
+                + plan.cluster() + "' lists them, and --fix undoes those it can");
     }
 
     private static boolean takesBack(Plan plan, List<Compensation> out) {

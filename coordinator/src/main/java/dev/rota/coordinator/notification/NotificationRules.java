@@ -107,7 +107,7 @@ public final class NotificationRules {
                             e.at(),
                             NotificationKind.FREEZE_REMOVED,
                             f.scope().clusters(),
-                            e.by() + " has removed freeze " + f.name() + ", which was to end at " + f.to(),
+                            e.by() + " removed freeze " + f.name() + ", which was to end at " + f.to(),
                             "rota freezes list");
         } else if (entry instanceof Entry.CalendarChanged e) {
             return changed(index, e, before);
@@ -125,7 +125,7 @@ public final class NotificationRules {
                     e.at(),
                     NotificationKind.ALL_RELEASED,
                     new TreeSet<>(),
-                    e.by() + " lets everything go on",
+                    e.by() + " resumed all rollouts",
                     "rota rollouts list");
         } else if (entry instanceof Entry.Announced e) {
             SortedSet<String> clusters = new TreeSet<>(e.cluster().isEmpty() ? List.of() : List.of(e.cluster()));
@@ -161,7 +161,7 @@ public final class NotificationRules {
             if (same.stream().noneMatch(n -> n.clusters().isEmpty())) {
                 same.forEach(n -> clusters.addAll(n.clusters()));
             }
-            String others = same.size() == 1 ? "" : "; and " + (same.size() - 1) + " more by the same import";
+            String others = same.size() == 1 ? "" : "; and " + (same.size() - 1) + " more from the same import";
             NotificationId id = new NotificationId(index, all.size() + 1);
             all.add(new Notification(
                     id, kind, "", clusters, "", "", first.sentence() + others, first.at(), first.command()));
@@ -247,14 +247,14 @@ public final class NotificationRules {
                         && !now.next().equals(before.next()));
         if (closed && byPerson) {
             String sentence =
-                    "an opening has closed while " + RolloutDescriptions.does(r.plan()) + " waited for a person";
+                    "the window closed while " + RolloutDescriptions.does(r.plan()) + " was waiting for an operator";
             missed(r, now.code(), sentence, now.next());
         } else if (passed.isPresent()) {
             missed(
                     r,
                     now.code(),
-                    "the opening of " + passed.get() + " has passed, and no coordinator was there to use it for "
-                            + RolloutDescriptions.does(r.plan()),
+                    "no coordinator was available during the opening at " + passed.get() + ", so "
+                            + RolloutDescriptions.does(r.plan()) + " missed it",
                     now.next());
         }
     }
@@ -272,7 +272,7 @@ public final class NotificationRules {
             barred(was, r, b);
         } else if (r.status() instanceof RolloutStatus.Running && was instanceof RolloutStatus.WaitingForCalendar b) {
             String sentence =
-                    RolloutDescriptions.does(r.plan()) + " goes on; it had waited for the calendar since " + b.since();
+                    RolloutDescriptions.does(r.plan()) + " resumed; it had been waiting for the calendar since " + b.since();
             about(r, NotificationKind.OPENED, "", "", sentence, "rota rollouts watch " + r.id());
         } else if (r.status() instanceof RolloutStatus.Held h) {
             boolean known = was instanceof RolloutStatus.Held w
@@ -282,7 +282,7 @@ public final class NotificationRules {
                 held(r, h.code(), h.node(), h.sentence());
             }
         } else if (r.status() instanceof RolloutStatus.Unconfirmed u) {
-            held(r, DiagnosticCode.MANUAL_STEP.name(), "", WaitExplanation.manual(u));
+            held(r, DiagnosticCode.MANUAL_STEP.name(), "", WaitExplanation.manual(r, u));
         } else {
             CanaryPause.of(r).ifPresent(p -> held(r, DiagnosticCode.PAUSED_AFTER_CANARY.name(), "", p.sentence()));
         }
@@ -293,10 +293,10 @@ public final class NotificationRules {
         boolean same =
                 was instanceof RolloutStatus.WaitingForCalendar w && w.code().equals(b.code());
         if (waited && !same && b.code().equals(CalendarAdmission.TOO_SHORT)) {
-            String sentence = "an opening passes without " + RolloutDescriptions.does(r.plan()) + ": " + b.sentence();
+            String sentence = b.sentence() + "; " + RolloutDescriptions.does(r.plan()) + " misses this opening";
             missed(r, b.code(), sentence, b.next());
         } else if (waited ? !same && !NO_NEWS.contains(b.code()) : !b.code().equals(CalendarAdmission.CLOCK_SKEW)) {
-            String sentence = RolloutDescriptions.does(r.plan()) + " waits for the calendar: " + b.sentence()
+            String sentence = b.sentence() + "; " + RolloutDescriptions.does(r.plan()) + " is waiting for the calendar"
                     + RolloutDescriptions.next(b.next());
             about(r, NotificationKind.WAITING, b.code(), "", sentence, why(r));
         }
@@ -308,7 +308,7 @@ public final class NotificationRules {
                 NotificationKind.HELD,
                 code,
                 node,
-                RolloutDescriptions.does(r.plan()) + " waits for a person: " + sentence,
+                sentence + "; " + RolloutDescriptions.does(r.plan()) + " is waiting for an operator",
                 why(r));
     }
 

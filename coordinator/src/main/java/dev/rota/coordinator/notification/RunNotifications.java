@@ -24,11 +24,10 @@ final class RunNotifications {
         String step = "step " + run.number()
                 + run.step().map(Script.Step::name).map(n -> " (" + n + ")").orElse("");
         if (run.status() instanceof RunStatus.Stopped s) {
-            String sentence = "script " + name + " has stopped at " + step + ": "
-                    + s.end().said();
+            String sentence = s.end().said() + "; script " + name + " stopped at " + step;
             return one(index, at, run, NotificationKind.HELD, s.end().code(), sentence, "rota why " + run.id());
         } else if (run.manualTask().isPresent()) {
-            String sentence = "script " + name + " waits for a person at " + step + ": "
+            String sentence = "script " + name + " is waiting for an operator at " + step + ": "
                     + run.manualTask().get().text();
             return one(
                     index,
@@ -39,10 +38,10 @@ final class RunNotifications {
                     sentence,
                     "rota run confirm " + name);
         } else if (run.status() instanceof RunStatus.Succeeded) {
-            String sentence = "script " + name + " is done";
+            String sentence = "script " + name + " succeeded";
             return one(index, at, run, NotificationKind.FINISHED, "succeeded", sentence, "rota run show " + run.id());
         } else if (run.status() instanceof RunStatus.Aborted a) {
-            String sentence = "script " + name + " was ended early by " + a.by();
+            String sentence = "script " + name + " was aborted by " + a.by();
             return one(index, at, run, NotificationKind.FINISHED, "aborted", sentence, "rota run show " + run.id());
         }
         return List.of();

@@ -41,7 +41,7 @@ public final class RunMachine {
             return aborting(run, a, event);
         }
         return new Move.Rejected(
-                RefusalCode.ENDED, "run " + run.id() + " has ended; run the script again for another one");
+                RefusalCode.ENDED, "run " + run.id() + " has ended; run the script again to start a new run");
     }
 
     private static Move waiting(Run run, Waiting w, RunEvent event) {
@@ -98,7 +98,7 @@ public final class RunMachine {
     private static String otherSteps(Run run) {
         int over = run.ends().size();
         return (over == 1 ? "step 1 of run " + run.id() + " is" : "steps 1 to " + over + " of run " + run.id() + " are")
-                + " over, and the script has something else there now: to begin anew, end the run with 'rota run abort "
+                + " complete, but the script has changed there; to start over, end the run with 'rota run abort "
                 + run.script().name() + "'";
     }
 
@@ -107,7 +107,7 @@ public final class RunMachine {
                 w.attempt(),
                 Outcome.FAILED,
                 DiagnosticCode.ABORTED.name(),
-                "ended by " + by,
+                "aborted by " + by,
                 w.rollout(),
                 w.since(),
                 at);
@@ -132,12 +132,12 @@ public final class RunMachine {
         Optional<String> what = run.step().map(s -> "step " + run.number() + " of run " + run.id());
         String subject = what.orElse("run " + run.id());
         if (event instanceof RunEvent.Confirmed) {
-            return new Move.Rejected(RefusalCode.NOT_NOW, subject + " waits for nothing that a person confirms");
+            return new Move.Rejected(RefusalCode.NOT_NOW, subject + " is not waiting for a confirmation");
         }
         return new Move.Rejected(
                 RefusalCode.NOT_NOW,
                 event instanceof RunEvent.Aborted
-                        ? "run " + run.id() + " is aborting already: it ends with its rollout"
-                        : subject + " is at another point");
+                        ? "run " + run.id() + " is already aborting and ends with its rollout"
+                        : subject + " is not in a state that allows this");
     }
 }

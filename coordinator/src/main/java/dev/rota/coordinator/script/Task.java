@@ -101,7 +101,7 @@ public sealed interface Task {
 
         @Override
         public String name() {
-            return "by hand: " + begin(text);
+            return "manual: " + begin(text);
         }
     }
 

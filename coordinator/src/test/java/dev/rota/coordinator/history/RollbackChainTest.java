@@ -3,19 +3,24 @@ package dev.rota.coordinator.history;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rota.contract.Phase;
+import dev.rota.contract.Version;
 import dev.rota.coordinator.codec.domain.PlanCodec;
 import dev.rota.coordinator.domain.Mode;
 import dev.rota.coordinator.domain.StepReport.Outcome;
 import dev.rota.coordinator.domain.plan.Plan;
+import dev.rota.coordinator.domain.plan.RollbackSource;
 import dev.rota.coordinator.fixture.Drive;
 import dev.rota.coordinator.fixture.Plans;
 import dev.rota.coordinator.fixture.Situation;
 import dev.rota.coordinator.plan.DataLossPolicy;
 import dev.rota.coordinator.plan.PlanResult;
+import dev.rota.coordinator.plan.rollback.RestorePlanner;
 import dev.rota.coordinator.plan.rollback.RollbackPlanner;
 import dev.rota.coordinator.plan.rollback.SavedBackup;
 import dev.rota.coordinator.rollout.state.Event.Control;
 import dev.rota.coordinator.rollout.state.RolloutStatus;
+import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -93,6 +98,47 @@ class RollbackChainTest {
         assertThat(RolloutHistory.saved(drive.state(), again.cluster(), "n1"))
                 .extracting(SavedBackup::hop)
                 .containsExactly("r1.1");
+    }
+
+    private void restore(String id) {
+        Situation now = desk("2.10", "1.0");
+        var saved = new SavedBackup(
+                "r0", "r0.1", Version.parse("2.10"), new RollbackSource.Backup("5".repeat(64), Situation.T0, 1), "n1");
+        PlanResult result = RestorePlanner.plan(
+                now.inputs(),
+                now.request(),
+                new RestorePlanner.Restoring("n1", "", List.of(saved), Map.of()),
+                new DataLossPolicy(true, false));
+        assertThat(result).isInstanceOf(PlanResult.Planned.class);
+        drive.next(id, PlanCodec.address(Plans.at(((PlanResult.Planned) result).plan(), drive.now())));
+    }
+
+    @Test
+    void aRestoreBlocksTheRollbackOnlyUntilOneHasSucceeded() {
+        finish();
+        restore("r2");
+        drive.untilWorking("n1", Phase.RESTORE).answer("n1", Outcome.FAILED).control(Control.ABORT);
+        assertRefused("r1", desk("2.10", "1.0"), "ROLLOUT_TOO_OLD");
+
+        restore("r3");
+        finish();
+        assertThat(goBack("r4", "r1", desk("2.10", "1.0")).to().text()).isEqualTo("1.0");
+    }
+
+    @Test
+    void aRollbackIsNotCalledPossibleOnceItIsDoneOrSuperseded() {
+        finish();
+        assertThat(rollbackOf("r1")).startsWith("possible if the backups are intact");
+        drive.next("r2", desk("2.10", "2.11").mode(Mode.FULL_STOP).plan());
+        finish();
+        assertThat(rollbackOf("r1")).startsWith("not possible now: rollout r2 ran after it");
+        goBack("r3", "r2", desk("2.11", "2.10"));
+        finish();
+        assertThat(rollbackOf("r2")).isEqualTo("done by rollout r3");
+    }
+
+    private String rollbackOf(String id) {
+        return RolloutHistory.sentence(drive.state(), drive.state().rollout(id).orElseThrow());
     }
 
     @Test

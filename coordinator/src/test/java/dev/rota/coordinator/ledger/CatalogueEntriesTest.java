@@ -124,8 +124,8 @@ class CatalogueEntriesTest {
         assertThat(remove("")).isEqualTo("RELEASE_NEEDED");
         assertThat(reason)
                 .isEqualTo(
-                        "shop 23.04 is needed: plan " + plan.id().substring(0, 12)
-                                + " of cluster chat goes there and is not applied to the end; apply it, or make another plan for the cluster");
+                        "shop 23.04 is still needed: plan " + plan.id().substring(0, 12)
+                                + " of cluster chat installs it and has not been completed; apply it, or make another plan for the cluster");
         apply(new Entry.RolloutStarted("", "r1", plan.id(), "ann", T0));
         assertThat(remove("")).isEqualTo("RELEASE_NEEDED");
         assertThat(reason).contains("rollout r1 of cluster chat is running and installs it");
@@ -222,7 +222,7 @@ class CatalogueEntriesTest {
         assertThat(apply(new Entry.NotesImported("", "shop", most))).isEqualTo("shop");
         assertThat(apply(new Entry.NotesImported("", "shop", List.of(note("more.md", "1")))))
                 .isEqualTo("TOO_MANY_NOTES");
-        assertThat(reason).contains("shop would have 2001 notes, at most 2000 are kept");
+        assertThat(reason).contains("shop would have 2001 notes, the limit is 2000");
         assertThat(apply(new Entry.NotesImported("", "shop", List.of(note("7.md", "2")))))
                 .isEqualTo("shop");
 

@@ -49,7 +49,7 @@ class DriftTest {
     void thatAMemberThatDoesNotRunIsNotListedIsNoNewsOfTheOthers() {
         NodeObservation alone = seen(AT.plusSeconds(1), "1.0", "", "n1");
         assertThat(Drift.of(RECORDED, alone, "", Set.of("n2"))).isEmpty();
-        assertThat(Drift.of(RECORDED, alone, "", Set.of("n3"))).containsExactly("lists no longer: n2");
+        assertThat(Drift.of(RECORDED, alone, "", Set.of("n3"))).containsExactly("no longer lists members: n2");
     }
 
     @Test
@@ -61,11 +61,11 @@ class DriftTest {
     void everyDifferenceIsNamed() {
         assertThat(drift("1.1", "b".repeat(64), "e".repeat(64), "n1", "n3"))
                 .containsExactly(
-                        "runs 1.1, 1.0 was recorded",
-                        "runs from artifact bbbbbbbbbbbb, aaaaaaaaaaaa was recorded",
-                        "its agent's recipe is eeeeeeeeeeee, dddddddddddd was recorded",
+                        "runs another version: expected 1.0, found 1.1",
+                        "runs another artifact: expected aaaaaaaaaaaa, found bbbbbbbbbbbb",
+                        "uses another recipe: expected dddddddddddd, found eeeeeeeeeeee",
                         "lists members that were not recorded: n3",
-                        "lists no longer: n2");
+                        "no longer lists members: n2");
     }
 
     @Test

@@ -62,19 +62,19 @@ class MixedVersionsTest {
         MixedVersions m = MixedVersions.of(d.rollout()).orElseThrow();
         Instant last = m.since().plus(Duration.ofMinutes(90));
         assertThat(m.sentence(last))
-                .isEqualTo("two versions have run side by side since " + m.since() + "; they may for 90m");
+                .isEqualTo("the cluster has run two versions since " + m.since() + "; the limit is 90m");
         assertThat(m.tooLong(last)).isFalse();
         assertThat(m.sentence(last.plusMillis(1)))
-                .isEqualTo("two versions have run side by side since " + m.since() + ", longer than the 90m they may");
+                .isEqualTo("the cluster has run two versions since " + m.since() + ", longer than the limit of 90m");
 
         Drive paused = Drive.of(shop(), plan).untilWorking("n2", Phase.BACKUP).control(Control.PAUSE);
         WaitExplanation soon = WaitExplanation.explain(paused.rollout(), n -> true, paused.now());
-        assertThat(soon.evidence()).anyMatch(e -> e.contains("they may for 90m"));
+        assertThat(soon.evidence()).anyMatch(e -> e.contains("the limit is 90m"));
         Drive held = Drive.of(shop(), plan).untilWorking("n2", Phase.STOP).answer("n2", Outcome.FAILED);
         WaitExplanation late =
                 WaitExplanation.explain(held.rollout(), n -> true, held.now().plus(Duration.ofHours(2)));
         assertThat(late.code()).isEqualTo("STEP_FAILED");
-        assertThat(late.evidence()).anyMatch(e -> e.contains("longer than the 90m they may"));
+        assertThat(late.evidence()).anyMatch(e -> e.contains("longer than the limit of 90m"));
         held.control(Control.ABORT).until(r -> r.status().ended());
         assertThat(WaitExplanation.explain(held.rollout(), n -> true, held.now().plus(Duration.ofHours(2)))
                         .code())

@@ -38,7 +38,7 @@ class ImportNotificationsTest {
                     assertThat(n.kind()).isEqualTo(NotificationKind.FREEZE_ADDED);
                     assertThat(n.sentence())
                             .contains("freeze a for all clusters")
-                            .endsWith("; and 2 more by the same import");
+                            .endsWith("; and 2 more from the same import");
                 });
 
         Entry second =

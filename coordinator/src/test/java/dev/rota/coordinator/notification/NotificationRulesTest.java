@@ -78,10 +78,10 @@ class NotificationRulesTest {
         assertThat(told).extracting(Notification::id).doesNotHaveDuplicates().isSorted();
         assertThat(news())
                 .containsExactly(
-                        "started: ann has started the upgrade of chat to 23.04, node by node",
-                        "node-done n1: n1 has had its turn and serves with 23.04; 1 of 2 are done",
-                        "node-done n2: n2 has had its turn and serves with 23.04; 2 of 2 are done",
-                        "finished succeeded: the upgrade of chat to 23.04 has succeeded");
+                        "started: ann started the upgrade of chat to 23.04, node by node",
+                        "node-done n1: n1 finished its turn and is serving with 23.04; 1 of 2 are done",
+                        "node-done n2: n2 finished its turn and is serving with 23.04; 2 of 2 are done",
+                        "finished succeeded: the upgrade of chat to 23.04 succeeded");
     }
 
     @Test
@@ -93,7 +93,8 @@ class NotificationRulesTest {
                 .hasSize(2)
                 .last()
                 .asString()
-                .startsWith("held STEP_FAILED n1: the upgrade of chat to 23.04 waits for a person: ");
+                .isEqualTo("held STEP_FAILED n1: n1 failed to install: it ended with 1;"
+                        + " the upgrade of chat to 23.04 is waiting for an operator");
         drive.wait(Duration.ofMinutes(10)).tick();
         assertThat(news()).isEmpty();
 
@@ -111,7 +112,7 @@ class NotificationRulesTest {
         assertThat(told.get(0).command()).isEqualTo("rota doctor chat");
         assertThat(news())
                 .containsExactly(
-                        "finished aborted: the upgrade of chat to 23.04 was ended early by ann; out of service: n1");
+                        "finished aborted: the upgrade of chat to 23.04 was aborted by ann; out of service: n1");
     }
 
     @Test
@@ -120,16 +121,16 @@ class NotificationRulesTest {
                 .until(r -> r.status() instanceof RolloutStatus.WaitingForCalendar);
         assertThat(news())
                 .containsExactly(
-                        "started: ann has started the upgrade of chat to 23.04, node by node",
-                        "waiting OUTSIDE_WINDOW: the upgrade of chat to 23.04 waits for the calendar: window sunday is"
-                                + " closed; the next opening begins at 2026-01-06T01:00:00Z");
+                        "started: ann started the upgrade of chat to 23.04, node by node",
+                        "waiting OUTSIDE_WINDOW: window sunday is closed; the upgrade of chat to 23.04 is waiting"
+                                + " for the calendar; the next opening starts at 2026-01-06T01:00:00Z");
 
         Instant since = ((RolloutStatus.WaitingForCalendar) drive.rollout().status()).since();
         drive.wait(Duration.ofHours(3));
         admit(CalendarAdmission.until(drive.now().plus(Duration.ofHours(4)), Optional.empty()));
         assertThat(news())
                 .containsExactly(
-                        "opened: the upgrade of chat to 23.04 goes on; it had waited for the calendar since " + since);
+                        "opened: the upgrade of chat to 23.04 resumed; it had been waiting for the calendar since " + since);
     }
 
     @Test
@@ -142,8 +143,8 @@ class NotificationRulesTest {
         admit(closed(CalendarAdmission.OUTSIDE_WINDOW, Duration.ofHours(27)));
 
         assertThat(news())
-                .containsExactly("missed OUTSIDE_WINDOW: the opening of 2026-01-06T01:00:00Z has passed, and no"
-                        + " coordinator was there to use it for the upgrade of chat to 23.04; the next opening begins at"
+                .containsExactly("missed OUTSIDE_WINDOW: no coordinator was available during the opening at"
+                        + " 2026-01-06T01:00:00Z, so the upgrade of chat to 23.04 missed it; the next opening starts at"
                         + " 2026-01-07T01:00:00Z");
     }
 
@@ -159,7 +160,8 @@ class NotificationRulesTest {
         assertThat(news())
                 .singleElement()
                 .asString()
-                .startsWith("missed TOO_SHORT: an opening passes without the upgrade of chat to 23.04: ");
+                .startsWith("missed TOO_SHORT: 'upgrade n1' may take ")
+                .endsWith("; the upgrade of chat to 23.04 misses this opening");
     }
 
     @Test
@@ -174,8 +176,8 @@ class NotificationRulesTest {
 
         assertThat(news())
                 .containsExactly(
-                        "missed OUTSIDE_WINDOW: an opening has closed while the upgrade of chat to 23.04 waited"
-                                + " for a person; the next opening begins at 2026-01-06T22:00:00Z");
+                        "missed OUTSIDE_WINDOW: the window closed while the upgrade of chat to 23.04 was waiting"
+                                + " for an operator; the next opening starts at 2026-01-06T22:00:00Z");
     }
 
     @Test
@@ -191,11 +193,11 @@ class NotificationRulesTest {
 
         assertThat(news())
                 .containsExactly(
-                        "freeze-added: ann has added freeze sale for chat, from 2026-01-05T22:00:00Z to"
+                        "freeze-added: ann added freeze sale for chat, from 2026-01-05T22:00:00Z to"
                                 + " 2026-01-05T22:01:00Z: sale",
-                        "freeze-removed: ben has removed freeze sale, which was to end at 2026-01-05T22:01:00Z",
-                        "all-held: ann has stopped everything: the storage fails",
-                        "all-released: ben lets everything go on",
+                        "freeze-removed: ben removed freeze sale, which was to end at 2026-01-05T22:01:00Z",
+                        "all-held: ann paused all rollouts: the storage fails",
+                        "all-released: ben resumed all rollouts",
                         "announcement: back at six");
     }
 
@@ -236,7 +238,7 @@ class NotificationRulesTest {
         assertThat(told)
                 .extracting(n -> n.kind().label() + " " + n.id() + " " + n.clusters())
                 .containsExactly("freeze-added 2.1 [chat, files]", "freeze-removed 2.2 [chat]");
-        assertThat(told.get(0).sentence()).endsWith(": sale; and 1 more by the same import");
+        assertThat(told.get(0).sentence()).endsWith(": sale; and 1 more from the same import");
     }
 
     @Test

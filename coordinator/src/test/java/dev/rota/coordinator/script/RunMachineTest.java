@@ -188,7 +188,7 @@ class RunMachineTest {
                     .isInstanceOfSatisfying(RunMachine.Move.Rejected.class, no -> {
                         assertThat(no.code().name()).isEqualTo("OTHER_STEPS");
                         assertThat(no.reason())
-                                .startsWith("steps 1 to 2 of run sunday-1 are over")
+                                .startsWith("steps 1 to 2 of run sunday-1 are complete")
                                 .contains("rota run abort sunday");
                     });
         }

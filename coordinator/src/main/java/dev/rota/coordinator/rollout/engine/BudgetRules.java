@@ -74,11 +74,11 @@ public final class BudgetRules {
         List<String> lines = new ArrayList<>();
         s.plan().oversight().probe().ifPresent(p -> lines.add("probe: " + p.what()));
         lines.add(a.failed() + " of " + a.probes() + " probes failed, unavailable for "
-                + a.down().toMillis() + " ms, the longest outage " + a.longest().toMillis() + " ms");
+                + a.down().toMillis() + " ms, longest outage " + a.longest().toMillis() + " ms");
         if (!log.said().isEmpty()) {
-            lines.add("the last one that failed: " + log.said());
+            lines.add("last failure: " + log.said());
         }
-        lines.add(log.down() ? "the service does not answer now" : "the service answers again");
+        lines.add(log.down() ? "the service is still not responding" : "the service is responding again");
         return lines;
     }
 

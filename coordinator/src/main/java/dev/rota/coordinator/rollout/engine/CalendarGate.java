@@ -84,8 +84,8 @@ final class CalendarGate {
             String what, Duration needs, CalendarAdmission a, Instant now) {
         return a.until().filter(end -> now.plus(needs).isAfter(end)).map(end -> {
             String left = DurationText.text(Duration.between(now, end));
-            String sentence = what + " may take " + DurationText.text(needs) + ", with the time to take it back, and "
-                    + left + (left.equals("1s") ? " is" : " are") + " left until " + end;
+            String sentence = what + " may take " + DurationText.text(needs) + " including a rollback, but only "
+                + left + (left.equals("1s") ? " is" : " are") + " left until " + end;
             return new WaitingForCalendar(CalendarAdmission.TOO_SHORT, sentence, a.next(), now);
         });
     }
@@ -212,7 +212,7 @@ final class CalendarGate {
             return Optional.empty();
         }
         return refused(after.plan(), after.batch(), before.batch() < after.batch(), a, begun.get())
-                .flatMap(why -> broken(lanes(after).findFirst().orElse(""), "would begin: " + why.sentence()));
+                .flatMap(why -> broken(lanes(after).findFirst().orElse(""), "would start: " + why.sentence()));
     }
 
     /** The nodes that are out of service, or run what nobody has proven. */

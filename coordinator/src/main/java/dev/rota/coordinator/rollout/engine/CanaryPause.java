@@ -38,8 +38,8 @@ public record CanaryPause(Instant since, List<String> canaries) {
     /** What it waits for. */
     public String sentence() {
         return (canaries.size() == 1 ? "the canary " : "the canaries ") + String.join(", ", canaries)
-                + (canaries.size() == 1 ? " has had its turn" : " have had their turns")
-                + ", and the plan pauses here: look whether all is well, then go on or end it";
+                + (canaries.size() == 1 ? " has finished its turn" : " have finished their turns")
+                + ", and the plan pauses here";
     }
 
     /** What is known about the canaries, and who comes after them. */
@@ -49,7 +49,7 @@ public record CanaryPause(Instant since, List<String> canaries) {
                 .filter(r -> r.node().equals(n) && r.gate().equals(Optional.of(GatePurpose.VERIFY)))
                 .reduce((a, b) -> b)
                 .map(r -> n + " runs " + hop(s).to() + " and has been healthy since " + r.finishedAt())
-                .orElse(n + " stayed as it was")));
+                .orElse(n + " was not changed")));
         List<String> rest = s.plan().batches().subList(s.batch(), s.plan().endOf(hop(s))).stream()
                 .flatMap(b -> b.lanes().stream())
                 .filter(l -> l.steps().stream().anyMatch(p -> p.phase() == Phase.VERIFY))
@@ -66,6 +66,6 @@ public record CanaryPause(Instant since, List<String> canaries) {
         return of(s).isEmpty()
                 ? "end the rollout here; every node is in service"
                 : "end the rollout here; every node is in service, and 'rota plan "
-                        + s.plan().cluster() + " --rollback-of " + s.id() + "' takes the canaries back";
+                        + s.plan().cluster() + " --rollback-of " + s.id() + "' rolls the canaries back";
     }
 }

@@ -30,14 +30,14 @@ final class ControlHandler {
         if (!(s.status() instanceof Unconfirmed u)) {
             return new Rejected(
                     RefusalCode.NOT_NOW,
-                    "rollout " + s.id() + " is " + s.status().label() + " and waits for no confirmation");
+                    "rollout " + s.id() + " is " + s.status().label() + " and needs no confirmation");
         }
         List<String> unknown =
                 e.steps().stream().filter(id -> !u.open().contains(id)).toList();
         if (!unknown.isEmpty()) {
             return new Rejected(
                     RefusalCode.NO_STEP,
-                    "rollout " + s.id() + " does not wait for " + String.join(", ", unknown) + "; it waits for "
+                    "rollout " + s.id() + " is not waiting for " + String.join(", ", unknown) + "; it is waiting for "
                             + String.join(", ", u.open()));
         }
         NodeFacts facts = s.facts();
@@ -81,7 +81,7 @@ final class ControlHandler {
         if (s.status() instanceof WaitingForCalendar b) {
             return new Rejected(
                     RefusalCode.NOT_NOW,
-                    "rollout " + s.id() + " waits for the calendar, and goes on by itself: " + b.sentence());
+                    "rollout " + s.id() + " is waiting for the calendar and resumes automatically: " + b.sentence());
         }
         return s.status() instanceof Stopping st && !st.abort()
                 ? new Accepted(s.with(new Running()))
@@ -100,8 +100,8 @@ final class ControlHandler {
                 : new Rejected(
                         RefusalCode.NOT_NOW,
                         "rollout " + s.id()
-                                + " is aborting already: it ends at the next safe point; 'rota rollouts watch " + s.id()
-                                + "' follows it there");
+                                + " is already aborting and ends at the next safe point; follow it with 'rota rollouts watch " + s.id()
+                                + "'");
     }
 
     private static Transition refuse(RolloutState s, String verb) {
@@ -129,8 +129,7 @@ final class ControlHandler {
             if (obstacle.isPresent()) {
                 return new Rejected(
                         RefusalCode.NO_WAY_BACK,
-                        node + " cannot be rolled back: " + obstacle.get() + "; rota why " + state.id()
-                                + " shows what can be done");
+                        node + " cannot be rolled back: " + obstacle.get() + "; see 'rota why " + state.id() + "'");
             }
             NodeRollback begun = state.rollbacks().get(node);
             s = begun == null
@@ -151,8 +150,7 @@ final class ControlHandler {
             if (obstacle.isPresent()) {
                 return new Rejected(
                         RefusalCode.NOT_SAFE_TO_SKIP,
-                        "rollout " + state.id() + " cannot go on without it: " + obstacle.get() + "; rota why "
-                                + state.id() + " shows what can be done");
+                        "rollout " + state.id() + " cannot skip " + stuck.getKey() + ": " + obstacle.get() + "; see 'rota why " + state.id() + "'");
             }
             s = SkipRules.skip(s, stuck.getKey(), stuck.getValue(), e.by(), e.at());
         }

@@ -37,15 +37,15 @@ public final class Engine {
         if (state.status().ended()) {
             return new Rejected(
                     RefusalCode.ENDED,
-                    "rollout " + state.id() + " has ended, it is "
+                    "rollout " + state.id() + " has already ended as "
                             + state.status().label()
                             + (event instanceof Event.Controlled c && c.control() == Event.Control.ROLLBACK
-                                    ? "; 'rota plan " + state.plan().cluster() + " --rollback-of " + state.id()
-                                            + "' takes it back"
-                                    : "; to go on from there, make a new plan"));
+                                    ? "; to roll it back, run 'rota plan " + state.plan().cluster() + " --rollback-of " + state.id()
+                                            + "'"
+                                    : "; to continue, make a new plan"));
         }
         if (state.batch() < 0 && !(event instanceof Event.Began)) {
-            return new Rejected(RefusalCode.NOT_BEGUN, "rollout " + state.id() + " has not begun");
+            return new Rejected(RefusalCode.NOT_BEGUN, "rollout " + state.id() + " has not started");
         }
         Transition handled = event.accept(new Handlers(WindowCloseRules.noticed(state, event.at())));
         if (!(handled instanceof Accepted accepted)) {
@@ -98,7 +98,7 @@ public final class Engine {
         @Override
         public Transition began(Event.Began e) {
             return state.batch() >= 0
-                    ? new Rejected(RefusalCode.BEGUN, "rollout " + state.id() + " has begun already")
+                    ? new Rejected(RefusalCode.BEGUN, "rollout " + state.id() + " has already started")
                     : new Accepted(StepScheduler.open(state.withBatch(0)));
         }
 

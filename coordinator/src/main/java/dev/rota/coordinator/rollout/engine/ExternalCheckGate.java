@@ -38,7 +38,7 @@ final class ExternalCheckGate {
     private static Optional<String> failure(
             ProbePlan plan, ExternalCheckResults sight, Optional<Instant> holdingSince, Instant now) {
         if (sight.probe().isEmpty()) {
-            return Optional.of("the outside probe (" + plan.what() + ") has not answered yet");
+            return Optional.of("the outside probe (" + plan.what() + ") has no result yet");
         }
         ProbeResult p = sight.probe().get();
         if (!p.ok()) {
@@ -46,7 +46,7 @@ final class ExternalCheckGate {
         }
         Duration age = Duration.between(p.at(), now);
         if (age.compareTo(plan.fresh()) > 0) {
-            return Optional.of("the outside probe (" + plan.what() + ") has not answered since " + p.at());
+            return Optional.of("the outside probe (" + plan.what() + ") has had no result since " + p.at());
         }
         return p.failedAt()
                 .filter(failed -> holdingSince.filter(failed::isAfter).isPresent())
@@ -61,7 +61,7 @@ final class ExternalCheckGate {
                     .filter(a -> a.name().equals(b.name()))
                     .findFirst();
             if (answer.isEmpty()) {
-                problems.add(blocked(b.name(), "it was not asked"));
+                problems.add(blocked(b.name(), "assumed, because it has not been checked"));
             }
         }
         sight.blockers().stream().filter(BlockerResult::blocks).forEach(a -> problems.add(blocked(a.name(), a.said())));
@@ -69,6 +69,6 @@ final class ExternalCheckGate {
     }
 
     private static GateProblem blocked(String name, String said) {
-        return new GateProblem(HoldCode.BLOCKED, "blocker " + name + " lets no node be taken out: " + said);
+        return new GateProblem(HoldCode.BLOCKED, "blocker " + name + " is active: " + said);
     }
 }

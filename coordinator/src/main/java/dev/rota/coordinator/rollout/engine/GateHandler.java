@@ -31,7 +31,7 @@ public final class GateHandler {
     static Transition observed(RolloutState s, Event.GateObserved e) {
         NodeState now = s.nodes().getOrDefault(e.node(), new NodeState.Waiting());
         if (!(now instanceof Gating g) || g.purpose() != e.purpose() || g.attempt() != e.attempt()) {
-            return new Rejected(RefusalCode.LATE, "no such gate of " + e.node() + " is open");
+            return new Rejected(RefusalCode.LATE, "this gate of " + e.node() + " is not open");
         }
         boolean health = g.purpose() == GatePurpose.VERIFY;
         Instant from = health ? g.since().plus(s.plan().gate().initial()) : g.since();
@@ -62,7 +62,8 @@ public final class GateHandler {
     private static RolloutState gateHeld(
             RolloutState s, String node, Gating g, List<GateProblem> problems, Instant now) {
         GateProblem first = problems.get(0);
-        String sentence = "the " + g.purpose().label() + " gate of " + node + " does not hold: " + first.sentence();
+        boolean rollback = PendingEffects.rollsBack(s, node, g.step());
+        String sentence = FailureText.gate(node, g.purpose(), rollback, first.sentence());
         Held held = new Held(first.code(), node, g.phase(), sentence, g.evidence(), now);
         RolloutState recorded = s.with(gateRecord(s, node, g, Map.of(), StepReport.Outcome.FAILED, now));
         return g.purpose() == GatePurpose.VERIFY

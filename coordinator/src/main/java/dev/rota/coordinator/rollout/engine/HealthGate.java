@@ -119,7 +119,7 @@ final class HealthGate {
     /** The joining node itself may be listed already: an earlier attempt may have got that far. */
     private void join() {
         if (PeerSelector.candidates(state, node).isEmpty()) {
-            add(HoldCode.NO_PEER, "no node serves that " + node + " could join");
+            add(HoldCode.NO_PEER, "no serving node is available for " + node + " to join");
         }
         othersServe(elsewhere);
         membersAgree(true, elsewhere, elsewhere);
@@ -128,26 +128,26 @@ final class HealthGate {
     private void verify() {
         NodeObservation own = view.get(node);
         if (own == null) {
-            add(HoldCode.AGENT_SILENT, "the agent of " + node + " does not answer");
+            add(HoldCode.AGENT_SILENT, "the agent of " + node + " is not responding");
             return;
         }
         Version expected = back ? state.versionBefore(node) : hop.to();
         if (!own.version().equals(Optional.of(expected))) {
-            String runs = own.version().map(v -> "runs " + v).orElse("does not say its version");
-            add(HoldCode.VERSION_WRONG, node + " " + runs + ", " + expected + " is expected");
+            String found = own.version().map(v -> "found " + v).orElse("but the node reports none");
+            add(HoldCode.VERSION_WRONG, "expected version " + expected + ", " + found);
         }
         boolean stays = back || hop.from().equals(hop.to());
         String artifact = stays ? state.artifactBefore(node) : hop.artifact().sha256();
         if (!own.artifactSha256().equals(artifact) && !((stays || hop.usesLocalRelease()) && artifact.isEmpty())) {
             String has = own.artifactSha256().isEmpty() ? "an unknown artifact" : shortDigest(own.artifactSha256());
-            add(HoldCode.ARTIFACT_WRONG, node + " runs from " + has + ", " + shortDigest(artifact) + " is expected");
+            add(HoldCode.ARTIFACT_WRONG, "expected artifact " + shortDigest(artifact) + ", found " + has);
         }
         if (!own.healthy()) {
-            add(HoldCode.NODE_UNHEALTHY, node + " does not serve: " + own.unhealthyReason());
+            add(HoldCode.NODE_UNHEALTHY, notServing(node, own));
         }
         members.keySet().stream()
                 .filter(n -> !n.equals(node) && !elsewhere.contains(n) && !view.containsKey(n))
-                .forEach(n -> add(HoldCode.AGENT_SILENT, "the agent of " + n + " does not answer"));
+                .forEach(n -> add(HoldCode.AGENT_SILENT, "the agent of " + n + " is not responding"));
         SortedSet<String> optional = new TreeSet<>(elsewhere);
         if (plan.operation().onlyCompensates()) {
             // A leave that awaits a later repair may have failed, or been undone manually.
@@ -182,8 +182,8 @@ final class HealthGate {
         if (out > 0 && out + 1 > plan.maxUnavailable()) {
             add(
                     HoldCode.NO_SLOT,
-                    absent + " " + (out == 1 ? "is" : "are") + " out of service already, " + plan.maxUnavailable()
-                            + " at a time may be");
+                    String.join(", ", absent) + (out == 1 ? " is" : " are")
+                            + " already out of service, and --max-unavailable is " + plan.maxUnavailable());
         }
         if (out == 0) {
             return;
@@ -191,13 +191,13 @@ final class HealthGate {
         SortedSet<String> then = new TreeSet<>(absent);
         then.add(node);
         if (plan.members().size() - then.size() < plan.minServing()) {
-            add(HoldCode.NO_SLOT, "with " + then + " out of service fewer than " + plan.minServing() + " would serve");
+            add(HoldCode.NO_SLOT, "fewer than " + plan.minServing() + " nodes (--min-serving) would serve without " + String.join(", ", then));
         }
         SortedSet<String> domains = FailureDomains.of(plan).of(then);
         if (domains.size() > 1) {
             add(
                     HoldCode.NO_SLOT,
-                    "nodes of " + String.join(" and ", domains) + " would be out of service at once: " + then);
+                    "nodes of " + String.join(" and ", domains) + " would be out of service at once: " + String.join(", ", then));
         }
     }
 
@@ -214,7 +214,7 @@ final class HealthGate {
     /** What the node holds is not known while its agent is silent; it may be the only one that has it. */
     private void ownAnswers() {
         if (!view.containsKey(node)) {
-            add(HoldCode.AGENT_SILENT, "the agent of " + node + " does not answer");
+            add(HoldCode.AGENT_SILENT, "the agent of " + node + " is not responding");
         }
     }
 
@@ -225,9 +225,9 @@ final class HealthGate {
             }
             NodeObservation o = view.get(other);
             if (o == null) {
-                add(HoldCode.AGENT_SILENT, "the agent of " + other + " does not answer");
+                add(HoldCode.AGENT_SILENT, "the agent of " + other + " is not responding");
             } else if (!o.healthy()) {
-                add(HoldCode.NODE_UNHEALTHY, other + " does not serve: " + o.unhealthyReason());
+                add(HoldCode.NODE_UNHEALTHY, notServing(other, o));
             }
         }
     }
@@ -259,16 +259,16 @@ final class HealthGate {
             }
             if (o == null) {
                 if (n.equals(node)) {
-                    add(HoldCode.AGENT_SILENT, "the agent of " + n + " does not answer");
+                    add(HoldCode.AGENT_SILENT, "the agent of " + n + " is not responding");
                 }
                 continue;
             }
             Optional<TreeSet<String>> listed = o.members().map(TreeSet::new);
             if (listed.isEmpty()) {
-                add(HoldCode.MEMBERS_DISAGREE, n + " does not list the members");
+                add(HoldCode.MEMBERS_DISAGREE, n + " reports no member list");
             } else if (!listed.get().equals(expected)
                     && !without(listed.get(), either).equals(without(expected, either))) {
-                add(HoldCode.MEMBERS_DISAGREE, n + " lists " + listed.get() + ", expected are " + expected);
+                add(HoldCode.MEMBERS_DISAGREE, "expected members " + expected + " on " + n + ", found " + listed.get());
             } else {
                 right = o.members();
             }
@@ -326,7 +326,7 @@ final class HealthGate {
                         o.replicas().get());
             }
         }
-        unknown.forEach(n -> add(HoldCode.REPLICAS_DIFFER, n + " does not say which replicas it holds"));
+        unknown.forEach(n -> add(HoldCode.REPLICAS_DIFFER, n + " does not report its replicas"));
     }
 
     private void compare(String a, SortedMap<String, String> left, String b, SortedMap<String, String> right) {
@@ -336,7 +336,7 @@ final class HealthGate {
             String l = left.getOrDefault(name, "nothing");
             String r = right.getOrDefault(name, "nothing");
             if (!l.equals(r)) {
-                add(HoldCode.REPLICAS_DIFFER, name + ": " + a + " has " + l + ", " + b + " has " + r);
+                add(HoldCode.REPLICAS_DIFFER, "replicas of " + name + " differ: " + a + " has " + l + ", " + b + " has " + r);
                 return;
             }
         }
@@ -349,7 +349,12 @@ final class HealthGate {
                         .filter(v -> !v.equals(hop.from()) && !v.equals(hop.to()))
                         .ifPresent(v -> strange.put(o.node(), v)));
         strange.forEach((n, v) ->
-                add(HoldCode.VERSION_WRONG, n + " runs " + v + ", neither " + hop.from() + " nor " + hop.to()));
+                add(HoldCode.VERSION_WRONG, n + " runs the wrong version: expected " + hop.from()
+                        + (hop.from().equals(hop.to()) ? "" : " or " + hop.to()) + ", found " + v));
+    }
+
+    private static String notServing(String n, NodeObservation o) {
+        return n + " is not serving" + (o.unhealthyReason().isEmpty() ? "" : " (" + o.unhealthyReason() + ")");
     }
 
     private boolean healthy(String n) {

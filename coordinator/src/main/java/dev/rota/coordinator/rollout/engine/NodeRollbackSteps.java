@@ -71,45 +71,45 @@ public final class NodeRollbackSteps {
 
     private Optional<String> obstacle() {
         if (state.plan().operation().onlyCompensates()) {
-            return Optional.of("it installs nothing that could be taken back");
+            return Optional.of("a repair installs nothing that could be rolled back");
         }
         if (undoesSomething()) {
-            return Optional.of(node + " has had its turn: what is undone now was done before it");
+            return Optional.of(node + " has finished its turn; this step undoes a change from before the turn");
         }
         if (!state.plan().evidence().statements(state.batch()).isEmpty()) {
             return Optional.of("SQL statements are not undone by rolling back a node");
         }
         if (!hop.rollbackPath().obstacle().isEmpty() && begun(Phase.INSTALL)) {
-            return Optional.of(hop.from() + " cannot be installed again ("
+            return Optional.of(hop.from() + " cannot be reinstalled ("
                     + hop.rollbackPath().obstacle() + ")");
         }
         if (hop.mode() != Mode.SOFT) {
-            return Optional.of("in a full stop no node goes back by itself");
+            return Optional.of("a single node cannot be rolled back in a full stop");
         }
         if (state.plan().operation().keepsNodesInService() && hop.rollbackOf().isPresent()) {
-            return Optional.of("it is going back already, to what ran before rollout "
+            return Optional.of("this rollout is already the rollback of rollout "
                     + hop.rollbackOf().get().rollout());
         }
         if (state.plan().operation().keepsNodesInService() && !loadsBack()) {
             return Optional.of(
-                    "the recipe does not say how " + node + " loads what it had before again (modules: rollback)");
+                    "the recipe does not define how " + node + " reloads its previous modules (modules: rollback)");
         }
         if (facts.upgraded().contains(node) && !facts.outOfService().contains(node)) {
             return state.rollbacks().values().stream().anyMatch(NodeRollback::all)
                     ? obstacleInService()
-                    : Optional.of(node + " is upgraded and in service: its turn is over");
+                    : Optional.of(node + " is already upgraded and back in service");
         }
         if (!begun(CHANGES_DATA) || rejoins() || hop.rollbackPath().readsNewerData()) {
             return Optional.empty();
         }
         if (own(Phase.RESTORE).isEmpty()) {
             return Optional.of("the new release may have changed the data of " + node + ", " + hop.from()
-                    + " does not run on it, and the recipe does not say how to put the backup back"
+                    + " cannot run on that data, and the recipe does not define how to restore the backup"
                     + " (rollback: restore)");
         }
         return facts.backedUp().contains(node)
                 ? Optional.empty()
-                : Optional.of("there is no verified backup of " + node + " to put back");
+                : Optional.of("there is no verified backup of " + node + " to restore");
     }
 
     /** What puts the new files in place does not put the old ones back. */
@@ -131,8 +131,8 @@ public final class NodeRollbackSteps {
         return !begun(CHANGES_DATA) || rejoins() || hop.rollbackPath().readsNewerData()
                 ? Optional.empty()
                 : Optional.of(
-                        "what was written to " + node + " since it was upgraded would be lost with its backup, and "
-                                + hop.from() + " does not run on its data");
+                        "restoring the backup of " + node + " would lose the data written since its upgrade, and "
+                                + hop.from() + " cannot run on its current data");
     }
 
     /** What it leaves behind when it leaves again, its peers give it back. */

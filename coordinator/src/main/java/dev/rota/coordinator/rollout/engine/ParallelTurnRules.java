@@ -96,11 +96,11 @@ public final class ParallelTurnRules {
             if (held && !stuck) {
                 lines.add(
                         isGone(s, node) && !WindowCloseRules.holds(s)
-                                ? node + " goes on until it serves again"
-                                : node + (out(s, node) ? " waits, drained" : " waits, in service"));
+                                ? node + " continues until it serves again"
+                                : node + (out(s, node) ? " is drained and waiting" : " is in service and waiting"));
             }
-            other.ifPresent(o -> lines.add(node + " waits for " + o
-                    + ": one at a time goes out, leaves or joins, and only while those that came back are healthy"));
+            other.ifPresent(o -> lines.add(node + " is waiting for " + o
+                    + ": nodes are taken out, leave and join one at a time, and only while those that returned are healthy"));
         }
         return lines;
     }

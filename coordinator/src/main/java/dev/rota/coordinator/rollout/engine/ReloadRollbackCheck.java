@@ -26,7 +26,7 @@ public final class ReloadRollbackCheck {
                 ? s.plan().reload().orElseThrow().of(key.node()).stream()
                         .filter(c -> !c.after().isEmpty())
                         .filter(c -> !runs(report, c).equals(c.after()))
-                        .map(c -> c.name() + " runs as " + runs(report, c) + " and ran as " + c.after())
+                        .map(c -> "expected " + c.name() + " to run as " + c.after() + ", found " + runs(report, c))
                         .toList()
                 : List.of();
         return wrong.isEmpty()
@@ -35,8 +35,7 @@ public final class ReloadRollbackCheck {
                         StepReport.Outcome.FAILED,
                         StepCode.NOT_PROVEN.name(),
                         String.join("; ", wrong) + ": the files that rollout "
-                                + s.plan().rollbackOf().orElseThrow() + " has replaced are not on " + key.node()
-                                + " any more",
+                                + s.plan().rollbackOf().orElseThrow() + " replaced are no longer on " + key.node(),
                         "",
                         report.outputTail(),
                         report.tookMs(),

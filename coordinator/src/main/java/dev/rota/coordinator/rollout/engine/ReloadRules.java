@@ -61,7 +61,7 @@ public final class ReloadRules {
                         1,
                         unproven.last(),
                         Phase.RELOAD,
-                        "rule 1: " + unproven + " would run what nobody has proven at the same time"))
+                        "rule 1: " + unproven + " would run unverified modules at the same time"))
                 : Optional.empty();
     }
 }

@@ -80,7 +80,7 @@ public final class SafetyRules {
         var out = after.facts().outOfService();
         if (out.size() > plan.maxUnavailable()) {
             return broken(
-                    1, after, out.size() + " nodes would be out of service, " + plan.maxUnavailable() + " may be");
+                    1, after, out.size() + " nodes would be out of service, the limit is " + plan.maxUnavailable());
         }
         if (!out.isEmpty() && plan.members().size() - out.size() < plan.minServing()) {
             return broken(1, after, "fewer than " + plan.minServing() + " nodes would serve");
@@ -142,9 +142,9 @@ public final class SafetyRules {
     private static Optional<Violation> leaveForbidden(RolloutState before, String n) {
         String why = "";
         if (!(before.node(n) instanceof Gating g && g.purpose() == GatePurpose.LEAVE)) {
-            why = "without its gate";
+            why = "without passing its gate";
         } else if (!before.facts().backedUp().contains(n) && joinComes(before, n)) {
-            why = "without a verified backup, and has to join again";
+            why = "without a verified backup, although it must rejoin";
         }
         return why.isEmpty()
                 ? Optional.empty()
@@ -170,13 +170,13 @@ public final class SafetyRules {
         String peer = after.node(n) instanceof Working w ? w.peer().orElse("") : "";
         String why = "";
         if (!(before.node(n) instanceof Gating g && g.purpose() == GatePurpose.JOIN)) {
-            why = "without its gate";
+            why = "without passing its gate";
         } else if (!facts.left().contains(n)) {
             why = "although it did not leave in this rollout; its data would be wiped";
         } else if (!facts.backedUp().contains(n) && !before.hop().detached().contains(n)) {
             why = "without a verified backup of this rollout";
         } else if (peer.equals(n) || !facts.serving(peer)) {
-            why = "towards '" + peer + "', which is not another serving node";
+            why = "through '" + peer + "', which is not another serving node";
         }
         return why.isEmpty()
                 ? Optional.empty()
@@ -198,7 +198,7 @@ public final class SafetyRules {
                 .filter(n -> after.facts().verified().contains(n)
                         || after.facts().upgraded().contains(n))
                 .map(n -> new Violation(
-                        5, n, Phase.VERIFY, "rule 5: " + n + " would go back and count as verified all the same"))
+                        5, n, Phase.VERIFY, "rule 5: " + n + " would be rolled back and still count as verified"))
                 .findFirst();
     }
 
@@ -217,7 +217,7 @@ public final class SafetyRules {
             Optional<String> obstacle = NodeRollbackSteps.obstacle(asked, n);
             if (obstacle.isPresent()) {
                 return Optional.of(
-                        new Violation(10, n, Phase.INSTALL, "rule 10: " + n + " would go back: " + obstacle.get()));
+                        new Violation(10, n, Phase.INSTALL, "rule 10: " + n + " would be rolled back: " + obstacle.get()));
             }
         }
         return Optional.empty();
@@ -229,7 +229,7 @@ public final class SafetyRules {
         boolean behind = after.skipped().stream().anyMatch(Skip::turn)
                 || !after.rollbacks().isEmpty();
         return next && behind
-                ? broken(11, after, "the next hop would begin although not every node has come along")
+                ? broken(11, after, "the next hop would start before every node has finished this one")
                 : Optional.empty();
     }
 
@@ -253,7 +253,7 @@ public final class SafetyRules {
     private static Optional<Violation> noAccidentalDowngrade(RolloutState before, RolloutState after) {
         PlannedHop hop = after.hop();
         return hop.to().compareTo(hop.from()) < 0 && !hop.downgrade()
-                ? broken(10, after, "going from " + hop.from() + " to " + hop.to() + " is a downgrade nobody asked for")
+                ? broken(10, after, "going from " + hop.from() + " to " + hop.to() + " is a downgrade that was not requested")
                 : Optional.empty();
     }
 
@@ -283,18 +283,18 @@ public final class SafetyRules {
         boolean back = IntStream.range(after.batch(), before.batch())
                 .anyMatch(i -> !waited || !PlanSegment.leads(after.plan(), i));
         if (back || after.history().size() < before.history().size()) {
-            return broken(15, after, "the rollout would go back");
+            return broken(15, after, "the rollout would return to an earlier point");
         }
         for (Map.Entry<String, NodeRollback> e : before.rollbacks().entrySet()) {
             NodeRollback now = after.rollbacks().get(e.getKey());
             if (!e.getValue().equals(now) && !e.getValue().andAll().equals(now)) {
                 return Optional.of(new Violation(
-                        15, e.getKey(), Phase.VERIFY, "rule 15: " + e.getKey() + " would go on after it went back"));
+                        15, e.getKey(), Phase.VERIFY, "rule 15: " + e.getKey() + " would continue after its rollback"));
             }
         }
         boolean goesOn = after.currentBatch().filter(Plan.Batch::undoes).isEmpty();
         if (after.batch() > before.batch() && !after.rollbacks().isEmpty() && goesOn) {
-            return broken(15, after, "the rollout would go on although a node went back");
+            return broken(15, after, "the rollout would continue although a node was rolled back");
         }
         boolean sameBatch = after.batch() == before.batch();
         for (String n : after.nodes().keySet()) {
@@ -305,7 +305,7 @@ public final class SafetyRules {
                     && !turned
                     && !anew
                     && after.node(n).step() < before.node(n).step()) {
-                return Optional.of(new Violation(15, n, Phase.STAGE, "rule 15: " + n + " would go back in its turn"));
+                return Optional.of(new Violation(15, n, Phase.STAGE, "rule 15: " + n + " would return to an earlier step of its turn"));
             }
         }
         return Optional.empty();
@@ -344,7 +344,7 @@ public final class SafetyRules {
                         12,
                         node,
                         w.phase(),
-                        "rule 12: " + w.phase().label() + " of " + node + " would begin without being on record"));
+                        "rule 12: " + w.phase().label() + " of " + node + " would start without being recorded"));
             }
         }
         return Optional.empty();
@@ -359,7 +359,7 @@ public final class SafetyRules {
                 .filter(c -> now.stream().noneMatch(r -> undoes(r, c)))
                 .findFirst()
                 .map(c -> new Violation(
-                        12, c.node(), c.phase(), "rule 12: " + c.id() + " would be forgotten, and nothing undid it"));
+                        12, c.node(), c.phase(), "rule 12: " + c.id() + " would be forgotten without being undone"));
     }
 
     private static boolean undoes(StepRecord r, Compensation c) {

@@ -22,7 +22,7 @@ public final class SkipRules {
     /** Why going on without the node's step, or its turn, is not safe, if it is not. */
     public static Optional<String> obstacle(RolloutState s, String node, Stuck stuck) {
         if (s.rollbacks().containsKey(node)) {
-            return Optional.of(node + " goes back, and nothing of that may be left out");
+            return Optional.of(node + " is rolling back, and rollback steps cannot be skipped");
         }
         if (stepOnly(s, node, stuck)) {
             return Optional.empty();
@@ -34,14 +34,14 @@ public final class SkipRules {
             return Optional.of("in a full stop no node may stay behind");
         }
         if (s.changed(node)) {
-            return Optional.of(node + " is no longer as it was before its turn, which "
-                    + stuck.phase().label() + " is a part of");
+            return Optional.of(node + " has already been changed, so its turn needs the "
+                    + stuck.phase().label() + " step");
         }
         boolean lastHop = s.plan().endOf(s.hop()) == s.plan().batches().size();
         return lastHop
                 ? Optional.empty()
-                : Optional.of("the way goes on beyond " + s.hop().to() + ", and " + node + " would be left behind on "
-                        + s.hop().from() + ": a cluster holds at most two versions");
+                : Optional.of("the upgrade path continues beyond " + s.hop().to() + ", and " + node + " would be left behind on "
+                        + s.hop().from() + ": a cluster may run at most two versions");
     }
 
     private static boolean stepOnly(RolloutState s, String node, Stuck stuck) {
@@ -62,11 +62,11 @@ public final class SkipRules {
             return "continue; only after you have run the remaining statements of this step yourself";
         }
         if (PendingEffects.undoes(s, node, stuck.step())) {
-            return "go on without; what " + stuck.phase().label() + " did on " + node
-                    + " stays on record, and 'rota doctor' shows it";
+            return "continue without undoing the " + stuck.phase().label() + " step of " + node
+                    + "; 'rota doctor' lists it as a leftover";
         }
         return WITHOUT_BEARING.contains(stuck.phase())
-                ? "go on without " + stuck.phase().label() + " of " + node
-                : "go on without " + node + ", which stays as it is";
+                ? "continue without the " + stuck.phase().label() + " step of " + node
+                : "continue without " + node + ", which stays unchanged";
     }
 }

@@ -44,7 +44,7 @@ final class StepResultHandler {
                 || !e.key().rolloutId().equals(s.id())
                 || w.phase() != e.key().phase()
                 || w.attempt() != e.key().attempt()) {
-            return new Rejected(RefusalCode.LATE, "step " + e.key() + " is not under way");
+            return new Rejected(RefusalCode.LATE, "step " + e.key() + " is not in progress");
         }
         StepReport r = e.report();
         Plan.PlannedStep step = PendingEffects.step(s, node, w.step()).orElseThrow();
@@ -56,7 +56,7 @@ final class StepResultHandler {
         return new Accepted(
                 r.outcome() == StepReport.Outcome.DONE
                         ? done(Compensations.done(recorded, node, step), node, w, r, e.at(), step.undo())
-                        : failed(recorded, node, w, r, step.title(), e.at()));
+                        : failed(recorded, node, w, r, step.undo(), e.at()));
     }
 
     private static RolloutState done(RolloutState s, String node, Working w, StepReport r, Instant now, boolean undo) {
@@ -70,8 +70,8 @@ final class StepResultHandler {
         if (w.phase() == Phase.BACKUP
                 && !backup
                 && (s.hasAhead(node, Phase.JOIN) || s.plan().runsSql(s.hop()))) {
-            String sentence = "the backup of " + node + " has no digest, and without a verified one "
-                    + (s.hasAhead(node, Phase.JOIN) ? "it may not join again" : "no SQL may run");
+            String sentence = "the backup of " + node + " is not verified (no digest), so "
+                    + (s.hasAhead(node, Phase.JOIN) ? "the node may not rejoin the cluster" : "no SQL may run");
             Held held = new Held(HoldCode.BACKUP_UNVERIFIED, node, w.phase(), sentence, List.of(), now);
             return FailureHandler.failed(s, node, w.stuck(), held, false, now);
         }
@@ -81,10 +81,9 @@ final class StepResultHandler {
     }
 
     private static RolloutState failed(
-            RolloutState s, String node, Working w, StepReport r, String title, Instant now) {
-        String where = w.executor().equals(node) ? "" : " (carried out by " + w.executor() + ")";
-        String sentence =
-                title + " of " + node + where + " " + r.outcome().label().replace('-', ' ') + ": " + r.message();
+            RolloutState s, String node, Working w, StepReport r, boolean undo, Instant now) {
+        boolean rollback = PendingEffects.rollsBack(s, node, w.step());
+        String sentence = FailureText.step(node, w.executor(), w.phase(), undo, rollback, r);
         List<String> evidence = new ArrayList<>();
         if (!r.failedAction().isEmpty()) {
             evidence.add("action: " + r.failedAction());
@@ -136,8 +135,8 @@ final class StepResultHandler {
                     s = s.with(node, w.done());
                     continue;
                 }
-                String sentence = "the agent of " + w.executor() + " has not answered "
-                        + w.phase().label() + " of " + node + " since " + w.since();
+                String sentence = "the agent of " + w.executor() + " is not responding: no result for the "
+                        + w.phase().label() + " step of " + node + " since " + w.since();
                 Held held = new Held(HoldCode.AGENT_SILENT, node, w.phase(), sentence, List.of(), now);
                 s = FailureHandler.failed(s, node, w.stuck(), held, true, now);
             } else if (e.getValue() instanceof Retrying r && !now.isBefore(r.until())) {

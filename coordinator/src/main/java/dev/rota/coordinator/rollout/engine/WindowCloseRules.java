@@ -56,7 +56,7 @@ public final class WindowCloseRules {
                         s,
                         CalendarAdmission.closed(
                                 CalendarAdmission.WINDOW_CLOSED,
-                                "no turn may begin since " + a.until().orElse(now),
+                                "no turn may start after " + a.until().orElse(now),
                                 a.next()))
                 : s;
     }
@@ -125,7 +125,7 @@ public final class WindowCloseRules {
             s = ready.isPresent() ? s.with(n, ready.get()) : s;
         }
         PlannedStep next = s.lane(node).get(at.step());
-        String sentence = node + " is still in its turn, and " + next.title() + " comes next: " + s.closing();
+        String sentence = s.closing() + "; " + node + " is still in its turn (next step: " + next.title() + ")";
         return FailureHandler.hold(
                 s.closing(""), new Held(HoldCode.WINDOW_CLOSED, node, next.phase(), sentence, List.of(), now));
     }
@@ -176,9 +176,9 @@ public final class WindowCloseRules {
                 lines.add(node + " is still in its turn: " + s.closing()
                         + (atClose(s) == AtClose.ROLLBACK
                                 ? NodeRollbackSteps.obstacle(s, node)
-                                        .map(why -> "; it goes on, there is no way back: " + why)
-                                        .orElse("; it goes back once this step is done")
-                                : "; the rollout is held once this step is done"));
+                                        .map(why -> "; it continues, because rollback is not possible: " + why)
+                                        .orElse("; it is rolled back after this step")
+                                : "; the rollout is held after this step"));
             }
         }
         return lines;

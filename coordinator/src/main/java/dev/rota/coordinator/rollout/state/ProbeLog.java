@@ -79,7 +79,7 @@ public record ProbeLog(
         }
         return budget.failedProbes()
                 .filter(max -> failed > max)
-                .map(max -> failed + " probes have failed, the budget is " + max);
+                .map(max -> failed + " probes failed, the budget is " + max);
     }
 
     /** A person lets the rollout go on: the budget counts from here. */

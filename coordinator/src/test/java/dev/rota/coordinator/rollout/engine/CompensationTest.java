@@ -111,7 +111,7 @@ class CompensationTest {
         Drive d = Drive.of(desk())
                 .until(r -> r.currentBatch().filter(Plan.Batch::undoes).isPresent());
         d.answer("n1", Outcome.FAILED);
-        assertThat(d.held().sentence()).startsWith("undo announce of n1 failed");
+        assertThat(d.held().sentence()).startsWith("n1 failed to undo the announce step");
         d.control(Control.RETRY).until(r -> r.status().ended());
         assertThat(d.rollout().status()).isInstanceOf(Succeeded.class);
         assertThat(leftOver(d)).isEmpty();
@@ -184,7 +184,7 @@ class CompensationTest {
         assertThat(leftOver(d)).containsExactly("r1/n2/drain", "r1/n2/leave", "r1/n2/stop");
         assertThat(PendingCompensations.refusal(d.state(), shop().plan()))
                 .hasValueSatisfying(why -> assertThat(why)
-                        .contains("n2 was drained and not put back into service")
+                        .contains("n2 was drained and not returned to service")
                         .contains("rota doctor chat"));
         assertThat(PendingCompensations.refusal(
                         d.state(), shop().mode(Mode.FULL_STOP).plan()))
@@ -238,10 +238,10 @@ class CompensationTest {
         RolloutState forgotten = d.rollout().withCompensations(List.of());
         assertThat(SafetyRules.recordedBefore(before, forgotten))
                 .hasValueSatisfying(v ->
-                        assertThat(v.sentence()).isEqualTo("rule 12: drain of n1 would begin without being on record"));
+                        assertThat(v.sentence()).isEqualTo("rule 12: drain of n1 would start without being recorded"));
         assertThat(SafetyRules.dischargedByItsUndo(d.rollout(), forgotten))
                 .hasValueSatisfying(v -> assertThat(v.sentence())
-                        .isEqualTo("rule 12: r1/n1/drain would be forgotten, and nothing undid it"));
+                        .isEqualTo("rule 12: r1/n1/drain would be forgotten without being undone"));
         Drive announcing = Drive.of(desk()).untilWorking("n1", Phase.ANNOUNCE);
         assertThat(SafetyRules.recordedBefore(
                         Drive.of(desk()).untilWorking("n1", Phase.CHECK).rollout(),

@@ -126,9 +126,9 @@ class EngineTableTest {
         String text = Stream.of(
                         "# States",
                         "",
-                        "Drawn from the transition table of the engine's tests; a test compares this file with it.",
-                        "`Ready` is passed at once unless the rollout is held or `WaitingForCalendar`: the next gate or step starts, or the lane is done.",
-                        "`WaitingForCalendar` is what operators see as `waiting`: the calendar lets nothing begin.",
+                        "`EngineTableTest` generates this page from the engine's transition table.",
+                        "`Ready` is left immediately unless the rollout is held or `WaitingForCalendar`: the next gate or step starts, or the lane is done.",
+                        "`WaitingForCalendar` is what operators see as `waiting`: the calendar allows no work to start.",
                         "",
                         "## A node in its lane",
                         "",

@@ -76,7 +76,7 @@ class EngineTest {
                 assertThat(WaitExplanation.explain(d.rollout(), n -> true, d.now())
                                 .evidence())
                         .anyMatch(l ->
-                                l.startsWith("ann has asked for it to " + (asked == Control.ABORT ? "end" : "pause")));
+                                l.startsWith("ann requested " + (asked == Control.ABORT ? "an abort" : "a pause")));
                 d.control(answer);
                 assertThat(d.rejection()).isEmpty();
                 d.until(r -> r.status() instanceof Paused || r.status().ended());
@@ -103,7 +103,7 @@ class EngineTest {
         Drive d = Drive.of(soft(), plan).untilGating("n1", Phase.LEAVE);
         d.wait(Duration.ofSeconds(1)).look("n1");
         assertThat(d.held().code()).isEqualTo("SAFETY_RULE");
-        assertThat(d.held().sentence()).contains("would leave without a verified backup, and has to join again");
+        assertThat(d.held().sentence()).contains("would leave without a verified backup, although it must rejoin");
         assertThat(d.rollout().node("n1")).isInstanceOf(Stuck.class);
     }
 
@@ -154,7 +154,7 @@ class EngineTest {
         });
         assertThat(d.rollout().node("n1"))
                 .isInstanceOfSatisfying(
-                        Gating.class, g -> assertThat(g.evidence()).anyMatch(e -> e.startsWith("n2 lists ")));
+                        Gating.class, g -> assertThat(g.evidence()).anyMatch(e -> e.endsWith("on n2, found [shop@n2, shop@n3]")));
     }
 
     /** The others no longer list the node, and it runs alone, empty. */
@@ -184,7 +184,7 @@ class EngineTest {
         });
         assertThat(d.rollout().node("n2"))
                 .isInstanceOfSatisfying(
-                        Gating.class, g -> assertThat(g.evidence()).contains("carts: n1 has 6, n2 has 7"));
+                        Gating.class, g -> assertThat(g.evidence()).contains("replicas of carts differ: n1 has 6, n2 has 7"));
         assertThat(d.rollout().facts().outOfService()).isEmpty();
     }
 
@@ -197,7 +197,7 @@ class EngineTest {
         });
         assertThat(d.rollout().node("n1"))
                 .isInstanceOfSatisfying(
-                        Gating.class, g -> assertThat(g.evidence()).containsExactly("carts: n1 has 8, n2 has 7"));
+                        Gating.class, g -> assertThat(g.evidence()).containsExactly("replicas of carts differ: n1 has 8, n2 has 7"));
     }
 
     @Test
@@ -213,7 +213,7 @@ class EngineTest {
                         Gating.class,
                         g -> assertThat(g.evidence())
                                 .containsExactly(
-                                        "carts: n1 has 7, n3 has 6", "n2 does not say which replicas it holds"));
+                                        "replicas of carts differ: n1 has 7, n3 has 6", "n2 does not report its replicas"));
     }
 
     @Test
@@ -225,7 +225,7 @@ class EngineTest {
         });
         assertThat(d.rollout().node("n1")).isInstanceOfSatisfying(Gating.class, g -> {
             assertThat(g.passingSince()).isEmpty();
-            assertThat(g.evidence()).containsExactly("the agent of n3 does not answer");
+            assertThat(g.evidence()).containsExactly("the agent of n3 is not responding");
         });
     }
 

@@ -149,9 +149,10 @@ class MonitoringTest {
         assertThat(d.rollout().facts().outOfService()).isEmpty();
         WaitExplanation why = WaitExplanation.explain(d.rollout(), n -> true, d.now());
         assertThat(why.code()).isEqualTo("BLOCKED");
-        assertThat(why.evidence()).contains("blocker alerts lets no node be taken out: 2 alerts fire");
+        assertThat(why.evidence()).contains("blocker alerts is active: 2 alerts fire");
         assertThat(why.waitingFor())
-                .startsWith("the take-out gate of n1 to hold; held if the blockers let no node pass");
+                .startsWith("the take-out gate of n1 to pass: blocker alerts is active: 2 alerts fire;"
+                        + " the rollout is held if still blocked at");
 
         look(d, "n1", FREE);
         assertThat(d.rollout().facts().outOfService()).containsExactly("n1");
@@ -172,7 +173,7 @@ class MonitoringTest {
         assertThat(d.held().code()).isEqualTo("BLOCKED");
         assertThat(d.held().sentence())
                 .isEqualTo(
-                        "the take-out gate of n1 does not hold: blocker alerts lets no node be taken out: 2 alerts fire");
+                        "n1 cannot be taken out: blocker alerts is active: 2 alerts fire");
         assertThat(d.rollout().facts().outOfService()).isEmpty();
         assertThat(WaitExplanation.answers(d.rollout()))
                 .extracting(WaitExplanation.Answer::name)
@@ -188,7 +189,7 @@ class MonitoringTest {
         Drive d = atTakeOut(BLOCKERS);
         look(d, "n1", ExternalCheckResults.none());
         assertThat(((Gating) d.rollout().node("n1")).evidence())
-                .containsExactly("blocker alerts lets no node be taken out: it was not asked");
+                .containsExactly("blocker alerts is active: assumed, because it has not been checked");
     }
 
     @Test
@@ -244,13 +245,13 @@ class MonitoringTest {
         Drive d = atVerify(PROBED);
         look(d, "n1", ExternalCheckResults.none());
         assertThat(((Gating) d.rollout().node("n1")).evidence())
-                .containsExactly("the outside probe (GET http://127.0.0.1:8080/) has not answered yet");
+                .containsExactly("the outside probe (GET http://127.0.0.1:8080/) has no result yet");
         look(d, "n1", probe(d.now(), false, Optional.of(d.now())));
         assertThat(((Gating) d.rollout().node("n1")).evidence())
                 .containsExactly("the outside probe (GET http://127.0.0.1:8080/) fails: no connection");
         look(d, "n1", probe(d.now().minusMillis(2_001), true, Optional.empty()));
         assertThat(((Gating) d.rollout().node("n1")).evidence())
-                .containsExactly("the outside probe (GET http://127.0.0.1:8080/) has not answered since "
+                .containsExactly("the outside probe (GET http://127.0.0.1:8080/) has had no result since "
                         + d.now().minusMillis(2_001));
         look(d, "n1", probe(d.now().minusMillis(2_000), true, Optional.empty()));
         assertThat(((Gating) d.rollout().node("n1")).passingSince()).contains(d.now());
@@ -291,7 +292,7 @@ class MonitoringTest {
         assertThat(d.held().code()).isEqualTo("BUDGET_EXCEEDED");
         assertThat(d.held().sentence()).isEqualTo("the service was unavailable for 1001 ms, the budget is 1000 ms");
         assertThat(d.held().evidence())
-                .contains("probe: GET http://127.0.0.1:8080/", "the last one that failed: no connection");
+                .contains("probe: GET http://127.0.0.1:8080/", "last failure: no connection");
 
         int guard = 0;
         while (!(d.rollout().node("n1") instanceof NodeState.Waiting) && guard++ < 100) {
@@ -328,11 +329,11 @@ class MonitoringTest {
     void whileANodeGoesOnWhySaysSoAndAnAbortWaitsUntilItServes() {
         Drive d = overWhileStopped(budget(1000));
         assertThat(WaitExplanation.explain(d.rollout(), n -> true, d.now()).evidence())
-                .contains("out of service: n1", "what is out of service goes on all the same until it serves again");
+                .contains("out of service: n1", "nodes that are out of service continue their turns until they serve again");
         assertThat(WaitExplanation.answers(d.rollout()))
                 .extracting(WaitExplanation.Answer::effect)
                 .containsExactly(
-                        "go on; the budget counts anew from here", "end the rollout once all nodes serve again");
+                        "review 'rota rollouts report r1', then continue with a fresh budget", "end the rollout once all nodes serve again");
 
         d.control(Control.ABORT);
         assertThat(d.rollout().status()).isInstanceOf(RolloutStatus.Stopping.class);
@@ -479,7 +480,7 @@ class MonitoringTest {
                 .until(r -> r.node("n1") instanceof Gating g && g.purpose() == GatePurpose.TAKE_OUT);
         look(d, "n1", ExternalCheckResults.none(), v -> unhealthy(v, "n3"));
         assertThat(((Gating) d.rollout().node("n1")).evidence())
-                .contains("[n3] is out of service already, 1 at a time may be");
+                .contains("n3 is already out of service, and --max-unavailable is 1");
         assertThat(d.rollout().facts().outOfService()).isEmpty();
     }
 
@@ -492,7 +493,7 @@ class MonitoringTest {
         look(d, "n1", ExternalCheckResults.none(), v -> unhealthy(v, "n3"));
         assertThat(((Gating) d.rollout().node("n1")).evidence()).isEmpty();
         look(d, "n1", ExternalCheckResults.none(), v -> unhealthy(v, "n2"));
-        assertThat(((Gating) d.rollout().node("n1")).evidence()).containsExactly("n2 does not list the members");
+        assertThat(((Gating) d.rollout().node("n1")).evidence()).containsExactly("n2 reports no member list");
     }
 
     @Test
@@ -505,6 +506,6 @@ class MonitoringTest {
         assertThat(gate.outcome()).isEqualTo(StepReport.Outcome.FAILED);
         assertThat(gate.facts().get("change.1"))
                 .startsWith("2026-01-05T22:00:")
-                .contains("Z n2 does not serve: no answer; n2 does not list the members");
+                .contains("Z n2 is not serving (no answer); n2 reports no member list");
     }
 }

@@ -97,7 +97,7 @@ class ParallelTurnRulesTest {
 
         assertThat(d.rollout().nodes().get("n3")).isInstanceOf(Ready.class);
         assertThat(WaitExplanation.explain(d.rollout(), n -> true, d.now()).evidence())
-                .anyMatch(e -> e.startsWith("n3 waits for n2"));
+                .anyMatch(e -> e.startsWith("n3 is waiting for n2"));
 
         d.answer("n2", Outcome.DONE);
 
@@ -168,7 +168,7 @@ class ParallelTurnRulesTest {
 
         assertThat(d.rollout().node("n3"))
                 .isInstanceOfSatisfying(
-                        Gating.class, open -> assertThat(open.evidence()).contains("the agent of n1 does not answer"));
+                        Gating.class, open -> assertThat(open.evidence()).contains("the agent of n1 is not responding"));
     }
 
     private static SortedMap<String, NodeObservation> without(SortedMap<String, NodeObservation> view, String node) {
@@ -184,7 +184,7 @@ class ParallelTurnRulesTest {
 
         assertThat(d.rollout().node("n1"))
                 .isInstanceOfSatisfying(
-                        Gating.class, open -> assertThat(open.evidence()).contains("the agent of n1 does not answer"));
+                        Gating.class, open -> assertThat(open.evidence()).contains("the agent of n1 is not responding"));
     }
 
     @Test
@@ -196,7 +196,7 @@ class ParallelTurnRulesTest {
         assertThat(d.rollout().facts().outOfService()).isEmpty();
         WaitExplanation why = WaitExplanation.explain(d.rollout(), n -> true, d.now());
         assertThat(why.code()).isEqualTo("PAUSED_AFTER_CANARY");
-        assertThat(why.waitingFor()).contains("the canary n1 has had its turn, and the plan pauses here");
+        assertThat(why.waitingFor()).contains("the canary n1 has finished its turn, and the plan pauses here");
         assertThat(why.evidence()).anyMatch(e -> e.startsWith("n1 runs 23.04 and has been healthy since"));
         assertThat(why.evidence()).contains("next: n2, n3");
         assertThat(why.answers().stream().map(WaitExplanation.Answer::name)).containsExactly("resume", "abort");
@@ -229,7 +229,7 @@ class ParallelTurnRulesTest {
 
         assertThat(d.rollout().node("n3")).isInstanceOf(Ready.class);
         assertThat(WaitExplanation.explain(d.rollout(), n -> true, d.now()).evidence())
-                .contains("n1 goes on until it serves again", "n3 waits, in service");
+                .contains("n1 continues until it serves again", "n3 is in service and waiting");
         d.only("n1", n -> n instanceof Ready);
         d.control(Control.RETRY).until(r -> r.status().ended());
         assertThat(d.rollout().status()).isInstanceOf(Succeeded.class);

@@ -72,15 +72,15 @@ class ReloadTest {
         d.answer("n1", Outcome.FAILED);
 
         WaitExplanation why = WaitExplanation.explain(d.rollout(), n -> true, d.now());
-        assertThat(why.waitingFor()).contains("install of n1 on its way back");
+        assertThat(why.waitingFor()).contains("install step of n1 during rollback");
         assertThat(why.evidence())
                 .anySatisfy(line -> assertThat(line)
-                        .startsWith("n1 goes back to the modules of before")
+                        .startsWith("n1 is rolling back to the previous modules")
                         .contains("failed"));
 
         d.untilGating("n1", Phase.VERIFY);
         assertThat(WaitExplanation.explain(d.rollout(), n -> true, d.now()).waitingFor())
-                .contains("n1 on its way back");
+                .contains("n1 during rollback");
     }
 
     @Test
@@ -102,7 +102,7 @@ class ReloadTest {
         assertThat(WaitExplanation.answers(d.rollout()))
                 .extracting(WaitExplanation.Answer::name)
                 .containsExactly("retry", "rollback", "abort");
-        assertThat(WaitExplanation.answers(d.rollout()).get(1).effect()).contains("the modules of before");
+        assertThat(WaitExplanation.answers(d.rollout()).get(1).effect()).contains("the previous modules");
         d.control(Control.ROLLBACK).until(r -> r.status().ended());
         assertThat(d.rollout().status()).isInstanceOf(RolloutStatus.RolledBack.class);
     }

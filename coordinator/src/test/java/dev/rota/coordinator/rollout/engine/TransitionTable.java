@@ -157,7 +157,7 @@ public final class TransitionTable {
         } else if (event instanceof Event.StepReported e) {
             return "step " + e.report().outcome().label();
         } else if (event instanceof Event.GateObserved) {
-            return bad ? "gate fails too long" : "gate holds";
+            return bad ? "gate fails too long" : "gate passes";
         } else if (event instanceof Event.Controlled e) {
             return "operator " + word(e.control());
         } else if (event instanceof Event.Confirmed) {
@@ -720,7 +720,7 @@ public final class TransitionTable {
                 "step of another attempt done",
                 new Event.StepReported(
                         new StepKey(s.id(), "n1", phase, attempt + 1), Drive.report(Outcome.DONE, false), now));
-        all.put("gate holds", new Event.GateObserved("n1", gate, look, Drive.view(s, now), Drive.sight(s, now), now));
+        all.put("gate passes", new Event.GateObserved("n1", gate, look, Drive.view(s, now), Drive.sight(s, now), now));
         all.put("gate fails", new Event.GateObserved("n1", gate, look, new TreeMap<>(), since(n).plusSeconds(2)));
         all.put("gate fails too long", new Event.GateObserved("n1", gate, look, new TreeMap<>(), now));
         all.put("time passes", new Event.TimePassed(since(n)));

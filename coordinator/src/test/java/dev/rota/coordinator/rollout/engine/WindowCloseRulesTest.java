@@ -58,7 +58,7 @@ class WindowCloseRulesTest {
         Drive d = open(AtClose.ROLLBACK).untilWorking("n2", Phase.INSTALL).admit(Night.closed(NEXT));
         assertThat(d.key("n2").phase()).isEqualTo(Phase.INSTALL);
         assertThat(WaitExplanation.explain(d.rollout(), n -> true, d.now()).evidence())
-                .anyMatch(l -> l.endsWith("it goes back once this step is done"));
+                .anyMatch(l -> l.endsWith("it is rolled back after this step"));
         d.answer("n2", Outcome.DONE);
         assertThat(d.rollout().rollbacks()).containsOnlyKeys("n2");
 

@@ -189,7 +189,7 @@ class ProbeLogTest {
                 .contains("the service was unavailable for 2000 ms, the budget is 1999 ms");
         assertThat(log.exceeds(new Budget(Optional.empty(), Optional.of(2L)))).isEmpty();
         assertThat(log.exceeds(new Budget(Optional.empty(), Optional.of(1L))))
-                .contains("2 probes have failed, the budget is 1");
+                .contains("2 probes failed, the budget is 1");
         assertThat(log.budgetReset().exceeds(downtime(0))).isEmpty();
     }
 

@@ -1,0 +1,75 @@
+package dev.rota.coordinator.explain;
+
+import dev.rota.coordinator.rollout.state.HoldCode;
+import dev.rota.coordinator.rollout.state.RolloutState;
+import dev.rota.coordinator.rollout.state.RolloutStatus.Held;
+import dev.rota.coordinator.rollout.state.StepRecord;
+import java.util.Arrays;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/** Says in one line what an operator must do before retrying a held rollout. */
+final class HoldRemedy {
+    /** For a code that only a newer coordinator knows. */
+    private static final String GENERAL = "fix the cause, then retry";
+
+    /** A hold stores the node in its turn. The node at fault is only in the text, also in that of older versions. */
+    private static final Pattern SUBJECT = Pattern.compile("(?:the agent of )?(\\S+) ");
+
+    private HoldRemedy() {}
+
+    static String of(RolloutState s, Held h) {
+        return Arrays.stream(HoldCode.values())
+                .filter(h::is)
+                .findFirst()
+                .map(code -> of(s, h, code))
+                .orElse(GENERAL);
+    }
+
+    private static String of(RolloutState s, Held h, HoldCode code) {
+        String logs = " (rota logs " + s.id() + ")";
+        return switch (code) {
+            case STEP_FAILED -> "fix the cause on " + executor(s, h) + logs + ", then retry the step";
+            case STEP_TIMED_OUT -> "find what is slow or hanging on " + executor(s, h) + logs + ", then retry the step";
+            case STEP_REFUSED -> "fix what the agent of " + executor(s, h) + " reports, then retry the step";
+            case BACKUP_UNVERIFIED -> "check that the recipe's backup uses 'archive', then retry; abort to change it";
+            case BACKUP_UNREADABLE -> "check the disk and the backup's permissions on " + h.node() + ", then retry";
+            case BACKUP_MISSING -> "copy the backup to " + h.node() + ", then retry";
+            case BACKUP_CHANGED -> "replace the backup on " + h.node() + " with an intact copy, then retry";
+            case AGENT_SILENT -> "start rota-agent on " + atFault(s, h) + " or run 'rota-agent check' there, then retry";
+            case NODE_UNHEALTHY -> "bring " + atFault(s, h) + " back into service, then retry";
+            case MEMBERS_DISAGREE -> "repair the cluster's membership with the product's own commands, then retry";
+            case REPLICAS_DIFFER -> "let replication finish or repair it, then retry";
+            case VERSION_WRONG, ARTIFACT_WRONG ->
+                "check which installation the service starts on " + atFault(s, h) + ", then retry";
+            case NO_SLOT -> "bring the other nodes back into service, then retry";
+            case NO_PEER -> "bring another node back into service, then retry";
+            case PROBE_FAILS -> "check the service and the probe's target, then retry";
+            case BLOCKED -> "clear what the blocker reports, then retry";
+            case SAFETY_RULE -> "remove the cause, then retry; otherwise roll back or abort";
+            case BUDGET_EXCEEDED -> "review 'rota rollouts report " + s.id() + "', then continue with a fresh budget";
+            case WINDOW_CLOSED -> "finish the turn of " + h.node() + " despite the closed window or freeze";
+        };
+    }
+
+    /** The node whose agent ran the failed step. */
+    private static String executor(RolloutState s, Held h) {
+        return s.history().stream()
+                .filter(step -> step.node().equals(h.node()) && step.phase() == h.phase())
+                .reduce((earlier, later) -> later)
+                .map(StepRecord::executor)
+                .orElse(h.node());
+    }
+
+    /** The subject of a gate's first problem, or else of the hold's sentence. */
+    private static String atFault(RolloutState s, Held h) {
+        return Stream.concat(h.evidence().stream().limit(1), Stream.of(h.sentence()))
+                .map(SUBJECT::matcher)
+                .filter(Matcher::lookingAt)
+                .map(m -> m.group(1))
+                .filter(name -> s.plan().members().stream().anyMatch(m -> m.node().equals(name)))
+                .findFirst()
+                .orElse(h.node());
+    }
+}

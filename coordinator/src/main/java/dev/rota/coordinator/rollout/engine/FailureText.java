@@ -1,0 +1,60 @@
+package dev.rota.coordinator.rollout.engine;
+
+import dev.rota.contract.Phase;
+import dev.rota.coordinator.domain.StepReport;
+import dev.rota.coordinator.rollout.state.GatePurpose;
+
+/** Words the cause of a hold: the node, what it failed to do, and why. */
+final class FailureText {
+    private FailureText() {}
+
+    static String step(String node, String executor, Phase phase, boolean undo, boolean rollback, StepReport r) {
+        boolean own = executor.equals(node);
+        String cause = r.message().isEmpty() ? "" : ": " + r.message();
+        if (r.outcome() == StepReport.Outcome.REFUSED) {
+            return "the agent of " + executor + " refused to " + (undo ? "undo" : "run") + " the " + phase.label()
+                    + " step" + (own ? "" : " of " + node) + during(rollback) + cause;
+        }
+        return node + " failed to " + (undo ? "undo the " + phase.label() + " step" : verb(phase))
+                + (r.outcome() == StepReport.Outcome.TIMED_OUT ? " in time" : "") + during(rollback)
+                + (own ? "" : " (step run on " + executor + ")") + cause;
+    }
+
+    static String gate(String node, GatePurpose purpose, boolean rollback, String problem) {
+        String what =
+                switch (purpose) {
+                    case TAKE_OUT -> " cannot be taken out";
+                    case LEAVE -> " cannot leave the cluster";
+                    case JOIN -> " cannot join the cluster";
+                    case VERIFY -> " failed its health check";
+                };
+        return node + what + during(rollback) + ": " + problem;
+    }
+
+    private static String during(boolean rollback) {
+        return rollback ? " during rollback" : "";
+    }
+
+    private static String verb(Phase phase) {
+        return switch (phase) {
+            case STAGE -> "stage its files";
+            case CHECK -> "pass its checks";
+            case ANNOUNCE -> "announce the maintenance";
+            case BACKUP -> "back up";
+            case DRAIN -> "drain";
+            case LEAVE -> "leave the cluster";
+            case STOP -> "stop";
+            case INSTALL -> "install";
+            case MIGRATE -> "migrate its data";
+            case RESTORE -> "restore its backup";
+            case RELOAD -> "reload its modules";
+            case START -> "start";
+            case JOIN -> "join the cluster";
+            case VERIFY -> "pass verification";
+            case UNDRAIN -> "return to service";
+            case CLEANUP -> "clean up";
+            case EXPAND -> "run the expand SQL";
+            case CONTRACT -> "run the contract SQL";
+        };
+    }
+}
