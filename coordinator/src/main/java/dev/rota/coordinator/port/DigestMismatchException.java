@@ -8,6 +8,6 @@ public final class DigestMismatchException extends IOException {
 
     /** Creates the refusal from both digests in hex. */
     public DigestMismatchException(String expected, String actual) {
-        super("the bytes have the SHA-256 " + actual + ", announced was " + expected + "; nothing was stored");
+        super("expected SHA-256 " + expected + ", found " + actual + "; nothing was stored");
     }
 }

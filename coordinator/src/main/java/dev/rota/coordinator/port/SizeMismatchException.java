@@ -8,6 +8,6 @@ public final class SizeMismatchException extends IOException {
 
     /** Creates the refusal; {@code received} may be what had come when the upload was stopped. */
     public SizeMismatchException(long announcedBytes, long receivedBytes) {
-        super("received " + receivedBytes + " bytes, announced were " + announcedBytes + "; nothing was stored");
+        super("expected " + announcedBytes + " bytes, found " + receivedBytes + "; nothing was stored");
     }
 }

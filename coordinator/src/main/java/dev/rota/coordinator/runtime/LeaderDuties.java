@@ -85,7 +85,7 @@ final class LeaderDuties implements Proposer.Listener {
                     admissions.read();
                     reconcileAll();
                 },
-                failure -> LOG.error("cannot take over: {}", Futures.reason(failure)));
+                failure -> LOG.error("cannot take over as leader: {}", Futures.reason(failure)));
     }
 
     private Inventory declareConfiguration() throws Refusal {
@@ -117,7 +117,7 @@ final class LeaderDuties implements Proposer.Listener {
         proposer.after(
                 proposer.runNow(() -> proposer.propose(entry)),
                 () -> {},
-                failure -> LOG.error("what the nodes run is not recorded: {}", Futures.reason(failure)));
+                failure -> LOG.error("cannot record the nodes' state: {}", Futures.reason(failure)));
     }
 
     @Override

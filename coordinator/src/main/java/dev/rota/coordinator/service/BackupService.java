@@ -47,7 +47,7 @@ public final class BackupService {
                 throw new Refusal(
                         Refusal.Kind.NOT_FOUND,
                         RefusalCode.NO_NODE,
-                        "there is no cluster and no node '" + subject + "'");
+                        "there is no node or cluster '" + subject + "'");
             }
             List<String> nodes = List.copyOf(clusterOf.keySet());
             return gate.respond(agentQueries.backups(nodes), lists -> view(clusterOf, lists));
@@ -61,7 +61,7 @@ public final class BackupService {
         clusterOf.forEach((node, cluster) -> {
             var list = lists.get(node);
             if (list == null) {
-                problems.add("the agent of " + node + " does not say what it has saved");
+                problems.add("the agent of " + node + " did not report its backups");
             } else {
                 list.getBackupsList().forEach(b -> all.addBackups(view(cluster, b)));
                 list.getProblemsList().forEach(p -> problems.add(node + ": " + p));

@@ -63,31 +63,29 @@ public final class CalendarImportService {
 
     private ImportSource source(ImportCalendarRequest q, String by, Instant now) throws Refusal {
         if (q.getFile().size() > MAX_FILE_BYTES) {
-            throw usage("a calendar file has at most " + MAX_FILE_BYTES + " bytes, not "
-                    + q.getFile().size() + "; export the calendar of maintenance alone");
+            throw usage("the calendar file is too large: expected at most " + MAX_FILE_BYTES + " bytes, found " + q.getFile().size() + "; export only the maintenance calendar");
         }
         if (!q.getPrefix().isEmpty()) {
             CalendarRequests.name("calendar", q.getPrefix());
         }
         if (q.getPrefix().length() > MAX_PREFIX) {
-            throw usage("a prefix has at most " + MAX_PREFIX + " characters, since names have a title, too");
+            throw usage("the prefix must be at most " + MAX_PREFIX + " characters, to leave room for the event's title");
         }
         if (!q.getZone().isEmpty() && !ZoneId.getAvailableZoneIds().contains(q.getZone())) {
             throw usage(
-                    "there is no time zone '" + q.getZone() + "'; name one as the IANA does, such as Europe/Berlin");
+                    "unknown time zone '" + q.getZone() + "'; use an IANA name such as Europe/Berlin");
         }
         CalendarFile file = CalendarFile.read(q.getFile().toByteArray(), q.getZone(), now);
         if (file.events().size() > MAX_EVENTS) {
-            throw usage("a calendar file has at most " + MAX_EVENTS + " events that are not over, not "
-                    + file.events().size() + "; export the calendar of maintenance alone");
+            throw usage("the calendar file is too large: expected at most " + MAX_EVENTS + " current or future events, found " + file.events().size() + "; export only the maintenance calendar");
         }
         if (q.getPrune()
                 && file.events().isEmpty()
                 && file.skipped().isEmpty()
                 && file.problems().isEmpty()) {
             throw usage(
-                    "the file has no events at all, which looks like a slip; without --prune it changes nothing, and 'rota "
-                            + (q.getFreezes() ? "freezes" : "windows") + " remove' removes what should go");
+                    "the file contains no events, which is probably a mistake; omit --prune, or remove entries with 'rota "
+                            + (q.getFreezes() ? "freezes" : "windows") + " remove'");
         }
         var scope = new CalendarRequests(config.inventory(), by, now).scope(q.getScope());
         return new ImportSource(file, q.getPrefix(), scope, q.getPrune(), by, now);

@@ -145,7 +145,7 @@ public final class CalendarService {
 
     private static int count(String what, int asked, int unsaid, int most) throws Refusal {
         if (asked < 0 || asked > most) {
-            throw usage("at most " + most + " " + what + " are shown, not " + Integer.toUnsignedString(asked));
+            throw usage("expected at most " + most + " " + what + ", found " + Integer.toUnsignedString(asked));
         }
         return asked == 0 ? unsaid : asked;
     }
@@ -161,7 +161,7 @@ public final class CalendarService {
             dev.rota.coordinator.domain.calendar.Calendar calendar = state.get().calendar();
             if (q.hasDraft()) {
                 if (!q.getName().isEmpty()) {
-                    throw usage("a window that is not there yet is previewed, or one that is, not both");
+                    throw usage("preview either a new window or an existing one, not both");
                 }
                 Window draft = draft(q);
                 SortedMap<String, Window> windows = new TreeMap<>(calendar.windows());

@@ -87,7 +87,7 @@ public final class CatalogueService {
             Requests.requestId(q.getRequestId());
             Requests.text("a reason", q.getReason(), Requests.MAX_TEXT);
             if (q.getReason().isBlank()) {
-                throw Requests.usage("a release is withdrawn for a reason: say which");
+                throw Requests.usage("withdrawing a release requires a reason");
             }
             Version version = Requests.version(q.getVersion());
             return gate.respond(

@@ -112,7 +112,7 @@ public final class DoctorService {
         return gate.call(caller, Role.OPERATOR, by -> {
             requestId(q.getRequestId());
             if (q.getIdsCount() > MAX_IDS || q.getIdsList().stream().anyMatch(id -> id.length() > MAX_ID)) {
-                throw usage("at most " + MAX_IDS + " problems, each by its id, such as chat-7/n2/drain");
+                throw usage("expected at most " + MAX_IDS + " problem ids, such as chat-7/n2/drain");
             }
             if (!q.getByHand().isEmpty()) {
                 return byHand(q, by);
@@ -125,7 +125,7 @@ public final class DoctorService {
 
     private CompletableFuture<RepairResult> byHand(RepairRequest q, String by) throws Refusal {
         if (q.getByHand().isBlank() || q.getByHand().length() > MAX_REASON || q.getIdsCount() == 0) {
-            throw usage("name what was undone by hand, and say in 1 to " + MAX_REASON + " characters what was done");
+            throw usage("give the ids of what was undone manually, and a description of 1 to " + MAX_REASON + " characters");
         }
         return gate.respond(
                 byHand.undone(
@@ -146,7 +146,7 @@ public final class DoctorService {
         return gate.call(caller, Role.OPERATOR, by -> {
             requestId(q.getRequestId());
             if (q.getReason().isBlank() || q.getReason().length() > MAX_REASON) {
-                throw usage("say in 1 to " + MAX_REASON + " characters why it is as it should be");
+                throw usage("accepting drift requires a reason of 1 to " + MAX_REASON + " characters");
             }
             return gate.respond(
                     acceptance.accept(q.getSubject(), q.getReason().strip(), by),
@@ -179,9 +179,9 @@ public final class DoctorService {
 
     private static Optional<Problem> outOfStep(dev.rota.wire.operator.v1.Coordinator c) {
         String what = !c.getConnected()
-                ? "coordinator " + c.getName() + " cannot be reached"
+                ? "coordinator " + c.getName() + " is unreachable"
                 : c.hasClustersAgree() && !c.getClustersAgree()
-                        ? "the configuration of coordinator " + c.getName() + " has other clusters than are in force"
+                        ? "the clusters configured on coordinator " + c.getName() + " differ from the active ones"
                         : "";
         return what.isEmpty()
                 ? Optional.empty()

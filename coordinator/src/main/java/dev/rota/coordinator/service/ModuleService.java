@@ -74,8 +74,7 @@ public final class ModuleService {
                             .orElseThrow(() -> new Refusal(
                                     Refusal.Kind.NOT_FOUND,
                                     RefusalCode.NO_NODE,
-                                    "there is no cluster and no node '" + q.getSubject()
-                                            + "'; 'rota nodes' shows them"));
+                                    "there is no node or cluster '" + q.getSubject() + "'; 'rota nodes' lists them"));
             if (revisions.product(cluster).modules().isEmpty()) {
                 PlanResult.Refused no = ReloadPlanner.noModules(cluster);
                 throw Refusal.of(no);

@@ -43,7 +43,7 @@ final class ModulesUpload implements Upload<UploadModulesRequest, UploadedModule
             if (message.hasHeader()) {
                 begin(message.getHeader());
             } else if (upload == null) {
-                throw Requests.usage("the header must come before the bytes");
+                throw Requests.usage("the header must come before the data");
             } else {
                 upload.write(message.getData().asReadOnlyByteBuffer());
             }
@@ -56,13 +56,12 @@ final class ModulesUpload implements Upload<UploadModulesRequest, UploadedModule
 
     private void begin(ModulesHeader h) throws Refusal, IOException {
         if (upload != null) {
-            throw Requests.usage("there can be one header only");
+            throw Requests.usage("the upload contains more than one header");
         }
         config.cluster(h.getCluster());
         Requests.text("a file name", h.getFileName(), Requests.MAX_TEXT);
         if (h.getSizeBytes() < 1 || h.getSizeBytes() > MAX_BYTES) {
-            throw Requests.usage("files of modules have 1 byte to " + (MAX_BYTES >> 20) + " MB together, not "
-                    + Long.toUnsignedString(h.getSizeBytes()) + " bytes; what is larger is added as a release");
+            throw Requests.usage("expected 1 byte to " + (MAX_BYTES >> 20) + " MB of module files, found " + Long.toUnsignedString(h.getSizeBytes()) + " bytes; add larger files as a release");
         }
         upload = store.begin(h.getSizeBytes(), h.getSha256());
     }
@@ -72,7 +71,7 @@ final class ModulesUpload implements Upload<UploadModulesRequest, UploadedModule
         ArtifactStore.Upload u = upload;
 
         if (u == null) {
-            throw Requests.usage("neither header nor bytes came");
+            throw Requests.usage("the upload is empty");
         }
         try {
             StoredArtifact stored = u.finish();
@@ -82,7 +81,7 @@ final class ModulesUpload implements Upload<UploadModulesRequest, UploadedModule
                 throw new Refusal(
                         Refusal.Kind.REFUSED,
                         RefusalCode.BAD_ARTIFACT,
-                        "the nodes cannot unpack what was sent: " + problem.get() + "; pack it again");
+                        "the nodes cannot unpack the upload: " + problem.get() + "; pack it again");
             }
             return gate.respond(
                     catalogue.offer(stored),

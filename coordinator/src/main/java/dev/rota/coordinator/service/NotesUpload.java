@@ -55,7 +55,7 @@ final class NotesUpload implements Upload<ImportNotesRequest, NotesImport> {
                 case HEADER -> begin(message.getHeader());
                 case NOTE -> begin(message.getNote());
                 case DATA -> add(message.getData());
-                case BODY_NOT_SET -> throw Requests.usage("an empty message");
+                case BODY_NOT_SET -> throw Requests.usage("the message is empty");
             }
         } catch (IOException e) {
             throw notStored(e);
@@ -64,7 +64,7 @@ final class NotesUpload implements Upload<ImportNotesRequest, NotesImport> {
 
     private void begin(NotesHeader h) throws Refusal {
         if (header != null) {
-            throw Requests.usage("there can be one header only");
+            throw Requests.usage("the upload contains more than one header");
         }
         Requests.requestId(h.getRequestId());
         Requests.product(recipes, h.getProduct());
@@ -76,20 +76,18 @@ final class NotesUpload implements Upload<ImportNotesRequest, NotesImport> {
             throw Requests.usage("the header must come before the notes");
         }
         if (note != null) {
-            throw Requests.usage("note " + note.getPath() + " is not complete");
+            throw Requests.usage("note " + note.getPath() + " is incomplete");
         }
         NoteRequests.check(file);
         if (received.containsKey(file.getPath())) {
-            throw Requests.usage("note " + file.getPath() + " comes twice");
+            throw Requests.usage("note " + file.getPath() + " was sent twice");
         }
         total += file.getSizeBytes();
         if (received.size() >= CoordinatorState.MAX_NOTES || total > CoordinatorState.MAX_NOTES_BYTES) {
             throw new Refusal(
                     Refusal.Kind.REFUSED,
                     RefusalCode.TOO_MANY_NOTES,
-                    "a product may have " + CoordinatorState.MAX_NOTES + " notes of "
-                            + CoordinatorState.MAX_NOTES_BYTES
-                            + " bytes together, and these are more: import only what speaks of upgrades");
+                    "too many notes: the limit per product is " + CoordinatorState.MAX_NOTES + " notes and " + CoordinatorState.MAX_NOTES_BYTES + " bytes in total; import only the notes about upgrades");
         }
         note = file;
         bytes = ByteBuffer.allocate((int) file.getSizeBytes());
@@ -98,10 +96,10 @@ final class NotesUpload implements Upload<ImportNotesRequest, NotesImport> {
     private void add(ByteString data) throws Refusal, IOException {
         NoteFile file = note;
         if (file == null) {
-            throw Requests.usage("the description of a note must come before its bytes");
+            throw Requests.usage("the description of a note must come before its data");
         }
         if (data.size() > bytes.remaining()) {
-            throw Requests.usage("note " + file.getPath() + " has more bytes than announced");
+            throw Requests.usage("note " + file.getPath() + " is larger than its declared size");
         }
         data.copyTo(bytes);
         if (!bytes.hasRemaining()) {
@@ -114,7 +112,7 @@ final class NotesUpload implements Upload<ImportNotesRequest, NotesImport> {
         String actual = Digest.sha256(content);
         if (!actual.equals(file.getSha256())) {
             throw Requests.usage(
-                    "note " + file.getPath() + " came with SHA-256 " + actual + " instead of " + file.getSha256());
+                    "note " + file.getPath() + ": expected SHA-256 " + file.getSha256() + ", found " + actual);
         }
         if (NoteBytes.decode(file.getPath(), content) instanceof Note.Unreadable bad) {
             throw new Refusal(
@@ -136,7 +134,7 @@ final class NotesUpload implements Upload<ImportNotesRequest, NotesImport> {
         NotesHeader h = header;
         if (h == null || note != null || received.isEmpty()) {
             String what =
-                    h == null ? "no header came" : note != null ? "the last note is not complete" : "no note came";
+                    h == null ? "the upload contains no header" : note != null ? "the last note is incomplete" : "the upload contains no notes";
             throw Requests.usage(what);
         }
         return gate.respond(

@@ -37,7 +37,7 @@ public final class NotificationService {
     public CompletableFuture<NotificationList> list(Identity caller, ListNotificationsRequest q) {
         return gate.read(caller, () -> {
             if (Integer.toUnsignedLong(q.getCount()) > MAX_COUNT) {
-                throw Requests.usage("1 to " + MAX_COUNT + " notifications can be asked for, not "
+                throw Requests.usage("expected a count of 1 to " + MAX_COUNT + " notifications, found "
                         + Integer.toUnsignedString(q.getCount()));
             }
             List<TargetHealth> targets =
@@ -111,9 +111,9 @@ public final class NotificationService {
         Problem.Builder b = Problem.newBuilder()
                 .setCode(DiagnosticCode.NOTIFICATIONS.name())
                 .setSentence(
-                        name + (s.failingSince().isPresent() ? " takes no notifications: " + s.said() : " missed some")
-                                + "; " + s.waiting() + " wait, " + s.lost() + " were given up")
-                .setAdvice("'rota notifications --failed' shows them; 'rota notifications test " + name + "' tries it");
+                        name + (s.failingSince().isPresent() ? " does not accept notifications: " + s.said() : " missed some notifications")
+                                + "; " + s.waiting() + " queued, " + s.lost() + " dropped")
+                .setAdvice("'rota notifications --failed' lists them; 'rota notifications test " + name + "' tests the target");
         s.failingSince().ifPresent(t -> b.setSince(TimeCodec.timestamp(t)));
         return b.build();
     }

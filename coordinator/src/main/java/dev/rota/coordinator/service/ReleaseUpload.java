@@ -53,7 +53,7 @@ final class ReleaseUpload implements Upload<AddReleaseRequest, dev.rota.wire.ope
             if (message.hasHeader()) {
                 begin(message.getHeader());
             } else if (upload == null) {
-                throw Requests.usage("the header must come before the bytes");
+                throw Requests.usage("the header must come before the data");
             } else {
                 upload.write(message.getData().asReadOnlyByteBuffer());
             }
@@ -66,7 +66,7 @@ final class ReleaseUpload implements Upload<AddReleaseRequest, dev.rota.wire.ope
 
     private void begin(ReleaseHeader h) throws Refusal, IOException {
         if (header != null) {
-            throw Requests.usage("there can be one header only");
+            throw Requests.usage("the upload contains more than one header");
         }
         check(h);
         header = h;
@@ -79,8 +79,7 @@ final class ReleaseUpload implements Upload<AddReleaseRequest, dev.rota.wire.ope
         Requests.version(h.getVersion());
         if (!h.getFollows().isEmpty()
                 && Requests.version(h.getFollows()).compareTo(Requests.version(h.getVersion())) >= 0) {
-            throw Requests.usage(h.getVersion() + " cannot follow " + h.getFollows()
-                    + ": a release follows an older one; correct --version or --follows");
+            throw Requests.usage(h.getVersion() + " cannot follow " + h.getFollows() + ", which is not older; correct --version or --follows");
         }
         if (h.hasSoft() && h.getReason().isBlank()) {
             throw Requests.usage("a release that is declared soft or full-stop needs a reason");
@@ -94,7 +93,7 @@ final class ReleaseUpload implements Upload<AddReleaseRequest, dev.rota.wire.ope
         try {
             return text.isEmpty() ? Optional.empty() : Optional.of(LocalDate.parse(text));
         } catch (DateTimeParseException e) {
-            throw Requests.usage("expected a day as YYYY-MM-DD: " + e.getMessage());
+            throw Requests.usage("expected a date as YYYY-MM-DD: " + e.getMessage());
         }
     }
 
@@ -104,7 +103,7 @@ final class ReleaseUpload implements Upload<AddReleaseRequest, dev.rota.wire.ope
         ReleaseHeader h = header;
         ArtifactStore.Upload u = upload;
         if (h == null || u == null) {
-            throw Requests.usage("neither header nor bytes came");
+            throw Requests.usage("the upload is empty");
         }
         try {
             ArtifactStore.StoredArtifact stored = u.finish();
@@ -114,7 +113,7 @@ final class ReleaseUpload implements Upload<AddReleaseRequest, dev.rota.wire.ope
                 throw new Refusal(
                         Refusal.Kind.REFUSED,
                         RefusalCode.BAD_ARTIFACT,
-                        problem.get() + "; " + h.getProduct() + " " + h.getVersion() + " is not added");
+                        problem.get() + "; " + h.getProduct() + " " + h.getVersion() + " was not added");
             }
             Release release = new Release(
                             h.getProduct(),

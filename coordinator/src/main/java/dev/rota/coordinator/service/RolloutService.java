@@ -3,6 +3,7 @@ package dev.rota.coordinator.service;
 import static dev.rota.coordinator.service.request.Requests.requestId;
 import static dev.rota.coordinator.service.request.Requests.usage;
 
+import dev.rota.coordinator.history.RolloutHistory;
 import dev.rota.coordinator.port.Clock;
 import dev.rota.coordinator.rollout.state.Event;
 import dev.rota.coordinator.rollout.state.RolloutState;
@@ -114,7 +115,9 @@ public final class RolloutService {
     }
 
     private Rollout view(RolloutState s) {
-        Rollout r = RolloutViews.rollout(s, clock.now(), agents);
+        Rollout r = RolloutViews.rollout(s, clock.now(), agents).toBuilder()
+                .setGoingBack(RolloutHistory.sentence(state.get(), s))
+                .build();
         return r.hasBinding() && !s.status().ended()
                 ? r.toBuilder()
                         .setBinding(ScheduleViews.with(r.getBinding(), s.id(), s.plan(), forecasts.of(s)))
@@ -124,7 +127,7 @@ public final class RolloutService {
 
     private static List<String> steps(List<String> ids) throws Refusal {
         if (ids.size() > MAX_STEPS || ids.stream().anyMatch(id -> !id.matches("[a-z0-9-]{1,32}"))) {
-            throw usage("at most " + MAX_STEPS + " manual steps, each by its id, such as m1");
+            throw usage("expected at most " + MAX_STEPS + " ids of manual steps, such as m1");
         }
         return ids;
     }

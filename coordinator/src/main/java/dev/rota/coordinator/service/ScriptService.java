@@ -92,7 +92,7 @@ public final class ScriptService {
             requestId(q.getRequestId());
             gate.requireLeader();
             if (q.getOnce().length() > MAX_ONCE) {
-                throw usage("what a script is run for is said in up to " + MAX_ONCE + " characters, such as a date");
+                throw usage("the --once value must be at most " + MAX_ONCE + " characters, such as a date");
             }
             ScriptRequests read = ScriptRequests.read(q.getScript());
             Script script = ScriptCodec.address(read.script()).once(q.getOnce());
@@ -161,10 +161,10 @@ public final class ScriptService {
                         0,
                         "in-window",
                         CalendarAdmission.OUTSIDE_WINDOW,
-                        "run " + run.id() + " is under way, and waits: "
+                        "run " + run.id() + " is in progress but waiting: "
                                 + r.getBarred().getSentence()
                                 + (r.getBarred().hasNext()
-                                        ? "; it goes on at "
+                                        ? "; it resumes at "
                                                 + TimeCodec.instant(
                                                         r.getBarred().getNext())
                                         : ""),
@@ -184,7 +184,7 @@ public final class ScriptService {
         problems.forEach(p -> b.addProblems(view(p)));
         read.steps().forEach((number, step) -> {
             String sentence = number < from
-                    ? "over already"
+                    ? "already finished"
                     : Optional.ofNullable(found.plans().get(number))
                             .map(RunViews::outlook)
                             .orElse(found.remarks().getOrDefault(number, ""));

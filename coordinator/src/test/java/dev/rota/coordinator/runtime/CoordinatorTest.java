@@ -274,7 +274,7 @@ public final class CoordinatorTest {
                 .join()
                 .id();
 
-        refused(coordinator.rollouts().apply("again", plan.id(), "tester"), "was applied already, as rollout " + first);
+        refused(coordinator.rollouts().apply("again", plan.id(), "tester"), "was already applied as rollout " + first);
     }
 
     @Test
@@ -294,7 +294,7 @@ public final class CoordinatorTest {
         catalogue.add("between", release("1.5")).join();
         refused(
                 coordinator.rollouts().apply("apply", plan.id(), "tester"),
-                "the catalogue's releases from 1.0 to 2.0 changed since it was made; make a new plan");
+                "the catalogue's releases from 1.0 to 2.0 changed since planning; make a new plan");
 
         Plan again = plan("again");
         byte[] note = "# 2.0\n\nNew.\n".getBytes(java.nio.charset.StandardCharsets.UTF_8);
@@ -304,7 +304,7 @@ public final class CoordinatorTest {
                 .join();
         refused(
                 coordinator.rollouts().apply("apply again", again.id(), "tester"),
-                "the release notes of shop changed since it was made; make a new plan");
+                "the release notes of shop changed since planning; make a new plan");
     }
 
     @Test
@@ -317,7 +317,7 @@ public final class CoordinatorTest {
 
         refused(
                 coordinator.rollouts().apply("apply", plan.id(), "tester"),
-                "what the configuration says about cluster chat changed since it was made");
+                "what the configuration says about cluster chat changed since planning");
     }
 
     @Test
@@ -360,7 +360,7 @@ public final class CoordinatorTest {
         Version version = Version.parse("2.0");
         refused(
                 catalogue.remove("remove", "shop", version, "ann"),
-                "is needed: plan " + plan.id().substring(0, 12));
+                "is still needed: plan " + plan.id().substring(0, 12));
         String id = coordinator
                 .rollouts()
                 .apply("apply", plan.id(), "tester")
@@ -395,7 +395,7 @@ public final class CoordinatorTest {
                 .id();
         RolloutState held = awaitState(id, RolloutStatus.Held.class);
 
-        assertThat(((RolloutStatus.Held) held.status()).sentence()).isEqualTo("start of n1 failed: it broke");
+        assertThat(((RolloutStatus.Held) held.status()).sentence()).isEqualTo("n1 failed to start: it broke");
         assertThat(held.facts().outOfService()).containsExactly("n1");
 
         agents.answer(s -> StepOutcome.STEP_OUTCOME_DONE);
@@ -625,7 +625,7 @@ public final class CoordinatorTest {
         Hello hello = agents.hello();
 
         assertThat(coordinator.agentEvents().admit("n1", hello)).isEmpty();
-        assertThat(coordinator.agentEvents().admit("n9", hello).orElseThrow()).contains("node 'n9' is in no cluster");
+        assertThat(coordinator.agentEvents().admit("n9", hello).orElseThrow()).contains("node 'n9' is not in any cluster");
         assertThat(coordinator
                         .agentEvents()
                         .admit("n1", hello.toBuilder().setRecipe("mail").build())
@@ -713,8 +713,8 @@ public final class CoordinatorTest {
         assertThat(announcedAfter(look)).singleElement().satisfies(told -> {
             assertThat(told.silent()).contains(new Entry.SilentAgent(id, node));
             assertThat(told.text())
-                    .startsWith("the upgrade of chat to 2.0 waits for the agent of " + node + " to come back")
-                    .contains("backup of " + node, "held if it does not answer until ");
+                    .startsWith("the upgrade of chat to 2.0 is waiting for the agent of " + node + ", which is not responding")
+                    .contains("backup step of " + node, "fails if there is no result by ");
         });
         assertThat(coordinator.state().rollout(id).orElseThrow().status()).isInstanceOf(RolloutStatus.Running.class);
     }

@@ -125,7 +125,7 @@ class CalendarImportServiceTest {
 
         assertThatThrownBy(() -> take(file(NIGHTS, MOVE)))
                 .isInstanceOf(StatusRuntimeException.class)
-                .hasMessageContaining("there are 200 windows already");
+                .hasMessageContaining("there are already 200 windows");
         assertThat(calendar().getWindowsCount()).isEqualTo(199);
     }
 
@@ -144,17 +144,17 @@ class CalendarImportServiceTest {
         assertThat(take(file(MOVE).setFreezes(true))).hasSize(1);
 
         assertThat(take(file().setFreezes(true))).isEmpty();
-        assertThatThrownBy(() -> take(file().setFreezes(true).setPrune(true))).hasMessageContaining("no events at all");
+        assertThatThrownBy(() -> take(file().setFreezes(true).setPrune(true))).hasMessageContaining("contains no events");
         assertThat(calendar().getFreezesCount()).isOne();
     }
 
     @Test
     void whatCannotBeMeantIsRefused() {
         assertThatThrownBy(() -> take(file(NIGHTS).setPrefix("a prefix")))
-                .hasMessageContaining("is no name of a calendar");
+                .hasMessageContaining("is not a valid calendar name");
         assertThatThrownBy(() -> take(file(NIGHTS).setPrefix("a-prefix-that-is-long")))
                 .hasMessageContaining("at most 20");
-        assertThatThrownBy(() -> take(file(NIGHTS).setZone("Berlin"))).hasMessageContaining("no time zone 'Berlin'");
+        assertThatThrownBy(() -> take(file(NIGHTS).setZone("Berlin"))).hasMessageContaining("unknown time zone 'Berlin'");
         assertThatThrownBy(() -> take(file("X:" + "y".repeat(1 << 20) + "\n")))
                 .hasMessageContaining("at most 1048576 bytes");
     }

@@ -138,8 +138,7 @@ class CalendarServiceTest {
 
         assertThat(refusal(() -> calls.stub().addFreeze(add(freeze("stock"), "q1", false))))
                 .isEqualTo(
-                        "REQUEST_ID: request q1 was carried out before, for sales; this one, for stock, needs an id of"
-                                + " its own");
+                        "REQUEST_ID: request id q1 was already used for sales; use a new id for stock");
         assertThat(refusal(() -> calls.stub().addFreeze(add(freeze("stock"), "", false))))
                 .startsWith("USAGE: a request that changes something needs an id");
     }
@@ -150,8 +149,8 @@ class CalendarServiceTest {
         add(freeze("stock"));
 
         assertThat(refusal(() -> calls.add(hourly("sales", Duration.ofMinutes(20)))))
-                .startsWith("WINDOW_EXISTS: there is a window sales already, of ada; take another name, or --replace");
-        assertThat(refusal(() -> add(freeze("stock")))).startsWith("FREEZE_EXISTS: there is a freeze stock already");
+                .startsWith("WINDOW_EXISTS: window sales already exists, added by ada; choose another name, or use --replace");
+        assertThat(refusal(() -> add(freeze("stock")))).startsWith("FREEZE_EXISTS: freeze stock already exists");
 
         calls.stub()
                 .addWindow(AddWindowRequest.newBuilder()
@@ -171,10 +170,10 @@ class CalendarServiceTest {
 
     static Stream<Arguments> badWindows() {
         return Stream.of(
-                window("no name", w -> w.setName(""), "USAGE: '' is no name of a window: 1 to 60 letters"),
-                window("a name that means something", w -> w.setName("any"), "USAGE: 'any' is no name of a window"),
-                window("a name with a space", w -> w.setName("on sunday"), "USAGE: 'on sunday' is no name"),
-                window("no zone", w -> w.setZone(""), "USAGE: a window needs the time zone its times are in"),
+                window("no name", w -> w.setName(""), "USAGE: '' is not a valid window name: expected 1 to 60 letters"),
+                window("a name that means something", w -> w.setName("any"), "USAGE: 'any' is not a valid window name"),
+                window("a name with a space", w -> w.setName("on sunday"), "USAGE: 'on sunday' is not a valid window name"),
+                window("no zone", w -> w.setZone(""), "USAGE: a window requires a time zone"),
                 window(
                         "a mistyped zone",
                         w -> w.setZone("europe/berlin"),
@@ -186,18 +185,18 @@ class CalendarServiceTest {
                 window(
                         "a start with an offset",
                         w -> w.setStart("2027-03-01T14:00+01:00"),
-                        "USAGE: the start is a local time such as 2027-03-28T02:30, without zone or offset, not"
+                        "USAGE: the start must be a local time such as 2027-03-28T02:30, without zone or offset; found"
                                 + " '2027-03-01T14:00+01:00'"),
                 window(
                         "no such day",
                         w -> w.addDates("2027-02-30T14:00"),
-                        "USAGE: one of the further starts is a local"),
-                window("open for no time", w -> w.setDurationMs(0), "USAGE: a window is open for 1 minute to 31 days"),
-                window("open for less than no time", w -> w.setDurationMs(-1), "USAGE: a window is open for 1 minute"),
+                        "USAGE: each of the additional starts must be a local"),
+                window("open for no time", w -> w.setDurationMs(0), "USAGE: expected a window duration of 1 minute to 31 days"),
+                window("open for less than no time", w -> w.setDurationMs(-1), "USAGE: expected a window duration of 1 minute"),
                 window(
                         "open for a second",
                         w -> w.setDurationMs(1000),
-                        "WINDOW_BROKEN: window sales: it is open for 1s"),
+                        "WINDOW_BROKEN: window sales: its duration is 1s"),
                 window("a rule that is none", w -> w.setRule("weekly"), "WINDOW_BROKEN: window sales: "),
                 window(
                         "a rule that never happens",
@@ -210,15 +209,15 @@ class CalendarServiceTest {
                 window(
                         "an unknown cluster",
                         w -> w.setScope(Scope.newBuilder().addClusters("caht")),
-                        "NO_CLUSTER: there is no cluster 'caht'; known are: chat"),
+                        "NO_CLUSTER: there is no cluster 'caht'; known clusters: chat"),
                 window(
                         "an unknown operation",
                         w -> w.setScope(Scope.newBuilder().addOperations("update")),
-                        "USAGE: an operation is patch, reload, restart, restore, rollback, upgrade, not 'update'"),
+                        "USAGE: the operation must be one of patch, reload, restart, restore, rollback, upgrade, not 'update'"),
                 window(
                         "an unknown mode",
                         w -> w.setScope(Scope.newBuilder().addModes("hard")),
-                        "USAGE: a mode is soft or full-stop, not 'hard'"));
+                        "USAGE: the mode must be soft or full-stop, not 'hard'"));
     }
 
     @ParameterizedTest(name = "{0}")
@@ -237,22 +236,22 @@ class CalendarServiceTest {
                 freeze(
                         "no end",
                         Freeze.Builder::clearTo,
-                        "USAGE: a freeze needs an end; 'rota hold --all REASON' stops"),
-                freeze("no reason", f -> f.setReason(" "), "USAGE: say in 1 to 500 characters why"),
+                        "USAGE: a freeze requires an end; to pause all rollouts indefinitely, use 'rota hold --all REASON'"),
+                freeze("no reason", f -> f.setReason(" "), "USAGE: a reason of 1 to 500 characters is required"),
                 freeze(
                         "it ends before it begins",
                         f -> f.setTo(at("2027-03-01T13:00:00Z")),
-                        "USAGE: the freeze would end at 2027-03-01T13:00:00Z, not after it begins at"
+                        "USAGE: the freeze must end after it starts: it ends at 2027-03-01T13:00:00Z and starts at"
                                 + " 2027-03-01T14:00:00Z"),
                 freeze(
                         "it is over",
                         f -> f.setFrom(at("2027-03-01T10:00:00Z")).setTo(at("2027-03-01T11:00:00Z")),
-                        "USAGE: the freeze would be over already: it ends at 2027-03-01T11:00:00Z, and now it is"
+                        "USAGE: the freeze is in the past: it ends at 2027-03-01T11:00:00Z, and it is now"
                                 + " 2027-03-01T12:00:00Z"),
                 freeze(
                         "it lasts for years",
                         f -> f.setTo(at("2029-03-01T13:00:00Z")),
-                        "USAGE: a freeze lasts at most 400 days"),
+                        "USAGE: a freeze may last at most 400 days"),
                 freeze(
                         "a mistyped year",
                         f -> f.setTo(at("2207-03-01T13:00:00Z")),
@@ -269,12 +268,12 @@ class CalendarServiceTest {
     @Test
     void whatIsNotThereIsNotFoundAndWhatIsThereIsNamed() {
         assertThat(refusal(() -> calls.stub().removeWindow(remove("1", "sales"))))
-                .isEqualTo("NO_WINDOW: there is no window 'sales'; there is none at all, 'rota windows add' makes one");
+                .isEqualTo("NO_WINDOW: there is no window 'sales'; none exists; create one with 'rota windows add'");
         calls.add(hourly("night", TWO_TURNS));
         assertThat(refusal(() -> calls.stub().removeWindow(remove("2", "sales"))))
-                .isEqualTo("NO_WINDOW: there is no window 'sales'; there are night");
+                .isEqualTo("NO_WINDOW: there is no window 'sales'; known windows: night");
         assertThat(refusal(() -> calls.stub().removeFreeze(remove("3", "sales"))))
-                .startsWith("NO_FREEZE: there is no freeze 'sales'; there is none at all");
+                .startsWith("NO_FREEZE: there is no freeze 'sales'; none exists");
     }
 
     @Test
@@ -286,8 +285,7 @@ class CalendarServiceTest {
 
         assertThat(refusal(() -> calls.stub().removeWindow(remove("1", "night"))))
                 .isEqualTo("WINDOW_IN_USE: plan " + plan.getId().substring(0, 12)
-                        + " (upgrade of chat, by ada) can still be applied, and would have no window any more; with"
-                        + " --force window night goes all the same");
+                        + " (upgrade of chat, by ada) can still be applied and would be left without a window; use --force to remove window night anyway");
 
         calls.stub()
                 .applyPlan(ApplyPlanRequest.newBuilder()
@@ -296,7 +294,7 @@ class CalendarServiceTest {
                         .build());
 
         assertThat(refusal(() -> calls.stub().removeWindow(force)))
-                .startsWith("WINDOW_IN_USE: rollout chat-1 of cluster chat is carried out in window night; end it first"
+                .startsWith("WINDOW_IN_USE: rollout chat-1 of cluster chat uses window night; abort it first"
                         + " (rota rollouts abort chat-1)");
         assertThat(refusal(() -> calls.stub()
                         .addWindow(AddWindowRequest.newBuilder()
@@ -321,7 +319,7 @@ class CalendarServiceTest {
                                 .setRequestId("apply")
                                 .setPlanId(plan.getId())
                                 .build())))
-                .isEqualTo("NO_WINDOW: there is no window; 'rota windows add' makes one");
+                .isEqualTo("NO_WINDOW: no window exists; create one with 'rota windows add'");
     }
 
     @Test
@@ -332,7 +330,7 @@ class CalendarServiceTest {
                 .build();
         ReleaseAllRequest release =
                 ReleaseAllRequest.newBuilder().setRequestId("release").build();
-        assertThat(refusal(() -> calls.stub().releaseAll(release))).startsWith("NOT_HELD: nothing is held");
+        assertThat(refusal(() -> calls.stub().releaseAll(release))).startsWith("NOT_HELD: 'rota hold --all' is not active");
 
         assertThat(calls.stub().holdAll(hold).getStandstill().getReason()).isEqualTo("fire");
         assertThat(calendar().getStandstill().getBy()).isEqualTo("ada");
@@ -342,7 +340,7 @@ class CalendarServiceTest {
                 .isFalse();
         assertThat(refusal(() ->
                         calls.stub().holdAll(hold.toBuilder().clearReason().build())))
-                .startsWith("USAGE: say in 1 to 500 characters why");
+                .startsWith("USAGE: a reason of 1 to 500 characters is required");
     }
 
     @Test
@@ -426,10 +424,10 @@ class CalendarServiceTest {
                         .previewWindows(PreviewWindowsRequest.newBuilder()
                                 .setCount(1001)
                                 .build())))
-                .isEqualTo("USAGE: at most 1000 openings are shown, not 1001");
+                .isEqualTo("USAGE: expected at most 1000 openings, found 1001");
         assertThat(refusal(() -> calls.stub()
                         .getCalendar(
                                 GetCalendarRequest.newBuilder().setOpenings(-1).build())))
-                .isEqualTo("USAGE: at most 100 openings are shown, not 4294967295");
+                .isEqualTo("USAGE: expected at most 100 openings, found 4294967295");
     }
 }

@@ -211,12 +211,12 @@ class CatalogueServiceTest {
         refused(
                 "INVALID_ARGUMENT",
                 "NOTE_TOO_LARGE",
-                "has 10485761 bytes, at most 10485760",
+                "expected at most 10485760 bytes, found 10485761",
                 () -> operators.importNotes("q4", "sample", false, Map.of("b.md", new byte[(10 << 20) + 1])));
         refused(
                 "INVALID_ARGUMENT",
                 "USAGE",
-                "'../b.md' is not a path inside a folder",
+                "'../b.md' is not a valid path",
                 () -> operators.importNotes("q5", "sample", false, Map.of("../b.md", text("B"))));
         refused(
                 "INVALID_ARGUMENT",
@@ -226,7 +226,7 @@ class CatalogueServiceTest {
         refused(
                 "INVALID_ARGUMENT",
                 "USAGE",
-                "no note came",
+                "the upload contains no notes",
                 () -> operators.importNotes("q7", "sample", false, Map.of()));
         refused(
                 "INVALID_ARGUMENT",
@@ -256,16 +256,16 @@ class CatalogueServiceTest {
                 .setSha256("0".repeat(64))
                 .build();
 
-        refused("INVALID_ARGUMENT", "USAGE", "came with SHA-256", () -> operators.importNote(claimed, text("A")));
+        refused("INVALID_ARGUMENT", "USAGE", "expected SHA-256", () -> operators.importNote(claimed, text("A")));
         refused(
                 "INVALID_ARGUMENT",
                 "USAGE",
-                "more bytes than announced",
+                "larger than its declared size",
                 () -> operators.importNote(claimed, text("AB")));
         refused(
                 "INVALID_ARGUMENT",
                 "USAGE",
-                "the last note is not complete",
+                "the last note is incomplete",
                 () -> operators.importNote(claimed.toBuilder().setSizeBytes(3).build(), text("AB")));
     }
 
@@ -285,7 +285,7 @@ class CatalogueServiceTest {
         refused(
                 "INVALID_ARGUMENT",
                 "USAGE",
-                "for a reason",
+                "requires a reason",
                 () -> operators
                         .stub()
                         .withdrawRelease(withdraw.toBuilder().setReason(" ").build()));
@@ -322,7 +322,7 @@ class CatalogueServiceTest {
         refused(
                 "INVALID_ARGUMENT",
                 "USAGE",
-                "expected a day as YYYY-MM-DD",
+                "expected a date as YYYY-MM-DD",
                 () -> operators.add(
                         header("q1", "2.2").setReleased("2026-02-30").build(), ARTIFACT));
         refused(
@@ -333,7 +333,7 @@ class CatalogueServiceTest {
         refused(
                 "NOT_FOUND",
                 "NO_PRODUCT",
-                "there is no recipe for product 'nothing'; known are appcircle",
+                "there is no recipe for product 'nothing'; known products: appcircle",
                 () -> operators.add(header("q1", "2.2").setProduct("nothing").build(), ARTIFACT));
         assertThatThrownBy(() -> operators.add(
                         header("q1", "2.2").setSha256("0".repeat(64)).build(), ARTIFACT))

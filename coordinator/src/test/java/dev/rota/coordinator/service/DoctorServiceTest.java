@@ -73,7 +73,7 @@ class DoctorServiceTest {
         assertThat(problems()).singleElement().satisfies(p -> {
             assertThat(p.getCode()).isEqualTo("STEP_FAILED");
             assertThat(p.getNode()).isEqualTo("n1");
-            assertThat(p.getSentence()).startsWith("rollout chat-1 is held and waits for a person: ");
+            assertThat(p.getSentence()).startsWith("rollout chat-1 is held: n1 failed to install: ");
             assertThat(p.getAdvice()).startsWith("rota why chat-1 ");
             assertThat(p.getRepairable()).isFalse();
         });
@@ -100,8 +100,8 @@ class DoctorServiceTest {
                         .getAlarmsList())
                 .singleElement()
                 .asString()
-                .startsWith("AGENT_SILENT: the upgrade of chat to 2.0 waits for the agent of n1 to come back")
-                .contains("held if it does not answer until ");
+                .startsWith("AGENT_SILENT: the upgrade of chat to 2.0 is waiting for the agent of n1, which is not responding")
+                .contains("fails if there is no result by ");
     }
 
     @Test

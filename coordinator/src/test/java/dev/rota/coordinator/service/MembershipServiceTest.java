@@ -83,7 +83,7 @@ class MembershipServiceTest {
         refused(
                 Status.Code.NOT_FOUND,
                 "NOT_CONNECTED",
-                "connected are c1, c2, c3, c4",
+                "connected: c1, c2, c3, c4",
                 () -> harness.stub().addCoordinator(change("q1", "c9")));
         members(true, false);
         refused(
@@ -128,13 +128,13 @@ class MembershipServiceTest {
         refused(
                 Status.Code.NOT_FOUND,
                 "NO_COORDINATOR",
-                "there are c1, c2, c3, c4",
+                "known coordinators: c1, c2, c3, c4",
                 () -> harness.stub().removeCoordinator(change("q1", "c9")));
         harness.journal().members(List.of(new Member("c1", Role.LEADER, true, OptionalLong.empty())));
         refused(
                 Status.Code.FAILED_PRECONDITION,
                 "LAST_COORDINATOR",
-                "nothing would be left",
+                "is the last coordinator and cannot be removed",
                 () -> harness.stub().removeCoordinator(change("q1", "c1")));
         assertThat(harness.journal().changes()).isEmpty();
     }
@@ -158,7 +158,7 @@ class MembershipServiceTest {
         refused(
                 Status.Code.FAILED_PRECONDITION,
                 "NO_SUCCESSOR",
-                "nobody could take over from c1",
+                "no other voting coordinator is connected to take over from c1",
                 () -> harness.stub()
                         .stepDown(StepDownRequest.newBuilder()
                                 .setRequestId("q1")

@@ -120,7 +120,7 @@ class NotificationServiceTest {
                         .setReason("the storage fails")
                         .build());
 
-        assertThat(next()).startsWith("[all-held] ada has stopped everything: the storage fails\n");
+        assertThat(next()).startsWith("[all-held] ada paused all rollouts: the storage fails\n");
         await().untilAsserted(() -> assertThat(
                         list(ListNotificationsRequest.newBuilder()).getNotificationsList())
                 .singleElement()
@@ -148,7 +148,7 @@ class NotificationServiceTest {
         await().untilAsserted(() -> assertThat(problems())
                 .singleElement()
                 .satisfies(p -> assertThat(p.getSentence())
-                        .isEqualTo("gone takes no notifications: answered with status 404; 0 wait, 1 were given up")));
+                        .isEqualTo("gone does not accept notifications: answered with status 404; 0 queued, 1 dropped")));
     }
 
     private List<Problem> problems() {
@@ -163,7 +163,7 @@ class NotificationServiceTest {
                 .testNotification(
                         TestNotificationRequest.newBuilder().setTarget("chat").build());
         assertThat(good.getResult()).isEqualTo("delivered");
-        assertThat(next()).startsWith("[test] ada tries whether notifications arrive\n");
+        assertThat(next()).startsWith("[test] ada sent a test notification\n");
 
         Notification bad = harness.stub()
                 .testNotification(
@@ -175,7 +175,7 @@ class NotificationServiceTest {
                                 .setTarget("chut")
                                 .build()))
                 .hasMessageContaining(
-                        "NOT_FOUND: the leader's configuration has no notifications to 'chut'; it has silent, chat, gone");
+                        "NOT_FOUND: the leader's configuration has no notification target 'chut'; known targets: silent, chat, gone");
         harness.caller(new Identity.Operator("eve", Role.VIEWER));
         assertThatThrownBy(() -> harness.stub()
                         .testNotification(TestNotificationRequest.newBuilder()

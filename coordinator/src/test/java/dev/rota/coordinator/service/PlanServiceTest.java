@@ -47,17 +47,17 @@ final class PlanServiceTest {
     @Test
     void turnsThatCannotBeAreRefusedWithWhatWasAsked() {
         asked(Role.OPERATOR, PLAN.toBuilder().setMaxUnavailablePercent(101).build(), "1% to 100%, not 101%");
-        asked(Role.OPERATOR, PLAN.toBuilder().setMinServingPercent(-1).build(), "min-serving is 1% to 100%");
-        asked(Role.OPERATOR, PLAN.toBuilder().setCanaryCount(51).build(), "1 to 50 canaries, not 51");
+        asked(Role.OPERATOR, PLAN.toBuilder().setMinServingPercent(-1).build(), "min-serving must be from 1% to 100%");
+        asked(Role.OPERATOR, PLAN.toBuilder().setCanaryCount(51).build(), "1 to 50 canaries, found 51");
         asked(
                 Role.OPERATOR,
                 PLAN.toBuilder().setCanaryCount(1).addCanaries("n1").build(),
-                "counted or named, not both");
+                "number of canaries or their names, not both");
         asked(
                 Role.OPERATOR,
                 PLAN.toBuilder().addCanaries("n1").addCanaries("n1").build(),
                 "named twice");
-        asked(Role.OPERATOR, PLAN.toBuilder().setPauseAfterCanary(true).build(), "there must be some");
+        asked(Role.OPERATOR, PLAN.toBuilder().setPauseAfterCanary(true).build(), "requires canaries");
         asked(
                 Role.OPERATOR,
                 PLAN.toBuilder().setCanaryCount(1).setPauseAfterCanary(true).build(),
@@ -72,8 +72,8 @@ final class PlanServiceTest {
                 .setReload(ModuleChoice.getDefaultInstance())
                 .build();
 
-        asked(Role.OPERATOR, restart, "one of these");
-        asked(Role.OPERATOR, reload.toBuilder().setRestart(true).build(), "one of these");
+        asked(Role.OPERATOR, restart, "exactly one of");
+        asked(Role.OPERATOR, reload.toBuilder().setRestart(true).build(), "exactly one of");
         asked(Role.OPERATOR, reload, "NOT_FOUND");
         asked(Role.OPERATOR, restart.toBuilder().clearTo().build(), "NOT_FOUND");
     }
@@ -86,21 +86,21 @@ final class PlanServiceTest {
                 Role.OPERATOR,
                 reload.setReload(ModuleChoice.newBuilder().addNames("a").addNames("a"))
                         .build(),
-                "each once");
+                "without duplicates");
         asked(
                 Role.OPERATOR,
                 reload.setReload(ModuleChoice.newBuilder().addNames("a b")).build(),
-                "no name of a module");
+                "not a valid module name");
         asked(
                 Role.OPERATOR,
                 reload.setReload(ModuleChoice.newBuilder().setArtifact("c").setRelease("1"))
                         .build(),
-                "one of these");
+                "only one source of modules");
         asked(
                 Role.OPERATOR,
                 reload.setReload(ModuleChoice.newBuilder().setRollout("r1").setRelease("1"))
                         .build(),
-                "one of these");
+                "only one source of modules");
     }
 
     @Test

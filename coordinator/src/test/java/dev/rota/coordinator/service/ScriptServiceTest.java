@@ -91,7 +91,7 @@ final class ScriptServiceTest {
         assertThat(begun.getState()).isEqualTo("held");
         assertThat(begun.getHold().getCode()).isEqualTo("MANUAL_STEP");
         assertThat(begun.getHold().getSentence())
-                .isEqualTo("step 1 of 2 (by hand: look around) is for a person: look around");
+                .isEqualTo("step 1 of 2 (manual: look around) is a manual step: look around");
         assertThat(begun.getHold().getAnswersList())
                 .extracting(Answer::getCommand)
                 .containsExactly("rota run confirm sunday", "rota run abort sunday");
@@ -135,7 +135,7 @@ final class ScriptServiceTest {
                 .stub()
                 .explain(ExplainRequest.newBuilder().setSubject("sunday").build());
         assertThat(why.getSubject()).isEqualTo("sunday-1");
-        assertThat(why.getWaitingFor()).startsWith("a person: step 1 of 2");
+        assertThat(why.getWaitingFor()).startsWith("step 1 of 2");
         Diagnosis found = operators.stub().diagnose(DiagnoseRequest.getDefaultInstance());
         assertThat(found.getProblemsList())
                 .anySatisfy(p -> assertThat(p.getAdvice()).isEqualTo("when it is done: rota run confirm sunday"));
@@ -147,7 +147,7 @@ final class ScriptServiceTest {
         assertThatThrownBy(() -> operators
                         .stub()
                         .getRun(GetRunRequest.newBuilder().setRun("monday").build()))
-                .hasMessageContaining("there is no run 'monday'; 'rota run list' shows them");
+                .hasMessageContaining("there is no run 'monday'; see 'rota run list'");
     }
 
     @Test
@@ -212,7 +212,7 @@ final class ScriptServiceTest {
         }
         assertThat(run("q3", much.build()).getProblemsList())
                 .singleElement()
-                .satisfies(p -> assertThat(p.getSentence()).startsWith("a script may have 64KB of text"));
+                .satisfies(p -> assertThat(p.getSentence()).startsWith("the script is too large: expected at most 64KB"));
         assertThat(problems(run(
                         "q4",
                         TWO.toBuilder()
@@ -234,7 +234,7 @@ final class ScriptServiceTest {
                         .build());
         assertThat(answer.getStepsList())
                 .extracting(s -> s.getNumber() + " " + s.getTitle())
-                .containsExactly("1 by hand: look around", "2 Tidy up");
+                .containsExactly("1 manual: look around", "2 Tidy up");
         assertThat(answer.hasRun()).isFalse();
         assertThatThrownBy(() -> run("q2", TWO)).hasMessageContaining("PERMISSION_DENIED");
         assertThatThrownBy(() -> control("q3", "sunday", RunControl.RUN_CONTROL_ABORT))
@@ -267,7 +267,7 @@ final class ScriptServiceTest {
 
         assertThat(problems(answer)).containsExactly("0 in-window OUTSIDE_WINDOW");
         assertThat(answer.getProblems(0).getSentence())
-                .isEqualTo("run sunday-1 is under way, and waits: window night is closed; it goes on at "
+                .isEqualTo("run sunday-1 is in progress but waiting: window night is closed; it resumes at "
                         + opens.toInstant(ZoneOffset.UTC));
     }
 

@@ -104,16 +104,15 @@ class WindowBoundPlanTest {
     @Test
     void theWindowMustBeThere() {
         assertThat(refusal(() -> plan(calls.upgrade("any"))))
-                .isEqualTo("NO_WINDOW: there is no window; 'rota windows add' makes one");
+                .isEqualTo("NO_WINDOW: no window exists; create one with 'rota windows add'");
         calls.add(hourly("night", TWO_TURNS));
         assertThat(refusal(() -> plan(calls.upgrade("nigth"))))
-                .isEqualTo("NO_WINDOW: there is no window 'nigth'; there are night");
+                .isEqualTo("NO_WINDOW: there is no window 'nigth'; known windows: night");
         assertThat(refusal(() -> plan(calls.upgrade("").setAtClose("hold"))))
                 .startsWith(
-                        "USAGE: what becomes of a turn when the window closes is said for a plan that is carried out"
-                                + " in one");
+                        "USAGE: --at-close requires --in-window");
         assertThat(refusal(() -> plan(calls.upgrade("night").setAtClose("stop"))))
-                .isEqualTo("USAGE: when the window closes a turn is to finish, rollback or hold, not 'stop'");
+                .isEqualTo("USAGE: --at-close must be finish, rollback or hold, not 'stop'");
     }
 
     @Test
@@ -121,10 +120,10 @@ class WindowBoundPlanTest {
         calls.add(hourly("night", TWO_TURNS).setScope(Scope.newBuilder().addOperations("restart")));
 
         assertThat(refusal(() -> plan(calls.upgrade("night"))))
-                .isEqualTo("WINDOW_SCOPE: window night is not about this plan (upgrade of chat, soft): it is for the"
+                .isEqualTo("WINDOW_SCOPE: window night does not apply to this plan (upgrade of chat, soft): it is limited to the"
                         + " operation restart");
         assertThat(refusal(() -> plan(calls.upgrade("any"))))
-                .startsWith("NO_WINDOW: no window is about this plan (upgrade of chat, soft)");
+                .startsWith("NO_WINDOW: no window applies to this plan (upgrade of chat, soft)");
         assertThat(plan(calls.upgrade("night").clearTo().setRestart(true))
                         .getBinding()
                         .getWindow())
@@ -137,9 +136,7 @@ class WindowBoundPlanTest {
 
         assertThat(refusal(() -> plan(calls.upgrade("night"))))
                 .isEqualTo(
-                        "NEVER_FITS: the upgrade of chat does not fit: 'upgrade n1' needs 20m10s, the time to take it back"
-                                + " included; the longest opening that comes has 15m. 'rota windows preview night' shows what"
-                                + " comes; longer or more openings help, or a shorter health gate (--stable)");
+                        "NEVER_FITS: the upgrade of chat does not fit: 'upgrade n1' needs 20m10s, including time for a rollback; the longest upcoming opening is 15m; 'rota windows preview night' lists the next openings; add or extend openings, or shorten the health gate (--stable)");
 
         Plan looked = plan(calls.upgrade("night").setDryRun(true));
         assertThat(looked.getBinding().getAlarm()).startsWith("'upgrade n1' needs 20m10s");
@@ -204,7 +201,7 @@ class WindowBoundPlanTest {
                         .setValue("0s")
                         .setSource("history")
                         .setThen(
-                                "nothing: it may well take so long; the last 3 times in this cluster it took 0s, at most"
+                                "nothing: this is an estimate; the last 3 times in this cluster it took 0s, at most"
                                         + " 0s")
                         .build());
     }
@@ -218,15 +215,15 @@ class WindowBoundPlanTest {
         assertThat(limits)
                 .contains(
                         Limit.newBuilder()
-                                .setName("longest turn and the way back")
+                                .setName("longest turn with rollback")
                                 .setValue("20m10s")
-                                .setThen("it begins only if all of that fits before the window closes")
+                                .setThen("a turn starts only if this fits before the window closes")
                                 .build(),
                         Limit.newBuilder()
                                 .setName("  of that, install")
                                 .setValue("4m")
                                 .setSource("recipe")
-                                .setThen("nothing: it may well take so long")
+                                .setThen("nothing: this is an estimate")
                                 .build());
     }
 
@@ -236,11 +233,11 @@ class WindowBoundPlanTest {
         Plan plan = plan(calls.upgrade("night"));
         assertThat(why(plan.getId()).getEvidenceList())
                 .containsExactly(
-                        "applied now, it would begin its first turn at 2027-03-01T13:00:00Z",
-                        "as the calendar is now, what is left would be over by 2027-03-01T14:10:00Z");
+                        "if applied now, its first turn would start at 2027-03-01T13:00:00Z",
+                        "with the current calendar, the remaining work would end by 2027-03-01T14:10:00Z");
         assertThat(refusal(() ->
                         calls.stub().applyPlan(application(plan).setNoWait(true).build())))
-                .isEqualTo("OUTSIDE_WINDOW: it would have to wait: window night is closed; the next opening begins at"
+                .isEqualTo("OUTSIDE_WINDOW: the rollout would have to wait: window night is closed; the next opening starts at"
                         + " 2027-03-01T13:00:00Z");
 
         String id = apply(plan).getId();
@@ -253,7 +250,7 @@ class WindowBoundPlanTest {
         Explanation why = why("chat");
         assertThat(why.getWaitingFor()).contains("window night is closed");
         assertThat(why.getEvidenceList())
-                .contains("as the calendar is now, what is left would be over by 2027-03-01T14:10:00Z");
+                .contains("with the current calendar, the remaining work would end by 2027-03-01T14:10:00Z");
     }
 
     private Rollout waiting(String id) {
@@ -316,7 +313,7 @@ class WindowBoundPlanTest {
         assertThat(rollout.getBarred().getNext()).isEqualTo(TimeCodec.timestamp(opening));
         assertThat(status().getClockProblem())
                 .isEqualTo("the clock of coordinator c1 is more than 5s ahead of those of the agents and the other"
-                        + " coordinators; set it right, and all goes on by itself");
+                        + " coordinators; correct it, and work resumes automatically");
         assertThat(problems()).containsExactly("CLOCK_SKEW");
 
         calls.shop().agentsAt(opening);
@@ -341,8 +338,7 @@ class WindowBoundPlanTest {
         assertThat(watched.next().getBinding().getAlarm()).startsWith("'upgrade n1' needs 20m10s");
         assertThat(problems()).containsExactly("NEVER_FITS");
         assertThat(status().getClusters(0).getAlarmsList())
-                .containsExactly("NEVER_FITS: 'upgrade n1' needs 20m10s, the time to take it back included; the longest"
-                        + " opening that comes has 15m");
+                .containsExactly("NEVER_FITS: 'upgrade n1' needs 20m10s, including time for a rollback; the longest upcoming opening is 15m");
         assertThat(why(id).getEvidenceList()).anyMatch(e -> e.startsWith("[NEVER_FITS] 'upgrade n1' needs 20m10s"));
         assertThat(why(kept.getId()).getEvidenceList()).anyMatch(e -> e.startsWith("[NEVER_FITS] the upgrade of chat"));
     }
@@ -372,7 +368,7 @@ class WindowBoundPlanTest {
                         .build());
 
         assertThat(status().getStandstill().getReason()).isEqualTo("fire");
-        assertThat(why("chat").getEvidenceList()).contains("ada has stopped everything: fire");
+        assertThat(why("chat").getEvidenceList()).contains("ada paused all rollouts: fire");
         assertThat(why("chat").getAnswersList().stream().map(Answer::getCommand))
                 .contains("rota hold --release");
         assertThat(problems()).as("that it was forgotten shows after a day").doesNotContain("ALL_HELD");

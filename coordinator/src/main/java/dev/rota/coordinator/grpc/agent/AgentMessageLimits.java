@@ -45,7 +45,7 @@ final class AgentMessageLimits {
             case BACKUPS -> bounds.backups(message.getBackups());
             case MODULES -> bounds.modules(message.getModules());
             case HEARTBEAT -> bounds.time("heartbeat.at", message.getHeartbeat().getAt());
-            case BODY_NOT_SET -> bounds.refuse("the message is empty or of a kind this version does not know");
+            case BODY_NOT_SET -> bounds.refuse("the message is empty or of an unknown type");
         }
         return Optional.ofNullable(bounds.problem);
     }
@@ -139,7 +139,7 @@ final class AgentMessageLimits {
         require(present && !id.getRolloutId().isEmpty(), field + " is missing");
         text(field + ".rollout_id", id.getRolloutId(), WORD);
         text(field + ".node", id.getNode(), NAME);
-        require(Phase.of(id.getPhase()).isPresent(), field + ".phase is not a phase");
+        require(Phase.of(id.getPhase()).isPresent(), field + ".phase is not a valid phase");
         require(id.getAttempt() > 0, field + ".attempt is not positive");
     }
 
@@ -173,7 +173,7 @@ final class AgentMessageLimits {
                 && time.getSeconds() <= MAX_SECONDS
                 && time.getNanos() >= 0
                 && time.getNanos() < NANOS_PER_SECOND;
-        require(valid, field + " is not a time");
+        require(valid, field + " is not a valid timestamp");
     }
 
     private void require(boolean holds, String otherwise) {

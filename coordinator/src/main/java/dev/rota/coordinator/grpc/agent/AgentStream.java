@@ -92,8 +92,7 @@ final class AgentStream implements StreamObserver<AgentMessage> {
         }
         Hello hello = message.getHello();
         if (!hello.getNode().equals(node)) {
-            end(Status.PERMISSION_DENIED.withDescription("the certificate is for the agent of node " + node
-                    + ", it cannot speak for node '" + hello.getNode() + "'"));
+            end(Status.PERMISSION_DENIED.withDescription("expected the certificate of node '" + hello.getNode() + "', found that of node " + node));
             return;
         }
         synchronized (slot) {
@@ -111,14 +110,12 @@ final class AgentStream implements StreamObserver<AgentMessage> {
             }
             AgentStream before = slot.current();
             if (before != null && before.open() && !before.instance.equals(hello.getInstance())) {
-                LOG.warn("a second agent with the certificate of node {} was turned away", node);
-                end(Status.FAILED_PRECONDITION.withDescription("another agent of node " + node
-                        + ", with another data directory, is connected: two agents have this node's certificate; stop"
-                        + " one of them"));
+                LOG.warn("rejected a second agent with the certificate of node {}", node);
+                end(Status.FAILED_PRECONDITION.withDescription("two agents use the certificate of node " + node + ", and the one with another data directory is already" + " connected; stop one of them"));
                 return;
             }
             if (before != null) {
-                before.end(Status.ABORTED.withDescription("another connection of node " + node + " has taken over"));
+                before.end(Status.ABORTED.withDescription("a newer connection of node " + node + " replaced this one"));
                 events.disconnected(node);
             }
             greeted = true;
@@ -158,7 +155,7 @@ final class AgentStream implements StreamObserver<AgentMessage> {
                 case MODULES -> events.modules(node, message.getModules());
                 case HELLO, BODY_NOT_SET ->
                     end(Status.INVALID_ARGUMENT.withDescription(
-                            "agent " + node + ": Hello comes once, at the beginning"));
+                            "agent " + node + ": Hello must be sent only once"));
             }
         }
     }
@@ -198,7 +195,7 @@ final class AgentStream implements StreamObserver<AgentMessage> {
     void endIfSilent(Duration limit) {
         if (System.nanoTime() - lastHeardNanos > limit.toNanos()) {
             end(Status.UNAVAILABLE.withDescription(
-                    "nothing was heard from agent " + node + " for " + limit.toMillis() + " ms"));
+                    "no message from agent " + node + " for " + limit.toMillis() + " ms"));
         }
     }
 

@@ -149,8 +149,7 @@ public final class PeerClients implements ArtifactPeers, NotificationPeers, Auto
     private ManagedChannel channel(String coordinator) throws IOException {
         String address = addresses.apply(coordinator);
         if (address.isEmpty()) {
-            throw new IOException("the address of coordinator '" + coordinator
-                    + "' is not known here; add it to 'coordinators' in the configuration");
+            throw new IOException("the address of coordinator '" + coordinator + "' is unknown; add it to 'coordinators' in the configuration");
         }
         ManagedChannel channel = channels.computeIfAbsent(address, connector::connect);
         // gRPC's own pause after a failed connection grows to minutes.
@@ -162,7 +161,7 @@ public final class PeerClients implements ArtifactPeers, NotificationPeers, Auto
         Status status = Status.fromThrowable(e);
         String description = status.getDescription();
         return new IOException(
-                "coordinator " + coordinator + " answers " + status.getCode()
+                "coordinator " + coordinator + " returned " + status.getCode()
                         + (description == null ? "" : ": " + description),
                 e);
     }

@@ -38,10 +38,10 @@ public final class ArtifactSender {
                 next();
             }
         } catch (IOException e) {
-            LOG.error("artifact {}: cannot be read at {}", sha256, offset, e);
+            LOG.error("artifact {}: cannot be read at offset {}", sha256, offset, e);
             close();
             out.onError(Status.INTERNAL
-                    .withDescription("artifact " + sha256 + " cannot be read at " + offset)
+                    .withDescription("artifact " + sha256 + " cannot be read at offset " + offset)
                     .asRuntimeException());
         }
     }
@@ -56,7 +56,7 @@ public final class ArtifactSender {
         ByteBuffer chunk = ByteBuffer.allocate(bytes);
         while (chunk.hasRemaining()) {
             if (content.read(chunk, offset + chunk.position()) < 0) {
-                throw new IOException("the file has become shorter");
+                throw new IOException("the file was truncated");
             }
         }
         offset += bytes;

@@ -58,7 +58,7 @@ public final class Callers {
     static Identity require() {
         return current()
                 .orElseThrow(() -> Status.UNAUTHENTICATED
-                        .withDescription("the caller is not known")
+                        .withDescription("the caller is not authenticated")
                         .asRuntimeException());
     }
 

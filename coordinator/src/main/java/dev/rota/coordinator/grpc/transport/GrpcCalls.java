@@ -142,7 +142,7 @@ public final class GrpcCalls {
         }
         LOG.error("a request failed unexpectedly", cause);
         return Status.INTERNAL
-                .withDescription("the coordinator failed: " + cause + "; its log says more")
+                .withDescription("internal error in the coordinator: " + cause + "; see its log")
                 .asRuntimeException();
     }
 

@@ -25,7 +25,7 @@ final class IdentityInterceptor implements ServerInterceptor {
         if (identity.isEmpty()) {
             call.close(
                     Status.UNAUTHENTICATED.withDescription(
-                            "the certificate carries no Rota identity; use one made by rota-coordinator issue"),
+                            "the certificate contains no Rota identity; use one created by rota-coordinator issue"),
                     new Metadata());
             return new ServerCall.Listener<>() {};
         }

@@ -24,7 +24,7 @@ public final class LeaderRedirect {
         }
         String sentence = name.isEmpty()
                 ? "there is no leader at the moment"
-                : name + " leads" + (address.isEmpty() ? "" : ", at " + address);
+                : name + " is the leader" + (address.isEmpty() ? "" : ", at " + address);
         return Status.UNAVAILABLE.withDescription(sentence).asRuntimeException(trailers);
     }
 }

@@ -49,15 +49,13 @@ public sealed interface Check {
                 URI url = new URI(address);
                 boolean web = "http".equals(url.getScheme()) || "https".equals(url.getScheme());
                 if (!web || url.getHost() == null || address.length() > MAX_ADDRESS) {
-                    return Optional.of("'" + address
-                            + "' is no web address: expected http://host/path or https://host/path, at most "
-                            + MAX_ADDRESS + " characters");
+                    return Optional.of("'" + address + "' is not a valid URL: expected http://host/path or https://host/path, at most " + MAX_ADDRESS + " characters");
                 }
                 return url.getUserInfo() == null
                         ? Optional.empty()
-                        : Optional.of("an address has no user and password: it is shown in plans and reports");
+                        : Optional.of("the URL must not contain a user or password, because plans and reports show it");
             } catch (URISyntaxException e) {
-                return Optional.of("'" + address + "' is no web address: " + e.getReason());
+                return Optional.of("'" + address + "' is not a valid URL: " + e.getReason());
             }
         }
 
@@ -102,7 +100,7 @@ public sealed interface Check {
 
         /** That the text is none, and what would be. */
         public static String none(String text) {
-            return "'" + text + "' is no status: expected one such as 200, or a range such as 200..299";
+            return "'" + text + "' is not a valid HTTP status: expected a code such as 200, or a range such as 200..299";
         }
 
         @Override

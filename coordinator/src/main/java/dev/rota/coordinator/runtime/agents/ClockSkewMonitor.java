@@ -148,7 +148,7 @@ public final class ClockSkewMonitor {
     private String sentence(Duration ahead) {
         return "the clock of coordinator " + own + " is more than " + Units.format(limit) + " "
                 + (ahead.isNegative() ? "behind" : "ahead of")
-                + " those of the agents and the other coordinators; set it right, and all goes on by itself";
+                + " those of the agents and the other coordinators; correct it, and work resumes automatically";
     }
 
     /** What is known now, or was a moment ago. */
@@ -200,7 +200,7 @@ public final class ClockSkewMonitor {
         lastZero = zero;
         if (by.abs().compareTo(limit) > 0) {
             LOG.warn(
-                    "the clock of coordinator {} went {} by {}: it shows {} now",
+                    "the clock of coordinator {} jumped {} by {}: it now shows {}",
                     own,
                     by.isNegative() ? "back" : "forward",
                     DurationText.text(by.abs()),

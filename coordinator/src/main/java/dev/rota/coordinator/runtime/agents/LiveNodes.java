@@ -44,7 +44,7 @@ public final class LiveNodes {
     public Optional<String> admit(String node, Hello hello, long term) {
         Optional<Inventory.Cluster> cluster = Optional.ofNullable(clusterOfNode.get(node));
         if (cluster.isEmpty()) {
-            return Optional.of("node '" + node + "' is in no cluster of this coordinator's configuration");
+            return Optional.of("node '" + node + "' is not in any cluster of this coordinator's configuration");
         }
         if (!hello.getRecipe().equals(cluster.get().recipe())) {
             return Optional.of("node '" + node + "' is configured for recipe '" + hello.getRecipe() + "', cluster '"

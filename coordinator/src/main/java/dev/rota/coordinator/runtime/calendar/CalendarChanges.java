@@ -53,7 +53,7 @@ public final class CalendarChanges {
                 WindowUsage.added(state.get(), window).notInUse();
                 proposer.propose(new Entry.WindowAdded(requestId, window));
                 proposer.onCommit(() ->
-                        LOG.info("{} {} window {}", window.by(), before == null ? "adds" : "replaces", window.name()));
+                        LOG.info("{} {} window {}", window.by(), before == null ? "added" : "replaced", window.name()));
             }
             return calendar().windows().getOrDefault(window.name(), window);
         });
@@ -68,8 +68,7 @@ public final class CalendarChanges {
             throw new Refusal(
                     Kind.USAGE,
                     RefusalCode.WINDOW_OVER,
-                    "window " + window.name() + " would never open: all of it is over; it begins at " + window.start()
-                            + " " + window.zone()
+                    "window " + window.name() + " would never open: all its openings are in the past; it starts at " + window.start() + " " + window.zone()
                             + (window.rule().isEmpty() ? " and does not recur" : " and recurs by " + window.rule()));
         }
     }
@@ -83,8 +82,7 @@ public final class CalendarChanges {
         return new Refusal(
                 Kind.REFUSED,
                 code,
-                "there is a " + what + " " + name + " already, of " + by
-                        + "; take another name, or --replace to have this one in its place");
+                what + " " + name + " already exists, added by " + by + "; choose another name, or use --replace");
     }
 
     /**
@@ -105,7 +103,7 @@ public final class CalendarChanges {
                     use.notPlanned();
                 }
                 proposer.propose(new Entry.WindowRemoved(requestId, name, by, clock.now()));
-                proposer.onCommit(() -> LOG.info("{} removes window {}", by, name));
+                proposer.onCommit(() -> LOG.info("{} removed window {}", by, name));
             }
             return Optional.ofNullable(before);
         });
@@ -127,7 +125,7 @@ public final class CalendarChanges {
                 }
                 proposer.propose(new Entry.FreezeAdded(requestId, named));
                 proposer.onCommit(() -> LOG.info(
-                        "{} adds freeze {}, {} to {}: {}",
+                        "{} added freeze {}, {} to {}: {}",
                         named.by(),
                         named.name(),
                         named.from(),
@@ -163,7 +161,7 @@ public final class CalendarChanges {
                             calendar().freezes().keySet());
                 }
                 proposer.propose(new Entry.FreezeRemoved(requestId, name, by, clock.now()));
-                proposer.onCommit(() -> LOG.info("{} removes freeze {}", by, name));
+                proposer.onCommit(() -> LOG.info("{} removed freeze {}", by, name));
             }
             return Optional.ofNullable(before);
         });
@@ -175,7 +173,7 @@ public final class CalendarChanges {
             if (!repeated(requestId, ALL)) {
                 GlobalPause still = new GlobalPause(reason, by, clock.now());
                 proposer.propose(new Entry.AllHeld(requestId, still));
-                proposer.onCommit(() -> LOG.warn("{} has stopped everything: {}", by, reason));
+                proposer.onCommit(() -> LOG.warn("{} paused all rollouts: {}", by, reason));
             }
             return calendar();
         });
@@ -186,7 +184,7 @@ public final class CalendarChanges {
         return proposer.submit(() -> {
             if (!repeated(requestId, ALL)) {
                 proposer.propose(new Entry.AllReleased(requestId, by, clock.now()));
-                proposer.onCommit(() -> LOG.warn("{} lets everything go on", by));
+                proposer.onCommit(() -> LOG.warn("{} resumed all rollouts", by));
             }
             return calendar();
         });
@@ -204,8 +202,8 @@ public final class CalendarChanges {
                 code,
                 "there is no " + what + " '" + name + "'; "
                         + (names.isEmpty()
-                                ? "there is none at all, 'rota " + what + "s add' makes one"
-                                : "there are " + names));
+                                ? "none exists; create one with 'rota " + what + "s add'"
+                                : "known " + what + "s: " + names));
     }
 
     /** Whether the request was carried out before. Its id must not have been used for something else. */
@@ -215,8 +213,7 @@ public final class CalendarChanges {
             throw new Refusal(
                     Kind.USAGE,
                     RefusalCode.REQUEST_ID,
-                    "request " + requestId + " was carried out before, for " + before.get() + "; this one, for "
-                            + subject + ", needs an id of its own");
+                    "request id " + requestId + " was already used for " + before.get() + "; use a new id for " + subject);
         }
         return before.isPresent();
     }

@@ -127,13 +127,11 @@ public final class CalendarImports {
             throw new Refusal(
                     Refusal.Kind.REFUSED,
                     RefusalCode.TOO_MANY_CHANGES,
-                    "the file would change " + entries.size() + " windows or freezes, and there may be "
-                            + Calendar.MAX_WINDOWS + " and " + Calendar.MAX_FREEZES
-                            + " at all; export the calendar of maintenance alone");
+                    "the file would change " + entries.size() + " windows or freezes, but the limits are " + Calendar.MAX_WINDOWS + " windows and " + Calendar.MAX_FREEZES + " freezes; export only the maintenance calendar");
         }
         if (!dryRun && !entries.isEmpty()) {
             proposer.propose(new Entry.CalendarChanged(requestId, entries));
-            proposer.onCommit(() -> LOG.info("{} imports a calendar: {} changes", source.by(), entries.size()));
+            proposer.onCommit(() -> LOG.info("{} imported a calendar: {} changes", source.by(), entries.size()));
         }
         return difference;
     }

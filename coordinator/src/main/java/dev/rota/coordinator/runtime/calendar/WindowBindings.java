@@ -41,7 +41,7 @@ public final class WindowBindings {
         String name = binding.get().window();
         if (name.isEmpty() && calendar.windows().isEmpty()) {
             throw new Refusal(
-                    Kind.NOT_FOUND, RefusalCode.NO_WINDOW, "there is no window; 'rota windows add' makes one");
+                    Kind.NOT_FOUND, RefusalCode.NO_WINDOW, "no window exists; create one with 'rota windows add'");
         }
         if (!name.isEmpty() && !calendar.windows().containsKey(name)) {
             throw CalendarChanges.noWindow(name, calendar);
@@ -61,7 +61,7 @@ public final class WindowBindings {
                 throw new Refusal(
                         Kind.REFUSED,
                         RefusalCode.NO_WINDOW,
-                        "no window is about " + what(plan) + "; 'rota windows' shows what they are about");
+                        "no window applies to " + what(plan) + "; 'rota windows' shows the scope of each");
             }
             return;
         }
@@ -69,7 +69,7 @@ public final class WindowBindings {
             throw new Refusal(
                     Kind.REFUSED,
                     RefusalCode.WINDOW_SCOPE,
-                    "window " + named.name() + " is not about " + what(plan) + ": it is for "
+                    "window " + named.name() + " does not apply to " + what(plan) + ": it is limited to "
                             + others(named.scope(), plan));
         }
         Optional<String> problem = Openings.problem(named);
@@ -125,10 +125,10 @@ public final class WindowBindings {
                     throw new Refusal(
                             Kind.REFUSED,
                             RefusalCode.OUTSIDE_WINDOW,
-                            "it would have to wait: " + why.get()
+                            "the rollout would have to wait: " + why.get()
                                     + admission
                                             .next()
-                                            .map(t -> "; the next opening begins at " + t)
+                                            .map(t -> "; the next opening starts at " + t)
                                             .orElse(""));
                 }
                 return;
@@ -144,7 +144,6 @@ public final class WindowBindings {
         return admission
                 .until()
                 .filter(end -> begins.plus(needs).isAfter(end))
-                .map(end -> "its first turn and the way back need " + Units.format(needs)
-                        + ", and nothing may begin after " + end);
+                .map(end -> "the first turn and its rollback need " + Units.format(needs) + ", and nothing may start after " + end);
     }
 }

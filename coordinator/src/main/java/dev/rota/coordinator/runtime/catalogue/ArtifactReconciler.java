@@ -139,7 +139,7 @@ public final class ArtifactReconciler {
                 problems.add(source + ": " + e.getMessage());
             }
         }
-        LOG.warn("artifact {} is missing and cannot be had: {}", artifact.sha256(), String.join("; ", problems));
+        LOG.warn("artifact {} is missing and cannot be fetched: {}", artifact.sha256(), String.join("; ", problems));
         return false;
     }
 

@@ -253,8 +253,8 @@ public final class Catalogue {
                     Kind.NOT_FOUND,
                     RefusalCode.NO_RELEASE,
                     "there is no release " + version + " of " + product + " in the catalogue"
-                            + (known.isEmpty() ? "" : ", whose newest are " + newest)
-                            + "; rota releases add puts it there");
+                            + (known.isEmpty() ? "" : " (newest: " + newest + ")")
+                            + "; add it with 'rota releases add'");
         }
         return release.get();
     }
@@ -300,7 +300,7 @@ public final class Catalogue {
             throw new Refusal(
                     Kind.UNAVAILABLE,
                     RefusalCode.NOT_STORED,
-                    "the bytes of " + name + " are not stored here any more; try again");
+                    "the upload of " + name + " is no longer stored on this coordinator; try again");
         }
     }
 
@@ -320,7 +320,7 @@ public final class Catalogue {
             try {
                 store.remove(sha256);
             } catch (IOException e) {
-                LOG.warn("{} is not needed any more and cannot be removed: {}", sha256, e.toString());
+                LOG.warn("cannot remove unused artifact {}: {}", sha256, e.toString());
             }
         }
     }

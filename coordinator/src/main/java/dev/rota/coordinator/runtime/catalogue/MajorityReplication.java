@@ -79,7 +79,7 @@ public final class MajorityReplication implements ArtifactReplication {
                 result.completeExceptionally(new Refusal(
                         Refusal.Kind.UNAVAILABLE,
                         RefusalCode.NOT_REPLICATED,
-                        (artifacts == 1 ? "the bytes are" : "the bytes of " + artifacts + " files are") + " on " + has
+                        (artifacts == 1 ? "the file is" : artifacts + " files are") + " stored on " + has
                                 + (has == 1 ? " coordinator" : " coordinators") + ", " + needed + " are needed ("
                                 + String.join("; ", missing) + "); try again"));
             }

@@ -30,18 +30,18 @@ final class StoredNotes {
     private static Note read(ArtifactStore store, NoteRef ref) {
         if (ref.sizeBytes() < 1 || ref.sizeBytes() > NoteRef.MAX_BYTES) {
             return new Note.Unreadable(
-                    ref.path(), "has " + ref.sizeBytes() + " bytes, a note has 1 to " + NoteRef.MAX_BYTES);
+                    ref.path(), "is " + ref.sizeBytes() + " bytes long, expected 1 to " + NoteRef.MAX_BYTES);
         }
         byte[] bytes;
         try (ArtifactStore.Content content = store.open(ref.sha256())) {
             bytes = bytes(content, (int) ref.sizeBytes());
         } catch (IOException | RuntimeException e) {
             LOG.warn("note {} with SHA-256 {} cannot be read: {}", ref.path(), ref.sha256(), e.toString());
-            return new Note.Unreadable(ref.path(), "is not in the store of this coordinator; import it again");
+            return new Note.Unreadable(ref.path(), "is missing from this coordinator's store; import it again");
         }
         return Digest.sha256(bytes).equals(ref.sha256())
                 ? NoteBytes.decode(ref.path(), bytes)
-                : new Note.Unreadable(ref.path(), "was damaged in the store of this coordinator; import it again");
+                : new Note.Unreadable(ref.path(), "is damaged in this coordinator's store; import it again");
     }
 
     private static byte[] bytes(ArtifactStore.Content content, int size) throws IOException {

@@ -57,7 +57,7 @@ public final class CalendarDoctor {
                         "",
                         "",
                         CalendarAdmission.ALL_HELD,
-                        s.by() + " has stopped everything, and nobody has let it go on since: " + s.reason(),
+                        s.by() + " paused all rollouts: " + s.reason(),
                         Optional.of(s.at()),
                         "",
                         "rota hold --release")));
@@ -69,7 +69,7 @@ public final class CalendarDoctor {
                         "",
                         "the clock of coordinator " + members.own(),
                         ahead,
-                        "nothing bound to a window begins")));
+                        "nothing bound to a window can start")));
         verdict.jump().ifPresent(j -> all.add(jumped(j)));
         verdict.others().stream()
                 .filter(o -> !o.agent())
@@ -78,7 +78,7 @@ public final class CalendarDoctor {
                         "",
                         "the clock of coordinator " + o.name(),
                         o.ahead(),
-                        "it could not lead while that is so")));
+                        "it cannot act as leader until this is corrected")));
         return List.copyOf(all);
     }
 
@@ -87,14 +87,11 @@ public final class CalendarDoctor {
                 "",
                 "",
                 DiagnosticCode.CLOCK_JUMPED.name(),
-                "the clock of coordinator " + members.own() + " went "
-                        + (jump.by().isNegative() ? "back" : "forward") + " by "
-                        + DurationText.text(jump.by().abs())
-                        + " at once; what opened or closed in that time did so unseen",
+                "the clock of coordinator " + members.own() + " jumped "
+                        + (jump.by().isNegative() ? "back" : "forward") + " by " + DurationText.text(jump.by().abs()) + "; a window may have opened or closed unnoticed",
                 Optional.of(jump.at()),
                 "",
-                "see in 'rota windows preview' when the next openings are, and that the host's time service runs"
-                        + " (timedatectl)");
+                "check the next openings (rota windows preview) and the host's time service (timedatectl)");
     }
 
     private static Optional<Finding> window(Window w, Instant now) {
@@ -107,7 +104,7 @@ public final class CalendarDoctor {
                     "window " + w.name() + " never opens: " + problem.get(),
                     Optional.empty(),
                     "",
-                    "put it right: rota windows add " + w.name() + " --replace ..."));
+                    "correct it: rota windows add " + w.name() + " --replace ..."));
         }
         return Openings.after(w, now).hasNext()
                 ? Optional.empty()
@@ -115,7 +112,7 @@ public final class CalendarDoctor {
                         "",
                         "",
                         RefusalCode.WINDOW_OVER.name(),
-                        "window " + w.name() + " does not open any more",
+                        "window " + w.name() + " will not open again",
                         Optional.empty(),
                         "",
                         "rota windows remove " + w.name()));
@@ -131,16 +128,16 @@ public final class CalendarDoctor {
                         cluster.name(),
                         "",
                         RefusalCode.NEVER_FITS.name(),
-                        "rollout " + r.id() + " cannot be finished in the openings that come: "
+                        "rollout " + r.id() + " cannot finish in the upcoming openings: "
                                 + forecasts.of(r).alarm(),
                         Optional.empty(),
                         r.id(),
-                        "make the window longer (rota windows add NAME --replace), or end it: rota rollouts abort "
+                        "extend the window (rota windows add NAME --replace), or abort: rota rollouts abort "
                                 + r.id())));
         clocks.verdict().others().stream()
                 .filter(o -> o.agent() && cluster.nodeNames().contains(o.name()))
                 .forEach(o -> all.add(clock(
-                        cluster.name(), o.name(), "the clock of node " + o.name(), o.ahead(), "this stops nothing")));
+                        cluster.name(), o.name(), "the clock of node " + o.name(), o.ahead(), "this blocks nothing")));
         return List.copyOf(all);
     }
 
@@ -151,7 +148,7 @@ public final class CalendarDoctor {
                         r.plan().cluster(),
                         "",
                         b.code(),
-                        "rollout " + r.id() + " does not go on: " + b.sentence(),
+                        "rollout " + r.id() + " cannot continue: " + b.sentence(),
                         Optional.of(b.since()),
                         r.id(),
                         "rota why " + r.id()))
@@ -167,7 +164,7 @@ public final class CalendarDoctor {
                         + " the others; " + therefore,
                 Optional.empty(),
                 "",
-                "set it right on that host, and see that its time service runs (timedatectl)");
+                "correct the clock on that host and check its time service (timedatectl)");
     }
 
     private static Finding finding(

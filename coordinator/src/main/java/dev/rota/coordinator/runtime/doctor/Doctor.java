@@ -93,7 +93,7 @@ public final class Doctor {
                             r.driftSince(),
                             "",
                             false,
-                            "put it right, or if it is as it should be: rota nodes accept " + n + " --reason TEXT")));
+                            "correct the node, or accept the change: rota nodes accept " + n + " --reason TEXT")));
         }
         Optional<RolloutState> active = state.get().active(cluster.name());
         active.flatMap(this::waits).ifPresent(all::add);
@@ -121,11 +121,11 @@ public final class Doctor {
                 r.plan().cluster(),
                 why.node().orElse(""),
                 why.code().isEmpty() ? r.status().label().toUpperCase(Locale.ROOT) : why.code(),
-                "rollout " + r.id() + " is " + r.status().label() + " and waits for " + why.waitingFor(),
+                "rollout " + r.id() + " is " + r.status().label() + (forAPerson ? ": " : " and waits for ") + why.waitingFor(),
                 why.since(),
                 r.id(),
                 false,
-                "rota why " + r.id() + " says more, and what you may answer"));
+                "rota why " + r.id() + " shows the details and the possible answers"));
     }
 
     /** Modules of which nodes run different versions, and those whose files a reload has changed and nobody has proven to run since. */
@@ -149,8 +149,7 @@ public final class Doctor {
                     s.sentence(node),
                     s.reload(),
                     advice.isEmpty()
-                            ? "have every node load what is installed on it: 'rota reload " + cluster.name()
-                                    + " --modules " + String.join(",", s.modules()) + "'"
+                            ? "reload the installed modules on every node: 'rota reload " + cluster.name() + " --modules " + String.join(",", s.modules()) + "'"
                             : advice));
         });
         return all;
@@ -172,7 +171,7 @@ public final class Doctor {
         String sentence = live.connected()
                 ? live.observation()
                         .filter(o -> !o.healthy())
-                        .map(o -> node + " does not serve"
+                        .map(o -> node + " is not serving"
                                 + o.unhealthyReason()
                                         .lines()
                                         .findFirst()
@@ -191,7 +190,7 @@ public final class Doctor {
                         live.connected() ? Optional.empty() : live.lastSeen(),
                         "",
                         false,
-                        "repair it by its own commands; rota why " + node + " says more"));
+                        "repair it manually; rota why " + node + " shows the details"));
     }
 
     /** Drift and membership problems cannot be detected on a node whose queries fail. */
@@ -228,7 +227,7 @@ public final class Doctor {
         if (open.isEmpty() || found.isEmpty()) {
             return open.stream()
                     .map(c -> finding(
-                            name, c, Optional.of("cluster " + name + " is not there any more" + byHand(name, c))))
+                            name, c, Optional.of("cluster " + name + " no longer exists" + byHand(name, c))))
                     .toList();
         }
         Inventory.Cluster cluster = found.get();
@@ -236,7 +235,7 @@ public final class Doctor {
         RepairPlanner.Result plan = repairs.plan(cluster, open, view(cluster), "");
         return open.stream()
                 .map(c -> {
-                    Optional<String> why = active.map(r -> "rollout " + r.id() + " is under way: when it has ended")
+                    Optional<String> why = active.map(r -> "wait until rollout " + r.id() + " has ended")
                             .or(() -> plan.kept().stream()
                                     .filter(k -> k.compensation().equals(c))
                                     .map(RepairPlanner.Kept::why)
@@ -247,7 +246,7 @@ public final class Doctor {
     }
 
     private static String byHand(String cluster, Compensation c) {
-        return ": if it is undone, 'rota doctor " + cluster + " " + c.id() + " --by-hand TEXT' says so";
+        return ": if it was undone manually, record that with 'rota doctor " + cluster + " " + c.id() + " --by-hand TEXT'";
     }
 
     /** What is left over, with what keeps it from being undone. */

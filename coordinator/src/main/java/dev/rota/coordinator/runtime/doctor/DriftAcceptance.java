@@ -80,7 +80,7 @@ public final class DriftAcceptance {
                 .orElseThrow(() -> new Refusal(
                         Kind.NOT_FOUND,
                         RefusalCode.NO_NODE,
-                        "there is no node or cluster '" + subject + "'; 'rota nodes' shows them"));
+                        "there is no node or cluster '" + subject + "'; 'rota nodes' lists them"));
     }
 
     private void record(List<String> nodes, Map<String, NodeObservation> view, String reason, String by)
@@ -93,13 +93,13 @@ public final class DriftAcceptance {
                 throw new Refusal(
                         Kind.REFUSED,
                         o == null ? RefusalCode.NODE_SILENT : RefusalCode.VERSION_UNKNOWN,
-                        "what " + n + " runs is not known: "
-                                + (o == null ? "its agent does not answer" : "the product does not say its version")
-                                + "; start it, then again");
+                        "the version of " + n + " is unknown: "
+                                + (o == null ? "its agent does not respond" : "the product does not report it")
+                                + "; start it and try again");
             }
             recorded.put(n, Drift.record(o, agents.node(n).recipeDigest(), now, by, reason));
         }
         proposer.propose(new Entry.NodesRecorded(state.get().inventory(), recorded));
-        proposer.onCommit(() -> LOG.info("{} accepts what {} run: {}", by, nodes, reason));
+        proposer.onCommit(() -> LOG.info("{} accepted the current state of {}: {}", by, nodes, reason));
     }
 }

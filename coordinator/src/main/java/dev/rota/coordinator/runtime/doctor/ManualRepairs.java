@@ -47,7 +47,7 @@ public final class ManualRepairs {
     private void commit(Entry.ManuallyUndone entry) throws Refusal {
         proposer.propose(entry);
         proposer.onCommit(() -> LOG.info(
-                "{} says that {} of {} are undone: {}", entry.by(), entry.ids(), entry.cluster(), entry.reason()));
+                "{} recorded {} of {} as undone manually: {}", entry.by(), entry.ids(), entry.cluster(), entry.reason()));
     }
 
     private static void check(CoordinatorState s, String cluster, List<String> ids) throws Refusal {
@@ -60,15 +60,13 @@ public final class ManualRepairs {
                     .orElseThrow(() -> new Refusal(
                             Kind.NOT_FOUND,
                             RefusalCode.NO_PROBLEM,
-                            "nothing called " + id + " is left over in cluster " + cluster
-                                    + "; 'rota doctor' shows what is"));
+                            "cluster " + cluster + " has no leftover " + id + "; 'rota doctor' lists the leftovers"));
             if (Compensation.TAKES_OUT.contains(c.phase())
                     && there.filter(k -> k.nodeNames().contains(c.node())).isPresent()) {
                 throw new Refusal(
                         Kind.REFUSED,
                         RefusalCode.TO_BE_PROVEN,
-                        "that " + c.node() + " serves again is proven, not said: 'rota doctor " + cluster
-                                + " --fix' looks at it");
+                        "Rota must verify that " + c.node() + " serves again; run 'rota doctor " + cluster + " --fix'");
             }
         }
     }

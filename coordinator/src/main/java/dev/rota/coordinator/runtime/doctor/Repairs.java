@@ -144,8 +144,7 @@ public final class Repairs {
             throw new Refusal(
                     Kind.NOT_FOUND,
                     RefusalCode.NO_PROBLEM,
-                    "nothing called " + String.join(", ", unknown) + " is left over in cluster " + cluster.name()
-                            + "; 'rota doctor " + cluster.name() + "' shows what is");
+                    "there is no leftover " + String.join(", ", unknown) + " in cluster " + cluster.name() + "; 'rota doctor " + cluster.name() + "' lists the leftovers");
         }
         Set<String> nodes = new HashSet<>();
         all.stream()

@@ -27,7 +27,7 @@ public final class RunDoctor {
                     DiagnosticCode.RUN_STOPPED.name(),
                     at + s.end().said(),
                     s.end().to(),
-                    "once the cause is gone, run the script again; or end it: rota run abort "
+                    "fix the cause and run the script again, or abort the run: rota run abort "
                             + r.script().name()));
         }
         return r.manualTask()

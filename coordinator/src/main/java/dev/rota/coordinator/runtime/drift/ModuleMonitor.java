@@ -69,10 +69,9 @@ public final class ModuleMonitor {
         /** For an operator. */
         public String sentence(String node) {
             return why.isEmpty()
-                    ? "the files of " + String.join(", ", modules) + " on " + node
-                            + " were changed, and it may still run the code of before"
-                    : "it is not known whether " + node + " runs " + String.join(", ", modules)
-                            + " as the files hold it: " + why;
+                    ? "the files of " + String.join(", ", modules) + " on " + node + " were changed, and it may still run the old code"
+                    : "it is unknown whether " + node + " runs the installed code of " + String.join(", ", modules)
+                            + ": " + why;
         }
     }
 
@@ -169,7 +168,7 @@ public final class ModuleMonitor {
         Unproven u = left.get();
         return Optional.of(new Stale(
                 u.modules(),
-                "nothing is proven since " + u.phase().label() + " of reload " + u.reload() + " at " + u.since()
+                "not verified since " + u.phase().label() + " of reload " + u.reload() + " at " + u.since()
                         + (agent.connected() ? "" : ", and its agent is not connected"),
                 u.reload()));
     }

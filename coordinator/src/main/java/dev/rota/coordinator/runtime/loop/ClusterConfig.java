@@ -38,7 +38,7 @@ public final class ClusterConfig {
                 .orElseThrow(() -> new Refusal(
                         Kind.NOT_FOUND,
                         RefusalCode.NO_CLUSTER,
-                        "there is no cluster '" + name + "'; known are: "
+                        "there is no cluster '" + name + "'; known clusters: "
                                 + String.join(
                                         ", ",
                                         inventory.clusters().stream()

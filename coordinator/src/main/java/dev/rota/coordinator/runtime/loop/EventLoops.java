@@ -36,7 +36,7 @@ public final class EventLoops {
         try {
             loop.execute(guarded(loop, task));
         } catch (RejectedExecutionException e) {
-            LOG.debug("closed; a task is dropped", e);
+            LOG.debug("task dropped: the event loop is closed", e);
         }
     }
 

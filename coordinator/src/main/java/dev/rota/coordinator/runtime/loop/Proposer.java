@@ -237,7 +237,7 @@ public final class Proposer {
                     () -> refuse(
                             reply,
                             JournalException.unknownOutcome(
-                                    "no commit within " + COMMIT_TIMEOUT.toSeconds() + " s; it may still come", null)),
+                                    "no commit within " + COMMIT_TIMEOUT.toSeconds() + " s; the change may still be committed", null)),
                     COMMIT_TIMEOUT.toMillis(),
                     TimeUnit.MILLISECONDS);
             var unused = reply.whenComplete((result, failure) -> timer.cancel(false));

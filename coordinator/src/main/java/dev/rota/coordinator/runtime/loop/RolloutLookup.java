@@ -33,7 +33,7 @@ public final class RolloutLookup {
                 Kind.NOT_FOUND,
                 RefusalCode.NO_ROLLOUT,
                 begins.isEmpty()
-                        ? "there is no rollout '" + ref + "'; rota rollouts list shows them"
-                        : "'" + ref + "' is the beginning of " + begins.size() + " rollouts");
+                        ? "there is no rollout '" + ref + "'; see 'rota rollouts list'"
+                        : "'" + ref + "' is ambiguous: it matches " + begins.size() + " rollouts");
     }
 }

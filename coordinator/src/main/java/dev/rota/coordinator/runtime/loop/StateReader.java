@@ -38,10 +38,10 @@ public final class StateReader {
         plans.keySet().removeIf(id -> !id.startsWith(ref));
         if (ref.length() < 6 || plans.size() != 1) {
             String why = ref.length() < 6
-                    ? "'" + ref + "' is too short for a plan; give at least 6 characters"
+                    ? "'" + ref + "' is too short for a plan id; give at least 6 characters"
                     : plans.isEmpty()
                             ? "there is no plan '" + ref + "'"
-                            : "'" + ref + "' is the beginning of several plans";
+                            : "'" + ref + "' is ambiguous: it matches several plans";
             throw new Refusal(Kind.NOT_FOUND, RefusalCode.NO_PLAN, why);
         }
         return Objects.requireNonNull(plans.get(plans.firstKey()));

@@ -46,8 +46,8 @@ public final class BlockerPoller {
                 all.add(new BlockerResult(
                         planned.name(),
                         true,
-                        "it cannot be asked: the configuration of the coordinator that leads has "
-                                + (b == null ? "no such blocker" : "another one of this name")));
+                        "cannot be checked: the leader's configuration contains "
+                                + (b == null ? "no such blocker" : "a different blocker with this name")));
                 own.remove(planned.name());
             }
         }
@@ -75,7 +75,7 @@ public final class BlockerPoller {
             return;
         }
         checks.ask(b.check(), b.timeout(), a -> {
-            String said = a.said().isEmpty() && !a.ok() ? "it says no more" : a.said();
+            String said = a.said().isEmpty() && !a.ok() ? "no reason given" : a.said();
             BlockerResult now = new BlockerResult(b.name(), !a.ok(), said);
             answers.put(key, new Last(now, clock.now()));
             answer.accept(now);

@@ -29,7 +29,7 @@ public final class LoopChecks {
         ScheduledFuture<?> late = loop.schedule(
                 () -> {
                     if (answered.compareAndSet(false, true)) {
-                        answer.accept(new CheckResult(false, "no answer within " + timeout.toMillis() + " ms"));
+                        answer.accept(new CheckResult(false, "no response within " + timeout.toMillis() + " ms"));
                     }
                 },
                 timeout.plus(GRACE).toMillis(),

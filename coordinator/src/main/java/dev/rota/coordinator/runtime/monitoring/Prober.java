@@ -35,7 +35,7 @@ public final class Prober {
     /** An answer that comes so long after its time-out tells of a coordinator that stood still, and nothing of the service. */
     private static final Duration LATE = Duration.ofSeconds(3);
 
-    private static final String NOT_MINE = "the coordinator that leads is configured with another probe, or with none";
+    private static final String NOT_MINE = "the leader is configured with a different probe, or with none";
 
     private final LoopChecks checks;
     private final Function<String, ClusterChecks> clusters;

@@ -68,7 +68,7 @@ public final class BacklogReplicator {
                 known.put(name, backlog);
                 notBefore.remove(name);
             } else {
-                LOG.debug("coordinator {} does not know what is still to be told: {}", name, Futures.reason(failure));
+                LOG.debug("cannot send the notification backlog to coordinator {}: {}", name, Futures.reason(failure));
             }
         });
     }

@@ -113,7 +113,7 @@ final class NotificationSender {
             waiting.put(n.id(), new Pending(n));
             if (waiting.size() > MAX_WAITING) {
                 Pending oldest = waiting.firstEntry().getValue();
-                giveUp(oldest, "more than " + MAX_WAITING + " others are waiting");
+                giveUp(oldest, "more than " + MAX_WAITING + " notifications are queued");
             }
             changed.run();
             next();
@@ -184,7 +184,7 @@ final class NotificationSender {
         failures++;
         if (failingSince.isEmpty()) {
             failingSince = Optional.of(clock.now());
-            LOG.warn("{} does not take notifications: {}", target.name(), said);
+            LOG.warn("cannot deliver notifications to {}: {}", target.name(), said);
         }
         if (r.again() && p.attempts < MAX_ATTEMPTS && waiting.containsKey(p.notice.id())) {
             record(p, Result.RETRYING, said);
@@ -218,7 +218,7 @@ final class NotificationSender {
         if (waiting.remove(p.notice.id()) != null && leads) {
             lost++;
             LOG.warn(
-                    "{} is not told {} ({}): {}",
+                    "target {}: dropped notification {} ({}): {}",
                     target.name(),
                     p.notice.id(),
                     p.notice.kind().label(),

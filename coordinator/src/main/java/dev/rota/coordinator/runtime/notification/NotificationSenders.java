@@ -186,7 +186,7 @@ final class NotificationSenders implements AutoCloseable {
             if (loop.awaitTermination(2, TimeUnit.SECONDS)) {
                 keep();
             } else {
-                LOG.warn("what is still to be told may be told again");
+                LOG.warn("the notification backlog was not saved; some notifications may be sent twice");
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();

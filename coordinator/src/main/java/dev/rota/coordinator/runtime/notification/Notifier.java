@@ -62,7 +62,7 @@ public final class Notifier implements AutoCloseable {
                 senders.get().enqueue(notices);
             }
         } catch (RuntimeException e) {
-            LOG.error("nobody is told of entry {}", index, e);
+            LOG.error("cannot create notifications for journal entry {}", index, e);
         }
     }
 
@@ -91,7 +91,7 @@ public final class Notifier implements AutoCloseable {
         NotificationTarget target = target(name).target();
         CompletableFuture<Delivery> result = new CompletableFuture<>();
         senders.orElseThrow()
-                .send(target, Notification.test(by + " tries whether notifications arrive", clock.now()), result);
+                .send(target, Notification.test(by + " sent a test notification", clock.now()), result);
         return result;
     }
 
@@ -104,8 +104,8 @@ public final class Notifier implements AutoCloseable {
                 .orElseThrow(() -> new Refusal(
                         Refusal.Kind.NOT_FOUND,
                         RefusalCode.NO_TARGET,
-                        "the leader's configuration has no notifications to '" + name + "'"
-                                + (names.isEmpty() ? " nor to anybody else" : "; it has " + String.join(", ", names))));
+                        "the leader's configuration has no notification target '" + name + "'"
+                                + (names.isEmpty() ? "; no targets are configured" : "; known targets: " + String.join(", ", names))));
     }
 
     /** How those fare who are told, in the order of the configuration. */

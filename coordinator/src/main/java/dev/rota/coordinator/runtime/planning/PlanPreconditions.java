@@ -104,7 +104,7 @@ public final class PlanPreconditions {
     private Inventory.Cluster cluster(Plan plan) throws Refusal {
         return config.inventory()
                 .cluster(plan.cluster())
-                .orElseThrow(() -> stale(plan, "there is no cluster " + plan.cluster() + " any more"));
+                .orElseThrow(() -> stale(plan, "cluster " + plan.cluster() + " no longer exists"));
     }
 
     /** No rollout has come of the plan, and none is in progress in its cluster. */
@@ -114,11 +114,10 @@ public final class PlanPreconditions {
                 throw new Refusal(
                         Kind.REFUSED,
                         RefusalCode.PLAN_APPLIED,
-                        "plan " + plan.id().substring(0, 12) + " was applied already, as rollout " + r.id() + " ("
-                                + r.status().label() + "); "
+                        "plan " + plan.id().substring(0, 12) + " was already applied as rollout " + r.id() + " (" + r.status().label() + "); "
                                 + (r.status().ended()
                                         ? "make a new plan"
-                                        : "rota rollouts watch " + r.id() + " follows it"));
+                                        : "follow it with 'rota rollouts watch " + r.id() + "'"));
             }
         }
         notBusy(plan.cluster());
@@ -147,11 +146,7 @@ public final class PlanPreconditions {
             throw new Refusal(
                     Kind.REFUSED,
                     RefusalCode.CLUSTER_BUSY,
-                    "rollout " + active.get().id() + " of cluster " + cluster + " is "
-                            + active.get().status().label() + "; rota why "
-                            + active.get().id()
-                            + " says what it waits for, rota rollouts abort "
-                            + active.get().id() + " ends it");
+                    "rollout " + active.get().id() + " of cluster " + cluster + " is " + active.get().status().label() + "; see 'rota why " + active.get().id() + "', or end it with 'rota rollouts abort " + active.get().id() + "'");
         }
     }
 
@@ -181,15 +176,14 @@ public final class PlanPreconditions {
             throw new Refusal(
                     Kind.REFUSED,
                     RefusalCode.STALE_PLAN,
-                    "the coordinator's recipe " + cluster.recipe() + " has changed since; make a new plan");
+                    "the coordinator's recipe " + cluster.recipe() + " has changed since planning; make a new plan");
         }
         Optional<String> node = revisions.lacking(revision.get(), cluster.nodeNames());
         if (node.isPresent()) {
             throw new Refusal(
                     Kind.REFUSED,
                     RefusalCode.RECIPE_DIFFERS,
-                    "the agent of " + node.get() + " has another recipe " + cluster.recipe()
-                            + " than the coordinator; install the same file on both"
+                    "recipe " + cluster.recipe() + " differs between the agent of " + node.get() + " and the coordinator; install the same file on both"
                             + (Recipes.isBuiltIn(revision.get()) ? ", or the same release of Rota" : ""));
         }
     }

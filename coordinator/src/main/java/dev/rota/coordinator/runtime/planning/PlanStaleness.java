@@ -38,7 +38,7 @@ public final class PlanStaleness {
     Optional<String> basis(Plan plan, Map<String, NodeObservation> view, SortedMap<String, String> modules) {
         Optional<Inventory.Cluster> cluster = config.inventory().cluster(plan.cluster());
         if (cluster.isEmpty()) {
-            return Optional.of("there is no cluster " + plan.cluster() + " any more");
+            return Optional.of("cluster " + plan.cluster() + " no longer exists");
         }
         SortedMap<String, String> now = PlanBasis.of(
                 cluster.get(),
@@ -53,7 +53,7 @@ public final class PlanStaleness {
         return taken(plan)
                 .or(() -> plan.basis().entrySet().stream()
                         .filter(e -> !e.getValue().equals(now.get(e.getKey())))
-                        .map(e -> e.getKey() + " changed since it was made")
+                        .map(e -> e.getKey() + " changed since planning")
                         .findFirst());
     }
 
@@ -65,23 +65,23 @@ public final class PlanStaleness {
         String rollout = plan.rollbackOf().get();
         Optional<RolloutSummary> past = state.get().rollout(rollout).map(r -> RolloutHistory.of(state.get(), r));
         return past.isEmpty()
-                ? Optional.of("it takes back rollout " + rollout + ", which is no longer remembered")
+                ? Optional.of("it rolls back rollout " + rollout + ", which is no longer in the history")
                 : past.get()
                         .later()
                         .map(later ->
-                                "it takes back rollout " + rollout + ", and rollout " + later + " has come after that");
+                                "it rolls back rollout " + rollout + ", but rollout " + later + " has run since");
     }
 
     /** What is configured otherwise than when the plan was made: the nodes, and what watches them from outside. */
     Optional<String> configured(Plan plan) {
         Optional<Inventory.Cluster> cluster = config.inventory().cluster(plan.cluster());
         if (cluster.isEmpty()) {
-            return Optional.of("there is no cluster " + plan.cluster() + " any more");
+            return Optional.of("cluster " + plan.cluster() + " no longer exists");
         }
         if (!cluster.get()
                 .nodeNames()
                 .equals(plan.members().stream().map(Plan.Member::node).toList())) {
-            return Optional.of("the cluster's nodes are " + cluster.get().nodeNames() + " now");
+            return Optional.of("the cluster's nodes are now " + cluster.get().nodeNames());
         }
         ClusterChecks checks = config.checks(plan.cluster());
         boolean alike = plan.oversight().probe().equals(checks.probePlan())
@@ -93,8 +93,7 @@ public final class PlanStaleness {
                 .findFirst()
                 .or(() -> alike
                         ? Optional.empty()
-                        : Optional.of("the outside probe or the blockers of cluster " + plan.cluster()
-                                + " are configured otherwise than when it was made"));
+                        : Optional.of("the outside probe or the blockers of cluster " + plan.cluster() + " changed since planning"));
     }
 
     /** A node that is not what the plan was made for; one that was not seen is one, too. */
@@ -103,7 +102,7 @@ public final class PlanStaleness {
                 .flatMap(m -> {
                     NodeObservation o = view.get(m.node());
                     return o == null
-                            ? Stream.of("the agent of node " + m.node() + " does not answer")
+                            ? Stream.of("the agent of node " + m.node() + " does not respond")
                             : node(plan, m, o).stream();
                 })
                 .findFirst()
@@ -119,11 +118,11 @@ public final class PlanStaleness {
                 : o.version().equals(Optional.of(m.version()));
         if (!same) {
             return Optional.of("node " + m.node() + (stopped ? " had " : " ran ") + m.version() + " and now "
-                    + o.version().map(v -> "runs " + v).orElse("does not say its version"));
+                    + o.version().map(v -> "runs " + v).orElse("does not report its version"));
         }
         return o.member().equals(m.member())
                 ? Optional.empty()
-                : Optional.of("node " + m.node() + " was member " + m.member() + " and now is " + o.member());
+                : Optional.of("node " + m.node() + " was member " + m.member() + " and is now " + o.member());
     }
 
     /** A release that hops of the plan lead to, and that is not in the catalogue as it was. */

@@ -136,8 +136,7 @@ public final class PlannerFactory {
                 throw new Refusal(
                         Kind.NOT_FOUND,
                         RefusalCode.NO_ROLLOUT,
-                        "rollout " + past.id() + " is one of cluster "
-                                + past.plan().cluster() + ", not of " + cluster.name());
+                        "rollout " + past.id() + " belongs to cluster " + past.plan().cluster() + ", not to " + cluster.name());
             }
             return past.plan().operation() instanceof Reload reload
                     ? reloadRollback(past.id(), reload)
@@ -216,8 +215,7 @@ public final class PlannerFactory {
                 throw new Refusal(
                         Kind.NOT_FOUND,
                         RefusalCode.NO_ROLLOUT,
-                        "rollout " + r.id() + " has loaded no modules of cluster " + cluster.name()
-                                + "; 'rota rollouts list' shows what each has done");
+                        "rollout " + r.id() + " is not a reload of cluster " + cluster.name() + "; see 'rota rollouts list'");
             }
             if (reload.artifact().isPresent()) {
                 stored(reload.artifact().get().sha256());
@@ -241,9 +239,7 @@ public final class PlannerFactory {
                     .orElseThrow(() -> new Refusal(
                             Kind.NOT_FOUND,
                             RefusalCode.FILES_GONE,
-                            "the coordinator does not have the files " + sha256
-                                    + " (any more): send them again, 'rota reload " + cluster.name()
-                                    + " --from FILE'"));
+                            "the files " + sha256 + " are not stored on the coordinator; upload them again with 'rota reload " + cluster.name() + " --from FILE'"));
         }
 
         private Release usableRelease(Version version) throws Refusal {

@@ -49,8 +49,7 @@ public final class MemberChanges {
                 throw new Refusal(
                         member.isEmpty() ? Kind.NOT_FOUND : Kind.REFUSED,
                         RefusalCode.NOT_CONNECTED,
-                        "coordinator '" + name + "' is not connected; start it with a configuration that lists all"
-                                + " coordinators, then add it; connected are " + names(connected()));
+                        "coordinator '" + name + "' is not connected; start it with a configuration that lists all" + " coordinators, then add it; connected: " + names(connected()));
             }
             return () -> bounded(journal.addMember(name));
         });
@@ -64,7 +63,7 @@ public final class MemberChanges {
                         throw new Refusal(
                                 Kind.NOT_FOUND,
                                 RefusalCode.NO_COORDINATOR,
-                                "there is no coordinator '" + name + "'; there are " + names(journal.members()));
+                                "there is no coordinator '" + name + "'; known coordinators: " + names(journal.members()));
                     }
                     dispensable(name);
                     return () -> bounded(journal.removeMember(name))
@@ -86,7 +85,7 @@ public final class MemberChanges {
                 throw new Refusal(
                         Kind.REFUSED,
                         RefusalCode.NO_SUCCESSOR,
-                        "no other coordinator that votes is connected; nobody could take over from " + members.own());
+                        "no other voting coordinator is connected to take over from " + members.own());
             }
             return () -> bounded(journal.stepDown()).thenApply(done -> false);
         });
@@ -99,13 +98,13 @@ public final class MemberChanges {
             throw new Refusal(
                     Kind.REFUSED,
                     RefusalCode.LAST_COORDINATOR,
-                    name + " is the last coordinator; nothing would be left");
+                    name + " is the last coordinator and cannot be removed");
         }
         if (name.equals(members.own())) {
             throw new Refusal(
                     Kind.REFUSED,
                     RefusalCode.LEADS,
-                    name + " leads; give the leadership away first: rota coordinators step-down");
+                    name + " is the leader; transfer the leadership first: rota coordinators step-down");
         }
         List<Member> reachable = left.stream().filter(Member::connected).toList();
         int needed = left.size() / 2 + 1;
@@ -115,8 +114,7 @@ public final class MemberChanges {
                     RefusalCode.NO_MAJORITY_LEFT,
                     "without " + name + " there would be " + left.size() + " coordinators, of which " + needed
                             + " must be reachable and " + reachable.size()
-                            + (reachable.size() == 1 ? " is" : " are") + " (" + names(reachable)
-                            + "); bring another one back first");
+                            + (reachable.size() == 1 ? " is" : " are") + " (" + names(reachable) + "); reconnect another one first");
         }
     }
 
@@ -141,8 +139,7 @@ public final class MemberChanges {
         return new Refusal(
                 Kind.UNAVAILABLE,
                 RefusalCode.JOURNAL,
-                "the change was not confirmed within " + LIMIT_SECONDS
-                        + " s and may still come; rota coordinators list shows it");
+                "the change was not confirmed within " + LIMIT_SECONDS + " s and may still take effect; check with 'rota coordinators list'");
     }
 
     private Optional<Member> find(String name) {

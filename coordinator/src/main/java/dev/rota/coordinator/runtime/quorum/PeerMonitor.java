@@ -58,7 +58,7 @@ public final class PeerMonitor {
                         tell(other.name());
                     } else {
                         members.unreachable(other.name());
-                        LOG.debug("coordinator {} does not say which clusters it has: {}", other.name(), failure);
+                        LOG.debug("coordinator {} did not report its clusters: {}", other.name(), failure);
                     }
                 });
             }
@@ -70,8 +70,7 @@ public final class PeerMonitor {
         Boolean before = agrees.isEmpty() ? null : told.put(name, agrees.get());
         if (agrees.isPresent() && !agrees.get() && !Boolean.FALSE.equals(before)) {
             LOG.warn(
-                    "the configuration of coordinator {} has other clusters than are in force; they would change if it"
-                            + " led: make the files the same",
+                    "the clusters configured on coordinator {} differ from the active ones and would replace them if it" + " became leader; make the configuration files match",
                     name);
         }
     }

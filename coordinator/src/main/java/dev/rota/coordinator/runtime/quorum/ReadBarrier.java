@@ -83,15 +83,15 @@ public final class ReadBarrier {
         } else if (cause instanceof NotLeaderException e) {
             answer.completeExceptionally(members.notLeader(e));
         } else if (cause instanceof JournalException e && !e.outcomeUnknown() && members.leads()) {
-            LOG.warn("what operators are shown is not confirmed by a majority: {}", e.getMessage());
+            LOG.warn("a read was not confirmed by a majority: {}", e.getMessage());
             answer.complete(null);
         } else {
             answer.completeExceptionally(new Refusal(
                     Refusal.Kind.UNAVAILABLE,
                     RefusalCode.NO_MAJORITY,
-                    "no majority of the coordinators confirms that this one leads: "
+                    "no majority of the coordinators confirms that this one is the leader: "
                             + (cause instanceof TimeoutException
-                                    ? "no answer within " + LIMIT.toSeconds() + " s"
+                                    ? "no response within " + LIMIT.toSeconds() + " s"
                                     : cause.getMessage())));
         }
     }

@@ -72,8 +72,8 @@ public final class RunAdmission {
 
     private static String missing(Script script) {
         return script.window().equals(Script.ANY_WINDOW)
-                ? "no window is about what the script does first; 'rota windows' shows what they are about"
-                : "there is no window " + script.window() + " any more; 'rota windows add' makes it again";
+                ? "no window applies to the script's first operation; 'rota windows' shows the scope of each"
+                : "window " + script.window() + " no longer exists; recreate it with 'rota windows add'";
     }
 
     /** The next opening that is not over then. */

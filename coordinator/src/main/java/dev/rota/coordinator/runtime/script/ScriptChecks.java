@@ -65,7 +65,7 @@ public final class ScriptChecks {
         TreeSet<String> known = new TreeSet<>(config.commands().keySet());
         return "there is no command '" + c.name() + "' in the coordinator's configuration; "
                 + (known.isEmpty()
-                        ? "it has none: its key 'commands' names them"
-                        : "known are: " + String.join(", ", known));
+                        ? "define it under the key 'commands'"
+                        : "known commands: " + String.join(", ", known));
     }
 }

@@ -120,7 +120,7 @@ public final class ScriptControl {
                 if (changed.add(o.cluster())) {
                     planned.put(number, plans.plan("", o.request().dry(), by));
                 } else {
-                    found.remarks().put(number, "planned when its turn comes: a step before it changes " + o.cluster());
+                    found.remarks().put(number, "planned when the step starts, because an earlier step changes " + o.cluster());
                 }
             }
         });
@@ -152,10 +152,10 @@ public final class ScriptControl {
                 throw new Refusal(
                         Kind.REFUSED,
                         RefusalCode.OUTSIDE_WINDOW,
-                        "it would have to wait: " + admission.sentence()
+                        "the run would have to wait: " + admission.sentence()
                                 + admission
                                         .next()
-                                        .map(t -> "; the next opening begins at " + t)
+                                        .map(t -> "; the next opening starts at " + t)
                                         .orElse(""));
             }
         }
@@ -205,9 +205,9 @@ public final class ScriptControl {
                 throw e;
             }
             if (ScriptRunner.nothingToDo(no)) {
-                found.remarks().put(number, "nothing to do as things are: " + no.getMessage());
+                found.remarks().put(number, "currently nothing to do: " + no.getMessage());
             } else if (step.onlyIf().isPresent()) {
-                found.remarks().put(number, "would be refused now if its condition held: " + no.getMessage());
+                found.remarks().put(number, "would be refused now if its condition were true: " + no.getMessage());
             } else {
                 found.problems().add(Problem.of(number, "", no));
             }
@@ -224,8 +224,7 @@ public final class ScriptControl {
             throw new Refusal(
                     Kind.USAGE,
                     RefusalCode.NAME_TAKEN,
-                    "'" + script.name()
-                            + "' is a cluster: its rollouts and the runs of the script would have the same names");
+                    "'" + script.name() + "' is the name of a cluster, so run ids would clash with rollout ids; rename the script");
         }
         Optional<Run> run = state.get().runs().unfinished(script.name());
         if (run.isEmpty() || run.get().script().digest().equals(script.digest())) {
@@ -241,9 +240,7 @@ public final class ScriptControl {
         throw new Refusal(
                 Kind.REFUSED,
                 RefusalCode.RUN_UNFINISHED,
-                "run " + run.get().id()
-                        + " is under way, and the script was another one when it began: wait until it has ended"
-                        + " or stopped, or end it with 'rota run abort " + script.name() + "'");
+                "run " + run.get().id() + " is in progress with a different version of the script; wait until it ends" + " or stops, or abort it with 'rota run abort " + script.name() + "'");
     }
 
     /** Begins a run, or lets the one that has stopped go on. One that is in progress is left alone. */
@@ -253,12 +250,12 @@ public final class ScriptControl {
             Optional<Run> before = repeated.isPresent() ? repeated : before(script);
             if (repeated.isEmpty() && before.isEmpty()) {
                 Run begun = run(proposer.propose(new Entry.RunStarted(requestId, script, by, now())));
-                proposer.onCommit(() -> LOG.info("{} has script {} run, as {}", by, script.name(), begun.id()));
+                proposer.onCommit(() -> LOG.info("{} started script {} as run {}", by, script.name(), begun.id()));
                 return begun;
             } else if (repeated.isEmpty() && before.get().status() instanceof RunStatus.Stopped) {
                 Run resumed = happened(requestId, before.get(), new RunEvent.Resumed(script, by, now()));
                 proposer.onCommit(() -> LOG.info(
-                        "{} lets run {} go on with step {}",
+                        "{} resumed run {} at step {}",
                         by,
                         before.get().id(),
                         before.get().number()));
@@ -271,12 +268,12 @@ public final class ScriptControl {
 
     /** Says that a person has done what the run waits for. */
     public CompletableFuture<Run> confirm(String requestId, String ref, String by) {
-        return control(requestId, ref, by, "confirms", new RunEvent.Confirmed(by, now()));
+        return control(requestId, ref, by, "confirmed", new RunEvent.Confirmed(by, now()));
     }
 
     /** Ends a run; the rollout of its step ends at its next safe point. */
     public CompletableFuture<Run> abort(String requestId, String ref, String by) {
-        return control(requestId, ref, by, "ends", new RunEvent.Aborted(by, now()));
+        return control(requestId, ref, by, "aborted", new RunEvent.Aborted(by, now()));
     }
 
     private CompletableFuture<Run> control(String requestId, String ref, String by, String does, RunEvent event) {
@@ -314,7 +311,7 @@ public final class ScriptControl {
                 .orElseThrow(() -> new Refusal(
                         Kind.NOT_FOUND,
                         RefusalCode.NO_RUN,
-                        "there is no run '" + ref + "'; 'rota run list' shows them"));
+                        "there is no run '" + ref + "'; see 'rota run list'"));
     }
 
     private Instant now() {

@@ -176,7 +176,7 @@ public final class ScriptRunner {
                     if (failure == null) {
                         happened(run, done());
                     } else {
-                        LOG.warn("run {}: '{}' is not announced: {}", run.id(), text, Futures.reason(failure));
+                        LOG.warn("run {}: cannot announce '{}': {}", run.id(), text, Futures.reason(failure));
                         rest(run);
                     }
                 }));
@@ -213,7 +213,7 @@ public final class ScriptRunner {
         if (begun.isPresent()) {
             happened(run, new RunEvent.RolloutBegun(begun.get(), now()));
         } else if (run.status() instanceof RunStatus.Aborting a) {
-            happened(run, ended(ScriptStepResult.Outcome.FAILED, DiagnosticCode.ABORTED.name(), "ended by " + a.by()));
+            happened(run, ended(ScriptStepResult.Outcome.FAILED, DiagnosticCode.ABORTED.name(), "aborted by " + a.by()));
         } else {
             // The plan needs no request id: only applying it must not happen twice.
             var unused = plans.plan("", what.request(), run.by())
@@ -259,13 +259,13 @@ public final class ScriptRunner {
     private void refused(Run run, Throwable failure) {
         Throwable cause = Futures.cause(failure);
         if (!(cause instanceof Refusal no)) {
-            LOG.error("run {}: a plan failed unexpectedly", run.id(), cause);
+            LOG.error("run {}: planning failed unexpectedly", run.id(), cause);
             happened(
                     run,
                     ended(
                             ScriptStepResult.Outcome.FAILED,
                             DiagnosticCode.INTERNAL.name(),
-                            "the coordinator failed: " + cause + "; its log says more"));
+                            "internal error in the coordinator: " + cause + "; see its log"));
             return;
         }
         String sentence = String.valueOf(no.getMessage());
@@ -279,7 +279,7 @@ public final class ScriptRunner {
                 || rest.revision() != run.revision()
                 || now().isBefore(rest.first().plus(PATIENCE));
         if (passes && patient) {
-            LOG.info("run {}: step {} is tried again: {}", run.id(), run.number(), sentence);
+            LOG.info("run {}: retrying step {}: {}", run.id(), run.number(), sentence);
             rest(run);
         } else {
             happened(run, ended(ScriptStepResult.Outcome.FAILED, no.code(), sentence));
@@ -299,7 +299,7 @@ public final class ScriptRunner {
                     ended(
                             ScriptStepResult.Outcome.FAILED,
                             DiagnosticCode.ROLLOUT_FAILED.name(),
-                            "rollout " + id + " is no longer remembered"));
+                            "rollout " + id + " is no longer in the history"));
         } else if (rollout.get().status() instanceof RolloutStatus.Succeeded) {
             happened(run, done());
         } else if (rollout.get().status().ended()) {
@@ -313,10 +313,10 @@ public final class ScriptRunner {
 
     private static String badly(RolloutState r) {
         if (r.status() instanceof RolloutStatus.RolledBack back) {
-            return "rollout " + r.id() + " was taken back by " + back.by();
+            return "rollout " + r.id() + " was rolled back by " + back.by();
         }
         return "rollout " + r.id()
-                + (r.status() instanceof RolloutStatus.Aborted a ? " was aborted by " + a.by() : " has failed");
+                + (r.status() instanceof RolloutStatus.Aborted a ? " was aborted by " + a.by() : " failed");
     }
 
     /** One that is held stays so: what becomes of the node it is held by is for a person to decide. */
@@ -332,7 +332,7 @@ public final class ScriptRunner {
                 .whenComplete((done, failure) -> loop.execute(() -> {
                     busy.remove(run.id());
                     if (failure != null) {
-                        LOG.warn("run {}: rollout {} is not aborted: {}", run.id(), r.id(), Futures.reason(failure));
+                        LOG.warn("run {}: cannot abort rollout {}: {}", run.id(), r.id(), Futures.reason(failure));
                         rest(run);
                     }
                 }));
@@ -366,7 +366,7 @@ public final class ScriptRunner {
                 failure -> {
                     busy.remove(run.id());
                     LOG.warn(
-                            "run {}: what came of step {} is not committed: {}",
+                            "run {}: cannot commit the result of step {}: {}",
                             run.id(),
                             run.number(),
                             Futures.reason(failure));

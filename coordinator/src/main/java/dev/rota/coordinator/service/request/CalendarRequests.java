@@ -60,8 +60,7 @@ public final class CalendarRequests {
 
     public static String name(String what, String name) throws Refusal {
         if (!NAME.matcher(name).matches() || name.equals(ANY)) {
-            throw usage("'" + shown(name) + "' is no name of a " + what + ": 1 to " + MAX_NAME
-                    + " letters, digits, '.', '_' or '-', the first a letter or digit, and not '" + ANY + "'");
+            throw usage("'" + shown(name) + "' is not a valid " + what + " name: expected 1 to " + MAX_NAME + " letters, digits, '.', '_' or '-', starting with a letter or digit, and not '" + ANY + "'");
         }
         return name;
     }
@@ -69,28 +68,27 @@ public final class CalendarRequests {
     /** Why something is done to all or stopped for a while. */
     public static String reason(String text) throws Refusal {
         if (text.isBlank() || text.length() > MAX_REASON) {
-            throw usage("say in 1 to " + MAX_REASON + " characters why");
+            throw usage("a reason of 1 to " + MAX_REASON + " characters is required");
         }
         return text.strip();
     }
 
     public Window window(dev.rota.wire.operator.v1.Window w) throws Refusal {
-        Requests.text("a zone's name", w.getZone(), MAX_ZONE);
+        Requests.text("a time zone name", w.getZone(), MAX_ZONE);
         Requests.text("a rule", w.getRule(), MAX_RULE);
         if (w.getZone().isEmpty()) {
-            throw usage("a window needs the time zone its times are in, by its IANA name, such as Europe/Berlin");
+            throw usage("a window requires a time zone; use an IANA name such as Europe/Berlin");
         }
         if (w.getDurationMs() <= 0 || w.getDurationMs() > Duration.ofDays(31).toMillis()) {
-            throw usage("a window is open for 1 minute to 31 days, not for " + Long.toUnsignedString(w.getDurationMs())
-                    + " ms");
+            throw usage("expected a window duration of 1 minute to 31 days, found " + Long.toUnsignedString(w.getDurationMs()) + " ms");
         }
         return new Window(
                 name("window", w.getName()),
                 w.getZone(),
                 local("the start", w.getStart()),
                 w.getRule(),
-                locals("further starts", w.getDatesList()),
-                locals("starts that do not count", w.getExceptList()),
+                locals("additional starts", w.getDatesList()),
+                locals("excluded starts", w.getExceptList()),
                 Duration.ofMillis(w.getDurationMs()),
                 scope(w.getScope()),
                 by,
@@ -99,11 +97,11 @@ public final class CalendarRequests {
 
     private static List<LocalDateTime> locals(String what, List<String> texts) throws Refusal {
         if (texts.size() > MAX_DATES) {
-            throw usage("a window has at most " + MAX_DATES + " " + what + ", not " + texts.size());
+            throw usage("expected at most " + MAX_DATES + " " + what + ", found " + texts.size());
         }
         List<LocalDateTime> all = new ArrayList<>();
         for (String text : texts) {
-            all.add(local("one of the " + what, text));
+            all.add(local("each of the " + what, text));
         }
         return all;
     }
@@ -111,8 +109,7 @@ public final class CalendarRequests {
     private static LocalDateTime local(String what, String text) throws Refusal {
         return parsed(text)
                 .orElseThrow(
-                        () -> usage(what + " is a local time such as 2027-03-28T02:30, without zone or offset, not '"
-                                + shown(text) + "'"))
+                        () -> usage(what + " must be a local time such as 2027-03-28T02:30, without zone or offset; found '" + shown(text) + "'"))
                 .truncatedTo(ChronoUnit.SECONDS);
     }
 
@@ -132,18 +129,17 @@ public final class CalendarRequests {
         Instant from = f.hasFrom() ? instant("from", f.getFrom()) : now;
         if (!f.hasTo()) {
             throw usage(
-                    "a freeze needs an end; 'rota hold --all REASON' stops everything until somebody lets it go on");
+                    "a freeze requires an end; to pause all rollouts indefinitely, use 'rota hold --all REASON'");
         }
         Instant to = instant("to", f.getTo());
         if (!to.isAfter(from)) {
-            throw usage("the freeze would end at " + to + ", not after it begins at " + from);
+            throw usage("the freeze must end after it starts: it ends at " + to + " and starts at " + from);
         }
         if (!to.isAfter(now)) {
-            throw usage("the freeze would be over already: it ends at " + to + ", and now it is " + now);
+            throw usage("the freeze is in the past: it ends at " + to + ", and it is now " + now);
         }
         if (Duration.between(from, to).compareTo(MAX_FREEZE) > 0) {
-            throw usage("a freeze lasts at most " + MAX_FREEZE.toDays() + " days, and from " + from + " to " + to
-                    + " it would last " + Duration.between(from, to).toDays());
+            throw usage("a freeze may last at most " + MAX_FREEZE.toDays() + " days, but from " + from + " to " + to + " it would last " + Duration.between(from, to).toDays());
         }
         return new Freeze(
                 f.getName().isEmpty() ? "" : name("freeze", f.getName()),
@@ -165,15 +161,14 @@ public final class CalendarRequests {
 
     public Scope scope(dev.rota.wire.operator.v1.Scope s) throws Refusal {
         if (s.getClustersCount() > MAX_CLUSTERS) {
-            throw usage("at most " + MAX_CLUSTERS + " clusters can be named, not " + s.getClustersCount()
-                    + "; without any it is about all");
+            throw usage("expected at most " + MAX_CLUSTERS + " clusters, found " + s.getClustersCount() + "; omit them to cover all clusters");
         }
         for (String cluster : s.getClustersList()) {
             if (inventory.cluster(cluster).isEmpty()) {
                 throw new Refusal(
                         Refusal.Kind.NOT_FOUND,
                         RefusalCode.NO_CLUSTER,
-                        "there is no cluster '" + shown(cluster) + "'; known are: "
+                        "there is no cluster '" + shown(cluster) + "'; known clusters: "
                                 + String.join(
                                         ", ",
                                         inventory.clusters().stream()
@@ -183,12 +178,12 @@ public final class CalendarRequests {
         }
         for (String operation : s.getOperationsList()) {
             if (!OPERATIONS.contains(operation)) {
-                throw usage("an operation is " + String.join(", ", OPERATIONS) + ", not '" + shown(operation) + "'");
+                throw usage("the operation must be one of " + String.join(", ", OPERATIONS) + ", not '" + shown(operation) + "'");
             }
         }
         Set<Mode> modes = new HashSet<>();
         for (String mode : s.getModesList()) {
-            modes.add(Mode.of(mode).orElseThrow(() -> usage("a mode is soft or full-stop, not '" + shown(mode) + "'")));
+            modes.add(Mode.of(mode).orElseThrow(() -> usage("the mode must be soft or full-stop, not '" + shown(mode) + "'")));
         }
         return new Scope(new TreeSet<>(s.getClustersList()), new TreeSet<>(s.getOperationsList()), modes);
     }

@@ -21,11 +21,11 @@ public final class NoteRequests {
                 || path.indexOf('\\') >= 0
                 || path.chars().anyMatch(Character::isISOControl)
                 || List.of(path.split("/", -1)).stream().anyMatch(NoteRequests::leadsElsewhere)) {
-            throw Requests.usage("'" + path + "' is not a path inside a folder, names separated by /");
+            throw Requests.usage("'" + path + "' is not a valid path: expected a path inside the directory, with names separated by /");
         }
         if (ENDINGS.stream().noneMatch(path.toLowerCase(Locale.ROOT)::endsWith)) {
             throw Requests.usage(
-                    "note " + path + " is none: its name must end with one of " + String.join(", ", ENDINGS));
+                    "'" + path + "' is not a valid note: its name must end with one of " + String.join(", ", ENDINGS));
         }
         long size = note.getSizeBytes();
         if (size == 0) {
@@ -35,8 +35,7 @@ public final class NoteRequests {
             throw new Refusal(
                     Refusal.Kind.USAGE,
                     RefusalCode.NOTE_TOO_LARGE,
-                    "note " + path + " has " + Long.toUnsignedString(size) + " bytes, at most " + NoteRef.MAX_BYTES
-                            + " are taken");
+                    "note " + path + " is too large: expected at most " + NoteRef.MAX_BYTES + " bytes, found " + Long.toUnsignedString(size));
         }
         if (note.getSha256().length() != SHA_256_DIGITS) {
             throw Requests.usage("note " + path + " has no SHA-256");

@@ -29,7 +29,7 @@ final class OptionRequests {
     static RolloutOptions of(CreatePlanRequest q) throws Refusal {
         Optional<Mode> mode = Mode.of(q.getMode());
         if (!q.getMode().isEmpty() && mode.isEmpty()) {
-            throw usage("mode is soft or full-stop, not '" + q.getMode() + "'");
+            throw usage("the mode must be soft or full-stop, not '" + q.getMode() + "'");
         }
         return new RolloutOptions(
                 mode,
@@ -52,7 +52,7 @@ final class OptionRequests {
             throw usage(name + " must be from 1 to 10000");
         }
         if (percent < 0 || percent > 100) {
-            throw usage(name + " is 1% to 100%, not " + Integer.toUnsignedString(percent) + "%");
+            throw usage(name + " must be from 1% to 100%, not " + Integer.toUnsignedString(percent) + "%");
         }
         return CountOrPercent.of(Math.max(1, count), percent);
     }
@@ -62,16 +62,14 @@ final class OptionRequests {
         if (q.getInWindow().isEmpty()) {
             if (!q.getAtClose().isEmpty()) {
                 throw usage(
-                        "what becomes of a turn when the window closes is said for a plan that is carried out in one:"
-                                + " --in-window NAME");
+                        "--at-close requires --in-window NAME");
             }
             return Optional.empty();
         }
         WindowBinding.AtClose atClose = q.getAtClose().isEmpty()
                 ? WindowBinding.AtClose.FINISH
                 : WindowBinding.AtClose.of(q.getAtClose())
-                        .orElseThrow(() -> usage("when the window closes a turn is to finish, rollback or hold, not '"
-                                + q.getAtClose() + "'"));
+                        .orElseThrow(() -> usage("--at-close must be finish, rollback or hold, not '" + q.getAtClose() + "'"));
         boolean any = q.getInWindow().equals(CalendarRequests.ANY);
         String window = any ? "" : CalendarRequests.name("window", q.getInWindow());
         return Optional.of(new WindowBinding(window, atClose, new TreeMap<>()));
@@ -81,7 +79,7 @@ final class OptionRequests {
         Duration limit = ms == 0 ? RolloutOptions.DEFAULT_MIXED_LIMIT : Duration.ofMillis(Integer.toUnsignedLong(ms));
         if (limit.compareTo(RolloutOptions.MIN_MIXED_LIMIT) < 0
                 || limit.compareTo(RolloutOptions.DEFAULT_MIXED_LIMIT) > 0) {
-            throw usage("two versions may run side by side for 1 minute to 24 hours until that is an alarm");
+            throw usage("the limit for running mixed versions must be from 1 minute to 24 hours");
         }
         return limit;
     }
@@ -95,16 +93,15 @@ final class OptionRequests {
         FailurePolicy.Then then = f.getThen().isEmpty()
                 ? unsaid
                 : FailurePolicy.Then.of(f.getThen())
-                        .orElseThrow(() -> usage("what a failure leads to is hold, rollback-node or rollback-all, not '"
-                                + f.getThen() + "'"));
+                        .orElseThrow(() -> usage("the failure policy must be hold, rollback-node or rollback-all, not '" + f.getThen() + "'"));
         if (f.getRetries() < 0 || f.getRetries() > FailurePolicy.MAX_RETRIES) {
-            throw usage("a step is retried 0 to " + FailurePolicy.MAX_RETRIES + " times");
+            throw usage("the number of retries must be from 0 to " + FailurePolicy.MAX_RETRIES);
         }
         Duration backoff = f.getBackoffMs() == 0
                 ? FailurePolicy.DEFAULT_BACKOFF
                 : Duration.ofMillis(Integer.toUnsignedLong(f.getBackoffMs()));
         if (backoff.compareTo(FailurePolicy.MAX_PAUSE) > 0) {
-            throw usage("the pause before a retry is up to " + FailurePolicy.MAX_PAUSE.toMinutes() + " minutes");
+            throw usage("the pause before a retry must be at most " + FailurePolicy.MAX_PAUSE.toMinutes() + " minutes");
         }
         return new FailurePolicy(f.getRetries(), backoff, then);
     }
@@ -112,14 +109,14 @@ final class OptionRequests {
     private static Canaries canaries(CreatePlanRequest q) throws Refusal {
         int count = q.getCanaryCount();
         if (count < 0 || count > MAX_CANARIES || q.getCanariesCount() > MAX_CANARIES) {
-            throw usage("there may be 1 to " + MAX_CANARIES + " canaries, not "
+            throw usage("expected 1 to " + MAX_CANARIES + " canaries, found "
                     + (q.getCanariesCount() > 0 ? q.getCanariesCount() : Integer.toUnsignedString(count)));
         }
         if (count > 0 && q.getCanariesCount() > 0) {
-            throw usage("canaries are counted or named, not both");
+            throw usage("give either the number of canaries or their names, not both");
         }
         if (q.getPauseAfterCanary() && count == 0 && q.getCanariesCount() == 0) {
-            throw usage("to pause after the canaries there must be some: say how many, or which nodes");
+            throw usage("pausing after the canaries requires canaries; give their number or names");
         }
         for (String node : q.getCanariesList()) {
             Requests.text("the name of a canary", node, MAX_NAME);
@@ -162,7 +159,7 @@ final class OptionRequests {
         }
         Duration time = Duration.ofMillis(Integer.toUnsignedLong(ms));
         if (time.compareTo(LONGEST) > 0) {
-            throw usage("--" + name + " is at most 24 hours");
+            throw usage("--" + name + " must be at most 24 hours");
         }
         return Optional.of(time);
     }

@@ -60,12 +60,11 @@ public final class PlanRequests {
         List<OperationKind> kinds = kinds(q);
         if (kinds.size() > 1) {
             throw usage(
-                    "a plan leads to a version, takes a rollout back, puts a backup of a node back, restarts the nodes,"
-                            + " updates their operating systems, or has modules loaded again: one of these");
+                    "a plan must be exactly one of: upgrade, rollback, restore, restart, patch or reload");
         }
         SortedMap<String, String> assume = assumptions(q.getAssumeMap());
-        String override = reason(q.getOverrideNotes(), "the notes are overridden");
-        String again = reason(q.getAgain(), "a version that was rolled back is tried again");
+        String override = reason(q.getOverrideNotes(), "overriding the notes");
+        String again = reason(q.getAgain(), "retrying a version that was rolled back");
         DataLossPolicy loss = new DataLossPolicy(q.getAcceptLoss(), q.getNoBackup());
         return switch (kinds.get(0)) {
             case UPGRADE ->
@@ -81,12 +80,11 @@ public final class PlanRequests {
 
     private static SortedMap<String, String> assumptions(Map<String, String> given) throws Refusal {
         if (given.size() > MAX_ASSUMPTIONS) {
-            throw usage("at most " + MAX_ASSUMPTIONS + " assumptions, not " + given.size());
+            throw usage("expected at most " + MAX_ASSUMPTIONS + " assumptions, found " + given.size());
         }
         for (Map.Entry<String, String> e : given.entrySet()) {
             if (!e.getKey().matches("[a-z][a-z0-9._-]{0,31}") || !e.getValue().matches("\\S{1,63}")) {
-                throw usage("'" + e.getKey() + "=" + e.getValue() + "' is no assumption: a name of lower-case letters,"
-                        + " digits and ._-, and one word, such as storage=sql");
+                throw usage("'" + e.getKey() + "=" + e.getValue() + "' is not a valid assumption: expected a name of lower-case" + " letters, digits and ._- and a one-word value, such as storage=sql");
             }
         }
         return new TreeMap<>(given);
@@ -94,7 +92,7 @@ public final class PlanRequests {
 
     private static String reason(String why, String subject) throws Refusal {
         if (why.length() > MAX_REASON || (why.isBlank() && !why.isEmpty())) {
-            throw usage("say in 1 to " + MAX_REASON + " characters why " + subject);
+            throw usage("a reason of 1 to " + MAX_REASON + " characters is required for " + subject);
         }
         return why.strip();
     }
@@ -105,24 +103,24 @@ public final class PlanRequests {
         }
         Patch.Reboot reboot = Patch.Reboot.of(c.getReboot())
                 .orElseThrow(() ->
-                        usage("a host is started anew when-needed, always or never, not '" + c.getReboot() + "'"));
+                        usage("reboot must be when-needed, always or never, not '" + c.getReboot() + "'"));
         return new OperationRequest.Patch(reboot, c.getSecurityOnly());
     }
 
     private static OperationRequest.Reload reload(ModuleChoice c) throws Refusal {
         if (c.getNamesCount() > MAX_NAMES || new HashSet<>(c.getNamesList()).size() < c.getNamesCount()) {
-            throw usage("up to " + MAX_NAMES + " modules can be named, each once");
+            throw usage("expected at most " + MAX_NAMES + " module names, without duplicates");
         }
         for (String name : c.getNamesList()) {
             if (name.isBlank() || name.length() > MAX_NAME || name.chars().anyMatch(Character::isWhitespace)) {
-                throw usage("'" + name + "' is no name of a module: 1 to " + MAX_NAME + " characters without spaces");
+                throw usage("'" + name + "' is not a valid module name: expected 1 to " + MAX_NAME + " characters without spaces");
             }
         }
         if (Stream.of(c.getArtifact(), c.getRelease(), c.getRollout())
                         .filter(from -> !from.isEmpty())
                         .count()
                 > 1) {
-            throw usage("modules come from files that were sent, a release or an earlier reload: one of these");
+            throw usage("give only one source of modules: uploaded files, a release or an earlier reload");
         }
         Optional<Version> release =
                 c.getRelease().isEmpty() ? Optional.empty() : Optional.of(Requests.version(c.getRelease()));

@@ -38,7 +38,7 @@ public final class Requests {
             throw new Refusal(
                     Refusal.Kind.NOT_FOUND,
                     RefusalCode.NO_PRODUCT,
-                    "there is no recipe for product '" + name + "'; known are "
+                    "there is no recipe for product '" + name + "'; known products: "
                             + String.join(
                                     ", ",
                                     recipes.all().stream().map(r -> r.name()).toList()));

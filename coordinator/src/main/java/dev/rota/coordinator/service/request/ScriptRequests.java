@@ -45,17 +45,17 @@ public record ScriptRequests(
         ScriptRequests read = new ScriptRequests(sent, new TreeMap<>(), new ArrayList<>());
         read.part(0, "name", () -> {
             if (!Names.valid(sent.getName())) {
-                throw usage("'" + sent.getName() + "' is no name of a script: " + Names.RULE);
+                throw usage("'" + sent.getName() + "' is not a valid script name: " + Names.RULE);
             }
         });
         read.part(0, "steps", () -> {
             if (sent.getStepsCount() < 1 || sent.getStepsCount() > Script.MAX_STEPS) {
-                throw usage("a script has 1 to " + Script.MAX_STEPS + " steps, not " + sent.getStepsCount());
+                throw usage("expected 1 to " + Script.MAX_STEPS + " steps in the script, found " + sent.getStepsCount());
             }
         });
         read.part(0, "", () -> {
             if (sent.getSerializedSize() > MAX_BYTES) {
-                throw usage("a script may have " + Units.formatSize(MAX_BYTES) + " of text, and this one has "
+                throw usage("the script is too large: expected at most " + Units.formatSize(MAX_BYTES) + ", found "
                         + Units.formatSize(sent.getSerializedSize()));
             }
         });
@@ -127,11 +127,11 @@ public record ScriptRequests(
     private static Task task(CreatePlanRequest binding, ScriptStep s) throws Refusal {
         return switch (s.getTaskCase()) {
             case OPERATION -> operation(binding, s.getOperation());
-            case MANUAL -> new Task.Manual(text("what a person must do", s.getManual()));
+            case MANUAL -> new Task.Manual(text("the text of a manual step", s.getManual()));
             case CHECK -> new Task.Check(question(s.getCheck()));
             case ANNOUNCE -> new Task.Announcement(text("an announcement", s.getAnnounce()));
             case WAIT_MS -> pause(s.getWaitMs());
-            case TASK_NOT_SET -> throw usage("it does nothing that this coordinator knows");
+            case TASK_NOT_SET -> throw usage("the step's task is missing or unknown to this coordinator");
         };
     }
 
@@ -143,8 +143,7 @@ public record ScriptRequests(
                 || !q.getInWindow().isEmpty()
                 || !q.getAtClose().isEmpty()) {
             throw usage(
-                    "a script upgrades, restarts, reloads and patches: it has no dry runs, overridden notes, rollbacks and"
-                            + " restores, and one window for all");
+                    "a script can only upgrade, restart, reload and patch; it does not support dry runs, overriding the" + " notes, rollbacks, restores or a window per step");
         }
         PlanRequest request = PlanRequests.read(q.toBuilder()
                 .setInWindow(binding.getInWindow())
@@ -153,8 +152,7 @@ public record ScriptRequests(
         ModuleChoice modules = q.getReload();
         if (!modules.getArtifact().isEmpty() || !modules.getRollout().isEmpty()) {
             throw usage(
-                    "a script takes modules from a release of the catalogue, or as they are installed: files that are"
-                            + " sent are not kept for it");
+                    "a script can only reload the installed modules or those of a release in the catalogue; uploaded" + " files are not kept for it");
         }
         return new Task.Operation(request);
     }
@@ -172,11 +170,11 @@ public record ScriptRequests(
                     throw usage(Check.Status.none(status));
                 }
             }
-            Requests.text("what an answer contains", http.getContains(), Requests.MAX_TEXT);
+            Requests.text("the expected response text", http.getContains(), Requests.MAX_TEXT);
             return new CheckTarget.Http(http.getUrl(), http.getStatusList(), http.getContains(), within);
         }
         if (!Names.valid(q.getCommand())) {
-            throw usage("'" + q.getCommand() + "' is no name of a command: " + Names.RULE);
+            throw usage("'" + q.getCommand() + "' is not a valid command name: " + Names.RULE);
         }
         return new CheckTarget.Command(q.getCommand(), within);
     }
@@ -184,14 +182,14 @@ public record ScriptRequests(
     private static Task pause(long ms) throws Refusal {
         Duration time = time(ms);
         if (time.compareTo(SHORTEST_PAUSE) < 0) {
-            throw usage("a pause is at least a second long");
+            throw usage("a pause must be at least 1 second");
         }
         return new Task.Pause(time);
     }
 
     private static Duration time(long ms) throws Refusal {
         if (ms < 0 || ms > LONGEST.toMillis()) {
-            throw usage("a step waits for up to 24 hours");
+            throw usage("a step may wait at most 24 hours");
         }
         return Duration.ofMillis(ms);
     }

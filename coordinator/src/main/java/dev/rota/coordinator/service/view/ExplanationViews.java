@@ -91,7 +91,7 @@ public final class ExplanationViews {
         return forecast.alarm().isEmpty()
                 ? forecast.slots().stream()
                         .reduce((first, last) -> last)
-                        .map(last -> "as the calendar is now, what is left would be over by " + last.to())
+                        .map(last -> "with the current calendar, the remaining work would end by " + last.to())
                 : Optional.of("[" + RefusalCode.NEVER_FITS.name() + "] " + forecast.alarm());
     }
 
@@ -117,8 +117,7 @@ public final class ExplanationViews {
                     : new Refusal(
                             noRollout.kind(),
                             RefusalCode.NO_ROLLOUT,
-                            "there is no node, cluster, rollout, run or plan '" + subject
-                                    + "'; rota status and rota rollouts list show what there is");
+                            "there is no node, cluster, rollout, run or plan '" + subject + "'; see 'rota status' and 'rota rollouts list'");
             unknown.addSuppressed(noPlan);
             throw unknown;
         }
@@ -140,7 +139,7 @@ public final class ExplanationViews {
                 b.addEvidence(n.getName() + ": " + problem);
                 if (b.getNode().isEmpty()) {
                     b.setNode(n.getName()).setCode(code(n, open));
-                    b.addAnswers(answer("why", "says what that node needs", "rota why " + n.getName()));
+                    b.addAnswers(answer("why", "show what that node needs", "rota why " + n.getName()));
                 }
             }
         }
@@ -175,7 +174,7 @@ public final class ExplanationViews {
         }
         if (!n.getServing()) {
             return n.getUnhealthyReason().isEmpty()
-                    ? "does not serve"
+                    ? "not serving"
                     : n.getUnhealthyReason().lines().findFirst().orElse("");
         }
         return open.map(o -> o.evidence().get(0)).orElse(n.getProblemsCount() == 0 ? "" : n.getProblems(0));
@@ -190,7 +189,7 @@ public final class ExplanationViews {
                     b.addEvidence("the last rollout " + r.id() + " to "
                             + r.plan().to() + " is " + r.status().label() + "; it waits for " + why.waitingFor());
                     b.addAllEvidence(why.evidence());
-                    b.addAnswers(answer("why", "says more about the last rollout", "rota why " + r.id()));
+                    b.addAnswers(answer("why", "show details of the last rollout", "rota why " + r.id()));
                 });
     }
 
@@ -203,7 +202,7 @@ public final class ExplanationViews {
                         .noneMatch(r -> r.startedAt().isAfter(p.createdAt())))
                 .ifPresent(p -> {
                     b.addEvidence("plan " + shortId(p) + " to " + p.to() + " has not been applied");
-                    b.addAnswers(answer("why", "says what would keep it from starting", "rota why " + shortId(p)));
+                    b.addAnswers(answer("why", "check whether the plan can start", "rota why " + shortId(p)));
                 });
     }
 
@@ -225,7 +224,7 @@ public final class ExplanationViews {
                     .setCode(RefusalCode.PLAN_APPLIED.name())
                     .setWaitingFor("nothing: it was applied as rollout " + id + ", which is "
                             + run.get().status().label())
-                    .addAnswers(answer("why", "says what the rollout waits for", "rota why " + id))
+                    .addAnswers(answer("why", "show what the rollout is waiting for", "rota why " + id))
                     .build();
         }
         List<Refusal> found = preconditions.of(p);
@@ -233,19 +232,19 @@ public final class ExplanationViews {
             begins(p).ifPresent(b::addEvidence);
             ends(forecasts.of(p)).filter(e -> p.options().binding().isPresent()).ifPresent(b::addEvidence);
             return b.setState("planned")
-                    .setWaitingFor("a person: nothing keeps it from starting")
-                    .addAnswers(answer("apply", "starts its rollout", "rota apply " + shortId(p) + " --wait"))
+                    .setWaitingFor("an operator: the plan is ready to apply")
+                    .addAnswers(answer("apply", "start the rollout", "rota apply " + shortId(p) + " --wait"))
                     .build();
         }
         found.forEach(h -> b.addEvidence("[" + h.code() + "] " + h.getMessage()));
         Refusal first = found.get(0);
-        b.setState("planned").setCode(first.code()).setWaitingFor("a person: it cannot start now");
+        b.setState("planned").setCode(first.code()).setWaitingFor("an operator: the plan cannot start now");
         state.get()
                 .active(p.cluster())
-                .ifPresent(r -> b.addAnswers(answer("why", "says what keeps the cluster busy", "rota why " + r.id())));
+                .ifPresent(r -> b.addAnswers(answer("why", "show why the cluster is busy", "rota why " + r.id())));
         if (found.stream().anyMatch(h -> h.code().equals(CalendarAdmission.STALE_PLAN))) {
             b.addAnswers(answer(
-                    "plan", "makes a plan of what is there now", "rota plan " + p.cluster() + " --to " + p.to()));
+                    "plan", "make a new plan from the current state", "rota plan " + p.cluster() + " --to " + p.to()));
         }
         return b.build();
     }
@@ -259,14 +258,14 @@ public final class ExplanationViews {
         return forecast.slots().stream()
                 .filter(s -> s.stretch().touches())
                 .findFirst()
-                .map(s -> "applied now, it would begin its first turn at " + s.from());
+                .map(s -> "if applied now, its first turn would start at " + s.from());
     }
 
     /** What stops every cluster. */
     private void standstill(Explanation.Builder b) {
         state.get().calendar().globalPause().ifPresent(s -> {
-            b.addEvidence(s.by() + " has stopped everything: " + s.reason());
-            b.addAnswers(answer("release", "lets everything go on", "rota hold --release"));
+            b.addEvidence(s.by() + " paused all rollouts: " + s.reason());
+            b.addAnswers(answer("release", "resume all rollouts", "rota hold --release"));
         });
     }
 

@@ -101,16 +101,16 @@ public final class LimitViews {
                 "health gate, wait first",
                 g.initial(),
                 source(g.initial(), r.initial(), d.initial()),
-                "it begins to look");
-        time("health gate, stable", g.stable(), source(g.stable(), r.stable(), d.stable()), "it has passed");
-        time("health gate, retry", g.retry(), source(g.retry(), r.retry(), d.retry()), HELD + "what does not hold");
-        time("health gate, every", g.every(), source(g.every(), r.every(), d.every()), "it looks again");
-        time("take-out, leave and join gates", Engine.PERMIT_RETRY, BUILT_IN, HELD + "what does not hold");
+                "the checks start");
+        time("health gate, stable", g.stable(), source(g.stable(), r.stable(), d.stable()), "the gate passes");
+        time("health gate, retry", g.retry(), source(g.retry(), r.retry(), d.retry()), HELD + "the gate has failed");
+        time("health gate, every", g.every(), source(g.every(), r.every(), d.every()), "the gate checks again");
+        time("take-out, leave and join gates", Engine.PERMIT_RETRY, BUILT_IN, HELD + "the gate has failed");
         time(
-                "a node's answer to a look",
+                "a node's response to a check",
                 RuntimeTimeouts.observation(),
                 BUILT_IN,
-                "its agent counts as silent in this look");
+                "its agent counts as silent for this check");
     }
 
     private static String source(Duration value, Duration ofRecipe, Duration otherwise) {
@@ -125,7 +125,7 @@ public final class LimitViews {
                 .filter(Plan.PlannedStep::acts)
                 .filter(s -> planned.add(s.phase()))
                 .forEach(this::phase);
-        time("an agent's answer after that", Engine.ANSWER_GRACE, BUILT_IN, HELD + HoldCode.AGENT_SILENT);
+        time("grace period for the agent's result", Engine.ANSWER_GRACE, BUILT_IN, HELD + HoldCode.AGENT_SILENT);
     }
 
     private void phase(Plan.PlannedStep step) {
@@ -141,7 +141,7 @@ public final class LimitViews {
                                 "  " + step.phase().label() + ": " + a.title(),
                                 a.within(),
                                 RECIPE,
-                                "the step has failed or timed out")));
+                                "the step fails or times out")));
     }
 
     /** What the recipe says about modules, if the plan loads some again. */
@@ -154,25 +154,25 @@ public final class LimitViews {
         FailurePolicy unsaid = plan.reload().isPresent() ? FailurePolicy.OF_RELOADS : FailurePolicy.DEFAULT;
         String from = f.equals(unsaid) ? BUILT_IN : OPTION;
         add(
-                "tries of a step beside the first",
+                "retries of a step",
                 f.retries() + "",
                 from,
-                "what the failure policy says: " + f.then().label());
+                "the failure policy applies: " + f.then().label());
         if (f.retries() > 0) {
-            time("pause before the first of them", f.backoff(), from, "the step is tried again");
-            time("longest pause between two", FailurePolicy.MAX_PAUSE, BUILT_IN, "the step is tried again");
+            time("pause before the first retry", f.backoff(), from, "the step is retried");
+            time("longest pause between retries", FailurePolicy.MAX_PAUSE, BUILT_IN, "the step is retried");
         }
-        add("failures until it stops", "1", BUILT_IN, "nothing new starts");
+        add("failures before stopping", "1", BUILT_IN, "nothing new starts");
     }
 
     /** What has to fit before the window closes, and how that is known. */
     private void window(WindowBinding w, SortedMap<Phase, Took> took) {
         add("a turn when the window closes", w.atClose().label(), OPTION, effect(w.atClose(), plan.mode()));
         add(
-                "longest turn and the way back",
+                "longest turn with rollback",
                 length(Forecasts.needs(plan, 0)),
                 "",
-                "it begins only if all of that fits before the window closes");
+                "a turn starts only if this fits before the window closes");
         Optional<SortedMap<Phase, Duration>> unmeasured =
                 recipe.map(r -> PhaseAllowance.of(plan, r, DurationBounds.NONE));
         w.atMost()
@@ -182,7 +182,7 @@ public final class LimitViews {
                         unmeasured
                                 .map(m -> most.equals(m.get(phase)) ? RECIPE : HISTORY)
                                 .orElse(""),
-                        "nothing: it may well take so long" + before(Optional.ofNullable(took.get(phase)))));
+                        "nothing: this is an estimate" + before(Optional.ofNullable(took.get(phase)))));
     }
 
     private static String before(Optional<Took> took) {
@@ -203,44 +203,44 @@ public final class LimitViews {
 
     private static String effect(WindowBinding.AtClose atClose, Mode mode) {
         if (mode == Mode.FULL_STOP && atClose != WindowBinding.AtClose.FINISH) {
-            return "a full stop cannot be left half done: it goes on until the cluster serves";
+            return "a full stop cannot be interrupted: it continues until the cluster serves";
         }
         return switch (atClose) {
-            case FINISH -> "it goes on until the node serves; no other one begins";
-            case ROLLBACK -> "it is taken back where there is a way, and the rollout ends";
+            case FINISH -> "the turn continues until the node serves; no new turn starts";
+            case ROLLBACK -> "the turn is rolled back if possible, and the rollout ends";
             case HOLD -> HELD + CalendarAdmission.WINDOW_CLOSED;
         };
     }
 
     private void alarms() {
         time(
-                "no progress beyond its own deadlines",
+                "no progress after a deadline",
                 Stall.BOUND,
                 BUILT_IN,
                 "an alarm: STALLED in status, why and watch");
         Duration mixed = plan.options().mixedLimit();
         time(
-                "two versions side by side",
+                "mixed versions",
                 mixed,
                 mixed.equals(RolloutOptions.DEFAULT_MIXED_LIMIT) ? BUILT_IN : OPTION,
                 "an alarm: MIXED_TOO_LONG in status, why and rollouts show");
-        add("a person's answer to a hold or pause", "none", "", "it waits; nothing is done to a node meanwhile");
+        add("operator's answer to a hold or pause", "none", "", "the rollout waits and changes no node");
     }
 
     private void coordinator(Duration heartbeat) {
-        time("agent's heartbeat", heartbeat, CONFIGURATION, "the agent shows that it is there");
+        time("agent's heartbeat", heartbeat, CONFIGURATION, "the agent sends a heartbeat");
         time(
                 "silence of a connected agent",
                 RuntimeTimeouts.agentSilence(heartbeat),
                 CONFIGURATION,
-                "its connection is ended, and it connects again");
+                "the connection is closed and the agent reconnects");
         time(
                 "commit to the journal",
                 RuntimeTimeouts.commit(),
                 BUILT_IN,
-                "the outcome is unknown; it is asked or tried again");
-        time("a majority's word on a read", RuntimeTimeouts.read(), BUILT_IN, "the read is refused");
-        time("between two looks at deadlines", RuntimeTimeouts.tick(), BUILT_IN, "deadlines are looked at");
+                "the outcome is unknown; it is checked or retried");
+        time("majority confirmation of a read", RuntimeTimeouts.read(), BUILT_IN, "the read is refused");
+        time("deadline checks, every", RuntimeTimeouts.tick(), BUILT_IN, "deadlines are checked");
     }
 
     private void time(String name, Duration value, String source, String then) {

@@ -28,7 +28,7 @@ public record ModuleListView(
         for (String node : nodes) {
             ObservedModules list = seen.get(node);
             if (list == null) {
-                all.addProblems("the agent of " + node + " does not say which modules it has");
+                all.addProblems("the agent of " + node + " did not report its modules");
                 continue;
             }
             if (!list.code().isEmpty()) {

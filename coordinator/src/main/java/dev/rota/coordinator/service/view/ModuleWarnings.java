@@ -40,8 +40,7 @@ final class ModuleWarnings {
     List<String> alarms() {
         List<String> all = new ArrayList<>();
         found.apart()
-                .forEach(a -> all.add(DiagnosticCode.MODULES_DIFFER.name() + ": " + a.sentence() + "; 'rota doctor "
-                        + cluster + "' says how to complete it or take it back"));
+                .forEach(a -> all.add(DiagnosticCode.MODULES_DIFFER.name() + ": " + a.sentence() + "; 'rota doctor " + cluster + "' shows how to complete or roll back the reload"));
         found.stale().forEach((node, s) -> {
             if (!s.why().isEmpty()) {
                 all.add(DiagnosticCode.STALE_MODULES.name() + ": " + s.sentence(node));
@@ -55,7 +54,7 @@ final class ModuleWarnings {
         return stale(node)
                 .map(s -> new NodeWarnings(
                         DiagnosticCode.STALE_MODULES.name(),
-                        "a person: modules of " + node + " are not proven",
+                        "an operator: the modules running on " + node + " are not verified",
                         List.of(s.sentence(node)),
                         answers(s.reload())));
     }
@@ -71,7 +70,7 @@ final class ModuleWarnings {
                 .findFirst()
                 .map(a -> new NodeWarnings(
                         DiagnosticCode.MODULES_DIFFER.name(),
-                        "a person: " + node + " and others run different versions of modules",
+                        "an operator: " + node + " runs different module versions than other nodes",
                         List.of(a.sentence()),
                         answers(a.reload())));
     }
@@ -81,7 +80,7 @@ final class ModuleWarnings {
         found.apart().forEach(a -> b.addEvidence(a.sentence()).addAllAnswers(answers(a.reload())));
         if (well && !found.apart().isEmpty()) {
             b.setCode(DiagnosticCode.MODULES_DIFFER.name())
-                    .setWaitingFor("a person: all nodes serve, and they run different versions of modules");
+                    .setWaitingFor("an operator: all nodes serve, but they run different module versions");
         }
     }
 
@@ -102,7 +101,7 @@ final class ModuleWarnings {
                                 apart.isEmpty()
                                         ? DiagnosticCode.STALE_MODULES.name()
                                         : DiagnosticCode.MODULES_DIFFER.name())
-                        .setWaitingFor("a person: it has ended before all nodes had the same modules")
+                        .setWaitingFor("an operator: the reload ended before all nodes had the same modules")
                         .addAllEvidence(open)
                         .addAllAnswers(answers(rollout))
                         .build();

@@ -114,13 +114,11 @@ final class MonitoringViews {
     static List<String> alarms(RolloutState s) {
         List<String> alarms = new ArrayList<>();
         BlockedNode.of(s)
-                .ifPresent(b -> alarms.add(BlockedNode.CODE + ": " + b.node() + " is not taken out since " + b.since()
-                        + "; the rollout is held if that is still so at " + b.until() + ": "
+                .ifPresent(b -> alarms.add(BlockedNode.CODE + ": " + b.node() + " has been blocked since " + b.since() + "; the rollout will be held at " + b.until() + " unless this clears: "
                         + String.join("; ", b.said())));
         ProbeLog log = s.monitoring().probe();
         if (log.down()) {
-            alarms.add(BaselineProblem.PROBE_FAILS + ": the service did not answer the outside probe at "
-                    + log.watchedUntil() + ": " + log.said());
+            alarms.add(BaselineProblem.PROBE_FAILS + ": the outside probe failed at " + log.watchedUntil() + ": " + log.said());
         }
         return alarms;
     }
@@ -139,7 +137,7 @@ final class MonitoringViews {
         if (!o.blockers().isEmpty()) {
             boolean own = o.blockedLimit().equals(MonitoringPolicy.BLOCKED_LIMIT);
             all.add(limit(
-                    "blockers let no node go",
+                    "blocker active",
                     o.blockedLimit(),
                     own ? "built in" : "option",
                     "the rollout is held: " + BlockedNode.CODE));
@@ -149,8 +147,8 @@ final class MonitoringViews {
             all.add(limit("outside probe, answer", p.timeout(), "configuration", "the probe has failed"));
         });
         String held = "the rollout is held: BUDGET_EXCEEDED";
-        o.budget().downtime().ifPresent(d -> all.add(limit("service unavailable, in all", d, "option", held)));
-        o.budget().failedProbes().ifPresent(n -> all.add(limit("probes that fail", n + "", "option", held)));
+        o.budget().downtime().ifPresent(d -> all.add(limit("total downtime", d, "option", held)));
+        o.budget().failedProbes().ifPresent(n -> all.add(limit("failed probes", n + "", "option", held)));
         return all;
     }
 

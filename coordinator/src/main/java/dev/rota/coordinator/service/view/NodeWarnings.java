@@ -24,21 +24,21 @@ record NodeWarnings(String code, String waitingFor, List<String> evidence, List<
         if (!left.isEmpty()) {
             return Optional.of(new NodeWarnings(
                     RefusalCode.LEFT_OVER.name(),
-                    "a person: what a rollout has left over on " + node + " is to be undone",
+                    "an operator: a rollout left changes on " + node + " that must be undone",
                     left,
                     List.of(answer(
-                            "doctor", "shows what is left over and what to do about it", "rota doctor " + cluster))));
+                            "doctor", "list the leftovers and how to undo them", "rota doctor " + cluster))));
         }
         return Optional.ofNullable(s.clusterFacts().recorded().get(node))
                 .map(RecordedNode::drift)
                 .filter(drift -> !drift.isEmpty())
                 .map(drift -> new NodeWarnings(
                         RefusalCode.DRIFT.name(),
-                        "a person: " + node + " is not what was recorded",
+                        "an operator: " + node + " differs from its recorded state",
                         drift,
                         List.of(answer(
                                 "accept",
-                                "takes what it runs for what it should run",
+                                "record the node's current state as expected",
                                 "rota nodes accept " + node + " --reason TEXT"))));
     }
 

@@ -210,7 +210,7 @@ public final class RolloutViews {
                 return b.setState(title)
                         .setAttempt(s.tryOf(node, w.phase(), w.attempt()))
                         .setSince(TimeCodec.timestamp(w.since()))
-                        .setDetail(w.executor().equals(node) ? "" : "carried out by " + w.executor());
+                        .setDetail(w.executor().equals(node) ? "" : "run by " + w.executor());
             }
 
             @Override

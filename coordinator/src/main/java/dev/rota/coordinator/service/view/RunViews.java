@@ -82,7 +82,8 @@ public final class RunViews {
         Explanation.Builder b = Explanation.newBuilder().setSubject(r.id()).setState(view.getState());
         if (view.hasHold()) {
             Hold hold = view.getHold();
-            return b.setWaitingFor("a person: " + hold.getSentence())
+            String prefix = r.status() instanceof RunStatus.Stopped ? "an operator: " : "";
+            return b.setWaitingFor(prefix + hold.getSentence())
                     .setSince(hold.getSince())
                     .setCode(hold.getCode())
                     .setNode(hold.getNode())
@@ -92,19 +93,19 @@ public final class RunViews {
                     .build();
         } else if (view.hasBarred()) {
             Barred barred = view.getBarred();
-            String next = barred.hasNext() ? "; it goes on at " + TimeCodec.instant(barred.getNext()) : "";
+            String next = barred.hasNext() ? "; it resumes at " + TimeCodec.instant(barred.getNext()) : "";
             return b.setWaitingFor("the calendar: " + barred.getSentence() + next)
                     .setSince(barred.getSince())
                     .setCode(barred.getCode())
                     .addAnswers(abort(r))
                     .build();
         } else if (r.ended()) {
-            return b.setWaitingFor("nothing: it has ended").build();
+            return b.setWaitingFor("nothing: the run has ended").build();
         }
         r.work().ifPresent(w -> {
             b.setWaitingFor(at(r)).setSince(TimeCodec.timestamp(w.since()));
             if (!w.rollout().isEmpty()) {
-                b.addAnswers(answer("why", "says what its rollout waits for", "rota why " + w.rollout()));
+                b.addAnswers(answer("why", "show what its rollout is waiting for", "rota why " + w.rollout()));
             }
         });
         return b.addAnswers(abort(r)).build();
@@ -153,7 +154,7 @@ public final class RunViews {
                 .setAttempt(w.attempt())
                 .setRollout(w.rollout())
                 .setStartedAt(TimeCodec.timestamp(w.since()))
-                .setSaid(w.asking() ? "asks whether its condition holds" : "")
+                .setSaid(w.asking() ? "checking its condition" : "")
                 .build();
     }
 
@@ -178,15 +179,14 @@ public final class RunViews {
             ScriptStepResult end = s.end();
             Hold.Builder b = Hold.newBuilder()
                     .setCode(end.code())
-                    .setSentence(at(r) + " has failed: " + end.said())
+                    .setSentence(at(r) + " failed: " + end.said())
                     .setSince(TimeCodec.timestamp(end.to()));
             if (!end.rollout().isEmpty()) {
-                b.addAnswers(answer("why", "says what became of its rollout", "rota why " + end.rollout()));
+                b.addAnswers(answer("why", "show the outcome of its rollout", "rota why " + end.rollout()));
             }
             return Optional.of(b.addAnswers(answer(
                             "go on",
-                            "once the cause is gone, run the script again: it goes on with this step. From this step on the"
-                                    + " script may be changed",
+                            "fix the cause, then run the script again to resume at this step; this step and later ones may be" + " edited",
                             "rota run FILE"))
                     .addAnswers(abort(r))
                     .build());
@@ -195,11 +195,11 @@ public final class RunViews {
             return Optional.of(Hold.newBuilder()
                     .setCode(DiagnosticCode.MANUAL_STEP.name())
                     .setSentence(
-                            at(r) + " is for a person: " + r.manualTask().get().text())
+                            at(r) + " is a manual step: " + r.manualTask().get().text())
                     .setSince(TimeCodec.timestamp(r.work().orElseThrow().since()))
                     .addAnswers(answer(
                             "confirm",
-                            "it is done, or not needed: go on",
+                            "confirm that the step is done or not needed, and continue",
                             "rota run confirm " + r.script().name()))
                     .addAnswers(abort(r))
                     .build());
@@ -237,7 +237,7 @@ public final class RunViews {
     private static Answer abort(Run r) {
         return answer(
                 "abort",
-                "end the run; what is done stays as it is",
+                "abort the run; completed steps are not undone",
                 "rota run abort " + r.script().name());
     }
 

@@ -242,8 +242,7 @@ public final class StatusViews {
     private Optional<String> alone(Inventory.Cluster c, String node) {
         return MembershipCheck.isAlone(c, node, seen(c))
                 ? Optional.of(
-                        "it is outside the cluster: it lists no other node, and none lists it; have the product join"
-                                + " it again")
+                        "the node is outside the cluster: it lists no other node, and none lists it; rejoin it" + " manually")
                 : Optional.empty();
     }
 
@@ -319,7 +318,7 @@ public final class StatusViews {
             return b.setState("disconnected")
                     .setCode(HoldCode.AGENT_SILENT.name())
                     .setWaitingFor(
-                            "the agent of " + node + " to connect; rota-agent check on the node says what is wrong")
+                            "the agent of " + node + " to connect; run 'rota-agent check' on the node")
                     .build();
         }
         boolean serving = serving(c, node);
@@ -334,8 +333,7 @@ public final class StatusViews {
             return b.setState("not serving")
                     .setCode(RefusalCode.MEMBERS_DISAGREE.name())
                     .setWaitingFor(
-                            "a person: " + node + " is outside the cluster; have the product join it again, by its own"
-                                    + " commands, and put it back into the balancer")
+                            "an operator: " + node + " is outside the cluster; rejoin it manually and return it to the load balancer")
                     .addEvidence(alone.get())
                     .build();
         }

@@ -151,7 +151,7 @@ class AgentLinkServiceTest {
         TestAgent second = TestAgent.greeting(channel, "n1");
 
         assertThat(first.awaitEnd().getCode()).isEqualTo(Status.Code.ABORTED);
-        assertThat(first.awaitEnd().getDescription()).contains("taken over");
+        assertThat(first.awaitEnd().getDescription()).contains("replaced this one");
         second.awaitMessage(1);
         await().until(() -> connections.connected("n1"));
         assertThat(events.all).containsExactly("n1 connected", "n1 disconnected", "n1 connected");
@@ -167,7 +167,7 @@ class AgentLinkServiceTest {
         TestAgent second = TestAgent.greeting(channel, "n1", "another");
 
         assertThat(second.awaitEnd().getCode()).isEqualTo(Status.Code.FAILED_PRECONDITION);
-        assertThat(second.awaitEnd().getDescription()).contains("two agents have this node's certificate", "stop one");
+        assertThat(second.awaitEnd().getDescription()).contains("two agents use the certificate of node n1", "stop one");
         connections.send("n1", observe(1));
         assertThat(first.awaitMessage(2).hasObserve()).isTrue();
         assertThat(events.all).containsExactly("n1 connected");
@@ -182,7 +182,7 @@ class AgentLinkServiceTest {
         TestAgent silent = TestAgent.greeting(channel, "n1");
 
         assertThat(silent.awaitEnd().getCode()).isEqualTo(Status.Code.UNAVAILABLE);
-        assertThat(silent.awaitEnd().getDescription()).contains("nothing was heard from agent n1 for 80 ms");
+        assertThat(silent.awaitEnd().getDescription()).contains("no message from agent n1 for 80 ms");
         await().untilAsserted(() -> assertThat(events.all).containsExactly("n1 connected", "n1 disconnected"));
         assertThat(mute.awaitEnd().getCode()).isEqualTo(Status.Code.UNAVAILABLE);
     }
@@ -201,7 +201,7 @@ class AgentLinkServiceTest {
         assertThat(rude.awaitEnd().getDescription()).contains("the first message must be Hello");
         TestAgent twice = TestAgent.greeting(channel, "n1");
         twice.send(TestAgent.hello("n1"));
-        assertThat(twice.awaitEnd().getDescription()).contains("Hello comes once");
+        assertThat(twice.awaitEnd().getDescription()).contains("Hello must be sent only once");
         await().untilAsserted(() -> assertThat(events.all)
                 .containsExactly("n1 connected", "n1 disconnected", "n1 connected", "n1 disconnected"));
     }
@@ -249,7 +249,7 @@ class AgentLinkServiceTest {
         TestAgent agent = TestAgent.greeting(channel, "n1");
 
         assertThat(agent.awaitEnd().getCode()).isEqualTo(Status.Code.UNAVAILABLE);
-        assertThat(agent.awaitEnd().getDescription()).isEqualTo("c2 leads, at c2.example.org:7443");
+        assertThat(agent.awaitEnd().getDescription()).isEqualTo("c2 is the leader, at c2.example.org:7443");
         assertThat(agent.leader()).contains("c2.example.org:7443");
         assertThat(events.all).isEmpty();
     }

@@ -60,7 +60,7 @@ class AgentMessageLimitsTest {
         assertRefused(
                 observation(Observation.newBuilder()
                         .setAt(Timestamp.newBuilder().setSeconds(Long.MAX_VALUE).setNanos(-1))),
-                "observation.at is not a time");
+                "observation.at is not a valid timestamp");
         assertRefused(
                 AgentMessage.newBuilder().setHello(Hello.newBuilder().addAllOpenSteps(Collections.nCopies(65, STEP))),
                 "hello.open_steps has 65 entries");
@@ -82,7 +82,7 @@ class AgentMessageLimitsTest {
                 AgentMessage.newBuilder()
                         .setProgress(
                                 StepProgress.newBuilder().setId(STEP.toBuilder().setPhase("explode"))),
-                "progress.id.phase is not a phase");
+                "progress.id.phase is not a valid phase");
         assertRefused(
                 AgentMessage.newBuilder()
                         .setResult(result().setId(STEP.toBuilder().setAttempt(0))),

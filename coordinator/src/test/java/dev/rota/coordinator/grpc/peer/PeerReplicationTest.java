@@ -153,10 +153,10 @@ class PeerReplicationTest {
 
         assertThatThrownBy(() -> second.clients.fetch("c1", nothing))
                 .isInstanceOf(IOException.class)
-                .hasMessageContaining("coordinator c1 answers NOT_FOUND: there is no artifact");
+                .hasMessageContaining("coordinator c1 returned NOT_FOUND: no artifact has the digest");
         assertThatThrownBy(() -> first.clients.hold("c2", List.of(nothing)).join())
                 .isInstanceOf(CompletionException.class)
-                .hasMessageContaining("coordinator c2 answers FAILED_PRECONDITION: coordinator c1 answers NOT_FOUND");
+                .hasMessageContaining("coordinator c2 returned FAILED_PRECONDITION: coordinator c1 returned NOT_FOUND");
         assertThat(second.store.find(nothing.sha256())).isEmpty();
     }
 
@@ -166,14 +166,14 @@ class PeerReplicationTest {
 
         assertThatThrownBy(() -> second.clients.fetch("c1", new StoredArtifact(artifact.sha256(), BYTES.length - 1)))
                 .isInstanceOf(IOException.class)
-                .hasMessageContaining("announced were 999999");
+                .hasMessageContaining("expected 999999 bytes");
         assertThat(second.store.find(artifact.sha256())).isEmpty();
     }
 
     @Test
     void whoIsNotKnownIsNotAsked() {
         assertThatThrownBy(() -> first.clients.hold("c9", List.of()).join())
-                .hasMessageContaining("the address of coordinator 'c9' is not known here");
+                .hasMessageContaining("the address of coordinator 'c9' is unknown");
     }
 
     @Test
@@ -181,7 +181,7 @@ class PeerReplicationTest {
         second.close();
 
         assertThatThrownBy(() -> first.clients.hold("c2", List.of()).join())
-                .hasMessageContaining("coordinator c2 answers UNAVAILABLE");
+                .hasMessageContaining("coordinator c2 returned UNAVAILABLE");
     }
 
     @Test

@@ -186,10 +186,10 @@ class CatalogueTest {
                 .satisfiesExactly(
                         note -> assertThat(note)
                                 .isEqualTo(new Note.Unreadable(
-                                        "damaged.md", "was damaged in the store of this coordinator; import it again")),
+                                        "damaged.md", "is damaged in this coordinator's store; import it again")),
                         note -> assertThat(note)
                                 .isEqualTo(new Note.Unreadable(
-                                        "gone.md", "is not in the store of this coordinator; import it again")),
+                                        "gone.md", "is missing from this coordinator's store; import it again")),
                         note -> assertThat(note).isInstanceOf(Note.Unreadable.class),
                         note -> assertThat(note).isInstanceOf(SourceText.class));
         assertThat(catalogue.index(PRODUCT).problems()).hasSize(3);

@@ -156,7 +156,7 @@ class StayingPlansTest {
         Plan plan = reload("plan", all(""));
         agents.file("n2", "newer");
 
-        refused(coordinator.rollouts().apply("apply", plan.id(), "ann"), "the modules of n2 changed since it was made");
+        refused(coordinator.rollouts().apply("apply", plan.id(), "ann"), "the modules of n2 changed since planning");
         assertThat(coordinator.preconditions().of(plan)).isEmpty();
     }
 
@@ -172,7 +172,7 @@ class StayingPlansTest {
         runs(plan);
         catalogue.forget(List.of(ARCHIVE)).join();
         assertThat(store.find(ARCHIVE)).isEmpty();
-        refused(operations.plan("again", request(all(ARCHIVE)), "ann"), "send them again");
+        refused(operations.plan("again", request(all(ARCHIVE)), "ann"), "upload them again");
     }
 
     /** n1 has loaded what was sent, n2 has its file and a failed load, n3 was never touched. */
@@ -249,7 +249,7 @@ class StayingPlansTest {
         refused(
                 operations.plan(
                         "more", request(new OperationRequest.Rollback(id, new DataLossPolicy(false, false))), "ann"),
-                "there is nothing to take back");
+                "there is nothing to roll back");
     }
 
     @Test
@@ -269,7 +269,7 @@ class StayingPlansTest {
                 .filter(r -> r.status() instanceof RolloutStatus.Held)
                 .isPresent());
         assertThat(coordinator.state().rollout(way).orElseThrow().status().toString())
-                .contains("carts runs as offered and ran as old");
+                .contains("expected carts to run as old, found offered");
     }
 
     @Test
@@ -307,7 +307,7 @@ class StayingPlansTest {
                         "n1",
                         stale -> assertThat(stale.sentence("n1"))
                                 .contains(
-                                        "not known", "carts", "install of reload " + id, "its agent is not connected"));
+                                        "unknown", "carts", "install of reload " + id, "its agent is not connected"));
     }
 
     @Test

@@ -21,7 +21,7 @@ class DriftMonitorTest {
         String builtIn = recipes.find("sample").orElseThrow().digest();
         assertThat(builtIn).isNotEqualTo(before.plan().recipeDigest());
         assertThat(drift(d, builtIn, recipes)).isEmpty();
-        assertThat(drift(d, "e".repeat(64), recipes).orElseThrow()).contains("its agent's recipe is eeee");
+        assertThat(drift(d, "e".repeat(64), recipes).orElseThrow()).contains("uses another recipe", "found eeee");
     }
 
     private static Optional<String> drift(Drive d, String digest, Recipes recipes) {

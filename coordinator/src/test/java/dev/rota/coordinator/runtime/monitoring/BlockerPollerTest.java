@@ -97,7 +97,7 @@ class BlockerPollerTest {
         assertThat(ask(rollout("alerts"), Duration.ofSeconds(6)))
                 .allMatch(BlockerResult::blocks)
                 .extracting(BlockerResult::said)
-                .containsOnly("no answer within 5000 ms");
+                .containsOnly("no response within 5000 ms");
     }
 
     @Test
@@ -109,7 +109,7 @@ class BlockerPollerTest {
                         new BlockerResult(
                                 "alerts",
                                 true,
-                                "it cannot be asked: the configuration of the coordinator that leads has no such blocker"),
-                        new BlockerResult("on-call", true, "it says no more"));
+                                "cannot be checked: the leader's configuration contains no such blocker"),
+                        new BlockerResult("on-call", true, "no reason given"));
     }
 }

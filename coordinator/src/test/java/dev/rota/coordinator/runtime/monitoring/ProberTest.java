@@ -169,6 +169,6 @@ class ProberTest {
         assertThat(committed).isEmpty();
         var sight = prober.latestResult(rollout).orElseThrow();
         assertThat(sight.ok()).isFalse();
-        assertThat(sight.said()).contains("configured with another probe");
+        assertThat(sight.said()).contains("configured with a different probe");
     }
 }

@@ -319,7 +319,7 @@ class ScriptRunnerTest {
                         scripts.atOnce(script, 1, scripts.check(steps, "ann").join()))
                 .isInstanceOfSatisfying(
                         Refusal.class, no -> assertThat(no.code()).isEqualTo("OUTSIDE_WINDOW"))
-                .hasMessageContaining("window night is closed; the next opening begins at " + opens);
+                .hasMessageContaining("window night is closed; the next opening starts at " + opens);
         assertThat(coordinator.state().runs().find(id).orElseThrow().status()).isInstanceOf(RunStatus.Waiting.class);
         assertThat(announced()).isZero();
 
@@ -431,9 +431,9 @@ class ScriptRunnerTest {
         assertThatThrownBy(() -> run("q2", script("sunday", manual("look away"))))
                 .cause()
                 .isInstanceOf(Refusal.class)
-                .hasMessageContaining("run sunday-1 is under way, and the script was another one when it began");
+                .hasMessageContaining("run sunday-1 is in progress with a different version of the script");
         assertThatThrownBy(() -> run("q3", script("chat", manual("look"))))
                 .cause()
-                .hasMessageContaining("'chat' is a cluster");
+                .hasMessageContaining("'chat' is the name of a cluster");
     }
 }

@@ -109,7 +109,7 @@ class ModuleWarningsTest {
         assertThat(commands(why("chat"))).contains(COMPLETE, TAKE_BACK);
         assertThat(why("chat").getEvidenceList()).anyMatch(e -> e.contains("n2, n3 aaaa; n1 bbbb"));
         assertThat(why("r1").getCode()).isEqualTo("MODULES_DIFFER");
-        assertThat(why("r1").getWaitingFor()).startsWith("a person");
+        assertThat(why("r1").getWaitingFor()).startsWith("an operator");
         assertThat(commands(why("r1"))).containsExactly(COMPLETE, TAKE_BACK);
     }
 
@@ -145,11 +145,11 @@ class ModuleWarningsTest {
 
         assertThat(status().getStale()).isEqualTo(1);
         assertThat(status().getAlarmsList())
-                .anyMatch(a -> a.startsWith("STALE_MODULES: it is not known whether n1 runs carts")
-                        && a.contains("nothing is proven since install of reload r1")
+                .anyMatch(a -> a.startsWith("STALE_MODULES: it is unknown whether n1 runs the installed code of carts")
+                        && a.contains("not verified since install of reload r1")
                         && a.endsWith("its agent is not connected"));
         assertThat(node("n1").getStaleModulesList()).containsExactly("carts");
-        assertThat(node("n1").getProblemsList()).anyMatch(p -> p.contains("nothing is proven since install"));
+        assertThat(node("n1").getProblemsList()).anyMatch(p -> p.contains("not verified since install"));
         assertThat(node("n2").getStaleModulesList()).isEmpty();
     }
 
@@ -160,7 +160,7 @@ class ModuleWarningsTest {
 
         assertThat(status().getStale()).isEqualTo(1);
         assertThat(why("chat").getEvidenceList())
-                .anyMatch(e -> e.startsWith("n1: its agent is not connected; it is not known whether n1 runs carts"));
+                .anyMatch(e -> e.startsWith("n1: its agent is not connected; it is unknown whether n1 runs the installed code of carts"));
         assertThat(why("r1").getCode()).isEqualTo("STALE_MODULES");
         assertThat(doctor())
                 .filteredOn(p -> p.getNode().equals("n1"))
