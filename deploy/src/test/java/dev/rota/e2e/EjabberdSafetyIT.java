@@ -51,7 +51,7 @@ class EjabberdSafetyIT {
                 operator.run("restart", "chat"),
                 "drain",
                 "REPLICAS_DIFFER",
-                "archive_msg: n1 has 20 rows, n2 has 16 rows");
+                "replicas of archive_msg differ: n1 has 20 rows, n2 has 16 rows");
         archiveLocally("n2", 21, 24);
         operator.assertHeld(operator.answer("retry"), "drain", "archive_msg: 4 row(s) of ejabberd@n1 are missing");
         archiveLocally("n1", 1, 24);

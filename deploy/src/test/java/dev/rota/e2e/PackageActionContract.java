@@ -59,7 +59,7 @@ abstract class PackageActionContract extends PackageHost {
         assertThat(failure("step stage 1.0 3.0 shop=3.0")).contains("do not offer shop=3.0", "2.0-1");
         assertThat(failure("step stage 1.0 2.0 lib-2*")).contains("no package shop");
         assertThat(failure("step stage 1.0 2.0 shop-*")).contains("more than one file");
-        assertThat(failure("step stage 1.0 2.0 /etc/passwd")).contains("holds no packages");
+        assertThat(failure("step stage 1.0 2.0 /etc/passwd")).contains("contains no packages");
         assertThat(failure("step stage 1.0 0.9")).contains("no packages of release 0.9");
         assertThat(failure("head -c -40 shop-2* > cut; step stage 1.0 2.0 cut")).contains("damaged");
         assertThat(failure("ARCH=s390x build shop 3; step stage 1.0 3 shop-3*")).contains("shop:s390x", "architecture");

@@ -302,7 +302,7 @@ class ProxyIT {
                 .doesNotContain("d3Jvbmc");
         assertThat(onStatisticsPage("stats-read-only", secret, "drain")).contains("needs 'stats admin'");
         assertThat(onStatisticsPage("stats", secret, "drain", "maintenance", "check"))
-                .contains("is MAINT, not UP")
+                .contains("is MAINT, expected UP")
                 .doesNotContain(secret);
         assertThat(onStatisticsPage("stats", secret, "ready", "check")).startsWith("exit 0");
     }
@@ -342,7 +342,7 @@ class ProxyIT {
         Processes.Outcome drain = attempt("drain");
 
         assertThat(drain.exit()).isEqualTo(1);
-        assertThat(drain.output()).contains("nginx refuses its configuration", "unknown directive \"nonsense\"");
+        assertThat(drain.output()).contains("nginx rejected its configuration", "unknown directive \"nonsense\"");
         assertThat(file).hasContent(before);
         assertThat(ask(nginx)).isEqualTo("200 ok");
     }

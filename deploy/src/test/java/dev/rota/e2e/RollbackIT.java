@@ -55,7 +55,7 @@ class RollbackIT {
     void whatWasRolledBackIsRefusedUntilSomebodySaysWhyAgain() throws IOException, InterruptedException {
         Outcome refused = scene.rota().rota("plan", scene.cluster(), "--to", "1.1");
         assertThat(refused.exit()).isEqualTo(Scene.REFUSED);
-        assertThat(refused.output()).contains("ROLLED_BACK_BEFORE", "start of n3", "--again");
+        assertThat(refused.output()).contains("ROLLED_BACK_BEFORE", "n3 failed to start", "--again");
     }
 
     @Test
@@ -66,7 +66,7 @@ class RollbackIT {
         scene.product().injectFault("join", "n2", "1.1");
         scene.product().startLoad();
         scene.apply(scene.plan("1.1", "--again", "the disk of n3 was replaced"), Scene.HELD);
-        assertThat(scene.why()).contains("rota rollouts rollback", "take n2 back to 1.0", "--all");
+        assertThat(scene.why()).contains("rota rollouts rollback", "roll n2 back to 1.0", "--all");
 
         scene.rota().rota("rollouts", "rollback", scene.cluster()).orThrow("rota rollouts rollback");
         Outcome watched = scene.rota().rota("rollouts", "watch", scene.cluster());
@@ -74,7 +74,7 @@ class RollbackIT {
         scene.assertNobodyNoticed();
         assertThat(scene.product().verify(Map.of("n1", "1.1", "n2", "1.0", "n3", "1.0")))
                 .isEmpty();
-        assertThat(scene.why()).contains("n2 went back to 1.0", "stayed n1");
+        assertThat(scene.why()).contains("n2 rolled back to 1.0", "still on 1.1: n1");
     }
 
     @Test

@@ -97,7 +97,7 @@ class ScriptIT {
         Outcome checked = run("--check");
 
         assertThat(checked.exit()).as(checked.output()).isEqualTo(Scene.DONE);
-        assertThat(checked.output()).contains("1.0 to 1.1, soft, 3 nodes", "planned when its turn comes");
+        assertThat(checked.output()).contains("1.0 to 1.1, soft, 3 nodes", "planned when the step starts");
         scene.assertRuns("1.0");
     }
 
@@ -120,7 +120,7 @@ class ScriptIT {
 
         assertThat(stopped.exit()).as("%s\n%s", stopped.output(), scene.why()).isEqualTo(Scene.HELD);
         assertThat(stopped.output())
-                .contains("step 3 of 5 (The backup is fresh) has failed", "status 503", "rota run abort sunday");
+                .contains("step 3 of 5 (The backup is fresh) failed", "status 503", "rota run abort sunday");
         scene.assertNobodyNoticed();
         scene.assertRuns("1.1");
         assertThat(states(shown())).containsExactly("done", "done", "failed", "waiting", "waiting");

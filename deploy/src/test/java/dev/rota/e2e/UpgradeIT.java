@@ -117,7 +117,7 @@ class UpgradeIT {
                         .rota("releases", "import", "sample", notes.toString())
                         .exit())
                 .isEqualTo(Scene.DONE);
-        Outcome unclear = scene.rota().rota("plan", scene.cluster(), "--to", "2.0");
+        Outcome unclear = scene.rota().rota("plan", scene.cluster(), "--to", "2.0", "--explain");
         assertThat(unclear.output()).contains(">> NOTES_UNCLEAR", "upgrade_to_2.0.md:3: ");
 
         String plan = scene.plan("2.0", "--assume", "ldap=no");
