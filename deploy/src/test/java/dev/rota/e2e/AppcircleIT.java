@@ -81,7 +81,7 @@ class AppcircleIT {
     void byWayOfTheSteppingStoneAndBackWithTheDataOfTheBackup() throws IOException, InterruptedException {
         String before = scene.product().data();
         String plan = scene.upgrade("3.30.0", "--again", "it starts now");
-        Outcome shown = scene.rota("plan", "show", plan);
+        Outcome shown = scene.rota("plan", "show", plan, "--explain");
         assertThat(shown.output())
                 .contains("3.28.3 -> 3.29.0 -> 3.30.0", "global.yaml", "check DNS", "Runners need version 1.8.0")
                 .doesNotContain("DMZ");

@@ -45,9 +45,10 @@ class BackIT {
         scene.product().startLoad();
         scene.apply(scene.plan("1.1"), Scene.DONE);
 
-        Outcome dry = scene.rota().rota("plan", scene.cluster(), "--rollback-of", scene.cluster(), "--dry-run");
+        Outcome dry =
+                scene.rota().rota("plan", scene.cluster(), "--rollback-of", scene.cluster(), "--dry-run", "--explain");
         assertThat(dry.output())
-                .contains("1.1 -> 1.0", ">> TAKES_BACK", "nothing that was written is lost", "take back n3");
+                .contains("1.1 -> 1.0", ">> TAKES_BACK", "the current data is kept; nothing is lost", "roll back n3");
         scene.apply(back(), Scene.DONE);
         scene.assertNobodyNoticed();
         scene.assertRuns("1.0");
@@ -67,7 +68,8 @@ class BackIT {
         assertThat(Json.text(scene.rota().rollout(), "reversibility")).isEqualTo("with-restore");
 
         Outcome dry = scene.rota().rota("plan", scene.cluster(), "--rollback-of", scene.cluster(), "--dry-run");
-        assertThat(dry.output()).contains("everything written since the backup of", "is lost", "full-stop");
+        assertThat(dry.output())
+                .contains("data written since", "is lost: all nodes are restored from the backup of", "full-stop");
         scene.apply(back(), Scene.DONE);
         scene.assertRuns("1.0");
         assertThat(digest()).isEqualTo(before);

@@ -81,7 +81,7 @@ class DoctorIT {
                 .until(() -> doctor().equals(List.of("DRAINED n2", "OUTSIDE n2", "STOPPED n2")));
         Outcome nothing = scene.rota().rota("doctor", scene.cluster(), "--fix", "--wait");
         assertThat(nothing.exit()).as(nothing.output()).isEqualTo(Scene.HELD);
-        assertThat(nothing.output()).contains("Nothing is repaired.").contains("rule 4");
+        assertThat(nothing.output()).contains("Nothing was repaired.").contains("rule 4");
         assertThat(scene.rota().rota("plan", scene.cluster(), "--to", "1.1").exit())
                 .isEqualTo(Scene.REFUSED);
 
@@ -113,8 +113,8 @@ class DoctorIT {
                 .atMost(Scene.LONG)
                 .pollInterval(Duration.ofMillis(500))
                 .until(() -> doctor().equals(List.of("DRIFT n3")));
-        assertThat(scene.rota().rota("status").output()).contains("DRIFT: 1 node is");
-        assertThat(scene.rota().rota("nodes", scene.cluster()).output()).contains("DRIFT: runs from artifact");
+        assertThat(scene.rota().rota("status").output()).contains("DRIFT: 1 node differs");
+        assertThat(scene.rota().rota("nodes", scene.cluster()).output()).contains("DRIFT: runs another artifact");
         Outcome refused = scene.rota().rota("plan", scene.cluster(), "--to", "1.2");
         assertThat(refused.exit()).isEqualTo(Scene.REFUSED);
         assertThat(refused.output()).contains("DRIFT").contains("rota nodes accept " + scene.cluster());

@@ -50,8 +50,8 @@ class HopsIT {
 
     @Test
     void twoHopsAreOnePlanAndOneRollout() throws IOException, InterruptedException {
-        Outcome dry = scene.rota().rota("plan", scene.cluster(), "--to", "1.2", "--dry-run");
-        assertThat(dry.output()).contains("1.0 -> 1.1 -> 1.2", "Hop 2 of 2: 1.1 -> 1.2", "Nothing was kept");
+        Outcome dry = scene.rota().rota("plan", scene.cluster(), "--to", "1.2", "--dry-run", "--explain");
+        assertThat(dry.output()).contains("1.0 -> 1.1 -> 1.2", "Hop 2 of 2: 1.1 -> 1.2", "dry run, not kept");
 
         Map<String, Integer> before = scene.counted();
         String plan = scene.plan("1.2");

@@ -68,8 +68,8 @@ class MattermostIT {
     @Order(3)
     void allButOneThenTheLastAndNobodyNotices() throws IOException, InterruptedException {
         String plan = scene.upgrade("11.4.2", "--max-unavailable", "2", "--again", "n1 has room again");
-        Outcome shown = scene.rota("plan", "show", plan);
-        assertThat(shown.output()).contains("soft", "upgrade n1, n2").doesNotContain("ALTER TABLE", "By hand");
+        Outcome shown = scene.rota("plan", "show", plan, "--explain");
+        assertThat(shown.output()).contains("soft", "upgrade n1, n2").doesNotContain("ALTER TABLE", "Manual steps");
         scene.product().startLoad();
         scene.apply(plan, StandinScene.DONE);
         scene.assertNobodyNoticed();
@@ -93,7 +93,8 @@ class MattermostIT {
         String before = scene.product().database();
         String settings = settings();
         String plan = scene.upgrade("11.5.1");
-        assertThat(scene.rota("plan", "show", plan).output()).contains(">> NOTES_BAN", "must be stopped");
+        assertThat(scene.rota("plan", "show", plan, "--explain").output())
+                .contains(">> NOTES_BAN", "must be stopped");
         scene.failInTurn(
                 plan, "n1", "11.5.1", List.of("check", "announce", "drain", "stop", "backup", "install", "start"));
         assertThat(scene.why()).contains("Failed to apply database migrations");

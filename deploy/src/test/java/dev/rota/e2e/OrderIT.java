@@ -65,17 +65,17 @@ class OrderIT {
     void theRolloutPausesAfterTheCanaryAndWhoeverWaitsIsTold() throws IOException, InterruptedException {
         String plan = scene.plan(
                 "1.1", "--max-unavailable", "40%", "--min-serving", "50%", "--canary", "1", "--pause-after", "canary");
-        Outcome shown = scene.rota().rota("plan", "show", plan);
+        Outcome shown = scene.rota().rota("plan", "show", plan, "--explain");
         assertThat(shown.output())
-                .contains("at most 2 nodes out of service (40%), at least 3 nodes serving (50%)")
-                .contains("will stop after the 1st failure")
+                .contains("at most 2 nodes out of service (40%), at least 3 serving (50%)")
+                .containsPattern("on failure +hold for an operator")
                 .contains("after the canary n2")
                 .containsSubsequence(
                         "canary 1 of 1",
-                        "side by side with n5 of zone b",
-                        "side by side with n4 of zone b",
+                        "in parallel with n5 of zone b",
+                        "in parallel with n4 of zone b",
                         "zone a",
-                        "it leads the others, so it goes last");
+                        "the master goes last");
 
         scene.product().startLoad();
         Outcome held = scene.apply(plan, Scene.HELD);
@@ -113,7 +113,7 @@ class OrderIT {
         scene.assertNobodyNoticed();
         assertThat(scene.product().verify(Map.of("n1", "1.1", "n2", "1.2", "n3", "1.1", "n4", "1.2", "n5", "1.1")))
                 .isEmpty();
-        assertThat(scene.why()).contains("n5 went back to 1.1", "stayed n2, n4");
+        assertThat(scene.why()).contains("n5 rolled back to 1.1", "still on 1.2: n2, n4");
     }
 
     private boolean overlap(String a, String b) throws IOException, InterruptedException {

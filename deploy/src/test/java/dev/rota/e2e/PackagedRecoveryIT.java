@@ -109,7 +109,7 @@ class PackagedRecoveryIT {
         operator.assertHeld(
                 operator.run("plan", "chat", "--to", "23.04", "--mode", "full-stop"),
                 failing.equals("n1") ? "join" : "start",
-                "failed to start");
+                "the unit ejabberd.service failed to start");
         assertThat(operator.answer("abort").exit()).isEqualTo(ENDED_BADLY);
 
         operator.run("plan", "chat", "--rollback-of", operator.rolloutId(), "--accept-loss")

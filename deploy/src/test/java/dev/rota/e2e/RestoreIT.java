@@ -40,7 +40,11 @@ class RestoreIT {
             assertThat(silent.exit()).isEqualTo(Scene.REFUSED);
             assertThat(silent.output()).contains("DATA_LOST", "shop-1.1 of n2", "--accept-loss");
             Outcome dry = scene.rota().rota("nodes", "restore", "n2", "--dry-run");
-            assertThat(dry.output()).contains("restore of backup shop-1.1 of n2", "1.0 stays", "all nodes get");
+            assertThat(dry.output())
+                    .contains(
+                            "restore backup shop-1.1 of n2",
+                            "the version stays 1.0",
+                            "all nodes are restored from the backup of n2");
 
             scene.apply(made(scene, "nodes", "restore", "n2", "--accept-loss"), Scene.DONE);
             scene.assertRuns("1.0");
@@ -68,9 +72,10 @@ class RestoreIT {
             scene.rota().rota("rollouts", "abort", "shop").orThrow("rota rollouts abort");
 
             Outcome dry = scene.rota().rota("plan", "shop", "--rollback-of", "shop-1", "--dry-run");
-            assertThat(dry.output()).contains("a product that does not run is not backed up", "full-stop");
+            assertThat(dry.output())
+                    .contains("is not backed up first, because the product is not running there", "full-stop");
             scene.apply(made(scene, "plan", "shop", "--rollback-of", "shop-1", "--accept-loss"), Scene.DONE);
-            scene.assertRunsBut("1.0", "ought to see");
+            scene.assertRunsBut("1.0", "expected members");
             assertThat(digest(scene)).isEqualTo(before);
             assertThat(scene.product().get("kept")).contains("before the upgrade");
         }

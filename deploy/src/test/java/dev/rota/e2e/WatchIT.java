@@ -30,7 +30,7 @@ import org.junit.jupiter.api.io.TempDir;
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 @Tag("extended")
 class WatchIT {
-    private static final Pattern UNTIL = Pattern.compile("let no node pass until (\\S+)");
+    private static final Pattern UNTIL = Pattern.compile("held if still blocked at (\\S+ \\S+Z)");
 
     private final Scene scene;
 
@@ -72,7 +72,7 @@ class WatchIT {
         Files.writeString(scene.product().alert(), "");
         scene.begin(scene.plan("1.2"));
         await().atMost(Scene.LONG).until(scene::why, why -> why.contains("BLOCKED"));
-        assertThat(scene.why()).contains("blocker alerts lets no node be taken out", "exit status 1");
+        assertThat(scene.why()).contains("blocker alerts is active", "exit status 1");
         assertThat(scene.rota().rota("status").output()).contains("BLOCKED");
         scene.assertRuns("1.1");
         String until = until(scene.why());
@@ -89,7 +89,7 @@ class WatchIT {
         assertThat(Json.number(total, "unwatchedMs"))
                 .as("nobody watched while it was away")
                 .isPositive();
-        assertThat(rollout.toString()).contains("blocker alerts lets no node be taken out: exit status 1");
+        assertThat(rollout.toString()).contains("blocker alerts is active: exit status 1");
     }
 
     @Test
@@ -112,7 +112,7 @@ class WatchIT {
         assertThat(Json.text(scene.hold(), "code")).isEqualTo("BUDGET_EXCEEDED");
         await().atMost(Scene.LONG).pollInterval(Duration.ofMillis(200)).until(() -> outOfService(), List::isEmpty);
         scene.assertRuns("2.0");
-        assertThat(scene.why()).contains("BUDGET_EXCEEDED", "probes have failed, the budget is 0");
+        assertThat(scene.why()).contains("BUDGET_EXCEEDED", "probes failed, the budget is 0");
 
         scene.rota().rota("rollouts", "retry", scene.cluster()).orThrow("rota rollouts retry");
         Outcome watched = scene.rota().rota("rollouts", "watch", scene.cluster());
