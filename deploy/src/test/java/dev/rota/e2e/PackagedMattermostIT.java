@@ -75,7 +75,7 @@ class PackagedMattermostIT {
                     touch /shared/fault/start
                     """);
             apply(stage, ROLLBACK, HELD);
-            assertThat(why(stage)).contains("the server exited", "Unable to start the server");
+            assertThat(why(stage)).contains("failed to start", "the process exited (", "Unable to start the server");
 
             host.sh("rm /shared/fault/start");
             retry(stage, DONE);
