@@ -9,6 +9,7 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DynamicTest;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
 
 /**
@@ -24,6 +25,12 @@ class PlanScreensTest {
                 .map(e -> DynamicTest.dynamicTest(e.getKey(), () -> check(e.getKey(), e.getValue())));
     }
 
+    @Test
+    void aPlanOfThreeNodesFitsOneScreen() {
+        assertThat(chat("mnesia").to("23.04").lines()).hasSizeLessThanOrEqualTo(23);
+        assertThat(chat("mysql").to("23.10").lines()).hasSizeLessThanOrEqualTo(30);
+    }
+
     private static void check(String name, String actual) throws IOException {
         Path file = ROOT.resolve(name + ".txt");
         if (Boolean.getBoolean("golden.rewrite")) {
@@ -36,6 +43,8 @@ class PlanScreensTest {
     private static Map<String, String> screens() {
         Map<String, String> all = new LinkedHashMap<>();
         all.put("ejabberd-consecutive", chat("mnesia").to("23.04"));
+        all.put("ejabberd-consecutive-explained", chat("mnesia").explain().to("23.04"));
+        all.put("ejabberd-skipping-explained", chat("mysql").explain().to("23.10"));
         all.put("ejabberd-skipping", chat("mysql").to("23.10"));
         all.put(
                 "ejabberd-schema-hazard",

@@ -46,6 +46,7 @@ final class Planning {
     private final List<NoteRef> refs = new ArrayList<>();
     private final SortedMap<String, String> assume = new TreeMap<>();
     private boolean allowDowngrade;
+    private boolean explain;
 
     private Planning(String product, String from, List<String> nodes) {
         this.recipe = Recipes.load(null).find(product).orElseThrow();
@@ -93,6 +94,12 @@ final class Planning {
         return this;
     }
 
+    /** {@code --explain}. */
+    Planning explain() {
+        explain = true;
+        return this;
+    }
+
     /** What the command prints. */
     String to(String version) {
         var upgrade =
@@ -118,7 +125,7 @@ final class Planning {
                 PlanRequests.of("prod", upgrade).request(),
                 upgrade);
         return result instanceof PlanResult.Planned p
-                ? stable(PlanView.text(PlanViews.plan(PlanCodec.address(p.plan()), false), PAGE, false))
+                ? stable(PlanView.text(PlanViews.plan(PlanCodec.address(p.plan()), false), PAGE, explain))
                 : refused((PlanResult.Refused) result);
     }
 
@@ -150,9 +157,7 @@ final class Planning {
     /** The plan's id and the recipe's digest change with every edit of the recipe. */
     private String stable(String text) {
         return text.lines()
-                .map(l -> l.startsWith("plan ")
-                        ? "plan PLAN"
-                        : l.startsWith("  rota apply ") ? "  rota apply PLAN --wait" : l)
+                .map(l -> l.replaceFirst("(^plan|plan show|rota apply) \\p{XDigit}{12}", "$1 PLAN"))
                 .map(l -> l.replace(recipe.digest(), "RECIPE"))
                 .collect(Collectors.joining("\n", "", "\n"));
     }

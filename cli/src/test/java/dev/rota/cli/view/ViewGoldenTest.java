@@ -134,7 +134,7 @@ class ViewGoldenTest {
                 new View<>("status-modules-left", ModuleSamples.left(), StatusView::text),
                 new View<>("plan-reload", ModuleSamples.reload(), ViewGoldenTest::plan),
                 new View<>("plan-patch", ModuleSamples.patch(), ViewGoldenTest::plan),
-                new View<>("plan-reload-brief", ModuleSamples.reload(), PlanView::brief),
+                new View<>("plan-reload-brief", ModuleSamples.reload(), (p, page) -> PlanView.preview(p, page, false)),
                 new View<>("rollout-reload", ModuleSamples.reloading(), RolloutView::text),
                 new View<>("status-stale", ModuleSamples.stale(), StatusView::text),
                 new View<>("nodes-stale", ModuleSamples.staleNodes(), NodesView::text),
@@ -247,7 +247,7 @@ class ViewGoldenTest {
                         (c, page) -> GlobalPauseView.text(c, CalendarSamples.rollouts(), page)),
                 new View<>("status-calendar", CalendarSamples.status(), inBerlin(StatusView::text)),
                 new View<>("plan-in-window", CalendarSamples.plan(), inBerlin(ViewGoldenTest::plan)),
-                new View<>("plan-in-window-brief", CalendarSamples.plan(), inBerlin(PlanView::brief)),
+                new View<>("plan-in-window-brief", CalendarSamples.plan(), inBerlin((p, page) -> PlanView.preview(p, page, false))),
                 new View<>("plan-never-fits", CalendarSamples.planThatNeverFits(), ViewGoldenTest::plan),
                 new View<>("rollout-waiting", CalendarSamples.waiting(), inBerlin(RolloutView::text)),
                 new View<>(

@@ -3,7 +3,6 @@ package dev.rota.cli.command.plan;
 import dev.rota.cli.client.OperatorClient;
 import dev.rota.cli.command.base.CommandContext;
 import dev.rota.cli.exit.ExitCode;
-import dev.rota.cli.view.plan.PlanView;
 import dev.rota.wire.operator.v1.CreatePlanRequest;
 import dev.rota.wire.operator.v1.Plan;
 import picocli.CommandLine.Mixin;
@@ -50,7 +49,7 @@ final class ApplyOptions {
             return context.show(client, plan, explain::text);
         }
         if (!context.json()) {
-            context.show(client, plan, explain.enabled ? explain::text : PlanView::brief);
+            context.show(client, plan, explain::preview);
         }
         return context.follow(client, ApplyCommand.start(context, client, plan.getId(), noWait));
     }

@@ -16,4 +16,8 @@ final class ExplainOption {
     String text(Plan plan, Page page) {
         return PlanView.text(plan, page, enabled);
     }
+
+    String preview(Plan plan, Page page) {
+        return PlanView.preview(plan, page, enabled);
+    }
 }

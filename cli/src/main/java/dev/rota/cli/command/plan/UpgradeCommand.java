@@ -97,7 +97,7 @@ public final class UpgradeCommand extends RemoteCommand {
         Plan plan = client.createPlan(
                 upgrade.request(cluster, to).setRequestId(context().requestId()).build());
         if (!context().json()) {
-            context().show(client, plan, (shown, page) -> explain.text(shown, page) + "\n");
+            context().show(client, plan, explain::preview);
         }
         ExitCode answer = yes ? ExitCode.DONE : context().session().interrupts().guard(() -> confirm(plan));
         return answer == ExitCode.DONE

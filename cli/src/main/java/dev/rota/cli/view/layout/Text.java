@@ -36,6 +36,16 @@ public final class Text {
         return indented(columns, folded(columns, text));
     }
 
+    /** Adds an item of a list, folded under itself. */
+    public Text item(String text) {
+        String start = "  - ";
+        for (String part : folded(start.length(), text)) {
+            lines.add(start + part);
+            start = "    ";
+        }
+        return this;
+    }
+
     /** Adds {@code label   value}, the value folded under itself; nothing at all for an empty value. */
     public Text field(String label, String value) {
         return value.isBlank() ? this : field(label, value, Tone.PLAIN);

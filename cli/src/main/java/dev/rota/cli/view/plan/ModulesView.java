@@ -30,10 +30,10 @@ public final class ModulesView {
             Table table = Table.of(
                     Column.left("NODE"),
                     Column.left("MODULE"),
-                    Column.left("RUNS"),
+                    Column.left("LOADED"),
                     Column.left("INSTALLED"),
                     Column.left("CHANGE"),
-                    Column.left("OF"),
+                    Column.left("OWNER"),
                     Column.folded("DETAIL", 16));
             list.getModulesList()
                     .forEach(m -> table.row(
@@ -55,8 +55,8 @@ public final class ModulesView {
                     .paragraph(
                             0,
                             "'rota doctor " + cluster
-                                    + "' has the commands where a reload has left them like that; 'rota reload "
-                                    + cluster + " --from DIRECTORY' has every node load the same.");
+                                    + "' shows how to finish an incomplete reload; 'rota reload "
+                                    + cluster + " --from DIRECTORY' loads the same files on every node.");
         }
         if (list.getProblemsCount() > 0) {
             text.heading("Problems");
@@ -79,20 +79,17 @@ public final class ModulesView {
         return digest.isEmpty() ? otherwise : IdFormat.shown(digest);
     }
 
-    /** What a plan has loaded again; nothing of any other plan. */
-    static void add(Plan plan, Text text) {
-        if (plan.getModulesCount() == 0) {
-            return;
+    /** Adds nothing unless the plan is a reload. */
+    static void add(Plan plan, Text text, boolean complete) {
+        if (plan.getModulesCount() > 0) {
+            ChangeTable.add(
+                    "module",
+                    plan.getModulesList(),
+                    m -> new ChangeTable.Change(
+                            m.getName(), digest(m.getBefore(), "not loaded"), digest(m.getAfter(), "not loaded")),
+                    text,
+                    complete);
         }
-        Table table =
-                Table.of(Column.left("NODE"), Column.left("MODULE"), Column.left("RUNS"), Column.left("WILL RUN"));
-        plan.getModulesList()
-                .forEach(m -> table.row(
-                        Cell.of(m.getNode()),
-                        Cell.of(m.getName()),
-                        Cell.of(digest(m.getBefore(), "not loaded")),
-                        Cell.of(digest(m.getAfter(), "not loaded"))));
-        text.heading("Modules that are loaded again").table(2, table);
     }
 
     /** What became of them on each node; nothing of any other rollout. */
@@ -114,7 +111,7 @@ public final class ModulesView {
             for (ReloadedModule m : node.getModulesList()) {
                 table.row(
                         first ? Cell.of(node.getNode()) : Cell.EMPTY,
-                        first ? Cell.state(node.getState()) : Cell.EMPTY,
+                        first ? state(node.getState()) : Cell.EMPTY,
                         Cell.of(m.getName()),
                         Cell.of(digest(m.getBefore(), "not loaded")),
                         after(m),
@@ -125,6 +122,15 @@ public final class ModulesView {
             }
         }
         text.heading("Modules").table(2, table);
+    }
+
+    /** Two of the API's states are shown by their usual names. */
+    private static Cell state(String state) {
+        return switch (state) {
+            case "under way" -> Cell.of("in progress", Tone.of(state));
+            case "went back" -> Cell.of("rolled back", Tone.of(state));
+            default -> Cell.state(state);
+        };
     }
 
     private static Cell after(ReloadedModule m) {

@@ -32,19 +32,18 @@ public final class MonitoringView {
         }
         if (o.getBlockersCount() > 0) {
             text.field(
-                    "blocked", "held when they let no node be taken out for " + Units.setting(o.getBlockedLimitMs()));
+                    "blocked", "hold if a blocker stays active for " + Units.setting(o.getBlockedLimitMs()));
         }
         if (o.getBetweenStableMs() > 0) {
             text.field(
                     "between",
-                    "the whole cluster is well for " + Units.setting(o.getBetweenStableMs())
+                    "the whole cluster must be healthy for " + Units.setting(o.getBetweenStableMs())
                             + " before the next node is taken out");
         }
     }
 
     private static String probe(Probe p) {
-        return p.getWhat() + ", every " + Units.setting(p.getEveryMs()) + ", " + Units.setting(p.getTimeoutMs())
-                + " for an answer";
+        return p.getWhat() + ", every " + Units.setting(p.getEveryMs()) + ", time-out " + Units.setting(p.getTimeoutMs());
     }
 
     private static String budget(Oversight o) {
@@ -55,7 +54,7 @@ public final class MonitoringView {
         if (o.hasFailedProbesBudget()) {
             limits.add("at most " + o.getFailedProbesBudget() + " probes may fail");
         }
-        return limits.isEmpty() ? "" : String.join(", ", limits) + "; else the rollout is held";
+        return limits.isEmpty() ? "" : String.join(", ", limits) + "; otherwise the rollout is held";
     }
 
     /** What was broken before; nothing when nothing was. */
@@ -63,7 +62,7 @@ public final class MonitoringView {
         if (broken.isEmpty()) {
             return;
         }
-        text.heading("Already broken; not counted against the rollout, and no safety rule is relaxed by it");
+        text.heading("Problems from before the rollout (they do not hold it; all safety rules still apply)");
         broken.forEach(b -> text.paragraph(2, TextWidth.printable(b.getSentence())));
     }
 
@@ -74,20 +73,20 @@ public final class MonitoringView {
                 .field("probe", probe(r.getProbe()))
                 .field("probes", all.getProbes() + ", " + all.getFailed() + " failed");
         if (all.getOutages() == 0) {
-            text.field("unavailable", all.getProbes() == 0 ? "not known: there was no probe" : "0 ms");
+            text.field("unavailable", all.getProbes() == 0 ? "unknown: no probe ran" : "0 ms");
         } else {
             text.field(
                     "unavailable",
                     all.getUnavailableMs() + " ms in " + all.getOutages()
                             + (all.getOutages() == 1 ? " outage" : " outages") + ", the longest "
-                            + all.getLongestGapMs() + " ms; known up to " + all.getUncertaintyMs() + " ms",
+                            + all.getLongestGapMs() + " ms; accurate to " + all.getUncertaintyMs() + " ms",
                     Tone.WARN);
         }
         if (all.getHoles() > 0) {
             text.field(
                     "unwatched",
-                    all.getUnwatchedMs() + " ms in which nobody probed, " + all.getHoles()
-                            + (all.getHoles() == 1 ? " time" : " times") + ": nothing is known about them",
+                    all.getUnwatchedMs() + " ms without probes, in " + all.getHoles()
+                            + (all.getHoles() == 1 ? " gap" : " gaps") + "; availability is unknown there",
                     Tone.WARN);
         }
         text.field("last failure", r.getSaid());

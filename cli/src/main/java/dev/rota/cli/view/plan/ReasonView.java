@@ -22,7 +22,11 @@ public final class ReasonView {
 
     /** Where it is written, and the words. */
     static void cite(int indent, Citation citation, Text text) {
-        text.paragraph(indent, place(citation) + ": \"" + TextWidth.printable(citation.getQuote()) + "\"");
+        text.paragraph(indent, quote(citation));
+    }
+
+    static String quote(Citation citation) {
+        return place(citation) + ": \"" + TextWidth.printable(citation.getQuote()) + "\"";
     }
 
     static String place(Citation c) {

@@ -12,18 +12,41 @@ import dev.rota.wire.operator.v1.Plan;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.Collectors;
 
 /** Renders a plan's node order, concurrency limits and pauses. */
 final class TurnsView {
-    /** Whatever the policy: a failure that no retry has healed stops the rollout. */
-    static final String STOPS = "will stop after the 1st failure";
+    /** A lane with one of these phases is a node's turn. */
+    private static final Set<String> TURN_PHASES = Set.of("stop", "install", "reload", "start", "undrain");
+
+    private static final int SUMMARY_NODES = 8;
 
     private TurnsView() {}
+
+    /** The nodes of the first hop: by turns in a soft rollout, else as a list. */
+    static String order(Plan plan, boolean complete) {
+        Hop hop = PlanView.hops(plan).get(0);
+        List<List<String>> turns = PlanView.batches(plan, hop).stream()
+                .map(batch -> batch.getLanesList().stream()
+                        .filter(lane -> lane.getPhasesList().stream().anyMatch(TURN_PHASES::contains))
+                        .map(Lane::getNode)
+                        .toList())
+                .filter(turn -> !turn.isEmpty())
+                .distinct()
+                .toList();
+        List<String> nodes = turns.stream().flatMap(List::stream).distinct().toList();
+        if (!hop.getMode().equals("soft")) {
+            return Abbreviations.names(nodes, complete);
+        }
+        return nodes.size() > SUMMARY_NODES
+                ? nodes.size() + " in " + turns.size() + " turns: " + Abbreviations.names(nodes, complete)
+                : turns.stream().map(turn -> String.join(" and ", turn)).collect(Collectors.joining(", then "));
+    }
 
     /** The bounds, as numbers, with the percentage that was asked for beside them. */
     static String bounds(Plan plan) {
         return "at most " + nodes(plan.getMaxUnavailable()) + " out of service"
-                + asked(plan.getMaxUnavailableAsked()) + ", at least " + nodes(plan.getMinServing()) + " serving"
+                + asked(plan.getMaxUnavailableAsked()) + ", at least " + plan.getMinServing() + " serving"
                 + asked(plan.getMinServingAsked());
     }
 
@@ -36,9 +59,9 @@ final class TurnsView {
     }
 
     /** What becomes of the nodes whose turn is in progress beside the one that fails. */
-    static String beside(Plan plan) {
+    static String parallelFailure(Plan plan) {
         return plan.getOrderList().stream().anyMatch(p -> p.getWhy().equals("side-by-side"))
-                ? "; nodes beside it that have left or are stopped come back first, the others wait"
+                ? "if a node fails, the others of its turn finish if they have left or stopped, and otherwise wait"
                 : "";
     }
 
@@ -50,8 +73,8 @@ final class TurnsView {
         Set<String> canaries = new LinkedHashSet<>();
         plan.getOrderList().stream().filter(p -> p.getWhy().equals("canary")).forEach(p -> canaries.add(p.getNode()));
         return "after the " + (canaries.size() == 1 ? "canary " : "canaries ")
-                + TextWidth.printable(String.join(", ", canaries))
-                + (plan.getPausesBeforeCount() > 1 ? ", in every hop" : "") + "; 'rota rollouts resume' goes on";
+                + TextWidth.printable(Abbreviations.names(List.copyOf(canaries), false))
+                + (plan.getPausesBeforeCount() > 1 ? ", in every hop" : "") + "; continue with 'rota rollouts resume'";
     }
 
     /** Why each node of a hop stands where it does. */
@@ -72,7 +95,7 @@ final class TurnsView {
             }
             return;
         }
-        Table table = Table.of(Column.right("#"), Column.left("NODE"), Column.folded("WHY IT STANDS THERE", 20));
+        Table table = Table.of(Column.right("#"), Column.left("NODE"), Column.folded("REASON", 20));
         own.forEach(p -> table.row(
                 Cell.of(p.getBatch() + 1), Cell.of(p.getNode()), Cell.of(TextWidth.printable(p.getSentence()))));
         text.heading("Order (# is the batch)").table(2, table);

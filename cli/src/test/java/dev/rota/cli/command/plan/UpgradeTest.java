@@ -67,7 +67,7 @@ class UpgradeTest {
         assertThat(rota.operator.request(ApplyPlanRequest.class).getPlanId()).isEqualTo(PLAN);
         succeeds();
         assertThat(result.out())
-                .isEqualTo(rota.line("plan chat --to 24.02").out() + "\n"
+                .isEqualTo(withoutCommands(rota.line("plan chat --to 24.02"))
                         + rota.line("apply --wait " + PLAN).out());
     }
 
@@ -187,7 +187,7 @@ class UpgradeTest {
 
         try (Harness plan = new Harness()) {
             assertThat(result.out())
-                    .isEqualTo(plan.line("plan chat --to 24.02" + options).out() + "\n");
+                    .isEqualTo(withoutCommands(plan.line("plan chat --to 24.02" + options)));
             assertThat(rota.operator.request(CreatePlanRequest.class))
                     .isEqualTo(plan.operator.request(CreatePlanRequest.class));
         }
@@ -248,9 +248,13 @@ class UpgradeTest {
     @ValueSource(strings = {"patch chat", "restart chat", "reload chat", "nodes restore n2", "restart chat --apply"})
     void otherPlanningCommandsExplainToo(String line) {
         succeeds();
-        String explained = rota.line("plan chat --to 24.02 --explain").out();
+        String explained = withoutCommands(rota.line("plan chat --to 24.02 --explain"));
 
         assertThat(rota.line(line + " --explain").out()).startsWith(explained);
+    }
+
+    private static String withoutCommands(Result plan) {
+        return plan.out().replaceAll("(?m)^(Details|Apply): .*\n", "");
     }
 
     private void type(String text) {

@@ -4,17 +4,24 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rota.cli.view.layout.Page;
 import dev.rota.wire.operator.v1.Batch;
+import dev.rota.wire.operator.v1.Hop;
 import dev.rota.wire.operator.v1.Lane;
+import dev.rota.wire.operator.v1.ManualStep;
 import dev.rota.wire.operator.v1.Plan;
+import dev.rota.wire.operator.v1.PlannedModule;
 import dev.rota.wire.operator.v1.SqlStep;
+import dev.rota.wire.operator.v1.Undo;
 import java.time.Instant;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class PlanViewTest {
     private static final Page PAGE = new Page(100, false, Instant.EPOCH);
     private static final Plan PLAN = Plan.newBuilder()
             .setFrom("23.01")
+            .setTo("24.12")
             .putDetected("storage", "postgresql")
             .addWarnings("n1: 2 rooms will be closed")
             .setRollbackObstacle("n2: no old packages")
@@ -24,17 +31,97 @@ class PlanViewTest {
             .build();
 
     @Test
-    void showsDetectedFactsAndEveryLineOfSql() {
+    void showsTheSqlAndExplainsTheDetectedFacts() {
         assertThat(PlanView.text(PLAN, PAGE, false))
-                .containsSubsequence(
-                        "detected", "storage=postgresql", "batch 1, expand on n1", "| CREATE TABLE t (", "| id int);");
+                .containsSubsequence("expand on n1", "| CREATE TABLE t (", "| id int);")
+                .doesNotContain("storage=postgresql");
+        assertThat(PlanView.text(PLAN, PAGE, true)).contains("storage=postgresql");
     }
 
     @Test
     void warnsInTheFullAndTheBriefForm() {
-        assertThat(List.of(PlanView.text(PLAN, PAGE, false), PlanView.brief(PLAN, PAGE)))
+        assertThat(List.of(PlanView.text(PLAN, PAGE, false), PlanView.preview(PLAN, PAGE, false)))
                 .allSatisfy(text -> assertThat(text)
                         .contains(
-                                "rollback to 23.01 is impossible: n2: no old packages", "n1: 2 rooms will be closed"));
+                                "rollback     not possible once 24.12 is installed: n2: no old packages",
+                                "n1: 2 rooms will be closed"));
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            reversible   | true  | possible, and keeps the data
+            reversible   | false | possible, and keeps the data; it needs 1.0 on the nodes' disks or added to the catalogue
+            with-restore | true  | possible only from the backup, which loses the data written since
+            irreversible | true  | not possible with Rota once the batch 'start' starts
+            ''           | true  | unknown: the coordinator does not report it
+            """)
+    void theWorstBatchDecidesTheRollbackStatement(String reversibility, boolean catalogued, String statement) {
+        Plan.Builder plan = Plan.newBuilder()
+                .setFrom("1.0")
+                .setFromInCatalogue(catalogued)
+                .addBatches(batch("n1", 1, "install"))
+                .addBatches(batch("n1", 1, "start").setReversibility(reversibility))
+                .addBatches(batch("n1", 1, "cleanup"));
+
+        assertThat(summary(plan).lines()).contains("  rollback     " + statement);
+    }
+
+    @Test
+    void downtimeLastsFromTheLastNodeOutToTheFirstInService() {
+        Plan.Builder plan = Plan.newBuilder()
+                .setMode("full-stop")
+                .addBatches(batch("n1", 100, "drain", "leave", "stop", "install"))
+                .addBatches(batch("n2", 3, "drain", "stop"))
+                .addBatches(batch("n2", 20, "install", "start", "verify", "undrain"))
+                .addBatches(batch("n1", 100, "start", "join", "verify", "undrain"));
+
+        assertThat(summary(plan).lines()).contains("  downtime     one outage of about 23s");
+        plan.addManual(ManualStep.newBuilder().setId("m1").setWhen("stopped"));
+        plan.getBatchesBuilder(1).getLanesBuilder(0).clearEstimateMs();
+        assertThat(summary(plan).lines())
+                .contains("  downtime     one outage of unknown length, plus the manual step m1");
+    }
+
+    @Test
+    void aRollbackWarnsOfWhatItLoses() {
+        Plan.Builder plan = Plan.newBuilder()
+                .setRollbackOf("chat-7")
+                .addBatches(batch("n1", 1, "restore"))
+                .addHops(Hop.newBuilder()
+                        .setBatches(1)
+                        .addUndo(Undo.newBuilder().setSentence("data written since noon is lost"))
+                        .addUndo(Undo.newBuilder().setPossible(true).setSentence("it is backed up first")));
+
+        assertThat(summary(plan))
+                .containsSubsequence("not all is kept", "Warnings", "- data written since noon is lost")
+                .doesNotContain("backed up first", "  rollback ");
+    }
+
+    @Test
+    void aLargeClusterIsSummarizedUnlessExplained() {
+        Plan.Builder plan = Plan.newBuilder().setOperation("patch").setMode("soft").setReboot("never");
+        for (int n = 1; n <= 500; n++) {
+            plan.addBatches(batch("n" + n, 60, "stop", "install", "start"));
+            for (int p = 10; p < 90; p++) {
+                plan.addPackages(PlannedModule.newBuilder().setNode("n" + n).setName("lib" + p).setAfter("2"));
+            }
+        }
+
+        plan.addPackages(PlannedModule.newBuilder().setNode("n1").setName("zsh").setAfter("removed"));
+
+        assertThat(summary(plan)).contains("500 in 500 turns", "n8 and 492 more", "zsh", "69 more packages");
+        assertThat(summary(plan).lines()).hasSizeLessThanOrEqualTo(30);
+        assertThat(PlanView.text(plan.build(), PAGE, true)).contains("lib89", "n500").doesNotContain(" more");
+    }
+
+    private static String summary(Plan.Builder plan) {
+        return PlanView.text(plan.build(), new Page(Page.UNLIMITED, false, Instant.EPOCH), false);
+    }
+
+    private static Batch.Builder batch(String node, int seconds, String... phases) {
+        return Batch.newBuilder()
+                .setTitle(phases[0])
+                .setReversibility("reversible")
+                .addLanes(Lane.newBuilder().setNode(node).setEstimateMs(seconds * 1000L).addAllPhases(List.of(phases)));
     }
 }

@@ -42,7 +42,7 @@ record ReloadLayout(Recipe.Modules modules, Map<Phase, Duration> measured, GateS
                 .map(s -> new PlannedStep(s.phase(), s.on(), s.within(), true, s.estimate(), false))
                 .toList();
         return nodes.stream()
-                .map(n -> new Batch("take back " + n, List.of(new Lane(n, steps)), true))
+                .map(n -> new Batch("roll back " + n, List.of(new Lane(n, steps)), true))
                 .toList();
     }
 

@@ -105,7 +105,7 @@ final class RollbackLayout {
     List<Batch> soft() {
         prepare();
         for (String node : nodes) {
-            turn("take back " + node, node, SOFT_TURN, true);
+            turn("roll back " + node, node, SOFT_TURN, true);
         }
         undo();
         all("clean up", List.of(Phase.CLEANUP), true);
@@ -153,7 +153,7 @@ final class RollbackLayout {
             turn("take out " + node, node, OUT, node.equals(others.get(0)));
         }
         turn("stop " + last, last, List.of(Phase.DRAIN, Phase.STOP), others.isEmpty());
-        turn((leftOut.source() == Source.INSTALLED ? "restore " : "take back ") + last, last, LAST, false);
+        turn((leftOut.source() == Source.INSTALLED ? "restore " : "roll back ") + last, last, LAST, false);
         for (String node : others) {
             turn("bring back " + node, node, IN, false);
         }

@@ -78,7 +78,8 @@ public final class PlanViews {
         b.putAllAssumed(p.evidence().assumed()).setOverride(p.evidence().override());
         b.putAllDetected(p.evidence().detected())
                 .addAllWarnings(p.evidence().warnings())
-                .setRollbackObstacle(p.rollbackObstacle());
+                .setRollbackObstacle(p.rollbackObstacle())
+                .setFromInCatalogue(p.hops().get(0).rollbackPath().artifact().isPresent());
         p.evidence()
                 .sql()
                 .forEach(s -> b.addSqlBuilder()

@@ -144,8 +144,8 @@ class RollbackPlannerTest {
                 .containsExactly(Code.TAKES_BACK);
         StoredPlans.assertOperation(plan, "rollback");
         assertThat(plan.batches().stream().map(Plan.Batch::title))
-                .containsSubsequence("take back n3", "take back n2", "take back n1");
-        assertThat(lines(plan)).contains("take back n3: n3 backup drain leave stop install start join verify undrain");
+                .containsSubsequence("roll back n3", "roll back n2", "roll back n1");
+        assertThat(lines(plan)).contains("roll back n3: n3 backup drain leave stop install start join verify undrain");
         assertThat(PlanCodec.address(plan.withId("other"))).isEqualTo(plan);
     }
 
@@ -155,9 +155,9 @@ class RollbackPlannerTest {
         story.after().runs("n3", "23.01").unready("n1");
         Plan plan = story.plan(story.past(ALL, List.of("n1", "n2"), "n1", "n2"));
         assertThat(plan.batches().stream().map(Plan.Batch::title))
-                .contains("take back n1", "take back n2")
-                .doesNotContain("take back n3")
-                .containsSubsequence("take back n1", "take back n2");
+                .contains("roll back n1", "roll back n2")
+                .doesNotContain("roll back n3")
+                .containsSubsequence("roll back n1", "roll back n2");
     }
 
     @Test
@@ -193,7 +193,7 @@ class RollbackPlannerTest {
                         "take out n2: n2 drain leave stop install",
                         "take out n1: n1 drain leave stop install",
                         "stop n3: n3 drain stop",
-                        "take back n3: n3 install restore start verify undrain",
+                        "roll back n3: n3 install restore start verify undrain",
                         "bring back n2: n2 start join verify undrain");
     }
 

@@ -1,0 +1,71 @@
+package dev.rota.cli.view.plan;
+
+import dev.rota.wire.operator.v1.Batch;
+import dev.rota.wire.operator.v1.Hop;
+import dev.rota.wire.operator.v1.Lane;
+import dev.rota.wire.operator.v1.ManualStep;
+import dev.rota.wire.operator.v1.Plan;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Estimates a plan's downtime from the batches during which no node is in service. */
+final class DowntimeForecast {
+    private static final Set<String> TAKES_OUT = Set.of("drain", "leave", "stop", "install");
+
+    private DowntimeForecast() {}
+
+    static String of(Plan plan) {
+        List<Hop> stops = PlanView.hops(plan).stream()
+                .filter(hop -> !hop.getMode().equals("soft"))
+                .toList();
+        if (stops.isEmpty()) {
+            return plan.getModulesCount() > 0
+                    ? "none expected: no node leaves service"
+                    : "none expected: " + TurnsView.bounds(plan);
+        }
+        List<Batch> outage = stops.stream()
+                .flatMap(hop -> outage(PlanView.batches(plan, hop)).stream())
+                .toList();
+        String count = stops.size() == 1 ? "one outage" : stops.size() + " outages";
+        boolean known = !outage.isEmpty() && lanes(outage).allMatch(lane -> lane.getEstimateMs() > 0);
+        long ms = outage.stream().mapToLong(DowntimeForecast::longestLane).sum();
+        List<String> manual = plan.getManualList().stream()
+                .filter(step -> step.getWhen().equals("stopped"))
+                .map(ManualStep::getId)
+                .toList();
+        return count
+                + (known ? " of " + PlanView.about(ms) + (stops.size() == 1 ? "" : " in total") : " of unknown length")
+                + (manual.isEmpty() ? "" : ", plus the manual " + (manual.size() == 1 ? "step " : "steps ") + String.join(", ", manual));
+    }
+
+    /** From the batch that takes the last node out to the one that returns the first. Both count in full. */
+    private static List<Batch> outage(List<Batch> batches) {
+        Set<String> serving = lanes(batches).map(Lane::getNode).collect(Collectors.toCollection(HashSet::new));
+        String returns = lanes(batches).anyMatch(lane -> lane.getPhasesList().contains("undrain")) ? "undrain" : "verify";
+        List<Batch> outage = new ArrayList<>();
+        for (Batch batch : batches) {
+            batch.getLanesList().stream()
+                    .filter(lane -> lane.getPhasesList().stream().anyMatch(TAKES_OUT::contains))
+                    .forEach(lane -> serving.remove(lane.getNode()));
+            if (serving.isEmpty()) {
+                outage.add(batch);
+            }
+            batch.getLanesList().stream()
+                    .filter(lane -> lane.getPhasesList().contains(returns))
+                    .forEach(lane -> serving.add(lane.getNode()));
+        }
+        return outage;
+    }
+
+    private static long longestLane(Batch batch) {
+        return batch.getLanesList().stream().mapToLong(Lane::getEstimateMs).max().orElse(0);
+    }
+
+    private static Stream<Lane> lanes(List<Batch> batches) {
+        return batches.stream().flatMap(batch -> batch.getLanesList().stream());
+    }
+}

@@ -1,0 +1,67 @@
+package dev.rota.cli.view.plan;
+
+import dev.rota.cli.view.layout.Text;
+import dev.rota.contract.OperationKind;
+import dev.rota.wire.operator.v1.Batch;
+import dev.rota.wire.operator.v1.Plan;
+import dev.rota.wire.operator.v1.Undo;
+import java.util.List;
+import java.util.Optional;
+
+/** States in one sentence whether a plan's change can be rolled back, and at what cost. */
+final class RollbackStatement {
+    private RollbackStatement() {}
+
+    /** Whether the plan is itself a rollback or a restore. What it loses is listed among its warnings. */
+    static boolean recovers(Plan plan) {
+        return !plan.getRollbackOf().isEmpty() || !plan.getRestores().isEmpty();
+    }
+
+    static void add(Plan plan, Text text) {
+        List<Undo> notes = PlanView.hops(plan).stream()
+                .flatMap(hop -> hop.getUndoList().stream())
+                .toList();
+        boolean lossless = notes.stream().allMatch(Undo::getPossible);
+        if (recovers(plan)) {
+            text.field("data", notes.isEmpty() ? "" : lossless ? "kept" : "not all is kept; see the warnings");
+            return;
+        }
+        text.field(
+                "rollback",
+                switch (OperationKind.of(plan.getOperation()).orElse(OperationKind.UPGRADE)) {
+                    case UPGRADE -> ofUpgrade(plan);
+                    case PATCH -> "not possible: packages are never downgraded";
+                    case RESTART -> "not needed: the release and the data do not change";
+                    case RELOAD ->
+                        lossless
+                                ? "possible by reloading the previous modules"
+                                : "not possible with Rota: the recipe cannot reload the previous modules";
+                    case ROLLBACK, RESTORE, REPAIR -> "";
+                });
+    }
+
+    private static String ofUpgrade(Plan plan) {
+        if (!plan.getRollbackObstacle().isEmpty()) {
+            return "not possible once " + plan.getTo() + " is installed: " + plan.getRollbackObstacle();
+        }
+        Optional<Batch> irreversible = first(plan, "irreversible");
+        if (irreversible.isPresent()) {
+            return "not possible with Rota once the batch '" + irreversible.get().getTitle() + "' starts";
+        }
+        if (first(plan, "").isPresent()) {
+            return "unknown: the coordinator does not report it";
+        }
+        String statement = first(plan, "with-restore").isPresent()
+                ? "possible only from the backup, which loses the data written since"
+                : "possible, and keeps the data";
+        return plan.getFromInCatalogue()
+                ? statement
+                : statement + "; it needs " + plan.getFrom() + " on the nodes' disks or added to the catalogue";
+    }
+
+    private static Optional<Batch> first(Plan plan, String reversibility) {
+        return plan.getBatchesList().stream()
+                .filter(batch -> batch.getReversibility().equals(reversibility))
+                .findFirst();
+    }
+}
