@@ -1,20 +1,20 @@
 #!/bin/sh
-# Prints what Rota takes for what an operator waits for, beside what this machine could do at best, measured in the same run. It judges
-# nothing and fails only if it cannot run; what this machine cannot measure is skipped, and said so.
+# Measures Rota's latencies and compares each with this machine's baseline from the same run. It checks no limits and fails only if it
+# cannot run. A measurement that this machine does not support is reported as skipped.
 #
 # deploy/bench.sh [commits|notes|windows|agents|steps|failover|all] [DIRECTORY]
-#   commits    commits to the journal, beside bare synced writes
-#   notes      reading release notes, beside bare decoding
-#   windows    working out when maintenance windows open, beside bare conversion of times
-#   agents     10,000 agents on one coordinator: connecting, resident memory, processor, coming back after kill -9; takes about three
+#   commits    commits to the journal, compared with plain synced writes
+#   notes      reading release notes, compared with plain decoding
+#   windows    computing when maintenance windows open, compared with plain time conversion
+#   agents     10,000 agents on one coordinator: connecting, resident memory, CPU, reconnecting after kill -9; takes about three
 #              minutes, 3 GB of memory and 10,500 open files (ulimit -Hn)
-#   steps      what Rota adds to a rollout, by one coordinator and by three; takes about seven minutes
-#   failover   how long three coordinators need for another leader
+#   steps      Rota's overhead in a rollout, with one coordinator and with three; takes about seven minutes
+#   failover   how long three coordinators take to elect a new leader
 #   all        all of the above; the default
 # deploy/bench.sh backup [--size MB] [--scale N] [--files N] [DIRECTORY]
-#   a verified backup and a restore, beside tar, zstd and SHA-256, with peak memory: 600 MB in 600 files, then 10 times as much, which
+#   a verified backup and a restore, compared with tar, zstd and SHA-256, with peak memory: 600 MB in 600 files, then 10 times as much, which
 #   needs 20 GB of disk; --scale 1 omits that
-# DIRECTORY: where it writes; by default below deploy/target, on the disk the sources are on.
+# DIRECTORY: the work directory (default: below deploy/target, on the same disk as the sources).
 set -eu
 repo=$(cd "$(dirname "$0")/.." && pwd -P)
 which=all

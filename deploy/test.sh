@@ -54,7 +54,7 @@ check() {
 # The same for what is left out unless all is asked for.
 check_all() {
   if [ -z "$all" ]; then
-    skip "$1" "it takes long: deploy/test.sh --all runs it"
+    skip "$1" "slow: deploy/test.sh --all runs it"
     return 1
   fi
   check "$@"
@@ -225,10 +225,10 @@ if check "demo: appcircle, full stop" 0 "$demo" --product appcircle --report "$w
   figure "$work/appcircle.json" lostWrites 0
 fi
 
-if check_all "demo: sample, modules are loaded again" 0 "$demo" --operation reload --report "$work/sample-reload.json"; then
+if check_all "demo: sample, modules are reloaded" 0 "$demo" --operation reload --report "$work/sample-reload.json"; then
   figure "$work/sample-reload.json" failedRequests 0
 fi
-if check "demo: ejabberd, modules are loaded again" 0 "$demo" --product ejabberd --operation reload --report "$work/ejabberd-reload.json"; then
+if check "demo: ejabberd, modules are reloaded" 0 "$demo" --product ejabberd --operation reload --report "$work/ejabberd-reload.json"; then
   figure "$work/ejabberd-reload.json" failedRequests 0
   figure "$work/ejabberd-reload.json" disconnects 0
   figure "$work/ejabberd-reload.json" lostMessages 0
@@ -246,7 +246,7 @@ if check_all "demo: ejabberd, restarted node by node" 0 "$demo" --product ejabbe
   figure "$work/ejabberd-restart.json" failedRequests 0
 fi
 
-# Each case ends well only if rota held by the named code, or took the node back, and what it printed then finished the job.
+# Each case ends well only if rota held by the named code, or rolled the node back, and the command it printed then completed the upgrade.
 if check_all "chaos: ejabberd, a few cases" 0 "$repo/deploy/chaos.sh" --quick --report "$work/chaos-quick.json"; then
   figure "$work/chaos-quick.json" violated 0
   figure "$work/chaos-quick.json" held 2

@@ -60,7 +60,7 @@ public final class Chaos {
         Thread hook = new Thread(
                 () -> {
                     chaos.tearDown(true);
-                    System.err.println("chaos: all is stopped; " + work.describe());
+                    System.err.println("chaos: stopped everything; " + work.describe());
                 },
                 "stop-everything");
         Runtime.getRuntime().addShutdownHook(hook);
@@ -123,7 +123,7 @@ public final class Chaos {
         say(report.totals(wall));
         if (options.report().isPresent()) {
             report.write(options.report().get(), options.seed(), wall);
-            say("figures are in " + options.report().get());
+            say("the report is in " + options.report().get());
         }
         return report.wrong().isEmpty();
     }
@@ -132,7 +132,7 @@ public final class Chaos {
     private Result attempt(Hazard hazard) throws IOException, InterruptedException, Unavailable {
         if (hazard.needsDisks() && !Disks.available()) {
             return Result.skipped(
-                    hazard, "a small disk for each node takes a mount namespace, which only root can make");
+                    hazard, "a small disk for each node needs a mount namespace, which only root can create");
         }
         Rig running = running();
         long begin = System.nanoTime();

@@ -62,14 +62,14 @@ record ChaosOptions(List<Hazard> hazards, long seed, Optional<Path> report, bool
 
     private static void product(String name) throws Misuse {
         if (!name.equals("ejabberd")) {
-            throw new Misuse("--product is ejabberd, not '" + name + "'; crash.sh breaks the sample product");
+            throw new Misuse("--product must be ejabberd, not '" + name + "'; crash.sh breaks the sample product");
         }
     }
 
     private static Hazard hazard(String text) throws Misuse {
         Optional<Hazard> hazard = Hazards.named(text);
         if (hazard.isEmpty()) {
-            throw new Misuse("--cases takes names, separated by commas, of "
+            throw new Misuse("--cases takes a comma-separated list of "
                     + String.join(", ", Hazards.all().stream().map(Hazard::name).toList()) + ", not '" + text + "'");
         }
         return hazard.get();
@@ -77,7 +77,7 @@ record ChaosOptions(List<Hazard> hazards, long seed, Optional<Path> report, bool
 
     private static long number(String option, String text) throws Misuse {
         if (!text.matches("[0-9]{1,18}")) {
-            throw new Misuse(option + " is a whole number, not '" + text + "'");
+            throw new Misuse(option + " must be a whole number, not '" + text + "'");
         }
         return Long.parseLong(text);
     }

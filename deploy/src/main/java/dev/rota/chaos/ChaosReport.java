@@ -62,7 +62,7 @@ final class ChaosReport {
 
     /** The sums in one line. */
     String totals(Duration wall) {
-        return "%d cases: %d held by name, %d rolled back, all of these finished; %d violated, %d skipped; %d requests of clients; %d s"
+        return "%d cases: %d held as expected, %d rolled back, all of these completed; %d violated, %d skipped; %d client requests; %d s"
                 .formatted(
                         results.size(),
                         count(Result.HELD),

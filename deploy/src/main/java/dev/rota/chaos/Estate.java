@@ -94,7 +94,7 @@ final class Estate {
             missing.add("and more");
         }
         if (sizes.values().stream().distinct().count() > 1) {
-            missing.add("the tables have not the same size everywhere: " + sizes);
+            missing.add("table sizes differ between nodes: " + sizes);
         }
         return missing;
     }

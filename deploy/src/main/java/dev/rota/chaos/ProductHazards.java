@@ -52,9 +52,9 @@ final class ProductHazards {
                         }
                     }
                 })
-                .held("STEP_FAILED", "n1", "join", "join of n1", "passwd")
-                .shows("joining would erase")
-                .remedy("nobody needs these accounts: stop n1 and empty its database", rig -> {
+                .held("STEP_FAILED", "n1", "join", "n1", "passwd")
+                .shows("erase")
+                .remedy("these accounts are not needed: stop n1 and empty its database", rig -> {
                     Nodes.kill(rig.node("n1"));
                     Rig.wipe(rig.node("n1"));
                 })
@@ -69,7 +69,7 @@ final class ProductHazards {
                     rig.product().balancer().order("ready", rig.node("n1"));
                     rig.lies().tell(rig.node("n1"), "foreground", "echo out of memory; exit 1");
                 })
-                .held("STEP_FAILED", "n1", "join", "join of n1", "out of memory")
+                .held("STEP_FAILED", "n1", "join", "n1", "out of memory")
                 .remedy("remove the cause; n1 has accepted no client meanwhile", rig -> {
                     if (Nodes.runs(rig.node("n1"))) {
                         throw new IOException("n1 runs without the cluster's data");
@@ -82,15 +82,14 @@ final class ProductHazards {
     private static Hazard splitBrain() {
         return Hazard.named(
                         "split-brain",
-                        "a member nobody reaches was removed, and goes on with its old database: both sides believe they are right")
+                        "an unreachable member was removed and keeps running with its old database")
                 .at("backup", "n1", BEGIN, rig -> {
                     Node gone = rig.node("n3");
                     rig.product().balancer().order("maint", gone);
                     rig.nodes().cutOff(gone);
                     rig.command(rig.node("n1"), "leave_cluster", gone.member());
                 })
-                .held("MEMBERS_DISAGREE", "n1", "drain", "lists", "expected are")
-                .shows("n3 lists [")
+                .held("MEMBERS_DISAGREE", "n1", "drain", "ejabberd").shows("n3")
                 .remedy(
                         "empty the database of n3 and let it join again",
                         rig -> rig.joinAnew(rig.node("n3"), rig.node("n1")))
@@ -100,12 +99,12 @@ final class ProductHazards {
     private static Hazard outOfBalancer() {
         return Hazard.named(
                         "out-of-balancer",
-                        "somebody has taken a node out of the balancer: it is well and serves nobody")
+                        "a healthy node was removed from the balancer manually")
                 .planned(rig -> rig.product().balancer().order("maint", rig.node("n3")))
-                .held("STEP_FAILED", "n3", "check", "check of n3")
-                .shows("the balancer uses this node")
+                .held("STEP_FAILED", "n3", "check", "n3")
+                .shows("balancer")
                 .remedy(
-                        "put n3 back into the balancer",
+                        "return n3 to the balancer",
                         rig -> rig.product().balancer().order("ready", rig.node("n3")))
                 .build();
     }
@@ -114,7 +113,7 @@ final class ProductHazards {
         return Hazard.named("last-stopped-first-started", "in a full stop the node that has the data does not start")
                 .plan("--mode", "full-stop")
                 .at("start", "n3", BEGIN, rig -> StepHazards.breakConfiguration(rig, "n3"))
-                .held("STEP_FAILED", "n3", "start", "start of n3")
+                .held("STEP_FAILED", "n3", "start", "n3")
                 .shows("no_such_option")
                 .serversDie(0)
                 .remedy("correct ejabberd.yml of n3", rig -> {
@@ -139,7 +138,7 @@ final class ProductHazards {
                                         rig.node("n1"),
                                         "join_cluster",
                                         "{\"node\":\"" + rig.node("n2").member() + "\"}"))
-                .held("STEP_FAILED", "n1", "verify", "verify of n1", "ejabberd is not started")
+                .held("STEP_FAILED", "n1", "verify", "n1", "ejabberd is not started")
                 .remedy("kill n1 and start it", rig -> {
                     Nodes.kill(rig.node("n1"));
                     rig.start(rig.node("n1"));
@@ -149,17 +148,17 @@ final class ProductHazards {
 
     private static Hazard falseExitCodes() {
         return Hazard.named(
-                        "false-exit-codes", "the join does nothing and ends with 0; then it succeeds and ends with 3")
+                        "false-exit-codes", "the join does nothing and exits with 0; then it succeeds and exits with 3")
                 .at("join", "n1", BEGIN, rig -> rig.lies().tell(rig.node("n1"), "foreground", "exit 0"))
-                .held("STEP_FAILED", "n1", "join", "join of n1", "did not answer")
+                .held("STEP_FAILED", "n1", "join", "n1")
                 .remedy(
-                        "have the true ejabberdctl called",
+                        "call the real ejabberdctl again",
                         rig -> rig.lies().tell(rig.node("n1"), "foreground", "\"$real\" \"$@\"; exit 3"))
                 .build();
     }
 
     private static Hazard membersDisagree() {
-        return Hazard.named("members-disagree", "a node nobody knows of has joined the cluster")
+        return Hazard.named("members-disagree", "an unknown node has joined the cluster")
                 .at("backup", "n1", BEGIN, rig -> rig.stranger().bringIn(rig.node("n1")))
                 .held("MEMBERS_DISAGREE", "n1", "drain", "ejabberd4@localhost")
                 .remedy(
@@ -174,7 +173,7 @@ final class ProductHazards {
                     Nodes.kill(rig.node("n2"));
                     Nodes.kill(rig.node("n3"));
                 })
-                .held("NODE_UNHEALTHY", "n1", "drain", "n2 does not serve")
+                .held("NODE_UNHEALTHY", "n1", "drain", "n2")
                 .serversDie(1)
                 .remedy("ejabberdctl start on n2 and n3", rig -> {
                     rig.start(rig.node("n2"));
@@ -191,10 +190,10 @@ final class ProductHazards {
                     Files.writeString(rig.directory().resolve("cookie"), right);
                     write(cookie, "another");
                 })
-                .held("STEP_FAILED", "n2", "check", "check of n2", "connection was refused")
+                .held("STEP_FAILED", "n2", "check", "n2")
                 .shows("cookie")
                 .remedy(
-                        "put the cookie of n2 back",
+                        "restore the cookie of n2",
                         rig -> write(
                                 cookie(rig), Files.readString(rig.directory().resolve("cookie"))))
                 .build();
@@ -230,11 +229,11 @@ final class ProductHazards {
     }
 
     private static Hazard diskFull() {
-        return Hazard.named("disk-full", "one node's disk is below the floor when the rollout begins")
+        return Hazard.named("disk-full", "one node's disk is below the floor when the rollout starts")
                 .needsDisks()
                 .before(rig -> Disks.fill(rig.node("n3"), 150 * Disks.MB))
-                .held("STEP_FAILED", "n3", "check", "check of n3", "free")
-                .remedy("make room on n3", rig -> Disks.empty(rig.node("n3")))
+                .held("STEP_FAILED", "n3", "check", "n3").shows("free")
+                .remedy("free disk space on n3", rig -> Disks.empty(rig.node("n3")))
                 .build();
     }
 }

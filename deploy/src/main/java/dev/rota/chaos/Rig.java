@@ -117,7 +117,7 @@ final class Rig implements AutoCloseable {
         rota().awaitServing();
         String cluster = product().cluster();
         rota().rota("doctor", cluster, "--fix", "--wait").orThrow("rota doctor --fix");
-        rota().rota("nodes", "accept", cluster, "--reason", "put back by hand").orThrow("rota nodes accept");
+        rota().rota("nodes", "accept", cluster, "--reason", "restored manually").orThrow("rota nodes accept");
     }
 
     private String activeRollout() throws IOException, InterruptedException {

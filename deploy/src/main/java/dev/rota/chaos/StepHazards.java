@@ -50,20 +50,20 @@ final class StepHazards {
     }
 
     private static Hazard startFails() {
-        return Hazard.named("start-fails", "a configuration the node does not start with")
+        return Hazard.named("start-fails", "an invalid configuration prevents the node from starting")
                 .at("start", "n2", BEGIN, rig -> breakConfiguration(rig, "n2"))
-                .held("STEP_FAILED", "n2", "start", "start of n2")
+                .held("STEP_FAILED", "n2", "start", "n2")
                 .shows("no_such_option")
                 .remedy("correct ejabberd.yml of n2", rig -> mendConfiguration(rig, "n2"))
                 .build();
     }
 
     private static Hazard joinHangs() {
-        return Hazard.named("join-hangs", "the join does not come back")
+        return Hazard.named("join-hangs", "the join hangs")
                 .at("join", "n1", BEGIN, rig -> rig.lies().tell(rig.node("n1"), "foreground", "sleep 600"))
-                .held("STEP_TIMED_OUT", "n1", "join", "join of n1", "deadline")
+                .held("STEP_TIMED_OUT", "n1", "join", "n1")
                 .remedy(
-                        "end what keeps the join from going on",
+                        "remove what blocks the join",
                         rig -> rig.lies().tellTruth(rig.nodes().all()))
                 .build();
     }
@@ -74,7 +74,7 @@ final class StepHazards {
                 .plan("--on-failure", "rollback-node")
                 .before(rig ->
                         rig.product().injectFault("start", "n2", rig.product().defaultTarget()))
-                .held(Result.BACK, "n2", "start", "start of n2 failed")
+                .held(Result.BACK, "n2", "start", "n2")
                 .remedy(
                         "correct the configuration of n2 for the new release",
                         rig -> rig.product().heal())
@@ -83,11 +83,11 @@ final class StepHazards {
     }
 
     private static Hazard joinHangsAndGoesBack() {
-        return Hazard.named("join-hangs-back", "the join does not come back, and the operator takes the node back")
+        return Hazard.named("join-hangs-back", "the join hangs, and the operator rolls the node back")
                 .at("join", "n1", BEGIN, rig -> rig.lies().tell(rig.node("n1"), "foreground", "sleep 600"))
-                .held("STEP_TIMED_OUT", "n1", "join", "join of n1", "deadline")
+                .held("STEP_TIMED_OUT", "n1", "join", "n1")
                 .remedy(
-                        "end what keeps the join from going on",
+                        "remove what blocks the join",
                         rig -> rig.lies().tellTruth(rig.nodes().all()))
                 .ending(Hazard.Ending.ROLLBACK)
                 .build();
@@ -96,7 +96,7 @@ final class StepHazards {
     private static Hazard killedAfterJoin() {
         return Hazard.named("killed-after-join", "kill -9 of the node right after it has joined")
                 .at("join", "n1", END, rig -> Nodes.kill(rig.node("n1")))
-                .held("STEP_FAILED", "n1", "verify", "verify of n1", "is not running")
+                .held("STEP_FAILED", "n1", "verify", "n1", "is not running")
                 .remedy("ejabberdctl start on n1", rig -> rig.start(rig.node("n1")))
                 .build();
     }
@@ -108,24 +108,24 @@ final class StepHazards {
                     remove(rig.node("n1").release(rig.product().defaultTarget()));
                     Disks.fill(rig.node("n1"), 205 * Disks.MB);
                 })
-                .held("STEP_FAILED", "n1", "stage", "stage of n1", "disk")
+                .held("STEP_FAILED", "n1", "stage", "n1")
                 .shows("DISK_FULL")
-                .remedy("make room on n1", rig -> Disks.empty(rig.node("n1")))
+                .remedy("free disk space on n1", rig -> Disks.empty(rig.node("n1")))
                 .build();
     }
 
     private static Hazard backupUnreadable() {
-        return Hazard.named("backup-unreadable", "the backup ejabberd wrote is cut off before it is archived")
+        return Hazard.named("backup-unreadable", "the backup ejabberd wrote is truncated before it is archived")
                 .before(
                         rig -> rig.lies()
                                 .tell(
                                         rig.node("n1"),
                                         "backup",
                                         "\"$real\" \"$@\"; code=$?; for last; do :; done; truncate -s -700 \"$last\"; exit $code"))
-                .held("STEP_FAILED", "n1", "backup", "backup of n1")
+                .held("STEP_FAILED", "n1", "backup", "n1")
                 .shows("backup")
                 .remedy(
-                        "find out what cuts files off on n1",
+                        "fix what truncates files on n1",
                         rig -> rig.lies().tellTruth(rig.nodes().all()))
                 .build();
     }
@@ -133,12 +133,12 @@ final class StepHazards {
     private static Hazard poweredOff() {
         return Hazard.named(
                         "powered-off",
-                        "kill -9 of node and agent in the node's turn; both stay away, then the host is back")
+                        "kill -9 of node and agent in the node's turn; both stay down until the host is started")
                 .at("join", "n1", BEGIN, rig -> {
                     rig.rota().killAgent("n1");
                     Nodes.kill(rig.node("n1"));
                 })
-                .held("AGENT_SILENT", "n1", "join", "the agent of n1 has not answered")
+                .held("AGENT_SILENT", "n1", "join", "n1")
                 .remedy("start the host of n1, and with it the agent", rig -> rig.startAgent(rig.node("n1")))
                 .build();
     }
@@ -146,14 +146,14 @@ final class StepHazards {
     private static Hazard artifactOfAnotherVersion() {
         return Hazard.named("wrong-artifact-version", "another release's artifact was added under the target's number")
                 .before(rig -> rig.exchange(rig.product().installedVersion()))
-                .held("STEP_FAILED", Hazard.ANY, "check", "check of n", "contains ejabberd 23.01")
+                .held("STEP_FAILED", Hazard.ANY, "check", "23.01")
                 .remedy("", rig -> {})
                 .ending(Hazard.Ending.ABORT_AND_REPLACE)
                 .build();
     }
 
     private static Hazard artifactChanged() {
-        return Hazard.named("wrong-artifact-digest", "what the node starts is not what was unpacked from the artifact")
+        return Hazard.named("wrong-artifact-digest", "the installed release does not match the artifact")
                 .at("install", "n1", END, rig -> {
                     Path marker = rig.node("n1")
                             .release(rig.product().defaultTarget())
@@ -161,9 +161,9 @@ final class StepHazards {
                     Files.copy(marker, rig.directory().resolve("rota-artifact"), StandardCopyOption.REPLACE_EXISTING);
                     Files.writeString(marker, "0".repeat(64) + "\n");
                 })
-                .held("ARTIFACT_WRONG", "n1", "verify", "n1 runs from 000000000000")
+                .held("ARTIFACT_WRONG", "n1", "verify", "000000000000")
                 .remedy(
-                        "put the release of n1 back as it was",
+                        "restore the release directory of n1",
                         rig -> Files.copy(
                                 rig.directory().resolve("rota-artifact"),
                                 rig.node("n1")

@@ -25,7 +25,7 @@ final class Trial {
     private static final long LOOK_EVERY_MS = 20;
     private static final String ACCOUNT = "{\"user\":\"o0\",\"host\":\"localhost\"}";
     private static final String MANUAL_STEP = "MANUAL_STEP";
-    private static final String AGAIN = "the cause is taken away";
+    private static final String AGAIN = "the cause was removed";
 
     private final Rig rig;
     private final Hazard hazard;
@@ -80,8 +80,8 @@ final class Trial {
         serving = watch.worst().size() >= expected.serving()
                 && watch.emptyInService().isEmpty();
         if (!serving) {
-            wrong.add("only " + watch.worst() + " served at one time, " + expected.serving() + " nodes must"
-                    + (watch.emptyInService().isEmpty() ? "" : "; without data in service: " + watch.emptyInService()));
+            wrong.add("expected at least " + expected.serving() + " serving nodes, found " + watch.worst()
+                    + (watch.emptyInService().isEmpty() ? "" : "; in service without data: " + watch.emptyInService()));
         }
         if (!finished) {
             wrong.add("the last rollout is " + Json.text(rig.rota().rollout(), "state"));
@@ -150,15 +150,15 @@ final class Trial {
                 following = exit == Following.HELD ? goOn() : again();
             }
             if (System.nanoTime() - end > 0) {
-                throw new IOException("the rollout came to no end within " + WITHIN.toSeconds() + " s");
+                throw new IOException("the rollout did not end within " + WITHIN.toSeconds() + " s");
             }
             TimeUnit.MILLISECONDS.sleep(LOOK_EVERY_MS);
         }
         if (pending) {
-            wrong.add("the rollout never came to " + hazard.point().orElseThrow());
+            wrong.add("the rollout never reached " + hazard.point().orElseThrow());
         }
         if (code.isEmpty()) {
-            wrong.add("nothing held the rollout, and nothing went back");
+            wrong.add("the rollout was neither held nor rolled back");
         }
     }
 
@@ -196,7 +196,7 @@ final class Trial {
                 command(why, "rollback");
                 return Following.start(rig.rota(), "rollouts", "watch", cluster);
             }
-            default -> throw new IOException("held, where the plan's policy should have taken the node back");
+            default -> throw new IOException("expected a rollback by the plan's policy, found a hold");
         }
     }
 
@@ -218,7 +218,7 @@ final class Trial {
         }
         wentBack = true;
         if (!strings(rollback, "nodes").equals(List.of(hazard.expected().node()))) {
-            wrong.add("back went " + strings(rollback, "nodes") + ", not "
+            wrong.add("rolled back " + strings(rollback, "nodes") + ", expected "
                     + hazard.expected().node());
         }
         if (byPolicy) {
@@ -286,10 +286,10 @@ final class Trial {
         Hazard.Expectation expected = hazard.expected();
         expected.says().stream()
                 .filter(word -> !sentence.contains(word))
-                .forEach(word -> wrong.add("the sentence does not say '" + word + "': " + sentence));
+                .forEach(word -> wrong.add("the sentence does not contain '" + word + "': " + sentence));
         expected.shows().stream()
                 .filter(word -> !all.contains(word))
-                .forEach(word -> wrong.add("neither sentence nor evidence shows '" + word + "': " + all));
+                .forEach(word -> wrong.add("neither the sentence nor the evidence contains '" + word + "': " + all));
     }
 
     private static List<String> strings(JsonObject object, String field) {

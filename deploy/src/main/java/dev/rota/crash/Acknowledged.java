@@ -62,7 +62,7 @@ final class Acknowledged {
         names.stream()
                 .filter(name -> !led.contains(name))
                 .forEach(name -> lost.computeIfAbsent("", c -> new ArrayList<>())
-                        .add(name + " never led, so that it could not be asked"));
+                        .add(name + " never became the leader, so it could not be queried"));
         return lost;
     }
 
@@ -80,7 +80,7 @@ final class Acknowledged {
                 what.add(leader + " does not know rollout " + id);
             } else if (!Json.text(rollout, "planId").equals(promise.plan())
                     || !Json.text(rollout, "state").equals("succeeded")) {
-                what.add(leader + " knows rollout " + id + " otherwise: " + Json.text(rollout, "state") + ", plan "
+                what.add(leader + " has a different record of rollout " + id + ": " + Json.text(rollout, "state") + ", plan "
                         + Json.text(rollout, "planId"));
             }
             if (!what.isEmpty()) {

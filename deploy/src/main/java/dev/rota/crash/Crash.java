@@ -64,7 +64,7 @@ public final class Crash {
         Thread hook = new Thread(
                 () -> {
                     crash.tearDown(true);
-                    System.err.println("crash: all is stopped; " + work.describe());
+                    System.err.println("crash: stopped everything; " + work.describe());
                 },
                 "stop-everything");
         Runtime.getRuntime().addShutdownHook(hook);
@@ -125,14 +125,14 @@ public final class Crash {
         say(view.totals(wall));
         if (options.report().isPresent()) {
             view.write(options.report().get(), options.seed(), asked, wall);
-            say("figures are in " + options.report().get());
+            say("the report is in " + options.report().get());
         }
         return view.wrong().isEmpty();
     }
 
     private void makeNamespaces() throws InterruptedException {
         if (!Boolean.getBoolean("rota.crash.namespaces")) {
-            noCut = Optional.of("that takes network namespaces, which only root can make, with ip and unshare");
+            noCut = Optional.of("needs network namespaces, which require root, ip and unshare");
             return;
         }
         try {
@@ -186,7 +186,7 @@ public final class Crash {
         if (rig.isEmpty() || acknowledged.isEmpty() || results.isEmpty()) {
             return;
         }
-        say("every coordinator is asked for all of " + acknowledged.get().size() + " rollouts");
+        say("querying every coordinator for all " + acknowledged.get().size() + " rollouts");
         try {
             acknowledged
                     .get()
@@ -196,7 +196,7 @@ public final class Crash {
         } catch (IOException | RuntimeException e) {
             Cell last = new ArrayList<>(results.keySet()).get(results.size() - 1);
             results.computeIfPresent(
-                    last, (key, result) -> withWrong(result, List.of("the coordinators could not be asked: " + e)));
+                    last, (key, result) -> withWrong(result, List.of("cannot query the coordinators: " + e)));
         }
     }
 

@@ -52,15 +52,15 @@ record CrashOptions(List<Cell> cells, long seed, Optional<Path> report, boolean 
     private static Cell cell(String text) throws Misuse {
         Optional<Cell> cell = Matrix.cell(text);
         if (cell.isEmpty()) {
-            throw new Misuse("--only is PHASE/DEED, such as leave/leader, with a phase of " + Matrix.PHASES
-                    + " and a deed that makes sense in it, not '" + text + "'");
+            throw new Misuse("--only must be PHASE/FAULT, such as leave/leader, with a phase from " + Matrix.PHASES
+                    + " and a fault that applies to it, not '" + text + "'");
         }
         return cell.get();
     }
 
     private static long number(String option, String text) throws Misuse {
         if (!text.matches("[0-9]{1,18}")) {
-            throw new Misuse(option + " is a whole number, not '" + text + "'");
+            throw new Misuse(option + " must be a whole number, not '" + text + "'");
         }
         return Long.parseLong(text);
     }

@@ -70,7 +70,7 @@ final class Evidence {
                 int attempt = (int) Json.number(step, "attempt");
                 attempts.merge(phase + "-" + node, attempt, Math::max);
                 if (ordered.put(node + "." + phase + "." + attempt, Json.text(step, "executor")) != null) {
-                    wrong.add(phase + " of " + node + ", attempt " + attempt + ", was ordered twice");
+                    wrong.add(phase + " of " + node + ", attempt " + attempt + ", was requested twice");
                 }
             }
         }
@@ -95,15 +95,15 @@ final class Evidence {
     private void compare(Map<String, String> ordered, Map<String, List<String>> found) {
         found.forEach((job, holders) -> {
             if (holders.size() > 1) {
-                wrong.add("step " + job + " was carried out by the agents of " + holders);
+                wrong.add("step " + job + " was run by the agents of " + holders);
             }
             if (!ordered.containsKey(job)) {
-                wrong.add("step " + job + " was carried out by the agent of " + holders + " and is not in the rollout");
+                wrong.add("step " + job + " was run by the agent of " + holders + " and is not in the rollout");
             }
         });
         ordered.forEach((job, executor) -> {
             if (!found.getOrDefault(job, List.of()).contains(executor)) {
-                wrong.add("step " + job + " is in the rollout, but the agent of " + executor + " knows nothing of it");
+                wrong.add("step " + job + " is in the rollout, but the agent of " + executor + " has no record of it");
             }
         });
     }
@@ -136,7 +136,7 @@ final class Evidence {
                 operations += count;
                 int most = attempts.getOrDefault(operation + "-" + node, 0);
                 if (count > most) {
-                    wrong.add(node + " was told to " + operation + " " + count + " times in " + most + " attempts");
+                    wrong.add(node + " was asked to " + operation + " " + count + " times in " + most + " attempts");
                 }
             }
         }

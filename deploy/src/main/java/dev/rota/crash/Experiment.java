@@ -105,11 +105,11 @@ final class Experiment {
                 following = goOn(last, held);
             }
             if (System.nanoTime() - end > 0) {
-                throw new IOException("the rollout came to no end within " + COMMAND_WITHIN.toSeconds() + " s");
+                throw new IOException("the rollout did not end within " + COMMAND_WITHIN.toSeconds() + " s");
             }
             TimeUnit.MILLISECONDS.sleep(LOOK_EVERY_MS);
         }
-        waiting.forEach(t -> wrong.add("the rollout never came to " + t.cell().phase() + " of " + t.node()));
+        waiting.forEach(t -> wrong.add("the rollout never reached " + t.cell().phase() + " of " + t.node()));
     }
 
     private boolean reached(Trial trial) throws IOException {

@@ -74,8 +74,8 @@ final class MatrixView {
         for (Deed deed : Deed.values()) {
             lines.add("%-9s %s".formatted(deed.label(), deed.about()));
         }
-        lines.add("ok        the upgrade went on by itself to its end");
-        lines.add("held CODE it waited for a person, who retried; then it went on to its end");
+        lines.add("ok        the upgrade completed without an operator");
+        lines.add("held CODE the upgrade was held, and completed after a retry");
         lines.add("-         the product does not run in that phase");
         lines.add(".         not tried"
                 + noCut.map(why -> "; nothing was cut off: " + why).orElse(""));
@@ -91,7 +91,7 @@ final class MatrixView {
 
     /** The sums in one line. */
     String totals(Duration wall) {
-        return "%d cells: %d ok, %d held and then ok, %d violated; %d steps, %d requests of clients, %d accepted writes lost; %d s"
+        return "%d cells: %d ok, %d held and then ok, %d violated; %d steps, %d client requests, %d accepted writes lost; %d s"
                 .formatted(
                         results.size(),
                         count(r -> r.outcome().equals("ok")),

@@ -23,7 +23,7 @@ record Trial(Cell cell, String node, String point, boolean early, List<String> h
     }
 
     Result result(String rollout, List<String> wrong, long millis, Map<String, Long> evidence) {
-        String when = point + " on " + node + ", the step goes on " + (early ? "meanwhile" : "afterwards");
+        String when = point + " on " + node + ", the step continues " + (early ? "meanwhile" : "afterwards");
         return new Result(cell, when, rollout, List.copyOf(holds), wrong, millis, evidence);
     }
 }

@@ -3,10 +3,10 @@ package dev.rota.demo;
 import com.google.gson.JsonArray;
 import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
+import dev.rota.demo.console.Transcript;
 import dev.rota.demo.ejabberd.PackagedEjabberd;
 import dev.rota.demo.ejabberd.PackagedSetup;
 import java.io.IOException;
-import java.io.PrintStream;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -23,15 +23,17 @@ import java.util.Optional;
 public final class Demo implements Operator.Desk {
     private static final int MISUSE = 2;
     private static final int UNAVAILABLE = 77;
+    private static final int SHORT_ID = 12;
 
     private final Options options;
-    private final PrintStream out;
+    private final Transcript out;
     private final Stage stage;
     private final Optional<Damage> damage;
     private Optional<Reload> reload = Optional.empty();
     private Optional<Hosts> hosts = Optional.empty();
+    private Optional<Path> notes = Optional.empty();
 
-    private Demo(Options options, Stage stage, Optional<Damage> damage, PrintStream out) {
+    private Demo(Options options, Stage stage, Optional<Damage> damage, Transcript out) {
         this.damage = damage;
         this.options = options;
         this.stage = stage;
@@ -92,13 +94,14 @@ public final class Demo implements Operator.Desk {
         Thread whenInterrupted = new Thread(
                 () -> {
                     stage.close();
-                    System.err.println("demo: all is stopped; " + directory.describe());
+                    System.err.println("demo: stopped everything; " + directory.describe());
                 },
                 "stop-everything");
         Runtime.getRuntime().addShutdownHook(whenInterrupted);
+        Demo demo = new Demo(options, stage, damage, new Transcript(System.out, options.verbose()));
         int exit = 1;
         try {
-            exit = new Demo(options, stage, damage, System.out).play();
+            exit = demo.play();
             return exit;
         } catch (Unavailable e) {
             exit = UNAVAILABLE;
@@ -109,7 +112,7 @@ public final class Demo implements Operator.Desk {
                 stage.close();
             }
             if (disarm(whenInterrupted)) {
-                leave(options, stage, directory, exit, keep);
+                demo.leave(directory, exit, keep);
             }
         }
     }
@@ -124,17 +127,20 @@ public final class Demo implements Operator.Desk {
     }
 
     /** What stays and how to be rid of it: a run that went as it was meant to leaves nothing. */
-    private static void leave(Options options, Stage stage, WorkDirectory directory, int exit, boolean keep)
-            throws IOException {
+    private void leave(WorkDirectory directory, int exit, boolean keep) throws IOException {
+        boolean heldOrRolledBack = exit == Operator.HELD
+                || (exit == Operator.ENDED_BADLY
+                        && (options.damages() || !options.onFailure().equals("hold")));
         boolean asMeant = exit == 0
                 || exit == UNAVAILABLE
-                || (exit == Operator.HELD && options.failure().isPresent())
-                || (exit == Operator.ENDED_BADLY && !options.onFailure().equals("hold"));
-        if (keep) {
-            stage.howToGoOn(
-                            exit == Operator.HELD,
-                            options.to().orElse(stage.product().defaultTarget()))
-                    .forEach(System.out::println);
+                || (heldOrRolledBack && options.failure().isPresent());
+        if (!asMeant) {
+            out.diagnose(directory.path().resolve("log/demo.log"));
+        }
+        if (keep && options.setupOnly()) {
+            stage.afterSetup(notes).forEach(out::story);
+        } else if (keep) {
+            stage.afterRollout(exit == Operator.HELD, upgradable(exit)).forEach(out::story);
         } else if (asMeant) {
             directory.remove();
         } else {
@@ -142,38 +148,69 @@ public final class Demo implements Operator.Desk {
         }
     }
 
-    private int play() throws IOException, InterruptedException, Unavailable {
+    /** The version that all nodes run at the end, if another upgrade can be planned from it. */
+    private Optional<String> upgradable(int exit) {
+        if (exit != 0
+                || options.rollback()
+                || !options.packaged().map(PackagedSetup::upgradable).orElse(true)) {
+            return Optional.empty();
+        }
+        return Optional.of(
+                options.operation() == Options.Operation.UPGRADE
+                        ? target()
+                        : stage.product().installedVersion());
+    }
+
+    private String target() {
+        return options.to().orElse(stage.product().defaultTarget());
+    }
+
+    private static String count(int number, String noun) {
+        return number + " " + noun + (number == 1 ? "" : "s");
+    }
+
+    /** Starts the cluster and Rota, and adds the releases that the run needs. */
+    private void setUp() throws IOException, InterruptedException, Unavailable {
         Product product = stage.product();
-        String to = options.to().orElse(product.defaultTarget());
-        say("a cluster of %d nodes of %s %s, %s and %d agents in %s"
+        say("starting cluster %s (%s of %s %s), %s and %s"
                 .formatted(
-                        options.nodes(),
+                        product.cluster(),
+                        count(options.nodes(), "node"),
                         product.name(),
                         product.installedVersion(),
-                        options.coordinators() == 1 ? "a coordinator" : options.coordinators() + " coordinators",
-                        options.nodes(),
-                        stage.directory()));
+                        count(options.coordinators(), "coordinator"),
+                        count(options.nodes(), "agent")));
+        out.detail("demo: the work directory is " + stage.directory());
         if (options.packaged().filter(PackagedSetup::upgradable).isPresent()) {
             say("23.01 and 24.12 are Debian's unmodified packages; 23.04 is 23.01 repackaged under that version");
         }
         product.watch();
-        boolean reloads = options.operation() == Options.Operation.RELOAD;
-        if (reloads) {
+        if (options.operation() == Options.Operation.RELOAD) {
             ((Reloadable) product).withModules();
         }
-        boolean patches = options.operation() == Options.Operation.PATCH;
-        if (patches) {
+        if (options.operation() == Options.Operation.PATCH) {
             hosts = Optional.of(stage.rota().withHosts());
         }
         stage.bringUp();
         for (ReleaseFile release : product.releases()) {
-            must(stage.rota().addReleaseWords(release));
+            if (!options.setupOnly() || release.version().equals(product.installedVersion())) {
+                must(stage.rota().addReleaseWords(release));
+            }
         }
-        Optional<Path> notes = product.notes();
-        if (notes.isPresent()) {
+        notes = product.notes();
+        if (notes.isPresent() && !options.setupOnly()) {
             must("releases", "import", product.name(), notes.get().toString());
         }
-        say("clients begin");
+    }
+
+    private int play() throws IOException, InterruptedException, Unavailable {
+        setUp();
+        if (options.setupOnly()) {
+            return 0;
+        }
+        Product product = stage.product();
+        String to = target();
+        say("all nodes are serving; starting client load");
         product.startLoad();
         Optional<Operator.Fault> fault =
                 options.failure().map(f -> new Operator.Fault(product.nodes().get(f.node() - 1), f.phase()));
@@ -183,17 +220,17 @@ public final class Demo implements Operator.Desk {
             } else {
                 product.injectFault(fault.get().phase(), fault.get().node(), to);
             }
-            say("phase " + fault.get().phase() + " is going to fail on "
+            say("injected a fault: phase " + fault.get().phase() + " will fail on "
                     + fault.get().node());
         }
-        if (reloads) {
+        if (options.operation() == Options.Operation.RELOAD) {
             reload = Optional.of(new Reload(
                     (Reloadable) product, product.nodes(), stage.directory().resolve("changed")));
         }
         JsonObject plan = plan(to);
         Operator operator = new Operator(this, product.cluster(), fault, options.heal());
         hosts.ifPresent(Hosts::rebootWhenTold);
-        int exit = operator.carryOut(Json.text(plan, "id"));
+        int exit = operator.carryOut(shortId(plan));
         return report(plan, exit, operator.wrong()) ? exit : 1;
     }
 
@@ -228,7 +265,7 @@ public final class Demo implements Operator.Desk {
             extras.putAll(sessions);
             sessions.forEach((figure, count) -> {
                 if (!count.equals(0L)) {
-                    wrong.add("XMPP sessions noticed it: " + figure + " " + count);
+                    wrong.add("the reload disturbed XMPP sessions: " + figure + " " + count);
                 }
             });
         }
@@ -240,10 +277,11 @@ public final class Demo implements Operator.Desk {
             wrong.addAll(rollback.problems());
         }
         Report report = Report.of(rollout, load, extras, wrong);
-        report.summary().forEach(this::say);
+        report.summary().forEach(line -> out.detail("demo: " + line));
+        report.result().forEach(this::say);
         if (options.report().isPresent()) {
             report.write(options.report().get());
-            say("figures are in " + options.report().get());
+            say("the report is in " + options.report().get());
         }
         return (exit == 0 || wentBack) ? report.wrong().isEmpty() : wrongSoFar.isEmpty();
     }
@@ -271,6 +309,11 @@ public final class Demo implements Operator.Desk {
         return versions;
     }
 
+    /** The plan's id, abbreviated as {@code rota} prints it. */
+    static String shortId(JsonObject plan) {
+        return Json.text(plan, "id").substring(0, SHORT_ID);
+    }
+
     private JsonObject plan(String to) throws IOException, InterruptedException {
         if (options.operation() != Options.Operation.UPGRADE) {
             return plan(reload.map(r -> r.words(stage.product().cluster()))
@@ -281,7 +324,7 @@ public final class Demo implements Operator.Desk {
         if (!options.onFailure().equals("hold")) {
             words.addAll(List.of("--on-failure", options.onFailure()));
         }
-        out.println("$ rota plan " + stage.product().cluster() + " --to " + to + " " + String.join(" ", words));
+        out.story("$ rota plan " + stage.product().cluster() + " --to " + to + " " + String.join(" ", words));
         JsonObject plan = stage.rota().plan(to, words.toArray(String[]::new));
         rota("plan", "show", Json.text(plan, "id"));
         return plan;
@@ -291,7 +334,7 @@ public final class Demo implements Operator.Desk {
     private JsonObject plan(List<String> operation) throws IOException, InterruptedException {
         List<String> words = new ArrayList<>(operation);
         words.addAll(List.of("--stable", options.stable()));
-        out.println("$ rota " + String.join(" ", words));
+        out.story("$ rota " + String.join(" ", words));
         words.addAll(List.of("--output", "json"));
         JsonObject plan =
                 Json.parse(stage.rota().rota(words.toArray(String[]::new)).orThrow("rota " + words.get(0)));
@@ -306,13 +349,13 @@ public final class Demo implements Operator.Desk {
 
     @Override
     public void askNodes() throws InterruptedException {
-        say("the nodes, asked directly:");
-        stage.product().describeNodes().forEach(line -> out.println("  " + line));
+        out.detail("demo: state of the nodes, queried directly:");
+        stage.product().describeNodes().forEach(line -> out.detail("  " + line));
     }
 
     @Override
     public void heal() throws IOException {
-        say("the cause is taken away: " + stage.product().healCommand());
+        say("removing the fault: " + stage.product().healCommand());
         stage.product().heal();
     }
 
@@ -324,12 +367,11 @@ public final class Demo implements Operator.Desk {
 
     @Override
     public int rota(String... words) throws IOException, InterruptedException {
-        out.println("$ rota " + String.join(" ", words));
-        return stage.rota().rota(out::println, words).exit();
+        return stage.rota().rota(out.command(List.of(words)), words).exit();
     }
 
     @Override
     public void say(String line) {
-        out.println("demo: " + line);
+        out.story("demo: " + line);
     }
 }

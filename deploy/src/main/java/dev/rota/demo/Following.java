@@ -53,7 +53,7 @@ public final class Following {
     public boolean held() throws IOException, InterruptedException {
         int exit = exit();
         if (exit == ENDED_BADLY) {
-            throw new IOException("the rollout ended badly");
+            throw new IOException("the rollout ended without success");
         }
         return exit == HELD;
     }
@@ -67,7 +67,7 @@ public final class Following {
         try {
             Outcome outcome = command.get(0, TimeUnit.MILLISECONDS);
             if (!ENDS.contains(outcome.exit())) {
-                throw new IOException("rota ended with " + outcome.exit() + ": " + lastLines(outcome.output()));
+                throw new IOException("rota exited with code " + outcome.exit() + ": " + lastLines(outcome.output()));
             }
             return outcome.exit();
         } catch (TimeoutException | ExecutionException e) {

@@ -47,7 +47,7 @@ public final class Hosts {
     public void prepare() throws IOException, InterruptedException, Unavailable {
         for (String program : NEEDED) {
             if (List.of("/usr/bin/", "/bin/").stream().noneMatch(d -> Files.isExecutable(Path.of(d + program)))) {
-                throw new Unavailable("the packages of nodes are those of apt, and this system has no " + program);
+                throw new Unavailable("the patch demo needs apt's tools, and this system lacks " + program);
             }
         }
         List<String> words = new ArrayList<>(List.of("make", all().toString()));
@@ -87,8 +87,7 @@ public final class Hosts {
                 WITHIN,
                 () -> Files.exists(booted) || !made.process().isAlive());
         if (!made.process().isAlive()) {
-            throw new Unavailable("a host needs a root directory of its own, which takes root and the right to mount; "
-                    + made.log() + " says what went wrong");
+            throw new Unavailable("cannot create a host's root directory, which needs root and permission to mount; see " + made.log());
         }
     }
 
@@ -108,7 +107,7 @@ public final class Hosts {
         command.addAll(words);
         site.processes()
                 .run(command, Map.of(), site.directory(), WITHIN, line -> {})
-                .orThrow("making the packages of the nodes");
+                .orThrow("building the nodes' packages");
     }
 
     /** Parameters of the recipe of operating systems, for the agent of a node: only what turns the power off is not as anywhere. */
@@ -129,7 +128,7 @@ public final class Hosts {
                 try {
                     boot(node);
                 } catch (Unavailable e) {
-                    throw new IOException(node + " does not come up again", e);
+                    throw new IOException(node + " did not come up after the reboot", e);
                 }
                 reboots.merge(node, 1, Integer::sum);
                 rota.startAgent(node);
@@ -209,11 +208,11 @@ public final class Hosts {
                 String version = version(node, update.getKey());
                 if (!version.equals(update.getValue())) {
                     wrong.add(
-                            node + " ought to have " + update.getKey() + " " + update.getValue() + ", has " + version);
+                            node + ": expected " + update.getKey() + " " + update.getValue() + ", found " + version);
                 }
             }
             if (reboots(node) != 1) {
-                wrong.add(node + " ought to have been rebooted once, was " + reboots(node) + " times");
+                wrong.add(node + ": expected 1 reboot, found " + reboots(node));
             }
             if (!automaticUpdates(node)) {
                 wrong.add("the automatic updates of " + node + " are still suspended");

@@ -127,7 +127,7 @@ public final class Installation {
     /** Waits until the leading coordinator sees every node serve. */
     public void awaitServing() throws IOException, InterruptedException {
         Until.holds(
-                "every node is connected and serves (logs in " + site.directory() + "/log)", CONNECTED_WITHIN, () -> {
+                "every node is connected and serving (logs in " + site.directory() + "/log)", CONNECTED_WITHIN, () -> {
                     Processes.Outcome outcome = rota("nodes", product.cluster(), "--output", "json");
                     return outcome.exit() == 0
                             && serving(outcome.output()) == product.nodes().size();
@@ -196,12 +196,18 @@ public final class Installation {
     /** What {@code rota} is told to add a release. */
     String[] addReleaseWords(ReleaseFile release) throws IOException {
         List<String> words = new ArrayList<>(List.of("releases", "add", product.name(), release.version()));
-        words.addAll(product.releaseSource(release));
+        words.addAll(releaseOptions(release));
+        return words.toArray(String[]::new);
+    }
+
+    /** The options of {@code rota releases add} for a release. */
+    List<String> releaseOptions(ReleaseFile release) throws IOException {
+        List<String> words = new ArrayList<>(product.releaseSource(release));
         release.soft()
                 .ifPresent(
                         soft -> words.addAll(List.of(soft ? "--soft" : "--full-stop", "--reason", release.reason())));
         release.follows().ifPresent(version -> words.addAll(List.of("--follows", version)));
-        return words.toArray(String[]::new);
+        return words;
     }
 
     /** Makes a plan and returns it. */

@@ -74,6 +74,7 @@ final class Operator {
             boolean expected = !healed && fault.filter(f -> f.caused(hold)).isPresent();
             faultSeen |= expected;
             desk.rota("why", cluster);
+            desk.say("held (" + Json.text(hold, "code") + "): " + Json.text(hold, "sentence"));
             if (Json.text(hold, "code").equals(MANUAL_STEP)) {
                 exit = confirm();
             } else if (expected && heal) {
@@ -81,6 +82,10 @@ final class Operator {
                 exit = mend();
             } else {
                 desk.askNodes();
+                desk.say(
+                        expected
+                                ? "the rollout stays held; with --heal the demo removes the fault and retries"
+                                : "the rollout stays held: the demo did not expect this hold");
                 break;
             }
         }
@@ -90,9 +95,12 @@ final class Operator {
                     .isPresent();
             desk.rota("why", cluster);
             desk.askNodes();
+            if (!Json.text(back, "why").isEmpty()) {
+                desk.say("cause of the rollback: " + Json.text(back, "why"));
+            }
         }
         fault.filter(f -> !faultSeen)
-                .ifPresent(f -> wrong.add("phase " + f.phase() + " was to fail on " + f.node() + ", and did not"));
+                .ifPresent(f -> wrong.add("expected phase " + f.phase() + " to fail on " + f.node() + ", but it did not"));
         return exit;
     }
 
@@ -102,7 +110,7 @@ final class Operator {
     }
 
     private int confirm() throws IOException, InterruptedException {
-        desk.say("the operator has done what this cluster needs of it, and says so");
+        desk.say("the demo confirms the manual steps, as an operator would after doing them");
         return then("confirm", cluster, "--all");
     }
 

@@ -24,6 +24,8 @@ import java.util.Optional;
  * @param keep stop nothing at the end
  * @param packaged the installation from packages on systemd hosts; empty: directories on this machine
  * @param rollback roll the upgrade back after it has succeeded
+ * @param verbose print every command with its full output
+ * @param setupOnly start everything, change nothing and leave it running; implies {@code keep}
  */
 record Options(
         String product,
@@ -39,9 +41,13 @@ record Options(
         Optional<Path> report,
         boolean keep,
         Optional<PackagedSetup> packaged,
-        boolean rollback) {
+        boolean rollback,
+        boolean verbose,
+        boolean setupOnly) {
     private static final int NODES = 3;
     private static final int NODES_MAX = 9;
+    private static final List<String> ROLLOUT_OPTIONS = List.of(
+            "--operation", "--mode", "--to", "--stable", "--fail", "--heal", "--on-failure", "--report", "--rollback");
 
     /** What is done to the cluster. */
     enum Operation {
@@ -97,6 +103,8 @@ record Options(
         private Optional<String> storage = Optional.empty();
         private Optional<String> balancer = Optional.empty();
         private boolean rollback;
+        private boolean verbose;
+        private boolean setupOnly;
 
         private void take(String option, Iterator<String> words) throws Misuse {
             switch (option) {
@@ -115,13 +123,15 @@ record Options(
                 case "--on-failure" -> onFailure = oneOf(option, words, "hold", "rollback-node", "rollback-all");
                 case "--report" -> report = Optional.of(Path.of(value(option, words)));
                 case "--keep" -> keep = true;
+                case "--verbose" -> verbose = true;
+                case "--setup-only" -> setupOnly = true;
                 case "--install" ->
                     packaged = oneOf(option, words, "archive", "package").equals("package");
                 case "--from" -> from = Optional.of(oneOf(option, words, PackagedSetup.VERSIONS));
                 case "--storage" -> storage = Optional.of(oneOf(option, words, "mnesia", "postgresql"));
                 case "--balancer" -> balancer = Optional.of(oneOf(option, words, "haproxy", "none"));
                 case "--rollback" -> rollback = true;
-                case "--stop" -> throw new Misuse("--stop goes with the directory of a kept run and nothing else");
+                case "--stop" -> throw new Misuse("--stop takes the directory of a kept run and no other option");
                 default -> throw new Misuse("unknown option " + option);
             }
         }
@@ -153,9 +163,11 @@ record Options(
                     heal,
                     onFailure,
                     report,
-                    keep,
+                    keep || setupOnly,
                     setup(),
-                    rollback);
+                    rollback,
+                    verbose,
+                    setupOnly);
         }
     }
 
@@ -165,12 +177,16 @@ record Options(
         while (words.hasNext()) {
             draft.take(words.next(), words);
         }
+        Optional<String> unused = arguments.stream().filter(ROLLOUT_OPTIONS::contains).findFirst();
+        if (draft.setupOnly && unused.isPresent()) {
+            throw new Misuse("--setup-only starts no rollout and cannot be combined with " + unused.get());
+        }
         Options options = draft.options();
         if (options.heal && options.failure.isEmpty()) {
             throw new Misuse("--heal needs --fail");
         }
         if (options.failure.isPresent() && options.failure.get().node() > options.nodes) {
-            throw new Misuse("--fail names node " + options.failure.get().node() + " of " + options.nodes);
+            throw new Misuse("--fail names node " + options.failure.get().node() + ", but the cluster has only " + options.nodes);
         }
         if (options.packaged.isPresent()) {
             options.checkPackaged(options.packaged.get());
@@ -187,7 +203,7 @@ record Options(
         if (operation == Operation.PATCH || failure.isPresent()) {
             throw new Misuse("--install package does not support --operation patch or --fail");
         }
-        if (operation == Operation.UPGRADE && !setup.upgradable()) {
+        if (operation == Operation.UPGRADE && !setupOnly && !setup.upgradable()) {
             throw new Misuse("--from " + setup.version() + " has no newer release: use --operation restart or reload");
         }
         if (rollback && operation != Operation.UPGRADE) {
@@ -197,15 +213,14 @@ record Options(
 
     private void checkAgainstOperation() throws Misuse {
         if (operation == Operation.RELOAD && !Products.reloads(product)) {
-            throw new Misuse("--operation reload is not shown with " + product);
+            throw new Misuse("--operation reload is not available for " + product);
         }
         if (operation == Operation.PATCH && !Products.patches(product)) {
-            throw new Misuse("--operation patch is not shown with " + product);
+            throw new Misuse("--operation patch is not available for " + product);
         }
         if (operation != Operation.UPGRADE
                 && (mode.isPresent() || to.isPresent() || (failure.isPresent() && !damages()))) {
-            throw new Misuse("--mode, --to and --fail are for --operation upgrade; --operation reload of ejabberd can"
-                    + " --fail reload@N");
+            throw new Misuse("--mode, --to and --fail need --operation upgrade, except --fail reload@N for a reload" + " of ejabberd");
         }
     }
 
@@ -244,7 +259,7 @@ record Options(
         String text = value("--fail", words);
         String[] parts = text.split("@", -1);
         if (parts.length != 2 || !parts[1].matches("n?[1-9]")) {
-            throw new Misuse("--fail is PHASE@NODE, such as start@2, not '" + text + "'");
+            throw new Misuse("--fail must be PHASE@NODE, such as start@2, not '" + text + "'");
         }
         return new Failure(parts[0], Integer.parseInt(parts[1].replace("n", "")));
     }
@@ -252,7 +267,7 @@ record Options(
     private static int number(String option, Iterator<String> words) throws Misuse {
         String text = value(option, words);
         if (!text.matches("[1-" + NODES_MAX + "]")) {
-            throw new Misuse(option + " is a number from 1 to " + NODES_MAX + ", not '" + text + "'");
+            throw new Misuse(option + " must be a number from 1 to " + NODES_MAX + ", not '" + text + "'");
         }
         return Integer.parseInt(text);
     }
@@ -260,7 +275,7 @@ record Options(
     private static String time(String option, Iterator<String> words) throws Misuse {
         String text = value(option, words);
         if (!text.matches("[0-9]{1,9}(ms|s|m|h)")) {
-            throw new Misuse(option + " is a whole number with ms, s, m or h, not '" + text + "'");
+            throw new Misuse(option + " must be a whole number with ms, s, m or h, not '" + text + "'");
         }
         return text;
     }
@@ -272,7 +287,7 @@ record Options(
     private static String oneOf(String option, Iterator<String> words, List<String> allowed) throws Misuse {
         String text = value(option, words);
         if (!allowed.contains(text)) {
-            throw new Misuse(option + " is one of " + String.join(", ", allowed) + ", not '" + text + "'");
+            throw new Misuse(option + " must be one of " + String.join(", ", allowed) + ", not '" + text + "'");
         }
         return text;
     }

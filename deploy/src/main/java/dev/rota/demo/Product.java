@@ -83,7 +83,7 @@ public interface Product extends AutoCloseable {
 
     /** Kills what the product runs on a node, without a warning; returns when it is gone. */
     default void kill(String node) throws IOException, InterruptedException {
-        throw new UnsupportedOperationException(name() + " has no nodes that could lose their power");
+        throw new UnsupportedOperationException(name() + " does not support simulated power loss");
     }
 
     /** Words that run a command on that node's machine, which follows them; none where this is the machine. */

@@ -104,7 +104,7 @@ final class Reload {
             (touched ? back : untouched).add(name);
             for (String module : modules) {
                 if (!said(before, name, module).equals(said(after, name, module))) {
-                    wrong.add("%s says something else of %s than before: %s"
+                    wrong.add("%s: the output of %s changed: %s"
                             .formatted(name, module, said(after, name, module)));
                 }
             }
@@ -115,13 +115,13 @@ final class Reload {
                 String ran = Json.text(m.getAsJsonObject(), "before");
                 String runs = Json.text(m.getAsJsonObject(), "after");
                 if (back.contains(Json.text(node, "node")) && !runs.equals(ran)) {
-                    wrong.add("%s runs '%s' of %s, and ran %s"
+                    wrong.add("%s runs '%s' of %s, expected %s"
                             .formatted(Json.text(node, "node"), runs, Json.text(m.getAsJsonObject(), "name"), ran));
                 }
             }
         }
         if (back.size() != 1) {
-            wrong.add("one node ought to have been touched, not " + back);
+            wrong.add("expected one changed node, found " + back);
         }
         return Map.of("takenBack", back, "untouched", untouched);
     }
@@ -140,10 +140,10 @@ final class Reload {
         String runs = Json.text(facts, fact + "after");
         String file = Json.text(facts, fact + "file");
         if (runs.isEmpty() || !runs.equals(file)) {
-            wrong.add("%s ought to run the file of %s, %s, and runs '%s'".formatted(node, module, file, runs));
+            wrong.add("%s: expected %s to have digest %s, found '%s'".formatted(node, module, file, runs));
         }
         if (said.equals(says)) {
-            wrong.add("%s says what it said before the reload of %s: %s".formatted(node, module, says));
+            wrong.add("%s: the output of %s did not change after the reload: %s".formatted(node, module, says));
         }
         Map<String, Object> figures = new LinkedHashMap<>();
         figures.put("before", Json.text(facts, fact + "before"));

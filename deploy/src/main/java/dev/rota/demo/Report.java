@@ -98,6 +98,37 @@ public final class Report {
         Files.writeString(file, GSON.toJson(fields) + "\n");
     }
 
+    /** The result of the short story: mode, duration, downtime, failed requests, lost writes, and any problems. */
+    public List<String> result() {
+        String versions = figure("from").equals(figure("to")) ? "" : " -> " + figure("to");
+        List<String> lines = new ArrayList<>();
+        lines.add("%s of %s %s%s: %s, mode %s, duration %s s"
+                .formatted(
+                        fields.getOrDefault("operation", "upgrade"),
+                        figure("product"),
+                        figure("from"),
+                        versions,
+                        figure("state"),
+                        figure("mode"),
+                        Math.round((double) figure("seconds") * 10) / 10.0));
+        lines.add("downtime: %s, failed requests: %s of %s, %s: %s"
+                .formatted(
+                        downtime(),
+                        figure("failedRequests"),
+                        figure("requests"),
+                        stillStopped(fields) ? "writes unreadable during the hold" : "lost writes",
+                        figure("lostWrites")));
+        wrong.forEach(line -> lines.add("problem: " + line));
+        return lines;
+    }
+
+    private String downtime() {
+        if (fields.containsKey("downtimeMs")) {
+            return figure("downtimeMs") + " ms";
+        }
+        return figure("failedRequests").equals(0L) ? "none" : "longest gap " + figure("maxGapMs") + " ms";
+    }
+
     /** The figures in a few lines. */
     public List<String> summary() {
         List<String> lines = new ArrayList<>();
@@ -116,10 +147,10 @@ public final class Report {
                         figure("requests"),
                         figure("failedRequests"),
                         figure("lostWrites"),
-                        stillStopped(fields) ? "out of reach while it is held" : "lost",
+                        stillStopped(fields) ? "unreadable during the hold" : "lost",
                         figure("maxGapMs")));
         if (fields.get("probe") instanceof Map<?, ?> p) {
-            lines.add("outside probe: %s probes, %s failed, unavailable for %s ms, longest gap %s ms, known up to %s ms"
+            lines.add("outside probe: %s probes, %s failed, unavailable for %s ms, longest gap %s ms, uncertainty %s ms"
                     .formatted(
                             p.get("probes"),
                             p.get("failed"),
@@ -127,9 +158,8 @@ public final class Report {
                             p.get("longestGapMs"),
                             p.get("uncertaintyMs")));
         }
-        lines.add("time: %s ms inside the product, %s ms all the rest"
+        lines.add("time: %s ms in the product, %s ms overhead"
                 .formatted(figure("productMs"), figure("overheadMs")));
-        wrong.forEach(line -> lines.add("wrong: " + line));
         return lines;
     }
 

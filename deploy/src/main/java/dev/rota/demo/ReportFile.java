@@ -32,7 +32,7 @@ final class ReportFile {
             }
         } catch (IOException e) {
             throw cannot(
-                    file, e instanceof AccessDeniedException ? "this user may not" : String.valueOf(e.getMessage()));
+                    file, e instanceof AccessDeniedException ? "permission denied" : String.valueOf(e.getMessage()));
         }
     }
 

@@ -29,7 +29,7 @@ record RollbackRun(Map<String, Object> figures, List<String> problems) {
             return new RollbackRun(
                     Map.of("rollbackState", "refused"), List.of("the rollback was refused: " + planned.output()));
         }
-        String plan = Json.text(Json.parse(planned.output()), "id");
+        String plan = Demo.shortId(Json.parse(planned.output()));
         desk.rota("plan", "show", plan);
         int exit = new Operator(desk, product.cluster(), Optional.empty(), false).carryOut(plan);
 
@@ -49,7 +49,12 @@ record RollbackRun(Map<String, Object> figures, List<String> problems) {
         figures.put("rollbackLostWrites", lost.size());
         figures.put(
                 "rollbackDiscardedWrites", restores ? product.lostWrites(false).size() - lost.size() : 0);
-        desk.say("rollback to " + product.installedVersion() + ": " + figures);
+        desk.say("rolled back to %s in %s s, lost writes: %d, writes discarded by the restore: %s"
+                .formatted(
+                        product.installedVersion(),
+                        Report.seconds(rollback),
+                        lost.size(),
+                        figures.get("rollbackDiscardedWrites")));
         return new RollbackRun(figures, problems);
     }
 }

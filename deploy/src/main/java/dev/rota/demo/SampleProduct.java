@@ -348,17 +348,17 @@ public final class SampleProduct implements Product, Reloadable {
             String greeting = Release.of(version).map(Release::greeting).orElse("?");
             String answer = ask(node, "/version").orElse("no answer");
             if (!answer.contains("\"version\":\"" + version + "\"") || !answer.contains("\"" + greeting + "\"")) {
-                wrong.add(node + " ought to run " + version + ", answers: " + answer);
+                wrong.add(node + ": expected version " + version + ", found: " + answer);
             }
             List<String> members =
                     Arrays.asList(ask(node, "/members").orElse("").split("\n", -1));
             if (!members.equals(nodes())) {
-                wrong.add(node + " ought to see " + nodes() + ", sees " + members);
+                wrong.add(node + ": expected members " + nodes() + ", found " + members);
             }
             digests.put(node, ask(node, "/digest").orElse("no answer"));
         }
         if (new TreeSet<>(digests.values()).size() != 1) {
-            wrong.add("the nodes hold different data: " + digests);
+            wrong.add("the nodes contain different data: " + digests);
         }
         String states = Http.get(balancer() + "/backends").orElse("no answer");
         for (String node : nodes()) {

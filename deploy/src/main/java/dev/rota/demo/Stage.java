@@ -1,5 +1,6 @@
 package dev.rota.demo;
 
+import dev.rota.demo.console.UserShell;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -81,37 +82,72 @@ public final class Stage implements AutoCloseable {
         return site.directory();
     }
 
+    /** Writes the file to source, and returns instructions for a cluster that was set up and not upgraded. */
+    List<String> afterSetup(Optional<Path> notes) throws IOException {
+        List<String> lines = new ArrayList<>(List.of("demo: to use rota in this shell, run:", "  " + source()));
+        List<String> releases = new ArrayList<>();
+        for (ReleaseFile release : product.releases()) {
+            if (!release.version().equals(product.installedVersion())) {
+                releases.add("  " + release.version() + "  " + shell().line(rota.releaseOptions(release)));
+            }
+        }
+        if (!releases.isEmpty()) {
+            lines.add("demo: releases that you can add:");
+            lines.addAll(releases);
+        }
+        notes.ifPresent(path -> lines.addAll(List.of(
+                "demo: to import the release notes:",
+                "  " + shell().line(List.of("rota", "releases", "import", product.name(), path.toString())))));
+        lines.addAll(howToStop());
+        return lines;
+    }
+
     /**
-     * What a person types to go on with what was left running.
+     * Writes the file to source, and returns commands for a cluster that was left running after a rollout.
      *
-     * @param held the rollout waits for that person; otherwise it is over, and there is nothing to mend or to retry
-     * @param to the version the cluster was upgraded to
+     * @param held whether the rollout waits for an operator
+     * @param installed the version that all nodes run; empty if the rollout did not succeed
      */
-    List<String> howToGoOn(boolean held, String to) {
+    List<String> afterRollout(boolean held, Optional<String> installed) throws IOException {
         List<String> lines = new ArrayList<>();
-        lines.add("demo: everything is left running; to " + (held ? "go on:" : "look around:"));
-        rota.environment().forEach((name, value) -> lines.add("  export " + name + "=" + value));
-        String command = "  " + String.join(" ", rota.commandLine()) + " ";
+        lines.add("demo: everything is still running; to " + (held ? "resolve the hold:" : "explore it:"));
+        lines.add("  " + source());
         String cluster = product.cluster();
         if (held) {
+            lines.add("  rota why " + cluster);
             if (!product.healCommand().equals("true")) {
-                lines.add("  " + product.healCommand() + "      # takes the cause of an injected fault away");
+                lines.add("  " + shell().abbreviate(product.healCommand()));
             }
-            lines.add(command + "rollouts retry " + cluster);
-            lines.add(command + "rollouts watch " + cluster);
+            lines.add("  rota rollouts retry " + cluster);
+            lines.add("  rota rollouts watch " + cluster);
         } else {
-            lines.add(command + "status");
-            lines.add(command + "nodes " + cluster);
-            List<String> targets = Products.targets(product.name());
-            targets.stream()
-                    .skip(targets.indexOf(to) + 1L)
-                    .findFirst()
-                    .ifPresent(next -> lines.add(command + "plan " + cluster + " --to " + next));
-            lines.add(command + "why " + cluster);
+            lines.add("  rota status");
+            lines.add("  rota nodes " + cluster);
+            lines.add("  rota why " + cluster);
+            installed.flatMap(this::nextTarget).ifPresent(next -> lines.add("  rota plan " + cluster + " --to " + next));
         }
-        lines.add("  " + site.repository().resolve("deploy/demo.sh") + " --stop " + site.directory()
-                + "      # stops everything");
+        lines.addAll(howToStop());
         return lines;
+    }
+
+    private Optional<String> nextTarget(String installed) {
+        List<String> targets = Products.targets(product.name());
+        return targets.stream().skip(targets.indexOf(installed) + 1L).findFirst();
+    }
+
+    private List<String> howToStop() {
+        String script = site.repository().resolve("deploy/demo.sh").toString();
+        return List.of(
+                "demo: to stop everything and remove its files:",
+                "  " + shell().line(List.of(script, "--stop", site.directory().toString())));
+    }
+
+    private String source() throws IOException {
+        return shell().writeEnvironment(rota.commandLine(), rota.environment());
+    }
+
+    private UserShell shell() {
+        return new UserShell(site.directory());
     }
 
     /** Ends every process of this run: agents and coordinators first, so that nothing starts the product again. */

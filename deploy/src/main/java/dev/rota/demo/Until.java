@@ -26,7 +26,7 @@ public final class Until {
         long end = System.nanoTime() + within.toNanos();
         while (!condition.now()) {
             if (System.nanoTime() - end > 0) {
-                throw new IOException("not so within " + within.toSeconds() + " s: " + what);
+                throw new IOException("timed out after " + within.toSeconds() + " s waiting until: " + what);
             }
             TimeUnit.MILLISECONDS.sleep(LOOK_EVERY_MS);
         }

@@ -44,7 +44,7 @@ public record WorkDirectory(Path path) {
         Path name = path.getFileName();
         if (name == null || !name.toString().matches(PREFIX + "\\d+")) {
             throw new Options.Misuse(
-                    "--stop " + text + ": that is not the work directory of a demonstration, which is named " + PREFIX
+                    "--stop " + text + ": not a demo's work directory, whose name is " + PREFIX
                             + " and a number");
         }
         return new WorkDirectory(Files.isDirectory(path) ? path.toRealPath() : path);
@@ -61,12 +61,12 @@ public record WorkDirectory(Path path) {
         int ended = endProcesses();
         if (!there && ended == 0) {
             throw new Options.Misuse(
-                    "--stop " + path + ": there is no such directory and nothing of it runs; was it stopped before?");
+                    "--stop " + path + ": no such directory, and none of its processes is running; was it already stopped?");
         }
         if (there) {
             remove();
         }
-        return "all is stopped (%d processes)%s".formatted(ended, there ? " and " + path + " is removed" : "");
+        return "stopped %d processes%s".formatted(ended, there ? " and removed " + path : "");
     }
 
     /** What the environment of a process must have for {@link #endProcesses} to find it when its command line does not tell. */
@@ -144,7 +144,7 @@ public record WorkDirectory(Path path) {
                 }
             });
         } catch (IOException e) {
-            System.err.println("demo: " + path + " cannot be read whole: " + e.getMessage());
+            System.err.println("demo: " + path + " cannot be read completely: " + e.getMessage());
         }
         return sum[0];
     }

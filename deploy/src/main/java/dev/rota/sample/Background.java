@@ -17,7 +17,7 @@ final class Background {
                     try {
                         task.run();
                     } catch (IOException | Refused e) {
-                        System.err.println("in the background: " + e.getMessage());
+                        System.err.println("background task failed: " + e.getMessage());
                     } catch (InterruptedException e) {
                         Thread.currentThread().interrupt();
                     }

@@ -18,7 +18,7 @@ final class Gate {
         lock.readLock().lock();
         try {
             if (!open) {
-                throw new Refused(503, "this node does not serve now");
+                throw new Refused(503, "this node is not serving");
             }
             return request.run();
         } finally {

@@ -145,7 +145,7 @@ final class Group implements Closeable {
             byte[] answer = connected().sendMessage(new BytesMessage(target, message), options(REPLICATE_MS));
             return answer == null ? new byte[0] : answer;
         } catch (Exception e) {
-            throw new IOException(member + " did not do it: " + rootMessage(e), e);
+            throw new IOException(member + " did not apply the request: " + rootMessage(e), e);
         }
     }
 
@@ -166,7 +166,7 @@ final class Group implements Closeable {
                 return;
             }
             if (System.nanoTime() - end > 0) {
-                throw new IOException("not all did it; missing: "
+                throw new IOException("not all members applied the request; missing: "
                         + missing.stream().map(Stack::nameOf).sorted().toList() + " of " + members);
             }
             Set<Address> now = missing.isEmpty() ? Set.of() : cast(missing, message);

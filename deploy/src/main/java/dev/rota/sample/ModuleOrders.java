@@ -39,7 +39,7 @@ final class ModuleOrders {
             case "prove" -> prove(subject);
             case "restore" -> restore(subject);
             case "load-back" -> load(subject, true);
-            default -> throw new Refused(404, "modules cannot be told to " + order);
+            default -> throw new Refused(404, "unknown module operation: " + order);
         };
     }
 

@@ -44,7 +44,7 @@ final class Restoration {
         try {
             List<Entry> entries = Entry.decode(bytes);
             if (Entry.encode(entries).length != bytes.length) {
-                throw new IOException(backup + " has more in it than its entries");
+                throw new IOException(backup + " contains data after its last entry");
             }
             return entries;
         } catch (IllegalArgumentException | NegativeArraySizeException e) {

@@ -73,7 +73,7 @@ public final class SampleControl {
     /** Only while the node does not run: it would go on with what it has in memory. */
     private static int restore(Settings settings, Path backup, String step) throws IOException {
         if (new Neighbours(settings).identity(settings.name()).isPresent()) {
-            System.err.println("samplectl: " + settings.name() + " runs; stop it first");
+            System.err.println("samplectl: " + settings.name() + " is running; stop it first");
             return 1;
         }
         new Counters(settings.home()).add("restore", step);

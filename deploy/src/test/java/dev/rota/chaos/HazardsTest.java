@@ -133,7 +133,7 @@ class HazardsTest {
         assertThat(report.wrong()).containsExactly("zombie: VIOLATED: no account o1 on n1");
         assertThat(report.totals(Duration.ofSeconds(9)))
                 .isEqualTo(
-                        "3 cases: 1 held by name, 0 rolled back, all of these finished; 1 violated, 1 skipped; 1800 requests of clients; 9 s");
+                        "3 cases: 1 held as expected, 0 rolled back, all of these completed; 1 violated, 1 skipped; 1800 client requests; 9 s");
         Path file = directory.resolve("h.json");
         report.write(file, 1, Duration.ofSeconds(9));
         assertThat(Files.readString(file))

@@ -74,6 +74,6 @@ class MatrixTest {
                 .containsPattern("install +\\. +\\. +\\. +\\. +-");
         assertThat(view.wrong()).containsExactly("join/leader: VIOLATED: a step ran twice");
         assertThat(view.totals(Duration.ofSeconds(9)))
-                .startsWith("3 cells: 1 ok, 1 held and then ok, 1 violated; 36 steps, 900 requests");
+                .startsWith("3 cells: 1 ok, 1 held and then ok, 1 violated; 36 steps, 900 client requests");
     }
 }

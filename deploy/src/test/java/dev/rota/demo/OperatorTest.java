@@ -21,6 +21,7 @@ class OperatorTest {
     private static final class Fake implements Operator.Desk {
         private final Deque<String> holds;
         private final List<String> done = new ArrayList<>();
+        private final List<String> said = new ArrayList<>();
         private String current = DONE;
         private int refusal;
 
@@ -44,7 +45,7 @@ class OperatorTest {
         @Override
         public JsonObject rollout() {
             String[] hold = current.split(" ", -1);
-            return Json.parse("{\"hold\": {\"code\": \"%s\", \"node\": \"%s\", \"phase\": \"%s\"}}"
+            return Json.parse("{\"hold\": {\"code\": \"%s\", \"node\": \"%s\", \"phase\": \"%s\", \"sentence\": \"cause\"}}"
                     .formatted(hold[0], hold[1], hold[2]));
         }
 
@@ -57,7 +58,9 @@ class OperatorTest {
         }
 
         @Override
-        public void say(String line) {}
+        public void say(String line) {
+            said.add(line);
+        }
     }
 
     private static Operator operator(Fake desk, Optional<Operator.Fault> fault, boolean heal) {
@@ -84,6 +87,9 @@ class OperatorTest {
         Fake desk = new Fake("AGENT_SILENT n1 start");
         assertThat(operator(desk, Optional.empty(), false).carryOut("P")).isEqualTo(Operator.HELD);
         assertThat(desk.done).containsExactly("apply P --wait", "why chat");
+        assertThat(desk.said)
+                .containsExactly(
+                        "held (AGENT_SILENT): cause", "the rollout stays held: the demo did not expect this hold");
     }
 
     @Test
@@ -121,7 +127,7 @@ class OperatorTest {
         Fake desk = new Fake("STEP_FAILED n1 start");
         Operator operator = operator(desk, Optional.of(START_ON_N2), true);
         assertThat(operator.carryOut("P")).isEqualTo(Operator.HELD);
-        assertThat(operator.wrong()).containsExactly("phase start was to fail on n2, and did not");
+        assertThat(operator.wrong()).containsExactly("expected phase start to fail on n2, but it did not");
         assertThat(desk.done).doesNotContain("heal", "rollouts retry chat");
     }
 

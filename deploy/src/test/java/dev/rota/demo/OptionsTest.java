@@ -27,6 +27,22 @@ class OptionsTest {
     }
 
     @Test
+    void isBriefUnlessVerbose() throws Options.Misuse {
+        assertThat(Options.parse(List.of()).verbose()).isFalse();
+        assertThat(Options.parse(List.of("--verbose")).verbose()).isTrue();
+    }
+
+    @Test
+    void setupOnlyKeepsEverythingAndRefusesRolloutOptions() throws Options.Misuse {
+        Options options = Options.parse(
+                List.of("--setup-only", "--product", "ejabberd", "--install", "package", "--from", "26.07"));
+        assertThat(options.setupOnly()).isTrue();
+        assertThat(options.keep()).isTrue();
+        assertThatThrownBy(() -> Options.parse(List.of("--to", "1.1", "--setup-only")))
+                .hasMessage("--setup-only starts no rollout and cannot be combined with --to");
+    }
+
+    @Test
     void takesEveryOption() throws Options.Misuse {
         Options options = Options.parse(List.of(
                 "--product",
@@ -62,17 +78,17 @@ class OptionsTest {
     @ParameterizedTest
     @CsvSource({
         "--prodct sample, unknown option --prodct",
-        "--nodes many, --nodes is a number from 1 to 9",
+        "--nodes many, --nodes must be a number from 1 to 9",
         "--nodes, --nodes needs a value",
-        "--mode fast, --mode is one of soft",
-        "--fail start, --fail is PHASE@NODE",
-        "--fail start@4, --fail names node 4 of 3",
+        "--mode fast, --mode must be one of soft",
+        "--fail start, --fail must be PHASE@NODE",
+        "--fail start@4, '--fail names node 4, but the cluster has only 3'",
         "--heal, --heal needs --fail",
         "--product appcircle --nodes 2, --nodes: appcircle runs on one host",
-        "--product appcircle --fail start@2, --fail names node 2 of 1",
-        "--product mattermost --operation reload, --operation reload is not shown with mattermost",
-        "--stable soon, --stable is a whole number with ms",
-        "--stop, --stop goes with the directory of a kept run"
+        "--product appcircle --fail start@2, '--fail names node 2, but the cluster has only 1'",
+        "--product mattermost --operation reload, --operation reload is not available for mattermost",
+        "--stable soon, --stable must be a whole number with ms",
+        "--stop, --stop takes the directory of a kept run"
     })
     void namesWhatItDoesNotUnderstand(String arguments, String message) {
         assertThatThrownBy(() -> Options.parse(List.of(arguments.split(" ", -1))))

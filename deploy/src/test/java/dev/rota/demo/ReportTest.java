@@ -43,6 +43,20 @@ class ReportTest {
     }
 
     @Test
+    void theResultNamesModeDurationDowntimeFailuresAndLosses() {
+        assertThat(Report.of(rollout("soft"), new LoadFigures(1000, 0, 0, 40), Map.of(), List.of())
+                        .result())
+                .containsExactly(
+                        "upgrade of sample 1.0 -> 1.1: succeeded, mode soft, duration 12.5 s",
+                        "downtime: none, failed requests: 0 of 1000, lost writes: 0");
+        assertThat(Report.of(rollout("full-stop"), new LoadFigures(9, 3, 1, 4000), Map.of(), List.of())
+                        .result())
+                .endsWith(
+                        "downtime: 4000 ms, failed requests: 3 of 9, lost writes: 1",
+                        "problem: 1 accepted writes were lost");
+    }
+
+    @Test
     void aLostWriteIsAlwaysWrong() {
         assertThat(Report.of(rollout("full-stop"), new LoadFigures(9, 0, 1, 40), Map.of(), List.of())
                         .wrong())

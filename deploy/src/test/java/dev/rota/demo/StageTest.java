@@ -12,9 +12,23 @@ class StageTest {
     @TempDir
     Path directory;
 
+    private Stage stage() throws IOException {
+        return new Stage(Path.of("/repo"), directory, "sample", 3, Optional.empty());
+    }
+
     private String howToGoOn(boolean held, String to) throws IOException {
-        return String.join(
-                "\n", new Stage(Path.of("/repo"), directory, "sample", 3, Optional.empty()).howToGoOn(held, to));
+        return String.join("\n", stage().afterRollout(held, Optional.of(to)));
+    }
+
+    @Test
+    void afterSetupListsTheReleasesThatWereNotAdded() throws IOException, InterruptedException, Unavailable {
+        Stage stage = new Stage(
+                Path.of("..").toAbsolutePath(), directory, "sample", 3, Optional.empty());
+        stage.product().prepare();
+        assertThat(String.join("\n", stage.afterSetup(Optional.empty())))
+                .contains("  . " + directory.resolve("env.sh"), "  1.1  --file $DEMO/artifacts/", "--stop $DEMO")
+                .doesNotContain("  1.0 ");
+        assertThat(directory.resolve("env.sh")).content().contains("ROTA_COORDINATOR=", "ROTA_IDENTITY=");
     }
 
     @Test

@@ -22,7 +22,7 @@ class WorkDirectoryTest {
         Process another = sleepFor(other);
         try {
             assertThat(WorkDirectory.of(work.toString()).stop())
-                    .isEqualTo("all is stopped (1 processes) and " + work + " is removed");
+                    .isEqualTo("stopped 1 processes and removed " + work);
             assertThat(mine.waitFor()).isNotZero();
             assertThat(another.isAlive()).isTrue();
             assertThat(work).doesNotExist();
@@ -65,10 +65,10 @@ class WorkDirectoryTest {
         assertThatThrownBy(() -> WorkDirectory.of(gone.toString()).stop())
                 .isInstanceOf(Options.Misuse.class)
                 .hasMessageContaining("--stop ")
-                .hasMessageContaining("rota-demo-77: there is no such directory and nothing of it runs");
+                .hasMessageContaining("rota-demo-77: no such directory, and none of its processes is running");
         assertThatThrownBy(() -> WorkDirectory.of(directory.toString()))
                 .isInstanceOf(Options.Misuse.class)
-                .hasMessageContaining(directory + ": that is not the work directory of a demonstration");
+                .hasMessageContaining(directory + ": not a demo's work directory");
     }
 
     @Test

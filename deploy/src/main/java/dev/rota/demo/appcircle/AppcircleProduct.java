@@ -140,7 +140,7 @@ public final class AppcircleProduct implements Product {
         Path directory = Files.createDirectories(site.directory().resolve("notes"));
         try (InputStream note = AppcircleProduct.class.getResourceAsStream(NOTES)) {
             if (note == null) {
-                throw new FileNotFoundException("the release notes are not in this program");
+                throw new FileNotFoundException("the release notes are missing from the class path");
             }
             Files.copy(note, directory.resolve(NOTES));
         }
@@ -241,10 +241,10 @@ public final class AppcircleProduct implements Product {
         String wanted = versions.getOrDefault(NODE, "");
         try {
             if (!script("version").startsWith("Appcircle script version: " + wanted + "\n")) {
-                wrong.add(NODE + " ought to run " + wanted + ", says " + script("version"));
+                wrong.add(NODE + ": expected version " + wanted + ", found " + script("version"));
             }
             if (!imageVersion().equals(wanted)) {
-                wrong.add(NODE + " ought to have images of " + wanted + ", has " + imageVersion());
+                wrong.add(NODE + ": expected images of " + wanted + ", found " + imageVersion());
             }
             if (!script("check").contains("All services are running successfully")) {
                 wrong.add(NODE + ": " + script("check"));

@@ -226,7 +226,7 @@ public final class EjabberdProduct implements Product, Reloadable {
             String version = Objects.requireNonNull(versions.get(node.name()));
             String status = output(node, "status");
             if (!status.matches("(?s).*ejabberd " + version.replace(".", "\\.") + "(-\\S+)? is running.*")) {
-                wrong.add(node.name() + " ought to run " + version + ", its ejabberdctl says: " + status);
+                wrong.add(node.name() + ": expected version " + version + ", ejabberdctl reports: " + status);
             }
             String list = output(node, "list_cluster");
             for (Node member : nodes.all()) {

@@ -44,7 +44,7 @@ final class Kit {
             throw new Unavailable(outcome.output()
                     .lines()
                     .reduce((before, last) -> last)
-                    .orElse("the platform cannot")
+                    .orElse("not supported on this platform")
                     .replaceFirst("^prepare: cannot: ", ""));
         }
         outcome.orThrow("preparing ejabberd's releases");

@@ -21,7 +21,7 @@ final class ReleaseNotes {
             Files.createDirectories(directory.resolve(version));
             try (InputStream note = ReleaseNotes.class.getResourceAsStream("notes/" + name)) {
                 if (note == null) {
-                    throw new FileNotFoundException("the release note " + name + " is not in this program");
+                    throw new FileNotFoundException("the release note " + name + " is missing from the class path");
                 }
                 Files.copy(note, directory.resolve(name));
             }

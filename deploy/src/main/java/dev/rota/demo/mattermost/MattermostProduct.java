@@ -186,7 +186,7 @@ public final class MattermostProduct implements Product {
         for (MattermostNode node : nodes) {
             lines.add(node.name() + ": "
                     + Http.get(node.url() + "/api/v4/system/ping?get_server_status=true")
-                            .orElse("is not well"));
+                            .orElse("is unhealthy"));
         }
         return lines;
     }
@@ -199,15 +199,15 @@ public final class MattermostProduct implements Product {
             String wanted = versions.getOrDefault(node.name(), "");
             String found = running.getOrDefault(node.name(), "nothing");
             if (!found.equals(wanted)) {
-                wrong.add(node.name() + " ought to run " + wanted + ", runs " + found);
+                wrong.add(node.name() + ": expected version " + wanted + ", found " + found);
             }
             if (Http.get(node.url() + "/api/v4/system/ping?get_server_status=true")
                     .isEmpty()) {
-                wrong.add(node.name() + " is not well");
+                wrong.add(node.name() + " is unhealthy");
             }
         }
         if (!front.serving().equals(nodes())) {
-            wrong.add("the balancer ought to use all nodes, uses " + front.serving());
+            wrong.add("expected all nodes in the balancer, found " + front.serving());
         }
         return wrong;
     }

@@ -66,7 +66,7 @@ public final class MattermostReleases {
         Files.createDirectories(directory);
         try (InputStream note = MattermostReleases.class.getResourceAsStream(NOTES)) {
             if (note == null) {
-                throw new FileNotFoundException("the release note " + NOTES + " is not in this program");
+                throw new FileNotFoundException("the release note " + NOTES + " is missing from the class path");
             }
             Files.copy(note, directory.resolve(NOTES));
         }

@@ -232,14 +232,14 @@ public final class NextcloudProduct implements Product {
             String version = Objects.requireNonNull(versions.get(node.name()));
             String answer = answer(node);
             if (!answer.contains("\"versionstring\":\"" + version + "\"")) {
-                wrong.add(node.name() + " ought to run " + version + ", answers " + answer);
+                wrong.add(node.name() + ": expected version " + version + ", found " + answer);
             }
             if (!answer.contains("\"maintenance\":false") || !answer.contains("\"needsDbUpgrade\":false")) {
-                wrong.add(node.name() + " ought to be in service, answers " + answer);
+                wrong.add(node.name() + " should be in service, but answers " + answer);
             }
         }
         if (!balancer.serving().equals(nodes.keySet())) {
-            wrong.add("haproxy ought to use all app servers, uses " + balancer.serving());
+            wrong.add("expected all app servers in haproxy, found " + balancer.serving());
         }
         return wrong;
     }

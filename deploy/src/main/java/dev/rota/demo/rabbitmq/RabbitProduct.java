@@ -137,7 +137,7 @@ public final class RabbitProduct implements Product {
 
     @Override
     public void injectFault(String phase, String node, String target) {
-        throw new IllegalArgumentException("nothing is made to fail here");
+        throw new IllegalArgumentException("faults cannot be injected into this product");
     }
 
     @Override
@@ -164,7 +164,7 @@ public final class RabbitProduct implements Product {
         for (Node node : nodes.all()) {
             String overview = nodes.ask(node, "/overview?columns=rabbitmq_version");
             if (!overview.contains("\"" + versions.get(node.name()) + "\"")) {
-                wrong.add(node.name() + " ought to run " + versions.get(node.name()) + ", and says: " + overview);
+                wrong.add(node.name() + ": expected version " + versions.get(node.name()) + ", found: " + overview);
             }
             String members = nodes.ask(node, "/nodes?columns=name,running");
             for (Node member : nodes.all()) {

@@ -262,17 +262,17 @@ public final class SeafileProduct implements Product {
         for (Node node : nodes.values()) {
             String version = Objects.requireNonNull(versions.get(node.name()));
             if (!node.installed().equals(setup.packageName() + "-" + version)) {
-                wrong.add(node.name() + " ought to have " + version + ", has " + node.installed());
+                wrong.add(node.name() + ": expected " + version + ", found " + node.installed());
             }
             if (!node.backend()) {
                 frontends.add(node.name());
                 if (!answer(node).contains("\"version\":\"" + version + "\"")) {
-                    wrong.add(node.name() + " ought to run " + version + ", answers " + answer(node));
+                    wrong.add(node.name() + ": expected version " + version + ", found " + answer(node));
                 }
             }
         }
         if (!balancer.serving().equals(frontends)) {
-            wrong.add("haproxy ought to use " + frontends + ", uses " + balancer.serving());
+            wrong.add("haproxy: expected " + frontends + ", found " + balancer.serving());
         }
         return wrong;
     }

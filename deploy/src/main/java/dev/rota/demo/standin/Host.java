@@ -54,8 +54,8 @@ public final class Host {
         });
         if (!made.process().isAlive()) {
             throw new Unavailable(
-                    "each node needs processes of its own: 'unshare --pid --mount-proc' does not work here"
-                            + " (it takes root, and the right to mount /proc)");
+                    "each node needs its own PID namespace: 'unshare --pid --mount-proc' does not work here"
+                            + " (it needs root and permission to mount /proc)");
         }
     }
 

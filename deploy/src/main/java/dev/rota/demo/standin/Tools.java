@@ -62,7 +62,7 @@ public final class Tools {
             throw new Unavailable(outcome.output()
                     .lines()
                     .reduce((before, last) -> last)
-                    .orElse("the platform cannot")
+                    .orElse("not supported on this platform")
                     .replaceFirst("^debian: cannot: ", ""));
         }
         outcome.orThrow("fetching " + String.join(", ", packages));
