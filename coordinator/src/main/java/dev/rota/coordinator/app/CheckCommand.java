@@ -18,7 +18,7 @@ import picocli.CommandLine.Spec;
         name = "check",
         mixinStandardHelpOptions = true,
         description =
-                "Check configuration, recipes and certificates, without starting anything. Nobody is told anything but by --notify.")
+                "Check the configuration, recipes and certificates without starting the coordinator.")
 final class CheckCommand implements Callable<Integer> {
     @Mixin
     private ConfigOption option;
@@ -26,7 +26,7 @@ final class CheckCommand implements Callable<Integer> {
     @Option(
             names = "--notify",
             paramLabel = "NAME",
-            description = "Send a test notification to the one who has that name in the configuration.")
+            description = "Send a test notification to this target.")
     private @Nullable String notify;
 
     @Spec
@@ -44,7 +44,7 @@ final class CheckCommand implements Callable<Integer> {
                 .mapToInt(cluster -> cluster.nodes().size())
                 .sum();
         PrintWriter out = spec.commandLine().getOut();
-        out.println(option.file() + ": good: coordinator " + config.name() + " on " + config.listen()
+        out.println(option.file() + ": valid: coordinator " + config.name() + " on " + config.listen()
                 + ", clusters: " + config.inventory().clusters().size() + ", nodes: " + nodes + ", "
                 + PeerSettings.summary(config));
         PeerSettings.warnings(config).forEach(warning -> out.println("warning: " + warning));

@@ -17,7 +17,7 @@ import picocli.CommandLine.Spec;
 @Command(
         name = "init",
         mixinStandardHelpOptions = true,
-        description = "Make a certificate authority and this coordinator's certificate. Nothing is overwritten.")
+        description = "Create a certificate authority and this coordinator's certificate. Nothing is overwritten.")
 final class InitCommand implements Callable<Integer> {
     @Option(names = "--data", required = true, paramLabel = "DIR", description = "The coordinator's data directory.")
     private Path data;
@@ -31,7 +31,7 @@ final class InitCommand implements Callable<Integer> {
             arity = "1..*",
             split = ",",
             paramLabel = "HOST",
-            description = "Host names and addresses under which agents and operators reach this coordinator.")
+            description = "Host names and addresses at which agents and operators reach this coordinator.")
     private List<String> addresses;
 
     @Spec
@@ -47,14 +47,14 @@ final class InitCommand implements Callable<Integer> {
         authority.issueCoordinator(name, addresses).writeTo(DataLayout.tls(directory));
         PrintWriter out = spec.commandLine().getOut();
         out.printf("""
-                Coordinator %1$s has its certificate in %3$s,
-                the certificate authority is in %2$s. Keep its key safe: who has it can be anyone.
+                Created the certificate of coordinator %1$s in %3$s and the certificate authority in %2$s.
+                Protect the authority's key: it can issue a certificate for any identity.
 
                 Next:
-                  1. A certificate for yourself and for each node:
+                  1. Issue a certificate for yourself and for each node:
                        rota-coordinator issue operator NAME --role admin --out DIR --data %4$s
                        rota-coordinator issue agent NODE --out DIR --data %4$s
-                  2. A configuration file:
+                  2. Write a configuration file:
                        name: %1$s
                        data: %4$s
                        listen: 0.0.0.0:7443
@@ -63,9 +63,9 @@ final class InitCommand implements Callable<Integer> {
                   3. rota-coordinator check --config FILE
                      rota-coordinator serve --config FILE
 
-                With three coordinators the loss of one stops nothing. For each of the other two:
+                Three coordinators tolerate the loss of one. For each of the other two:
                   rota-coordinator issue coordinator NAME --address HOST --out DIR --data %4$s
-                and move DIR to tls in its data directory. Each has a configuration of its own (name, data, listen);
+                and move DIR to tls in its data directory. Each has its own configuration (name, data, listen);
                 all have the same clusters and the same list:
                        coordinators:
                          - {name: %1$s, address: HOST:7443, peer: HOST:7444}

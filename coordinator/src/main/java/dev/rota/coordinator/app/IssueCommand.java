@@ -27,7 +27,7 @@ import picocli.CommandLine.Spec;
         name = "issue",
         mixinStandardHelpOptions = true,
         subcommands = {IssueCommand.ForAgent.class, IssueCommand.ForOperator.class, IssueCommand.ForCoordinator.class},
-        description = "Make a certificate for an agent, an operator or another coordinator.")
+        description = "Issue a certificate for an agent, an operator or another coordinator.")
 final class IssueCommand implements Runnable {
     @Spec
     private CommandSpec spec;
@@ -37,7 +37,7 @@ final class IssueCommand implements Runnable {
 
     @Override
     public void run() {
-        throw new ParameterException(spec.commandLine(), "say for whom: agent, operator or coordinator");
+        throw new ParameterException(spec.commandLine(), "missing subcommand: agent, operator or coordinator");
     }
 
     /** Where the authority is, and where the new files go. */
@@ -46,7 +46,7 @@ final class IssueCommand implements Runnable {
                 names = "--out",
                 required = true,
                 paramLabel = "DIR",
-                description = "Where ca.pem, cert.pem and key.pem are written; nothing is overwritten.")
+                description = "The directory for ca.pem, cert.pem and key.pem. Nothing is overwritten.")
         private Path out;
 
         @Option(
@@ -69,7 +69,7 @@ final class IssueCommand implements Runnable {
             spec.commandLine()
                     .getOut()
                     .println("The certificate of " + subject + " is in " + directory
-                            + " (ca.pem, cert.pem, key.pem); move it there over a safe channel.");
+                            + " (ca.pem, cert.pem, key.pem); copy it to its host over a secure channel.");
             return ExitCode.OK.code();
         }
     }
@@ -78,7 +78,7 @@ final class IssueCommand implements Runnable {
     @Command(
             name = "agent",
             mixinStandardHelpOptions = true,
-            description = "Make the certificate of a node's agent; it can speak for this node alone.")
+            description = "Issue a certificate for a node's agent, valid for that node only.")
     static final class ForAgent implements Callable<Integer> {
         @Parameters(paramLabel = "NODE", description = "The node's name, as in the configuration.")
         private String node;
@@ -99,9 +99,9 @@ final class IssueCommand implements Runnable {
     }
 
     /** {@code issue operator NAME}. */
-    @Command(name = "operator", mixinStandardHelpOptions = true, description = "Make the certificate of an operator.")
+    @Command(name = "operator", mixinStandardHelpOptions = true, description = "Issue a certificate for an operator.")
     static final class ForOperator implements Callable<Integer> {
-        @Parameters(paramLabel = "NAME", description = "Who it is for; stands beside everything done with it.")
+        @Parameters(paramLabel = "NAME", description = "The operator's name, recorded with each of their actions.")
         private String name;
 
         @Option(names = "--role", required = true, paramLabel = "ROLE", description = "viewer, operator or admin.")
@@ -121,7 +121,7 @@ final class IssueCommand implements Runnable {
             Role granted = Role.of(role)
                     .orElseThrow(() -> new ParameterException(
                             spec.commandLine(),
-                            "there is no role '" + role + "'; there are "
+                            "unknown role '" + role + "'; expected one of "
                                     + Arrays.stream(Role.values())
                                             .map(Role::label)
                                             .collect(Collectors.joining(", "))));
@@ -137,8 +137,8 @@ final class IssueCommand implements Runnable {
             name = "coordinator",
             mixinStandardHelpOptions = true,
             description = {
-                "Make the certificate of another coordinator.",
-                "Its directory becomes DATA/tls on that host; the authority stays where it is."
+                "Issue a certificate for another coordinator.",
+                "Move the output directory to DATA/tls on that host. Do not copy the authority."
             })
     static final class ForCoordinator implements Callable<Integer> {
         @Parameters(paramLabel = "NAME", description = "The coordinator's name, as in the configuration.")
@@ -150,7 +150,7 @@ final class IssueCommand implements Runnable {
                 arity = "1..*",
                 split = ",",
                 paramLabel = "HOST",
-                description = "Host names and addresses under which agents, operators and other coordinators reach it.")
+                description = "Host names and addresses at which agents, operators and other coordinators reach it.")
         private List<String> addresses;
 
         @Mixin

@@ -26,7 +26,7 @@ import picocli.CommandLine.Spec;
  */
 @Command(
         name = "rota-coordinator",
-        description = "Lets the nodes of a cluster take turns at being upgraded.",
+        description = "Set up and run a coordinator, which plans and runs rolling upgrades.",
         subcommands = {
             InitCommand.class,
             IssueCommand.class,
@@ -44,7 +44,7 @@ public final class Main implements Runnable {
     @Option(
             names = "--verbose",
             scope = ScopeType.INHERIT,
-            description = "Show where an error comes from; log what is of interest to developers.")
+            description = "Show stack traces and debug logs.")
     private boolean verbose;
 
     /** For picocli. */
@@ -72,7 +72,7 @@ public final class Main implements Runnable {
     @Override
     public void run() {
         throw new ParameterException(
-                spec.commandLine(), "say what to do: init, issue, check, serve, raise-term or notes");
+                spec.commandLine(), "missing subcommand: init, issue, check, serve, raise-term or notes");
     }
 
     /** Tells users what is wrong; only {@code --verbose} shows where it comes from. */
@@ -96,11 +96,10 @@ public final class Main implements Runnable {
                 return message;
             }
             if (e instanceof NoSuchFileException) {
-                return "there is no file " + message
-                        + "; 'rota-coordinator init' makes the authority's files, 'issue' those of others";
+                return "file not found: " + message + "; 'rota-coordinator init' creates the authority, 'issue' creates other certificates";
             }
             return e instanceof AccessDeniedException
-                    ? message + " may not be used by this user; run it as the one who owns it"
+                    ? message + ": permission denied; run this command as the file's owner"
                     : e.getClass().getSimpleName().replace("Exception", "") + ": " + message;
         }
     }

@@ -28,11 +28,11 @@ final class NotificationTester {
                 config.notifications().stream().map(NotificationTarget::name).toList();
         if (!names.contains(name)) {
             throw new IllegalArgumentException(
-                    "there is no '" + name + "' in notifications; there are " + String.join(", ", names));
+                    "unknown notification target '" + name + "'; configured: " + String.join(", ", names));
         }
         NotificationTarget target = config.notifications().get(names.indexOf(name));
         Notification notice = Notification.test(
-                "coordinator " + config.name() + " tries whether notifications arrive", Instant.now());
+                "test notification from coordinator " + config.name(), Instant.now());
         CompletableFuture<Receipt> answer = new CompletableFuture<>();
         try (ExternalNotificationTransport messenger = new ExternalNotificationTransport()) {
             messenger.send(target, notice, answer::complete);

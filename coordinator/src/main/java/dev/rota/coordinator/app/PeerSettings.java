@@ -35,9 +35,9 @@ final class PeerSettings {
         Optional<Identity> owner = Credentials.owner(tls.certificate());
         if (!owner.equals(Optional.of(new Identity.Coordinator(config.name())))) {
             throw new IOException(tls.certificate() + " is the certificate of "
-                    + owner.map(Identity::toString).orElse("nobody Rota knows") + ", not of coordinator "
+                    + owner.map(Identity::toString).orElse("an unknown identity") + ", not of coordinator "
                     + config.name()
-                    + "; the others know each other by it: correct 'name', or make one with rota-coordinator issue"
+                    + "; correct 'name', or issue a certificate with rota-coordinator issue"
                     + " coordinator " + config.name());
         }
         return Optional.of(new JournalPeers(
@@ -59,7 +59,7 @@ final class PeerSettings {
     /** What {@code check} says about it when all is well. */
     static String summary(CoordinatorConfig config) {
         return config.coordinators().isEmpty()
-                ? "coordinators: this one alone"
+                ? "coordinators: only this one"
                 : "coordinators: "
                         + config.coordinators().stream().map(Member::name).collect(Collectors.joining(", "));
     }
@@ -69,15 +69,15 @@ final class PeerSettings {
         List<String> warnings = new ArrayList<>();
         int count = config.coordinators().size();
         if (count > 0 && count % 2 == 0) {
-            warnings.add("of " + count + " coordinators " + (count / 2 + 1) + " must be there, so only "
+            warnings.add(count + " coordinators need a majority of " + (count / 2 + 1) + ", so only "
                     + (count - count / 2 - 1) + " may be lost, as with " + (count - 1)
-                    + "; an even number is for the time in which one is added or replaced");
+                    + "; use an even number only while adding or replacing one");
         }
         for (Member member : config.coordinators()) {
             for (Listen address : List.of(member.address(), member.peer())) {
                 if (socket(address).isUnresolved()) {
                     warnings.add("the address " + address + " of coordinator " + member.name()
-                            + " is not known to this host");
+                            + " cannot be resolved on this host");
                 }
             }
         }

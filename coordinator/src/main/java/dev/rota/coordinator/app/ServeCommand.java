@@ -34,7 +34,7 @@ final class ServeCommand implements Callable<Integer> {
             Throwable cause = fatal.join();
             spec.commandLine()
                     .getErr()
-                    .println("error: the journal has stopped and nothing can be decided any more: "
+                    .println("error: the coordinator cannot continue because its journal has stopped: "
                             + cause.getMessage());
             return ExitCode.INTERNAL.code();
         }

@@ -47,7 +47,7 @@ public final class DirectoryArtifactStore implements ArtifactStore {
     public Upload begin(long sizeBytes, String expectedSha256) throws IOException {
         if (sizeBytes < 0 || sizeBytes > MAX_ARTIFACT_BYTES) {
             throw new IllegalArgumentException(
-                    "an artifact of " + sizeBytes + " bytes is not accepted, at most " + MAX_ARTIFACT_BYTES + " are");
+                    "the artifact is too large: " + sizeBytes + " bytes, the limit is " + MAX_ARTIFACT_BYTES);
         }
         Path shelf = shelf(expectedSha256);
         long free = incoming.toFile().getUsableSpace();

@@ -54,16 +54,16 @@ final class CommandRunner {
         try {
             process = program.redirectErrorStream(true).start();
         } catch (IOException e) {
-            return new CheckResult(false, "it cannot be run: " + e.getMessage());
+            return new CheckResult(false, "cannot run the command: " + e.getMessage());
         }
         try {
             give(input, process);
             return answer(process, end, timeout);
         } catch (IOException e) {
-            return new CheckResult(false, "its output cannot be read: " + e.getMessage());
+            return new CheckResult(false, "cannot read the command's output: " + e.getMessage());
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            return new CheckResult(false, "the coordinator is about to end");
+            return new CheckResult(false, "the coordinator is shutting down");
         } finally {
             kill(process);
         }
@@ -73,7 +73,7 @@ final class CommandRunner {
         try (OutputStream in = process.getOutputStream()) {
             in.write(input.getBytes(StandardCharsets.UTF_8));
         } catch (IOException e) {
-            LOG.debug("a program does not want its input", e);
+            LOG.debug("a command did not read its input", e);
         }
     }
 
@@ -93,7 +93,7 @@ final class CommandRunner {
             }
             if (System.nanoTime() - end > 0) {
                 return new CheckResult(
-                        false, "not done within " + timeout.toMillis() + " ms" + (said.isEmpty() ? "" : ": " + said));
+                        false, "timed out after " + timeout.toMillis() + " ms" + (said.isEmpty() ? "" : ": " + said));
             }
         }
     }

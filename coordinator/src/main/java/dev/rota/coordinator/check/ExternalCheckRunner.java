@@ -37,7 +37,7 @@ public final class ExternalCheckRunner implements ExternalChecks, AutoCloseable 
             }
         } catch (RejectedExecutionException e) {
             answer.accept(new CheckResult(
-                    false, THREADS_MAX + " checks wait for their answers already, no more can be asked"));
+                    false, THREADS_MAX + " checks are already in progress, which is the limit"));
         }
     }
 

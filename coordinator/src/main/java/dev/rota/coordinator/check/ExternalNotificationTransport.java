@@ -70,11 +70,11 @@ public final class ExternalNotificationTransport implements NotificationTranspor
             // Worth retrying: the notification then survives until a restart with a valid proxy.
             answer.accept(new Receipt(false, true, Duration.ZERO, String.valueOf(e.getMessage())));
         } catch (RejectedExecutionException e) {
-            answer.accept(new Receipt(false, true, Duration.ZERO, "the coordinator is about to end"));
+            answer.accept(new Receipt(false, true, Duration.ZERO, "the coordinator is shutting down"));
         } catch (IllegalArgumentException e) {
             // Its message would quote the header or the template, and with it a secret.
             answer.accept(new Receipt(
-                    false, false, Duration.ZERO, "the request cannot be made: a header or the body is no good"));
+                    false, false, Duration.ZERO, "cannot build the request: a header or the body is invalid"));
         }
     }
 

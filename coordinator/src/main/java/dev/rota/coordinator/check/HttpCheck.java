@@ -35,7 +35,7 @@ final class HttpCheck {
             return new CheckResult(false, "answered with status " + response.statusCode() + after(body));
         }
         if (check.expect().filter(p -> !p.matcher(body).find()).isPresent()) {
-            return new CheckResult(false, "the answer lacks '" + check.expect().get() + "'" + after(body));
+            return new CheckResult(false, "the response does not contain '" + check.expect().get() + "'" + after(body));
         }
         return check.reject()
                 .flatMap(p -> found(p, body))
@@ -46,7 +46,7 @@ final class HttpCheck {
     private static Optional<String> found(Pattern reject, String body) {
         var m = reject.matcher(body);
         return m.find()
-                ? Optional.of("the answer has '" + reject + "': "
+                ? Optional.of("the response contains '" + reject + "': "
                         + body.substring(m.start(), Math.min(body.length(), m.start() + CheckResult.MAX_SAID)))
                 : Optional.empty();
     }

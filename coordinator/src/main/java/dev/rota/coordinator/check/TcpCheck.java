@@ -16,7 +16,7 @@ final class TcpCheck {
     static CheckResult ask(Check.Tcp check, Duration timeout) {
         InetSocketAddress address = new InetSocketAddress(check.host(), check.port());
         if (address.isUnresolved()) {
-            return new CheckResult(false, "host '" + check.host() + "' is not known");
+            return new CheckResult(false, "cannot resolve host '" + check.host() + "'");
         }
         try (Socket socket = new Socket(Proxy.NO_PROXY)) {
             socket.connect(address, (int) Math.max(1, timeout.toMillis()));

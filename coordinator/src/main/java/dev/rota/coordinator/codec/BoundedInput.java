@@ -44,7 +44,7 @@ final class BoundedInput extends FilterInputStream {
     private void count(long more) throws IOException {
         left -= more;
         if (left < 0) {
-            throw new IOException("it holds more than the " + announced + " bytes it announces");
+            throw new IOException("it contains more than its declared " + announced + " bytes");
         }
     }
 }

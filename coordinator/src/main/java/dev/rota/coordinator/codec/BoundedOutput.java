@@ -33,7 +33,7 @@ final class BoundedOutput extends FilterOutputStream {
     private void count(int more) {
         written += more;
         if (written > bound) {
-            throw new IllegalStateException("the state takes more than the " + bound + " bytes a snapshot may hold");
+            throw new IllegalStateException("the state exceeds the snapshot limit of " + bound + " bytes");
         }
     }
 }

@@ -50,7 +50,7 @@ final class Deltas {
             return before;
         }
         if (!removed.stream().allMatch(before::containsKey)) {
-            throw new IllegalArgumentException("it removes " + removed + ", which the state does not have");
+            throw new IllegalArgumentException("it removes " + removed + ", which is not in the state");
         }
         return ImmutableSorted.copyOf(before).minusAll(removed).plusAll(put);
     }

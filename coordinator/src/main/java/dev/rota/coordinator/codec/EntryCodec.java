@@ -178,7 +178,7 @@ public final class EntryCodec {
     private record EventWriter(RolloutChangedRecord.Builder to) implements Event.Visitor<RolloutChangedRecord.Builder> {
         @Override
         public RolloutChangedRecord.Builder began(Event.Began e) {
-            throw new IllegalArgumentException("a rollout begins with its own entry, not with an event");
+            throw new IllegalArgumentException("a rollout starts with its own entry, not with an event");
         }
 
         @Override

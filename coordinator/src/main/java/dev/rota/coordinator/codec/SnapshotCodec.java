@@ -56,8 +56,8 @@ public final class SnapshotCodec {
     public static CoordinatorState decode(byte[] bytes) {
         SnapshotRecord r = parse(bytes);
         if (Long.compareUnsigned(r.getContentBytes(), MAX_CONTENT_BYTES) > 0) {
-            throw new IllegalArgumentException("the snapshot holds " + Long.toUnsignedString(r.getContentBytes())
-                    + " bytes, more than the " + MAX_CONTENT_BYTES + " that are read");
+            throw new IllegalArgumentException("the snapshot contains " + Long.toUnsignedString(r.getContentBytes())
+                    + " bytes, more than the limit of " + MAX_CONTENT_BYTES);
         }
         try {
             return StateCodec.decode(content(r));

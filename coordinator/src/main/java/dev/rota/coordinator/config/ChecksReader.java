@@ -44,7 +44,7 @@ final class ChecksReader {
         if (!map.has("http")) {
             List.of("expect", "reject", "status", "headers").stream()
                     .filter(map::has)
-                    .forEach(key -> map.problems().add(map.at(key), "'" + key + "' belongs to a probe with http"));
+                    .forEach(key -> map.problems().add(map.at(key), "'" + key + "' is valid only in a probe with http"));
         }
         Check check = map.has("tcp")
                 ? tcp(map.require("tcp"))
@@ -62,10 +62,10 @@ final class ChecksReader {
             YamlNode nameNode = map.require("name");
             String name = nameNode.word();
             if (!name.isEmpty() && !Names.valid(name)) {
-                nameNode.problem("'" + name + "' is no name: " + Names.RULE);
+                nameNode.problem("'" + name + "' is not a valid name: " + Names.RULE);
             }
             if (!name.isEmpty() && !names.add(name)) {
-                nameNode.problem("blocker '" + name + "' is there twice");
+                nameNode.problem("blocker '" + name + "' is listed twice");
             }
             oneKind("a blocker", each, map);
             all.add(new Blocker(
@@ -75,14 +75,14 @@ final class ChecksReader {
                     time(map, "timeout", 5, MIN_TIMEOUT, MAX_TIMEOUT)));
         }
         if (all.size() > MAX_BLOCKERS) {
-            node.problem("a cluster has at most " + MAX_BLOCKERS + " blockers, here are " + all.size());
+            node.problem("expected at most " + MAX_BLOCKERS + " blockers per cluster, found " + all.size());
         }
         return all;
     }
 
     private static void oneKind(String what, YamlNode node, YamlMap map) {
         if (node.isMap() && KINDS.stream().filter(map::has).count() != 1) {
-            node.problem(what + " has exactly one of " + String.join(", ", KINDS));
+            node.problem(what + " needs exactly one of " + String.join(", ", KINDS));
         }
     }
 
@@ -118,7 +118,7 @@ final class ChecksReader {
     private static Optional<URI> url(YamlNode node) {
         Optional<URI> url = UrlReader.read(node, node.word());
         if (url.filter(u -> u.getUserInfo() != null).isPresent()) {
-            node.problem("an address has no user and password: it is shown in plans and reports");
+            node.problem("the URL must not contain a user or password: it is shown in plans and reports");
             return Optional.empty();
         }
         return url;
@@ -129,7 +129,7 @@ final class ChecksReader {
         try {
             return text.isEmpty() ? Optional.empty() : Optional.of(Pattern.compile(text, Pattern.MULTILINE));
         } catch (PatternSyntaxException e) {
-            node.problem("'" + text + "' is no regular expression: " + e.getDescription());
+            node.problem("'" + text + "' is not a valid regular expression: " + e.getDescription());
             return Optional.empty();
         }
     }
@@ -145,7 +145,7 @@ final class ChecksReader {
             }
         }
         if (node.isList() && all.isEmpty() && node.problems().isEmpty()) {
-            node.problem("no status would be accepted");
+            node.problem("expected at least one status");
         }
         return all.isEmpty() ? Check.Status.SUCCESS : all;
     }
@@ -153,7 +153,7 @@ final class ChecksReader {
     private static Check tcp(YamlNode node) {
         CoordinatorConfig.Listen address = ConfigReader.listen(node);
         if (address.port() == 0 && !address.host().isEmpty()) {
-            node.problem("there is no port 0 to connect to");
+            node.problem("cannot connect to port 0");
         }
         return new Check.Tcp(address.host(), address.port());
     }

@@ -23,7 +23,7 @@ final class CommandsReader {
         Map<String, NamedCommand> commands = new TreeMap<>();
         for (String name : all.keys()) {
             if (!Names.valid(name)) {
-                all.problems().add(all.at(name), "'" + name + "' is no name: " + Names.RULE);
+                all.problems().add(all.at(name), "'" + name + "' is not a valid name: " + Names.RULE);
             }
             YamlMap map = all.require(name).map();
             map.allowOnly("run", "timeout");
@@ -36,7 +36,7 @@ final class CommandsReader {
                                     .orElse(DEFAULT_TIMEOUT)));
         }
         if (commands.size() > MAX_COMMANDS) {
-            node.problem("there may be " + MAX_COMMANDS + " commands, here are " + commands.size());
+            node.problem("expected at most " + MAX_COMMANDS + " commands, found " + commands.size());
         }
         return commands;
     }

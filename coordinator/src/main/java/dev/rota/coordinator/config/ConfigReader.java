@@ -95,7 +95,7 @@ final class ConfigReader {
     static String name(YamlNode node) {
         String name = node.word();
         if (!name.isEmpty() && !Names.valid(name)) {
-            node.problem("'" + name + "' is no name: " + Names.RULE);
+            node.problem("'" + name + "' is not a valid name: " + Names.RULE);
         }
         return name;
     }
@@ -143,7 +143,7 @@ final class ConfigReader {
     private Optional<Recipes> recipes(YamlMap map) {
         Optional<Path> directory = map.get("recipes").map(this::path);
         if (directory.isPresent() && !Files.isDirectory(directory.get())) {
-            map.problems().add(map.at("recipes"), directory.get() + " is no directory");
+            map.problems().add(map.at("recipes"), directory.get() + " is not a directory");
             return Optional.empty();
         }
         try {

@@ -23,7 +23,7 @@ final class CoordinatorsReader {
                     + " are allowed, 3 or 5 are recommended");
         }
         if (list.isList() && !own.isEmpty() && members.stream().noneMatch(m -> own.equals(m.name()))) {
-            list.problem("this coordinator, '" + own + "', is not among them; add it, or correct 'name'");
+            list.problem("this coordinator, '" + own + "', is not listed; add it, or correct 'name'");
         }
         return members;
     }
@@ -35,7 +35,7 @@ final class CoordinatorsReader {
         String name = ConfigReader.name(nameNode);
         String earlier = name.isEmpty() ? null : placeOfName.putIfAbsent(name, nameNode.at());
         if (earlier != null) {
-            nameNode.problem("coordinator '" + name + "' is there twice, first at " + earlier);
+            nameNode.problem("coordinator '" + name + "' is listed twice, first at " + earlier);
         }
         return new Member(name, address(map.require("address")), address(map.require("peer")));
     }
@@ -46,13 +46,13 @@ final class CoordinatorsReader {
             return address;
         }
         if (address.port() == 0) {
-            node.problem("others connect to '" + address + "': give the port that is listened on, not 0");
+            node.problem("'" + address + "' has port 0; give the port that this coordinator listens on");
             return address;
         }
         String earlier = placeOfAddress.putIfAbsent(address, node.at());
         if (earlier != null) {
-            node.problem("'" + address + "' is there twice, first at " + earlier
-                    + "; agents and operators, and the other coordinators, need a port each");
+            node.problem("'" + address + "' is listed twice, first at " + earlier
+                    + "; every address and peer address needs its own port");
         }
         return address;
     }

@@ -34,12 +34,12 @@ final class InventoryReader {
     Inventory read(YamlNode clusters) {
         YamlMap byName = clusters.map();
         if (clusters.isMap() && byName.keys().isEmpty()) {
-            clusters.problem("there is no cluster");
+            clusters.problem("no cluster is configured");
         }
         List<Cluster> all = new ArrayList<>();
         for (String name : byName.keys()) {
             if (!Names.valid(name)) {
-                byName.problems().add(byName.at(name), "'" + name + "' is no name: " + Names.RULE);
+                byName.problems().add(byName.at(name), "'" + name + "' is not a valid name: " + Names.RULE);
             }
             all.add(cluster(name, byName.require(name)));
         }
@@ -75,7 +75,7 @@ final class InventoryReader {
             String text = value.word();
             if (!key.matches("[a-z][a-z0-9._-]{0,31}") || text.length() > MAX_ZONE) {
                 value.problem("'" + key + ": " + text
-                        + "' is no assumption: a name of lower-case letters, digits and ._-, and one word"
+                        + "' is not a valid assumption: expected a name of lower-case letters, digits and ._-, and one word"
                         + ", such as storage: sql");
             }
             all.put(key, text);
@@ -89,7 +89,7 @@ final class InventoryReader {
             return name;
         }
         List<String> known = recipes.get().all().stream().map(Recipe::name).toList();
-        node.problem("there is no recipe '" + name + "'" + Nearest.hint(name, known) + "; known: "
+        node.problem("unknown recipe '" + name + "'" + Nearest.hint(name, known) + "; known: "
                 + String.join(", ", known));
         return name;
     }
@@ -101,7 +101,7 @@ final class InventoryReader {
         String name = ConfigReader.name(nameNode);
         String earlier = name.isEmpty() ? null : placeOfNode.putIfAbsent(name, nameNode.at());
         if (earlier != null) {
-            nameNode.problem("node '" + name + "' is there twice, first at " + earlier);
+            nameNode.problem("node '" + name + "' is listed twice, first at " + earlier);
         }
         return new Node(name, map.get("zone").map(InventoryReader::zone).orElse(""));
     }
@@ -109,7 +109,7 @@ final class InventoryReader {
     private static String zone(YamlNode node) {
         String zone = node.word();
         if (zone.length() > MAX_ZONE) {
-            node.problem("a zone has at most " + MAX_ZONE + " characters");
+            node.problem("a zone name is limited to " + MAX_ZONE + " characters");
         }
         return zone;
     }

@@ -47,13 +47,13 @@ final class NotificationsReader {
     List<NotificationTarget> read(YamlNode node) {
         YamlMap byName = node.map();
         if (byName.keys().size() > MAX_TARGETS) {
-            node.problem("at most " + MAX_TARGETS + " can be told, here are "
+            node.problem("expected at most " + MAX_TARGETS + " notification targets, found "
                     + byName.keys().size());
         }
         List<NotificationTarget> all = new ArrayList<>();
         for (String name : byName.keys()) {
             if (!Names.valid(name)) {
-                byName.problems().add(byName.at(name), "'" + name + "' is no name: " + Names.RULE);
+                byName.problems().add(byName.at(name), "'" + name + "' is not a valid name: " + Names.RULE);
             }
             all.add(target(name, byName.require(name)));
         }
@@ -64,7 +64,7 @@ final class NotificationsReader {
         YamlMap map = node.map();
         boolean runs = map.has("run");
         if (node.isMap() && runs == map.has("url")) {
-            node.problem("'" + name + "' is told by exactly one of url, run");
+            node.problem("'" + name + "' needs exactly one of url, run");
         } else if (runs) {
             map.allowOnly("run", "events", "clusters", "timeout");
         } else {
@@ -83,7 +83,7 @@ final class NotificationsReader {
     private NotificationTarget.Way web(YamlMap map) {
         Optional<URI> url = map.get("url").flatMap(this::url);
         if (map.has("template") && map.has("body")) {
-            map.require("body").problem("there is a template already: give one of template, body");
+            map.require("body").problem("template and body exclude each other; give only one");
         }
         NotificationTemplate template = map.get("body")
                 .<NotificationTemplate>map(this::own)
@@ -120,7 +120,7 @@ final class NotificationsReader {
     private Optional<URI> url(YamlNode node) {
         Optional<URI> url = UrlReader.secret(node, secrets.line(node));
         if (url.filter(u -> u.getUserInfo() != null).isPresent()) {
-            node.problem("an address has no user and password: give them in headers, as Authorization");
+            node.problem("the URL must not contain a user or password: use an Authorization header");
             return Optional.empty();
         }
         return url;
@@ -133,7 +133,7 @@ final class NotificationsReader {
             NotificationKind.of(each.oneOf(choice.toArray(String[]::new))).ifPresent(all::add);
         }
         if (node.isList() && node.list().isEmpty()) {
-            node.problem("nothing would be told; expected some of " + String.join(", ", choice));
+            node.problem("no event is selected; expected some of " + String.join(", ", choice));
         }
         return all;
     }
@@ -145,12 +145,12 @@ final class NotificationsReader {
         for (YamlNode each : node.list()) {
             String name = each.word();
             if (!name.isEmpty() && !known.contains(name)) {
-                each.problem("there is no cluster '" + name + "'" + Nearest.hint(name, known));
+                each.problem("unknown cluster '" + name + "'" + Nearest.hint(name, known));
             }
             all.add(name);
         }
         if (node.isList() && node.list().isEmpty()) {
-            node.problem("no cluster is named; leave the key out for all");
+            node.problem("no cluster is listed; omit the key to select all clusters");
         }
         return all;
     }

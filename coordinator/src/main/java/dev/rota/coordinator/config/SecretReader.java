@@ -23,7 +23,7 @@ final class SecretReader {
     String line(YamlNode node) {
         String text = text(node);
         if (text.chars().anyMatch(Character::isISOControl)) {
-            node.problem("this must be one line of text, and nothing else");
+            node.problem("expected a single line of text");
             return "";
         }
         return text;

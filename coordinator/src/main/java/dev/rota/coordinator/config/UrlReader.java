@@ -31,10 +31,10 @@ final class UrlReader {
             if (web && url.getHost() != null && text.length() <= MAX_URL) {
                 return Optional.of(url);
             }
-            node.problem(shown + " is no web address: expected http://host/path or https://host/path, at most "
+            node.problem(shown + " is not a valid URL: expected http://host/path or https://host/path, at most "
                     + MAX_URL + " characters");
         } catch (URISyntaxException e) {
-            node.problem(shown + " is no web address: " + e.getReason());
+            node.problem(shown + " is not a valid URL: " + e.getReason());
         }
         return Optional.empty();
     }

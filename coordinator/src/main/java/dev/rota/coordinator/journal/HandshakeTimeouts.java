@@ -43,7 +43,7 @@ final class HandshakeTimeouts implements AutoCloseable {
         try {
             socket.close();
         } catch (IOException e) {
-            LOG.debug("a connection that was given up: {}", e.toString());
+            LOG.debug("abandoned connection: {}", e.toString());
         }
     }
 

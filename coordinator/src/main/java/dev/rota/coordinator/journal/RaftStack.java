@@ -99,7 +99,7 @@ final class RaftStack implements AutoCloseable {
             throws Exception {
         InetSocketAddress own = peers.addresses().get(name);
         if (own == null || own.getAddress() == null) {
-            throw new IOException("the address " + own + " of this coordinator is not known here");
+            throw new IOException("the address " + own + " of this coordinator cannot be resolved");
         }
         DefaultSocketFactory sockets = new DefaultSocketFactory(peers.tls());
         sockets.setServerSocketConfigurator(s -> {

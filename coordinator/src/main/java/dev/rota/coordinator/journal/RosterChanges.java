@@ -52,7 +52,7 @@ final class RosterChanges {
 
     private Optional<Roster> begin(Roster changed) throws JournalException {
         if (inProgress) {
-            throw new JournalException("another change of the members is under way; try again");
+            throw new JournalException("another membership change is in progress; try again");
         }
         inProgress = true;
         return Optional.of(changed);

@@ -309,7 +309,7 @@ final class SafeRaft extends RAFT {
                 die(e);
             } finally {
                 fresh.forEach(
-                        p -> p.result.completeExceptionally(new IllegalStateException("this member does not lead")));
+                        p -> p.result.completeExceptionally(new IllegalStateException("this member is not the leader")));
             }
         }
     }

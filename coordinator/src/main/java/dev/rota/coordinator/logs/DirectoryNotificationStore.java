@@ -59,7 +59,7 @@ public final class DirectoryNotificationStore implements NotificationStore {
                     ? Optional.of(NotificationCodec.decode(Files.readAllBytes(backlog)))
                     : Optional.empty();
         } catch (IOException | IllegalArgumentException e) {
-            LOG.warn("{} cannot be used, what was still to be told is not: {}", backlog, e.toString());
+            LOG.warn("cannot read {}; its pending notifications will not be sent: {}", backlog, e.toString());
             return Optional.empty();
         }
     }
@@ -78,7 +78,7 @@ public final class DirectoryNotificationStore implements NotificationStore {
             }
             Files.move(fresh, backlog, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
         } catch (IOException e) {
-            LOG.warn("what is still to be told is not kept: {}", e.toString());
+            LOG.warn("cannot save pending notifications: {}", e.toString());
         }
     }
 
@@ -94,7 +94,7 @@ public final class DirectoryNotificationStore implements NotificationStore {
             Files.write(log, line, StandardOpenOption.CREATE, StandardOpenOption.APPEND);
             size += line.length;
         } catch (IOException e) {
-            LOG.warn("an attempt to tell {} something is not in the log: {}", d.target(), e.toString());
+            LOG.warn("cannot log an attempt to notify {}: {}", d.target(), e.toString());
         }
     }
 

@@ -72,7 +72,7 @@ public final class DirectoryStepLogs implements StepLogs, AutoCloseable {
         try {
             message(chunk).writeDelimitedTo(file(key.rolloutId()));
         } catch (IOException e) {
-            LOG.warn("output of {} is not kept: {}", key, e.toString());
+            LOG.warn("cannot save the output of {}: {}", key, e.toString());
         }
     }
 
@@ -119,7 +119,7 @@ public final class DirectoryStepLogs implements StepLogs, AutoCloseable {
                 m = LogChunk.parseDelimitedFrom(in);
             }
         } catch (IOException | IllegalArgumentException e) {
-            LOG.warn("the log {} ends in the middle: {}", file, e.toString());
+            LOG.warn("the log {} is truncated: {}", file, e.toString());
         }
         return log;
     }

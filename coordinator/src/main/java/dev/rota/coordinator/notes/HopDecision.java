@@ -50,7 +50,7 @@ public record HopDecision(Mode mode, String code, String sentence, Optional<Find
         Mode silent = rules.whenSilent(hop.from(), hop.to(), stops);
         boolean soft = silent == Mode.SOFT;
         String why = soft
-                ? "nothing in the notes forbids it, and the product's procedure upgrades node by node"
+                ? "nothing in the notes forbids a soft upgrade, and the product's procedure upgrades node by node"
                 : "the product's procedure stops all nodes";
         Optional<Finding> evidence =
                 soft ? verdict.evidence() : find(reading, STOPS).or(verdict::evidence);

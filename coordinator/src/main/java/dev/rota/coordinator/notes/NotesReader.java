@@ -44,7 +44,7 @@ public final class NotesReader {
             findings.addAll(found.read());
             if (found.tooMany()) {
                 problems.add(document.source().path() + ": more than " + DocumentFindings.MAX_FINDINGS
-                        + " findings, the rest was not read: is this a note?");
+                        + " findings, the rest was not read; check that this file is a release note");
             }
         }
         return new NotesReading(verdicts.verdict(problems), findings, problems);

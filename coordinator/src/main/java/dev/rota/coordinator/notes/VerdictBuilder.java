@@ -57,7 +57,7 @@ final class VerdictBuilder {
             case ALLOWS, COMPATIBLE, NON_LOCKING -> permission(finding, statement, conditions);
             case CHANGES_SCHEMA, LOCKS, TAKES_LONG -> schema(finding, statement, relation);
             case NO_CHANGE ->
-                others.add(new Reason("the note says that nothing of note changes", false, Optional.of(finding)));
+                others.add(new Reason("the note reports no significant change", false, Optional.of(finding)));
             case STOPS, ALLOWS_STEP -> others.add(new Reason("a step of the procedure", false, Optional.of(finding)));
             default -> {}
         }
@@ -89,7 +89,7 @@ final class VerdictBuilder {
         String text = statement.sentence().text().toLowerCase(Locale.ROOT);
         Optional<Boolean> kind = HopKindMatcher.named(text, hop);
         if (text.contains("take effect") || kind.equals(Optional.of(false))) {
-            passed.add(new Reason("this is about something else than this upgrade", false, Optional.of(finding)));
+            passed.add(new Reason("the statement is not about this upgrade", false, Optional.of(finding)));
             return;
         }
         Optional<Condition> failing = conditions.stream()
@@ -100,7 +100,7 @@ final class VerdictBuilder {
                 .findFirst();
         if (failing.isPresent()) {
             passed.add(new Reason(
-                    "a ban that does not apply, by what is known about '"
+                    "a ban whose condition is false for this cluster: '"
                             + failing.get().text() + "'",
                     false,
                     Optional.of(finding)));
@@ -110,7 +110,7 @@ final class VerdictBuilder {
             (relation == Relation.GENERAL ? generalUnclear : unclear).add(new Reason(why, true, Optional.of(finding)));
         } else if (statement.tentative()) {
             (relation == Relation.GENERAL ? generalUnclear : unclear)
-                    .add(new Reason("the note says that it may be so", true, Optional.of(finding)));
+                    .add(new Reason("the note says that a soft upgrade may not be possible", true, Optional.of(finding)));
         } else {
             (relation == Relation.GENERAL ? generalBans : bans)
                     .add(new Reason("the note forbids a soft upgrade", true, Optional.of(finding)));
@@ -126,7 +126,7 @@ final class VerdictBuilder {
         boolean unless = conditions.stream().anyMatch(c -> c.unless() && assumptions.of(c) != Truth.HOLDS);
         if ((only || unless) && statement.says() == StatementKind.ALLOWS) {
             unclear.add(new Reason(
-                    "the note allows it only under a condition: "
+                    "the note allows a soft upgrade only under a condition: "
                             + conditions.get(0).text(),
                     true,
                     Optional.of(finding)));
@@ -138,7 +138,7 @@ final class VerdictBuilder {
         }
         meant |= kind.isPresent() && statement.says() == StatementKind.ALLOWS;
         unit(statement.sentence().block().unit()).said.putIfAbsent(statement.says(), finding);
-        Reason reason = new Reason("the note allows it", true, Optional.of(finding));
+        Reason reason = new Reason("the note allows a soft upgrade", true, Optional.of(finding));
         (statement.says() == StatementKind.ALLOWS ? permissions : compatible).add(reason);
     }
 
@@ -171,10 +171,10 @@ final class VerdictBuilder {
         }
         if (!compatible) {
             unclear.add(
-                    new Reason("the database changes, and nothing says that old nodes can live with it", true, change));
+                    new Reason("the database changes, and the notes do not say that old nodes are compatible with it", true, change));
         } else if (lock.isPresent()) {
             unclear.add(new Reason(
-                    "old nodes can live with the change, but tables are locked while it is made", true, lock));
+                    "old nodes are compatible with the database change, but it locks tables", true, lock));
         }
     }
 

@@ -54,7 +54,7 @@ public final class Authority {
             PrivateFiles.writePublic(certificateFile, Pem.of(certificate));
             return new Authority(certificate, pair.getPrivate(), clock);
         } catch (GeneralSecurityException e) {
-            throw new IOException(directory + ": the authority cannot be made", e);
+            throw new IOException(directory + ": cannot create the certificate authority", e);
         }
     }
 
@@ -113,7 +113,7 @@ public final class Authority {
                     Certificates.issue(certificate, key, identity, addresses, pair, clock.now(), end, purposes);
             return new Credentials(Pem.of(certificate), Pem.of(issued), Pem.of(pair.getPrivate()));
         } catch (GeneralSecurityException e) {
-            throw new IOException("the certificate of " + identity + " cannot be made", e);
+            throw new IOException("cannot issue the certificate of " + identity, e);
         }
     }
 }

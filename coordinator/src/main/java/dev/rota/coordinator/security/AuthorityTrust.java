@@ -41,7 +41,7 @@ public final class AuthorityTrust {
             factory.init(new CertPathTrustManagerParameters(checks));
             return (X509ExtendedTrustManager) factory.getTrustManagers()[0];
         } catch (GeneralSecurityException e) {
-            throw new IOException(ca + ": holds no certificate of an authority: " + e.getMessage(), e);
+            throw new IOException(ca + ": contains no CA certificate: " + e.getMessage(), e);
         }
     }
 

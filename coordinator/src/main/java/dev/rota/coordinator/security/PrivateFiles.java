@@ -29,7 +29,7 @@ public final class PrivateFiles {
     public static void requirePrivate(Path file) throws IOException {
         Set<PosixFilePermission> permissions = Files.getPosixFilePermissions(file);
         if (!OWNER_ONLY.containsAll(permissions)) {
-            throw new IOException(file + ": holds a key and is open to others ("
+            throw new IOException(file + ": contains a key and is accessible to other users ("
                     + PosixFilePermissions.toString(permissions) + "); run: chmod 600 " + file);
         }
     }
@@ -54,7 +54,7 @@ public final class PrivateFiles {
         for (Path file : files) {
             if (Files.exists(file)) {
                 throw new FileAlreadyExistsException(
-                        file.toString(), null, "is never overwritten; choose another directory or move it away");
+                        file.toString(), null, "already exists and is never overwritten; move it or choose another directory");
             }
         }
     }

@@ -64,7 +64,7 @@ public final class VerifiedCertificateCache {
             known.read(file);
             return known;
         } catch (IOException e) {
-            LOG.warn("clients' certificates are looked at again after a restart: {}", e.toString());
+            LOG.warn("client certificates will be verified again after a restart: {}", e.toString());
             return none();
         }
     }
@@ -116,7 +116,7 @@ public final class VerifiedCertificateCache {
                 Files.writeString(file.get(), digest + "\n", StandardOpenOption.APPEND);
             }
         } catch (IOException e) {
-            LOG.info("a client's certificate will be looked at again after a restart: {}", e.toString());
+            LOG.info("a client certificate will be verified again after a restart: {}", e.toString());
         }
     }
 

@@ -28,7 +28,7 @@ class MainTest {
         assertThat(run("check", "--config", config("sample"))).isZero();
         assertThat(out.toString())
                 .contains(
-                        "good: coordinator rota-1 on 127.0.0.1:0, clusters: 1, nodes: 2, coordinators: this one alone");
+                        "valid: coordinator rota-1 on 127.0.0.1:0, clusters: 1, nodes: 2, coordinators: only this one");
         assertThat(err.toString()).isEmpty();
     }
 
@@ -80,9 +80,9 @@ class MainTest {
                 .isEqualTo(2);
         assertThat(run("issue", "operator", "ada", "--role", "root", "--out", data() + "x", "--data", data()))
                 .isEqualTo(2);
-        assertThat(err.toString()).contains("there is no role 'root'; there are viewer, operator, admin");
+        assertThat(err.toString()).contains("unknown role 'root'; expected one of viewer, operator, admin");
         assertThat(run("check", "--config", config("nothing"))).isEqualTo(2);
-        assertThat(err.toString()).contains("there is no recipe 'nothing'");
+        assertThat(err.toString()).contains("unknown recipe 'nothing'");
     }
 
     @Test
@@ -107,8 +107,8 @@ class MainTest {
         assertThat(run("check", "--config", file)).isZero();
         assertThat(out.toString())
                 .contains(", coordinators: rota-1, rota-2")
-                .contains("warning: of 2 coordinators 2 must be there, so only 0 may be lost, as with 1")
-                .contains("warning: the address no-such-host.invalid:7443 of coordinator rota-2 is not known");
+                .contains("warning: 2 coordinators need a majority of 2, so only 0 may be lost, as with 1")
+                .contains("warning: the address no-such-host.invalid:7443 of coordinator rota-2 cannot be resolved");
     }
 
     @Test
@@ -129,7 +129,7 @@ class MainTest {
                         "test notification to pager: delivered: test");
         assertThat(run("check", "--config", file, "--notify", "broken")).isEqualTo(1);
         assertThat(run("check", "--config", file, "--notify", "pagr")).isEqualTo(2);
-        assertThat(err.toString()).contains("there is no 'pagr' in notifications; there are pager, broken");
+        assertThat(err.toString()).contains("unknown notification target 'pagr'; configured: pager, broken");
     }
 
     @Test

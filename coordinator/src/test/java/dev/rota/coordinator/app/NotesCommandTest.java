@@ -153,7 +153,7 @@ class NotesCommandTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', quoteCharacter = '~', textBlock = """
-            notes                                                                  | say what to do
+            notes                                                                  | missing subcommand
             notes read --product demo --from x --to 2.1 --notes rows.tsv           | 'x' is not a version
             notes read --product demo --from 2.0 --to 2.1 --notes nowhere.md       | nowhere.md is not a file
             notes read --product demo --from 2.0 --to 2.1                          | --notes

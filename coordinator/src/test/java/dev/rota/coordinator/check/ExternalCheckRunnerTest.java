@@ -127,9 +127,9 @@ class ExternalCheckRunnerTest {
                         .ok())
                 .isTrue();
         assertThat(ask(http("/ok", "is bad", "", Check.Status.SUCCESS), PATIENCE))
-                .isEqualTo(new CheckResult(false, "the answer lacks 'is bad': all is well"));
+                .isEqualTo(new CheckResult(false, "the response does not contain 'is bad': all is well"));
         assertThat(ask(http("/ok", "", "is w", Check.Status.SUCCESS), PATIENCE))
-                .isEqualTo(new CheckResult(false, "the answer has 'is w': is well"));
+                .isEqualTo(new CheckResult(false, "the response contains 'is w': is well"));
         assertThat(ask(http("/teapot"), PATIENCE))
                 .isEqualTo(new CheckResult(false, "answered with status 418: short and stout"));
         assertThat(ask(http("/teapot", "", "", List.of(new Check.Status(400, 499))), PATIENCE)
@@ -214,7 +214,7 @@ class ExternalCheckRunnerTest {
         assertThat(ask(run("sh", "-c", "echo no; echo not now >&2; exit 3"), PATIENCE))
                 .isEqualTo(new CheckResult(false, "exit status 3: no not now"));
         assertThat(ask(run("false"), PATIENCE)).isEqualTo(new CheckResult(false, "exit status 1"));
-        assertThat(ask(run("/no/such/program"), PATIENCE).said()).startsWith("it cannot be run: ");
+        assertThat(ask(run("/no/such/program"), PATIENCE).said()).startsWith("cannot run the command: ");
         assertThat(ask(run("cat"), PATIENCE)).isEqualTo(new CheckResult(true, ""));
     }
 
@@ -222,7 +222,7 @@ class ExternalCheckRunnerTest {
     void aCommandThatTakesTooLongIsKilledWithItsChildren() {
         CheckResult a = ask(run("sh", "-c", "sleep 4711 & echo $!; sleep 4712"), Duration.ofMillis(500));
         assertThat(a.ok()).isFalse();
-        assertThat(a.said()).startsWith("not done within 500 ms: ");
+        assertThat(a.said()).startsWith("timed out after 500 ms: ");
         long child = Long.parseLong(a.said().substring(a.said().lastIndexOf(' ') + 1));
         ProcessHandle.of(child)
                 .ifPresent(p -> p.onExit().orTimeout(10, TimeUnit.SECONDS).join());

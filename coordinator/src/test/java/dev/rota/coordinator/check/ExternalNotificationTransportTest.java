@@ -154,7 +154,7 @@ class ExternalNotificationTransportTest {
                 BuiltInTemplate.JSON));
 
         assertThat(r.taken() || r.again()).isFalse();
-        assertThat(r.said()).startsWith("the request cannot be made").doesNotContain("s3cret");
+        assertThat(r.said()).startsWith("cannot build the request").doesNotContain("s3cret");
     }
 
     @Test

@@ -222,14 +222,14 @@ class SnapshotCodecTest {
         byte[] bomb = compressed(some.toByteArray(), zeros);
         assertThatThrownBy(() -> SnapshotCodec.decode(snapshot(SnapshotCodec.MAX_CONTENT_BYTES + 1L, bomb)))
                 .isInstanceOf(IllegalArgumentException.class)
-                .hasMessage("the snapshot holds 268435457 bytes, more than the 268435456 that are read");
+                .hasMessage("the snapshot contains 268435457 bytes, more than the limit of 268435456");
         byte[] content = compressed(StateRecord.newBuilder()
                 .setInventory(InventoryCodec.encode(shop("23.04").inventory()))
                 .build()
                 .toByteArray());
         assertThatThrownBy(() -> SnapshotCodec.decode(snapshot(10, content)))
                 .isInstanceOf(IllegalArgumentException.class)
-                .hasMessage("the snapshot is damaged: it holds more than the 10 bytes it announces");
+                .hasMessage("the snapshot is damaged: it contains more than its declared 10 bytes");
         assertThatThrownBy(() -> SnapshotCodec.decode(snapshot(10_000, content)))
                 .isInstanceOf(IllegalArgumentException.class)
                 .hasMessageStartingWith("the snapshot is damaged: it ends ");

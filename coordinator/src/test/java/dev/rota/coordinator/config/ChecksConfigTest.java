@@ -79,14 +79,14 @@ class ChecksConfigTest {
                         """))
                 .isInstanceOf(ConfigException.class)
                 .hasMessageContainingAll(
-                        ":8:19: 'ftp://127.0.0.1/' is no web address",
-                        ":8:48: '99' is no status: expected one such as 200, or a range such as 200..299",
-                        ":8:52: '300..200' is no status",
-                        "'(' is no regular expression: Unclosed group",
+                        ":8:19: 'ftp://127.0.0.1/' is not a valid URL",
+                        ":8:48: '99' is not a valid HTTP status: expected a code such as 200, or a range such as 200..299",
+                        ":8:52: '300..200' is not a valid HTTP status",
+                        "'(' is not a valid regular expression: Unclosed group",
                         "expected a duration (a whole number with ms, s, m or h) from 200ms to 10m",
                         "unknown key 'evry'; did you mean 'every'?",
-                        ":10:9: a blocker has exactly one of http, tcp, run",
-                        "blocker 'alerts' is there twice",
+                        ":10:9: a blocker needs exactly one of http, tcp, run",
+                        "blocker 'alerts' is listed twice",
                         "expected a program and its arguments",
                         "key 'name' is missing",
                         "unknown key 'url'");
@@ -95,14 +95,14 @@ class ChecksConfigTest {
     @Test
     void anAddressHasNoPassword() {
         assertThatThrownBy(() -> load("probe: {http: \"http://u:p@127.0.0.1/\"}"))
-                .hasMessageContaining("an address has no user and password: it is shown in plans and reports");
+                .hasMessageContaining("the URL must not contain a user or password: it is shown in plans and reports");
     }
 
     @Test
     void aProbeAsksOneThing() {
         assertThatThrownBy(() -> load("probe: {every: 1s}"))
-                .hasMessageContaining("a probe has exactly one of http, tcp, run");
+                .hasMessageContaining("a probe needs exactly one of http, tcp, run");
         assertThatThrownBy(() -> load("probe: {tcp: \"127.0.0.1:1\", expect: x}"))
-                .hasMessageContaining("'expect' belongs to a probe with http");
+                .hasMessageContaining("'expect' is valid only in a probe with http");
     }
 }

@@ -55,7 +55,7 @@ class CommandsConfigTest {
                           snapshot: {run: [/bin/true], timeout: 1h, every: 5s}
                         """))
                 .isInstanceOf(ConfigException.class)
-                .hasMessageContaining(":6:3: 'Back up' is no name")
+                .hasMessageContaining(":6:3: 'Back up' is not a valid name")
                 .hasMessageContaining(":7:41: ")
                 .hasMessageContaining("unknown key 'every'");
     }

@@ -86,18 +86,18 @@ class CoordinatorConfigTest {
     @CsvSource(delimiter = '|', textBlock = """
             data: data            | dta: data                  | :2:1: unknown key 'dta'; did you mean 'data'?
             data: data            | dta: data                  | key 'data' is missing
-            name: rota-1          | name: rota 1               | :1:7: 'rota 1' is no name: 1 to 63 letters
+            name: rota-1          | name: rota 1               | :1:7: 'rota 1' is not a valid name: 1 to 63 letters
             listen: 127.0.0.1:7443| listen: 7443               | :3:9: expected host:port
             listen: 127.0.0.1:7443| listen: here:70000         | :3:9: expected host:port
-            recipe: sample        | recipe: samples            | :5:18: there is no recipe 'samples', did you mean 'sample'?; known: appcircle, ejabberd, mattermost, nextcloud, sample, seafile, system
-            {name: n1}            | {name: n1}, {name: n1}     | :5:53: node 'n1' is there twice, first at
+            recipe: sample        | recipe: samples            | :5:18: unknown recipe 'samples', did you mean 'sample'?; known: appcircle, ejabberd, mattermost, nextcloud, sample, seafile, system
+            {name: n1}            | {name: n1}, {name: n1}     | :5:53: node 'n1' is listed twice, first at
             {name: n1}            | {name: n1, zon: a}         | unknown key 'zon'
-            {name: n1}            | {name: n1?role=admin}      | is no name
+            {name: n1}            | {name: n1?role=admin}      | is not a valid name
             [{name: n1}]          | []                         | cluster 'chat' has no node
-            chat:                 | chat room:                 | :5:3: 'chat room' is no name
+            chat:                 | chat room:                 | :5:3: 'chat room' is not a valid name
             name: rota-1          | heartbeat: 1h              | :1:12: expected a duration
             name: rota-1          | clock_skew: 1h             | :1:13: expected a duration
-            name: rota-1          | recipes: nowhere           | is no directory
+            name: rota-1          | recipes: nowhere           | is not a directory
             """)
     void aMistakeIsNamedWithItsPlace(String right, String wrong, String message) {
         String text = SHORTEST.replace(right, wrong);
@@ -115,7 +115,7 @@ class CoordinatorConfigTest {
 
         assertThatThrownBy(() -> load(text))
                 .isInstanceOf(ConfigException.class)
-                .hasMessageContaining(":6:52: node 'n1' is there twice, first at ")
+                .hasMessageContaining(":6:52: node 'n1' is listed twice, first at ")
                 .hasMessageContaining("rota.yaml:5:");
     }
 
@@ -126,7 +126,7 @@ class CoordinatorConfigTest {
                 .hasMessageContaining("unknown key 'nam'")
                 .hasMessageContaining("key 'data' is missing")
                 .hasMessageContaining("expected host:port")
-                .hasMessageContaining("there is no cluster");
+                .hasMessageContaining("no cluster is configured");
     }
 
     @Test
@@ -167,15 +167,15 @@ class CoordinatorConfigTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
-            name: rota-3, address               | name: rota-2, address               | :9:12: coordinator 'rota-2' is there twice, first at
-            name: rota-1, address               | name: rota-4, address               | :7:3: this coordinator, 'rota-1', is not among them; add it, or correct 'name'
-            address: "c.example.org:7443"       | address: "a.example.org:7443"       | :9:29: 'a.example.org:7443' is there twice, first at
-            address: "c.example.org:7443"       | address: "c.example.org:7444"       | 'c.example.org:7444' is there twice, first at
-            address: "c.example.org:7443"       | address: "c.example.org:0"          | :9:29: others connect to 'c.example.org:0': give the port that is listened on, not 0
+            name: rota-3, address               | name: rota-2, address               | :9:12: coordinator 'rota-2' is listed twice, first at
+            name: rota-1, address               | name: rota-4, address               | :7:3: this coordinator, 'rota-1', is not listed; add it, or correct 'name'
+            address: "c.example.org:7443"       | address: "a.example.org:7443"       | :9:29: 'a.example.org:7443' is listed twice, first at
+            address: "c.example.org:7443"       | address: "c.example.org:7444"       | 'c.example.org:7444' is listed twice, first at
+            address: "c.example.org:7443"       | address: "c.example.org:0"          | :9:29: 'c.example.org:0' has port 0; give the port that this coordinator listens on
             address: "c.example.org:7443"       | address: c.example.org              | :9:29: expected host:port, [address]:port for IPv6, found 'c.example.org'
             , peer: "c.example.org:7444"        | , per: "c.example.org:7444"         | unknown key 'per'; did you mean 'peer'?
             , peer: "c.example.org:7444"        | ``                                  | key 'peer' is missing
-            name: rota-3                        | name: rota 3                        | :9:12: 'rota 3' is no name
+            name: rota-3                        | name: rota 3                        | :9:12: 'rota 3' is not a valid name
             listen: 127.0.0.1:7443              | failure_detection: slow             | :3:20: expected
             """)
     void aMistakeAboutCoordinatorsIsNamedWithItsPlace(String right, String wrong, String message) {

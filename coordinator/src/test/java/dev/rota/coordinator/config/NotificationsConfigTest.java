@@ -103,19 +103,19 @@ class NotificationsConfigTest {
                 .hasMessageContainingAll(
                         ":7:19: the file cannot be used: ",
                         "run: chmod 600",
-                        ":8:12: this is no web address",
+                        ":8:12: this is not a valid URL",
                         "expected one of started, opened, ",
                         "found 'hold', did you mean 'held'?",
-                        "there is no cluster 'chut', did you mean 'chat'?",
-                        "'c' is told by exactly one of url, run",
-                        "an address has no user and password: give them in headers, as Authorization",
+                        "unknown cluster 'chut', did you mean 'chat'?",
+                        "'c' needs exactly one of url, run",
+                        "the URL must not contain a user or password: use an Authorization header",
                         "found 'slak', did you mean 'slack'?",
-                        "there is a template already: give one of template, body",
+                        "template and body exclude each other; give only one",
                         "unknown value '${sentense}', did you mean 'sentence'? Known here: id, event, code, ",
                         "header 'Expect' is controlled by Rota",
                         "'b:' is not a valid header name",
                         "'${' has no '}'",
-                        "'g' is told by exactly one of url, run")
+                        "'g' needs exactly one of url, run")
                 .hasMessageNotContaining("s3cret");
     }
 

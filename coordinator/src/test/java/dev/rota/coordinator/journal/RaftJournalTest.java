@@ -133,12 +133,12 @@ class RaftJournalTest {
 
         assertThatThrownBy(() -> start(temporary, new RecordingListener()))
                 .isInstanceOf(JournalException.class)
-                .hasMessageContaining("term: the file is missing or empty beside records");
+                .hasMessageContaining("term: the file is missing or empty although the journal contains records");
 
         Files.delete(temporary.resolve("term"));
         assertThatThrownBy(() -> start(temporary, new RecordingListener()))
                 .isInstanceOf(JournalException.class)
-                .hasMessageContaining("term: the file is missing or empty beside records");
+                .hasMessageContaining("term: the file is missing or empty although the journal contains records");
     }
 
     @Test

@@ -83,10 +83,10 @@ class CompanyPkiTest {
     @ParameterizedTest
     @CsvSource({
         "root, leaf, its chain ends at the issuer 'CN=mid'",
-        "root, leaf-expired mid, cert.pem has expired on 2001-01-01T00:00:00Z (certificate 'CN=leaf')",
-        "root, leaf mid-expired, cert.pem has expired on 2001-01-01T00:00:00Z (certificate 'CN=mid')",
-        "root mid-expired, leaf, ca.pem has expired on 2001-01-01T00:00:00Z (certificate 'CN=mid')",
-        "root-expired, leaf mid, ca.pem has expired on 2001-01-01T00:00:00Z (certificate 'CN=root')",
+        "root, leaf-expired mid, cert.pem expired on 2001-01-01T00:00:00Z (certificate 'CN=leaf')",
+        "root, leaf mid-expired, cert.pem expired on 2001-01-01T00:00:00Z (certificate 'CN=mid')",
+        "root mid-expired, leaf, ca.pem expired on 2001-01-01T00:00:00Z (certificate 'CN=mid')",
+        "root-expired, leaf mid, ca.pem expired on 2001-01-01T00:00:00Z (certificate 'CN=root')",
         "root, leaf mid-future, is not valid before",
         "mid root, leaf-serverAuth mid, lacks clientAuth",
         "root, leaf-clientAuth mid, lacks serverAuth",
@@ -137,7 +137,7 @@ class CompanyPkiTest {
         Files.writeString(files.key(), "-----BEGIN EC PRIVATE KEY-----\nMHcCAQEE\n");
         assertThatThrownBy(() -> check(files)).hasMessageContaining("key.pem has a damaged");
         Files.writeString(files.certificate(), "");
-        assertThatThrownBy(() -> check(files)).hasMessageContaining("cert.pem holds no certificate");
+        assertThatThrownBy(() -> check(files)).hasMessageContaining("cert.pem contains no certificate");
         Files.write(files.ca(), new byte[2 << 20]);
         assertThatThrownBy(() -> check(files)).hasMessageContainingAll("ca.pem", "larger than 1 MB");
     }

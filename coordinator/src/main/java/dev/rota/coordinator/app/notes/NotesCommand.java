@@ -20,7 +20,7 @@ public final class NotesCommand implements Runnable {
 
     @Override
     public void run() {
-        throw new ParameterException(spec.commandLine(), "say what to do: read, evaluate or sql");
+        throw new ParameterException(spec.commandLine(), "missing subcommand: read, evaluate or sql");
     }
 
     /** How a result is written. */

@@ -20,15 +20,15 @@ import picocli.CommandLine.Spec;
         name = "evaluate",
         mixinStandardHelpOptions = true,
         description = {
-            "Decide every hop of a table and write one line for each, separated by tabs:",
-            "product, from, to, mode, code, file, firstLine, lastLine, quote.",
-            "Of the table only the columns product, from, to and file are read."
+            "Decide the mode for each hop in a table.",
+            "Print one tab-separated line per hop: product, from, to, mode, code, file, firstLine, lastLine, quote.",
+            "Only the table's columns product, from, to and file are read."
         },
         exitCodeListHeading = "%nExit codes:%n",
         exitCodeList = {
             " 0:every row was answered",
-            " 1:a fault of the program or its host",
-            " 2:wrong arguments, or a table without these columns"
+            " 1:internal or system error",
+            " 2:invalid arguments, or a table without these columns"
         },
         footerHeading = "%nExamples:%n",
         footer = "  rota-coordinator notes evaluate --rows labels.tsv --root notes/ > answers.tsv")
@@ -39,14 +39,14 @@ final class NotesEvaluateCommand implements Callable<Integer> {
             names = "--rows",
             required = true,
             paramLabel = "FILE",
-            description = "The table, with a line of column names.")
+            description = "The table, with a header line.")
     private Path rows;
 
     @Option(
             names = "--root",
             required = true,
             paramLabel = "DIR",
-            description = "The directory the files of the table are in.")
+            description = "The directory that contains the table's files.")
     private Path root;
 
     @Mixin
@@ -61,10 +61,10 @@ final class NotesEvaluateCommand implements Callable<Integer> {
     @Override
     public Integer call() throws IOException {
         if (!Files.isRegularFile(rows)) {
-            throw new ParameterException(spec.commandLine(), "--rows: there is no file " + rows);
+            throw new ParameterException(spec.commandLine(), "--rows: file not found: " + rows);
         }
         if (!Files.isDirectory(root)) {
-            throw new ParameterException(spec.commandLine(), "--root: there is no directory " + root);
+            throw new ParameterException(spec.commandLine(), "--root: directory not found: " + root);
         }
         PrintWriter out = spec.commandLine().getOut();
         NotesEvaluation evaluation = new NotesEvaluation(root, recipes.load());

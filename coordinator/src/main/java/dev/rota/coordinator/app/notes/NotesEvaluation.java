@@ -71,7 +71,7 @@ final class NotesEvaluation {
         if (!notes.containsKey(file)) {
             Path path = root.resolve(file).normalize();
             boolean inside = !file.isEmpty() && path.startsWith(root) && Files.isRegularFile(path);
-            Note note = inside ? NotesFiles.read(path, file) : new Note.Unreadable(file, "is not there");
+            Note note = inside ? NotesFiles.read(path, file) : new Note.Unreadable(file, "does not exist");
             notes.put(file, ParsedNotes.of(List.of(note)));
         }
         return notes.getOrDefault(file, new ParsedNotes(List.of(), List.of()));

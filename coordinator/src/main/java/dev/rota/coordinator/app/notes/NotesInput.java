@@ -8,7 +8,7 @@ import picocli.CommandLine.Option;
 
 /** The options shared by the notes commands: product, note files and output format. */
 final class NotesInput {
-    @Option(names = "--product", required = true, paramLabel = "PRODUCT", description = "The product the notes are of.")
+    @Option(names = "--product", required = true, paramLabel = "PRODUCT", description = "The product that the notes describe.")
     private String product;
 
     @Option(
@@ -23,7 +23,7 @@ final class NotesInput {
             names = "--output",
             defaultValue = "text",
             paramLabel = "text|json",
-            description = "How to write the answer.")
+            description = "The output format.")
     private NotesCommand.Output output;
 
     @SuppressWarnings("NullAway.Init") // set by picocli before anything is called

@@ -73,7 +73,7 @@ final class NotesProduct {
             List<Version> skipped = named.isEmpty() && !neighbours ? recipeSkips(from, to) : named;
             return skipped.isEmpty()
                     ? Optional.empty()
-                    : Optional.of("going from " + from + " to " + to + " skips "
+                    : Optional.of("upgrading from " + from + " to " + to + " skips "
                             + String.join(
                                     ", ", skipped.stream().map(Version::text).toList()));
         }

@@ -22,14 +22,14 @@ import picocli.CommandLine.Spec;
         name = "read",
         mixinStandardHelpOptions = true,
         description = {
-            "Say what the notes for a hop allow: the mode, the lines that decide it, and everything found in them.",
-            "What is unclear counts as a ban."
+            "Show the mode that the notes allow for a hop, the deciding lines and all findings.",
+            "An unclear statement counts as a ban."
         },
         exitCodeListHeading = "%nExit codes:%n",
         exitCodeList = {
             " 0:the notes were read, whatever they say; an unreadable file makes the answer unclear",
-            " 1:a fault of the program or its host",
-            " 2:wrong arguments, or a file that does not exist"
+            " 1:internal or system error",
+            " 2:invalid arguments, or a file that does not exist"
         },
         footerHeading = "%nExamples:%n",
         footer = {
@@ -41,14 +41,14 @@ final class NotesReadCommand implements Callable<Integer> {
     @Option(names = "--from", required = true, paramLabel = "VERSION", description = "The installed release.")
     private String from;
 
-    @Option(names = "--to", required = true, paramLabel = "VERSION", description = "The release to go to.")
+    @Option(names = "--to", required = true, paramLabel = "VERSION", description = "The target release.")
     private String to;
 
     @Option(
             names = "--assume",
             paramLabel = "KEY=VALUE",
             description =
-                    "What is known about the cluster, such as storage=sql; decides conditions in the notes. May be repeated.")
+                    "A fact about the cluster, such as storage=sql, that decides conditions in the notes. May be repeated.")
     private Map<String, String> assumptions = new TreeMap<>();
 
     @Mixin

@@ -15,7 +15,7 @@ record NotesRow(String product, String from, String to, String file) {
         List<Integer> places = COLUMNS.stream().map(names::indexOf).toList();
         if (places.contains(-1)) {
             throw new IllegalArgumentException(
-                    "the first line of the table must name the columns " + COLUMNS + ", it has " + names);
+                    "the first line of the table must name the columns " + COLUMNS + ", found " + names);
         }
         List<NotesRow> rows = new ArrayList<>();
         for (String line : lines.subList(1, lines.size())) {

@@ -26,8 +26,8 @@ import picocli.CommandLine.Spec;
         exitCodeListHeading = "%nExit codes:%n",
         exitCodeList = {
             " 0:the notes were read",
-            " 1:a fault of the program or its host",
-            " 2:wrong arguments, or a file that does not exist or cannot be read as text"
+            " 1:internal or system error",
+            " 2:invalid arguments, or a file that does not exist or cannot be read as text"
         },
         footerHeading = "%nExamples:%n",
         footer = "  rota-coordinator notes sql --product ejabberd --notes 22.05/upgrade.md --output json")

@@ -114,7 +114,7 @@ final class NotesViews {
         }
         section(
                 out,
-                "Looked at",
+                "Reasons",
                 decision.reading().verdict().reasons().stream()
                         .map(r -> (r.decided() ? "* " : "  ")
                                 + r.sentence()
@@ -122,7 +122,7 @@ final class NotesViews {
                         .toList());
         section(
                 out,
-                "Found",
+                "Findings",
                 decision.reading().findings().stream().map(NotesViews::line).toList());
         return out.toString();
     }

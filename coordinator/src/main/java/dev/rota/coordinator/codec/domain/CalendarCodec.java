@@ -175,7 +175,7 @@ public final class CalendarCodec {
         try {
             return LocalDateTime.parse(text);
         } catch (DateTimeParseException e) {
-            throw new IllegalArgumentException("'" + text + "' is no local time", e);
+            throw new IllegalArgumentException("'" + text + "' is not a valid local time", e);
         }
     }
 

@@ -69,8 +69,7 @@ public final class Membership {
             requireAlone();
         } else if (newest().known() && !configured.equals(voters())) {
             LOG.warn(
-                    "journal {}: configured are the coordinators {}, but {} belong to the cluster; correct coordinators:"
-                            + " in this one's configuration, or use rota coordinators add or remove",
+                    "journal {}: the configuration lists the coordinators {}, but the members are {}; correct coordinators:" + " in the configuration, or use rota coordinators add or remove",
                     path,
                     String.join(", ", configured),
                     String.join(", ", voters()));
@@ -80,7 +79,7 @@ public final class Membership {
     private void requireAlone() throws JournalException {
         if (!roster.voters().keySet().equals(Set.of(identity.name()))) {
             throw new JournalException("journal " + path + ": belongs to the coordinators "
-                    + String.join(", ", roster.voters().keySet()) + ", but none is configured beside "
+                    + String.join(", ", roster.voters().keySet()) + ", but the configuration lists only "
                     + identity.name()
                     + "; list them under coordinators:, or remove them with rota coordinators remove first");
         }
@@ -204,12 +203,12 @@ public final class Membership {
         if (theirs.known() && !theirs.cluster().equals(roster.cluster())) {
             throw new JournalException(
                     "journal " + path + ": coordinator " + name
-                            + " has a journal of another cluster; one of the two has the data directory or the address of a stranger");
+                            + " has a journal of another cluster; one of the two uses the wrong data directory or address");
         }
         boolean replaced = roster.voters().containsKey(name) && !roster.has(name, who.incarnation());
         if (replaced) {
             once("coordinator " + name
-                    + " has come back with another data directory and does not vote; remove it with rota"
+                    + " has reconnected with a different data directory and does not vote; remove it with rota"
                     + " coordinators remove " + name + ", then add it again");
         }
     }
@@ -221,11 +220,10 @@ public final class Membership {
         } else if (theirs.voters().containsKey(name)) {
             throw new JournalException("journal " + path + ": is empty, but the cluster of " + other
                     + " knows a coordinator " + name
-                    + " with another data directory, and what it had confirmed is not here;"
-                    + " bring that directory back, or replace the coordinator: rota coordinators remove " + name
+                    + " with a different data directory, and its acknowledged records are missing;" + " return to that directory, or replace the coordinator: rota coordinators remove " + name
                     + ", start this one, rota coordinators add " + name);
         } else {
-            once("this coordinator is not a member yet; rota coordinators add " + name + " makes it one");
+            once("this coordinator is not a member yet; run rota coordinators add " + name);
         }
     }
 
@@ -249,7 +247,7 @@ public final class Membership {
             return;
         }
         begin(new Roster(digest(String.join(",", all.values())), all));
-        LOG.info("journal {}: the coordinators {} begin a cluster", path, String.join(", ", configured));
+        LOG.info("journal {}: the coordinators {} form a new cluster", path, String.join(", ", configured));
     }
 
     private void once(String sentence) {

@@ -181,7 +181,7 @@ public final class Replication {
                     "record " + a.previous() + " is committed here in term " + known + " and at the leader in term "
                             + a.previousTerm()
                             + "; one of the journals is not of this cluster, or was replaced by an older copy of itself. Keep this"
-                            + " directory: what is in it may be nowhere else");
+                            + " directory: it may contain the only copy of some records");
         }
         if (known != a.previousTerm()) {
             long hint = Math.min(a.previous() - 1, log.last());
@@ -219,7 +219,7 @@ public final class Replication {
             // take it away.
             commit(s.index());
         } else if (s.index() > committed) {
-            LOG.info("the snapshot of {} up to record {} is taken over", from, s.index());
+            LOG.info("installed the snapshot of {} up to record {}", from, s.index());
             log.install(s);
             committed = s.index();
             member.restore(s);

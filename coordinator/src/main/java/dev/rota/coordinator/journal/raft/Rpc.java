@@ -167,7 +167,7 @@ public sealed interface Rpc {
                         throw new IOException("coordinator " + from + " sent a message of the unknown kind " + kind);
                 };
             } catch (BufferUnderflowException | IllegalArgumentException e) {
-                throw new IOException("coordinator " + from + " sent a message that makes no sense", e);
+                throw new IOException("coordinator " + from + " sent an invalid message", e);
             }
         }
 

@@ -8,8 +8,6 @@ public final class DamagedJournalException extends IOException {
 
     public DamagedJournalException(String message) {
         super(message
-                + "; nothing was changed. One of several coordinators: replace it (rota coordinators remove, an empty"
-                + " directory, rota coordinators add), never by an older copy of it, which has forgotten what it had"
-                + " confirmed. One that is alone: restore the journal directory from a backup");
+                + "; nothing was changed. With several coordinators: replace this one (rota coordinators remove, an empty" + " directory, rota coordinators add); never use an older copy, which lacks acknowledged" + " records. With a single coordinator: restore the journal directory from a backup");
     }
 }

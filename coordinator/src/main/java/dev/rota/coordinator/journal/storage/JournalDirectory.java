@@ -29,7 +29,7 @@ public final class JournalDirectory implements AutoCloseable {
             if (tryLock(lock) == null) {
                 lock.close();
                 throw new JournalException("journal " + path
-                        + ": in use by another process; a coordinator runs already with this data directory");
+                        + ": in use by another process; a coordinator is already running with this data directory");
             }
             return new JournalDirectory(path, lock);
         } catch (IOException e) {

@@ -40,8 +40,8 @@ public record JournalLimits(
                     "journal " + path + ": an entry of " + entryBytes + " bytes is bigger than " + maxEntryBytes);
         }
         if (logBytes + entryBytes > maxLogBytes) {
-            throw new JournalFullException("journal " + path + ": full, it holds " + logBytes + " of at most "
-                    + maxLogBytes + " bytes; nothing is decided any more, look into the log why no snapshot is taken");
+            throw new JournalFullException("journal " + path + ": full, it contains " + logBytes + " of at most "
+                    + maxLogBytes + " bytes; no more changes are accepted; check the log for why no snapshot is taken");
         }
         if (freeBytes < diskFloorBytes) {
             throw new JournalFullException("journal " + path + " of the leader: only " + freeBytes

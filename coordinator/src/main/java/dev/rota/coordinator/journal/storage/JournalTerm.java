@@ -26,7 +26,7 @@ public final class JournalTerm {
             throw new IllegalArgumentException("the term must be between 1 and " + MAX + ", not " + term);
         }
         if (Files.notExists(journal.resolve(FILE))) {
-            throw new IllegalArgumentException(journal + " holds no journal; restore the data directory first");
+            throw new IllegalArgumentException(journal + " contains no journal; restore the data directory first");
         }
         try (JournalDirectory locked = JournalDirectory.open(journal);
                 RaftMetadata metadata = RaftMetadata.open(new DiskFiles(locked.path()).open(FILE))) {

@@ -79,7 +79,7 @@ public record MemberIdentity(String name, String incarnation, Roster roster) {
         boolean whole =
                 bytes.length > MAGIC.length + 4 && in.slice(0, MAGIC.length).equals(ByteBuffer.wrap(MAGIC));
         if (!whole || in.getInt(MAGIC.length) != checksum(bytes)) {
-            throw new DamagedJournalException(from + ": whose journal this is cannot be read");
+            throw new DamagedJournalException(from + ": cannot read which coordinator owns this journal");
         }
         in.position(MAGIC.length + 4);
         return new MemberIdentity(

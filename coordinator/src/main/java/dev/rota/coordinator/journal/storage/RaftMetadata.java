@@ -54,7 +54,7 @@ final class RaftMetadata implements AutoCloseable {
         }
         mark = marked ? bytes.getLong(0) : 0;
         if (found && !(first && second)) {
-            LOG.warn("{}: one of the two copies of the term cannot be read; the other one is taken", file.name());
+            LOG.warn("{}: one of the two copies of the term cannot be read; using the other", file.name());
         }
         if (found) {
             // What was read may be in the machine's memory only, after a sync that has failed.

@@ -57,7 +57,7 @@ public final class RecordLog implements AutoCloseable {
         List<Long> firsts = firsts();
         if (metadata.term() == 0 && (base > 0 || !firsts.isEmpty())) {
             // Both are written in a term that was recorded before. Without it this member could vote a second time.
-            throw new DamagedJournalException("term: the file is missing or empty beside "
+            throw new DamagedJournalException("term: the file is missing or empty although the journal contains "
                     + (base > 0 ? "a snapshot of " + base + " records" : file(firsts.get(0))));
         }
         for (int i = 0; i < firsts.size(); i++) {
@@ -70,8 +70,7 @@ public final class RecordLog implements AutoCloseable {
             }
             Segment before = segments.peekLast();
             if (before == null ? first > base + 1 : first != before.last() + 1) {
-                throw new DamagedJournalException(file(first) + ": begins with record " + first
-                        + ", but the last one before it is " + (before == null ? base : before.last()));
+                throw new DamagedJournalException(file(first) + ": starts with record " + first + ", but the previous record is " + (before == null ? base : before.last()));
             }
             // All of an older file was durable before the next one was begun; what is in the snapshot need not be here.
             long needed = i + 1 < firsts.size() ? firsts.get(i + 1) - 1 : committed > base ? committed : 0;

@@ -130,7 +130,7 @@ final class Segment implements AutoCloseable {
                             "{}: clearing {} bytes of records that were never acknowledged ({})",
                             file.name(),
                             size - end,
-                            damage.isEmpty() ? "behind the end" : damage);
+                            damage.isEmpty() ? "past the end" : damage);
                     wipe();
                     return;
                 }

@@ -150,11 +150,11 @@ final class SqlChecks {
         }
         String placeholder = placeholder(text);
         if (!placeholder.isEmpty()) {
-            return Optional.of("it has a placeholder: " + placeholder);
+            return Optional.of("it contains a placeholder: " + placeholder);
         }
         for (int i = 0; i < text.length(); i++) {
             if (TYPOGRAPHIC.indexOf(text.charAt(i)) >= 0 && !comment(text, i)) {
-                return Optional.of("it has a typographic character: " + text.charAt(i));
+                return Optional.of("it contains a typographic character: " + text.charAt(i));
             }
         }
         if (nameless(words, text)) {
