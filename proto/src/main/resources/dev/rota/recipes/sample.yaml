@@ -77,6 +77,7 @@ phases:
       - service: {start: ["${root}/current/bin/sampled", "${root}"], pid: "${pid}", log: "${root}/log/sample.log", dir: "${root}"}
         unless: [{process: {pid: "${pid}", runs: true}}, {version: "${release.version}"}]
         until:  [{process: {pid: "${pid}", runs: true}}, {version: "${release.version}"}]
+        alive:  [{process: {pid: "${pid}", runs: true}}]
         within: 20s
   join:
     within: 1m

@@ -36,6 +36,19 @@ class FailureMessageTest {
     }
 
     @Test
+    void withoutAGuardATimeOutNamesTheLastErrorInTheLog() throws IOException {
+        Files.writeString(dir.resolve("server"), "echo 'cannot bind port 80'; echo bye");
+
+        StepResult result = run("""
+                - service: {start: [sh, "${root}/server"], pid: "${root}/pid", log: "${root}/log"}
+                  until: [{file: "${root}/ready"}]
+                  within: 2s
+                """);
+
+        assertThat(result.getMessage()).endsWith("; last error in the log: cannot bind port 80)");
+    }
+
+    @Test
     void theWrongVersionRuns() throws IOException {
         Files.writeString(dir.resolve("version"), "23.01-1\n");
         String recipe = """

@@ -28,7 +28,7 @@ require_replaceable() {
   # An empty parameter would be the root directory.
   case $1 in
     /?*) ;;
-    *) echo "error: '$1' is no directory that can be put back"; exit 1 ;;
+    *) echo "error: '$1' is not a directory that can be restored"; exit 1 ;;
   esac
   case $(readlink -m "$restored")/ in
     "$(readlink -m "$1")"/*) echo "error: $restored, where a backup is unpacked, is inside $1 and would be deleted with it: choose another location"; exit 1 ;;

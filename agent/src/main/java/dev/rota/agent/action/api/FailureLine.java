@@ -23,19 +23,25 @@ public final class FailureLine {
 
     /** The last line that looks like an error, or else the last line; empty if there is no output. */
     public static Optional<String> of(String output) {
-        List<String> lines = COLOR.matcher(output)
+        return error(output).or(() -> last(lines(output)));
+    }
+
+    /** The last line that looks like an error. */
+    public static Optional<String> error(String output) {
+        return last(lines(output).stream().filter(ERROR.asPredicate()).toList());
+    }
+
+    private static List<String> lines(String output) {
+        return COLOR.matcher(output)
                 .replaceAll("")
                 .lines()
                 .map(line -> line.replaceAll("\\p{Cntrl}", " ").strip())
                 .filter(line -> !line.isEmpty() && !STACK_FRAME.matcher(line).matches())
                 .toList();
-        return last(lines.stream().filter(ERROR.asPredicate()).toList())
-                .or(() -> last(lines))
-                .map(line -> shorten(PREFIX.matcher(line).replaceFirst("")));
     }
 
     private static Optional<String> last(List<String> lines) {
-        return lines.isEmpty() ? Optional.empty() : Optional.of(lines.get(lines.size() - 1));
+        return lines.stream().reduce((earlier, later) -> later).map(line -> shorten(PREFIX.matcher(line).replaceFirst("")));
     }
 
     /** Cuts the middle, because a line starts with its subject and often ends with the remedy. */
