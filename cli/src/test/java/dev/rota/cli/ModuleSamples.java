@@ -151,10 +151,12 @@ public final class ModuleSamples {
                                 .clearActiveRolloutState()
                                 .setConnected(2)
                                 .setStale(1)
-                                .addAlarms("MODULES_DIFFER: since reload chat-7 the nodes run different versions of mod_ping (n2"
-                                        + " 0f343b093112; n1 9e107d9d372b); 'rota doctor chat' shows how to complete it or roll it back")
-                                .addAlarms("STALE_MODULES: n3 may not run the installed mod_ping: it has not been verified since the"
-                                        + " install step of reload chat-7 at 2026-03-01T11:59:00Z, and its agent is not connected"))
+                                .addAlarms(
+                                        "MODULES_DIFFER: since reload chat-7 the nodes run different versions of mod_ping (n2"
+                                                + " 0f343b093112; n1 9e107d9d372b); 'rota doctor chat' shows how to complete it or roll it back")
+                                .addAlarms(
+                                        "STALE_MODULES: n3 may not run the installed mod_ping: it has not been verified since the"
+                                                + " install step of reload chat-7 at 2026-03-01T11:59:00Z, and its agent is not connected"))
                 .build();
     }
 

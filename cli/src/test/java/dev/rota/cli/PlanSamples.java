@@ -30,8 +30,7 @@ public final class PlanSamples {
                 .setMode("soft")
                 .addReasons(reason("OPERATOR_CHOICE", "No mode was requested.", false))
                 .addReasons(reason("NOT_CLUSTERED", "3 nodes of a clustered product serve.", false))
-                .addReasons(reason(
-                        "NOTES_BAN", "No note between 23.10 and 24.02 forbids mixed versions.", false))
+                .addReasons(reason("NOTES_BAN", "No note between 23.10 and 24.02 forbids mixed versions.", false))
                 .addReasons(reason(
                         "PROCEDURE_DEFAULT",
                         "The procedure of ejabberd upgrades consecutive releases node by node when the notes are silent.",

@@ -80,16 +80,15 @@ final class ProductHazards {
     }
 
     private static Hazard splitBrain() {
-        return Hazard.named(
-                        "split-brain",
-                        "an unreachable member was removed and keeps running with its old database")
+        return Hazard.named("split-brain", "an unreachable member was removed and keeps running with its old database")
                 .at("backup", "n1", BEGIN, rig -> {
                     Node gone = rig.node("n3");
                     rig.product().balancer().order("maint", gone);
                     rig.nodes().cutOff(gone);
                     rig.command(rig.node("n1"), "leave_cluster", gone.member());
                 })
-                .held("MEMBERS_DISAGREE", "n1", "drain", "ejabberd").shows("n3")
+                .held("MEMBERS_DISAGREE", "n1", "drain", "ejabberd")
+                .shows("n3")
                 .remedy(
                         "empty the database of n3 and let it join again",
                         rig -> rig.joinAnew(rig.node("n3"), rig.node("n1")))
@@ -97,9 +96,7 @@ final class ProductHazards {
     }
 
     private static Hazard outOfBalancer() {
-        return Hazard.named(
-                        "out-of-balancer",
-                        "a healthy node was removed from the balancer manually")
+        return Hazard.named("out-of-balancer", "a healthy node was removed from the balancer manually")
                 .planned(rig -> rig.product().balancer().order("maint", rig.node("n3")))
                 .held("STEP_FAILED", "n3", "check", "n3")
                 .shows("balancer")
@@ -232,7 +229,8 @@ final class ProductHazards {
         return Hazard.named("disk-full", "one node's disk is below the floor when the rollout starts")
                 .needsDisks()
                 .before(rig -> Disks.fill(rig.node("n3"), 150 * Disks.MB))
-                .held("STEP_FAILED", "n3", "check", "n3").shows("free")
+                .held("STEP_FAILED", "n3", "check", "n3")
+                .shows("free")
                 .remedy("free disk space on n3", rig -> Disks.empty(rig.node("n3")))
                 .build();
     }

@@ -80,8 +80,8 @@ final class Acknowledged {
                 what.add(leader + " does not know rollout " + id);
             } else if (!Json.text(rollout, "planId").equals(promise.plan())
                     || !Json.text(rollout, "state").equals("succeeded")) {
-                what.add(leader + " has a different record of rollout " + id + ": " + Json.text(rollout, "state") + ", plan "
-                        + Json.text(rollout, "planId"));
+                what.add(leader + " has a different record of rollout " + id + ": " + Json.text(rollout, "state")
+                        + ", plan " + Json.text(rollout, "planId"));
             }
             if (!what.isEmpty()) {
                 promise.cells().forEach(cell -> lost.put(cell.toString(), what));

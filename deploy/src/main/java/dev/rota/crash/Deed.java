@@ -11,7 +11,9 @@ enum Deed {
     ALL("all", "kill -9 of all coordinators, then start"),
     PRODUCT("product", "kill -9 of the product's process on the node whose turn it is, then start"),
     STOPPED("stopped", "SIGSTOP of the leader for longer than it takes to elect another, then SIGCONT"),
-    CUT("cut", "the leader is cut off from the other coordinators for the same time; agents and operators still reach it");
+    CUT(
+            "cut",
+            "the leader is cut off from the other coordinators for the same time; agents and operators still reach it");
 
     private final String label;
     private final String about;

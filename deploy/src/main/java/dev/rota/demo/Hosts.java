@@ -87,7 +87,9 @@ public final class Hosts {
                 WITHIN,
                 () -> Files.exists(booted) || !made.process().isAlive());
         if (!made.process().isAlive()) {
-            throw new Unavailable("cannot create a host's root directory, which needs root and permission to mount; see " + made.log());
+            throw new Unavailable(
+                    "cannot create a host's root directory, which needs root and permission to mount; see "
+                            + made.log());
         }
     }
 
@@ -207,8 +209,7 @@ public final class Hosts {
             for (Map.Entry<String, String> update : UPDATES.entrySet()) {
                 String version = version(node, update.getKey());
                 if (!version.equals(update.getValue())) {
-                    wrong.add(
-                            node + ": expected " + update.getKey() + " " + update.getValue() + ", found " + version);
+                    wrong.add(node + ": expected " + update.getKey() + " " + update.getValue() + ", found " + version);
                 }
             }
             if (reboots(node) != 1) {

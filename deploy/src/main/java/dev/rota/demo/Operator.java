@@ -100,7 +100,8 @@ final class Operator {
             }
         }
         fault.filter(f -> !faultSeen)
-                .ifPresent(f -> wrong.add("expected phase " + f.phase() + " to fail on " + f.node() + ", but it did not"));
+                .ifPresent(
+                        f -> wrong.add("expected phase " + f.phase() + " to fail on " + f.node() + ", but it did not"));
         return exit;
     }
 

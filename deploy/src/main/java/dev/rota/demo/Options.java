@@ -177,7 +177,8 @@ record Options(
         while (words.hasNext()) {
             draft.take(words.next(), words);
         }
-        Optional<String> unused = arguments.stream().filter(ROLLOUT_OPTIONS::contains).findFirst();
+        Optional<String> unused =
+                arguments.stream().filter(ROLLOUT_OPTIONS::contains).findFirst();
         if (draft.setupOnly && unused.isPresent()) {
             throw new Misuse("--setup-only starts no rollout and cannot be combined with " + unused.get());
         }
@@ -186,7 +187,8 @@ record Options(
             throw new Misuse("--heal needs --fail");
         }
         if (options.failure.isPresent() && options.failure.get().node() > options.nodes) {
-            throw new Misuse("--fail names node " + options.failure.get().node() + ", but the cluster has only " + options.nodes);
+            throw new Misuse("--fail names node " + options.failure.get().node() + ", but the cluster has only "
+                    + options.nodes);
         }
         if (options.packaged.isPresent()) {
             options.checkPackaged(options.packaged.get());
@@ -220,7 +222,8 @@ record Options(
         }
         if (operation != Operation.UPGRADE
                 && (mode.isPresent() || to.isPresent() || (failure.isPresent() && !damages()))) {
-            throw new Misuse("--mode, --to and --fail need --operation upgrade, except --fail reload@N for a reload" + " of ejabberd");
+            throw new Misuse("--mode, --to and --fail need --operation upgrade, except --fail reload@N for a reload"
+                    + " of ejabberd");
         }
     }
 

@@ -104,8 +104,7 @@ final class Reload {
             (touched ? back : untouched).add(name);
             for (String module : modules) {
                 if (!said(before, name, module).equals(said(after, name, module))) {
-                    wrong.add("%s: the output of %s changed: %s"
-                            .formatted(name, module, said(after, name, module)));
+                    wrong.add("%s: the output of %s changed: %s".formatted(name, module, said(after, name, module)));
                 }
             }
         }

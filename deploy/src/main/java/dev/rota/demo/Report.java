@@ -158,8 +158,7 @@ public final class Report {
                             p.get("longestGapMs"),
                             p.get("uncertaintyMs")));
         }
-        lines.add("time: %s ms in the product, %s ms overhead"
-                .formatted(figure("productMs"), figure("overheadMs")));
+        lines.add("time: %s ms in the product, %s ms overhead".formatted(figure("productMs"), figure("overheadMs")));
         return lines;
     }
 

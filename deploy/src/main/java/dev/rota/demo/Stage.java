@@ -124,7 +124,9 @@ public final class Stage implements AutoCloseable {
             lines.add("  rota status");
             lines.add("  rota nodes " + cluster);
             lines.add("  rota why " + cluster);
-            installed.flatMap(this::nextTarget).ifPresent(next -> lines.add("  rota plan " + cluster + " --to " + next));
+            installed
+                    .flatMap(this::nextTarget)
+                    .ifPresent(next -> lines.add("  rota plan " + cluster + " --to " + next));
         }
         lines.addAll(howToStop());
         return lines;

@@ -44,8 +44,7 @@ public record WorkDirectory(Path path) {
         Path name = path.getFileName();
         if (name == null || !name.toString().matches(PREFIX + "\\d+")) {
             throw new Options.Misuse(
-                    "--stop " + text + ": not a demo's work directory, whose name is " + PREFIX
-                            + " and a number");
+                    "--stop " + text + ": not a demo's work directory, whose name is " + PREFIX + " and a number");
         }
         return new WorkDirectory(Files.isDirectory(path) ? path.toRealPath() : path);
     }
@@ -60,8 +59,8 @@ public record WorkDirectory(Path path) {
         boolean there = Files.isDirectory(path);
         int ended = endProcesses();
         if (!there && ended == 0) {
-            throw new Options.Misuse(
-                    "--stop " + path + ": no such directory, and none of its processes is running; was it already stopped?");
+            throw new Options.Misuse("--stop " + path
+                    + ": no such directory, and none of its processes is running; was it already stopped?");
         }
         if (there) {
             remove();

@@ -45,8 +45,9 @@ class OperatorTest {
         @Override
         public JsonObject rollout() {
             String[] hold = current.split(" ", -1);
-            return Json.parse("{\"hold\": {\"code\": \"%s\", \"node\": \"%s\", \"phase\": \"%s\", \"sentence\": \"cause\"}}"
-                    .formatted(hold[0], hold[1], hold[2]));
+            return Json.parse(
+                    "{\"hold\": {\"code\": \"%s\", \"node\": \"%s\", \"phase\": \"%s\", \"sentence\": \"cause\"}}"
+                            .formatted(hold[0], hold[1], hold[2]));
         }
 
         @Override

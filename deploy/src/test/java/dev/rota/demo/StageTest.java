@@ -22,8 +22,7 @@ class StageTest {
 
     @Test
     void afterSetupListsTheReleasesThatWereNotAdded() throws IOException, InterruptedException, Unavailable {
-        Stage stage = new Stage(
-                Path.of("..").toAbsolutePath(), directory, "sample", 3, Optional.empty());
+        Stage stage = new Stage(Path.of("..").toAbsolutePath(), directory, "sample", 3, Optional.empty());
         stage.product().prepare();
         assertThat(String.join("\n", stage.afterSetup(Optional.empty())))
                 .contains("  . " + directory.resolve("env.sh"), "  1.1  --file $DEMO/artifacts/", "--stop $DEMO")

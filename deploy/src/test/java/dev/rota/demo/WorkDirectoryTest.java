@@ -21,8 +21,7 @@ class WorkDirectoryTest {
         Process mine = sleepFor(work);
         Process another = sleepFor(other);
         try {
-            assertThat(WorkDirectory.of(work.toString()).stop())
-                    .isEqualTo("stopped 1 processes and removed " + work);
+            assertThat(WorkDirectory.of(work.toString()).stop()).isEqualTo("stopped 1 processes and removed " + work);
             assertThat(mine.waitFor()).isNotZero();
             assertThat(another.isAlive()).isTrue();
             assertThat(work).doesNotExist();

@@ -93,8 +93,7 @@ class MattermostIT {
         String before = scene.product().database();
         String settings = settings();
         String plan = scene.upgrade("11.5.1");
-        assertThat(scene.rota("plan", "show", plan, "--explain").output())
-                .contains(">> NOTES_BAN", "must be stopped");
+        assertThat(scene.rota("plan", "show", plan, "--explain").output()).contains(">> NOTES_BAN", "must be stopped");
         scene.failInTurn(
                 plan, "n1", "11.5.1", List.of("check", "announce", "drain", "stop", "backup", "install", "start"));
         assertThat(scene.why()).contains("Failed to apply database migrations");

@@ -210,7 +210,12 @@ final class Holds {
     }
 
     private static StepReport brokenStart() {
-        return report(Outcome.FAILED, "NOT_PROVEN", "the process exited (Unknown option: no_such_option)", "ejabberdctl started", """
+        return report(
+                Outcome.FAILED,
+                "NOT_PROVEN",
+                "the process exited (Unknown option: no_such_option)",
+                "ejabberdctl started",
+                """
                 [critical] Failed to start ejabberd application: Unknown option: no_such_option
                 [error] the node is stopping
                 """);

@@ -54,7 +54,9 @@ final class OutsideHolds {
         return new ExternalCheckResults(
                 Optional.of(new ProbeResult(now, true, "", Optional.empty())),
                 List.of(new BlockerResult(
-                        Watched.ALERTS.name(), true, "the response contains '\"state\":\"active\"': \"state\":\"active\"")));
+                        Watched.ALERTS.name(),
+                        true,
+                        "the response contains '\"state\":\"active\"': \"state\":\"active\"")));
     }
 
     private static ExternalCheckResults failing(Instant now) {

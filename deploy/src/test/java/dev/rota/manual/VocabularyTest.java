@@ -48,7 +48,9 @@ class VocabularyTest {
         assertThat(files).isNotEmpty();
         List<String> found = new ArrayList<>();
         for (Path file : files) {
-            RETIRED.matcher(Files.readString(file).replaceAll(API_VALUES, "")).results().forEach(match -> found.add(file + ": " + match.group()));
+            RETIRED.matcher(Files.readString(file).replaceAll(API_VALUES, ""))
+                    .results()
+                    .forEach(match -> found.add(file + ": " + match.group()));
         }
         return found;
     }

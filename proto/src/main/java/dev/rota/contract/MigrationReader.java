@@ -103,7 +103,8 @@ final class MigrationReader {
     private static String name(YamlNode node) {
         String name = node.word();
         if (!name.isEmpty() && !NAME.matcher(name).matches()) {
-            node.problem("'" + name + "' is not a valid script name: letters, digits, '.', '_' and '-' only, at most 128");
+            node.problem(
+                    "'" + name + "' is not a valid script name: letters, digits, '.', '_' and '-' only, at most 128");
             return "";
         }
         return name;

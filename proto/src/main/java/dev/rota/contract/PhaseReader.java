@@ -175,8 +175,7 @@ final class PhaseReader {
 
     private List<Recipe.Action> undo(Phase phase, YamlNode node, TemplateCheck.Scope scope, Duration within) {
         if (!UNDO_PHASES.contains(phase) && !(system && phase == Phase.STAGE)) {
-            node.problem("phase '" + phase.label()
-                    + "' cannot have 'undo'; allowed in: " + labels(UNDO_PHASES));
+            node.problem("phase '" + phase.label() + "' cannot have 'undo'; allowed in: " + labels(UNDO_PHASES));
         }
         return actions(phase, node, templates.in(scope), within);
     }
@@ -194,8 +193,8 @@ final class PhaseReader {
     private static boolean on(Phase phase, YamlNode node) {
         boolean peer = node.oneOf("self", "peer").equals("peer");
         if (peer && !PEER_PHASES.contains(phase)) {
-            node.problem(
-                    "phase '" + phase.label() + "' cannot run on a peer; 'on: peer' is allowed in: " + labels(PEER_PHASES));
+            node.problem("phase '" + phase.label() + "' cannot run on a peer; 'on: peer' is allowed in: "
+                    + labels(PEER_PHASES));
         }
         return peer;
     }
@@ -203,7 +202,8 @@ final class PhaseReader {
     private static boolean once(Phase phase, YamlNode node) {
         boolean once = node.bool();
         if (once && !ONCE_PHASES.contains(phase)) {
-            node.problem("phase '" + phase.label() + "' runs on every node; 'once' is allowed in: " + labels(ONCE_PHASES));
+            node.problem(
+                    "phase '" + phase.label() + "' runs on every node; 'once' is allowed in: " + labels(ONCE_PHASES));
         }
         return once;
     }
@@ -211,7 +211,8 @@ final class PhaseReader {
     private static boolean stopped(Phase phase, YamlNode node) {
         boolean stopped = node.bool();
         if (stopped && phase != Phase.BACKUP) {
-            node.problem("phase '" + phase.label() + "' has a fixed place in a full stop; 'stopped' is allowed in: backup");
+            node.problem(
+                    "phase '" + phase.label() + "' has a fixed place in a full stop; 'stopped' is allowed in: backup");
         }
         return stopped;
     }

@@ -51,8 +51,7 @@ final class RecipeRules {
             unlisted();
         }
         if (recipe.master().isPresent() && recipe.members().isEmpty()) {
-            root.require("master")
-                    .problem("'master' needs the list of members; add 'members'");
+            root.require("master").problem("'master' needs the list of members; add 'members'");
         }
         if (recipe.phases().containsKey(Phase.JOIN)) {
             joinNeeds(Phase.LEAVE, "a node joins only after it left");
@@ -124,11 +123,11 @@ final class RecipeRules {
                 .sorted()
                 .filter(p ->
                         recipe.rollback().containsKey(p) && !recipe.phases().containsKey(p))
-                .forEach(p -> back.ifPresent(map -> root.problems()
-                        .add(map.at(p.label()), "'phases' has no '" + p.label() + "' to roll back")));
+                .forEach(p -> back.ifPresent(map ->
+                        root.problems().add(map.at(p.label()), "'phases' has no '" + p.label() + "' to roll back")));
         if (recipe.rollback().containsKey(Phase.RESTORE) && !recipe.phases().containsKey(Phase.BACKUP)) {
-            back.ifPresent(map -> root.problems()
-                    .add(map.at(Phase.RESTORE.label()), "'phases' has no 'backup' to restore"));
+            back.ifPresent(
+                    map -> root.problems().add(map.at(Phase.RESTORE.label()), "'phases' has no 'backup' to restore"));
         }
         if (!recipe.clustered()) {
             recipe.rollback().values().stream()

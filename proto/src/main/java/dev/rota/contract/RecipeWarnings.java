@@ -44,10 +44,7 @@ final class RecipeWarnings {
             warn(phases, Phase.LEAVE, "the node never becomes a member again; add the phase 'join'");
         }
         if (has(Phase.MIGRATE) && !has(Phase.BACKUP)) {
-            warn(
-                    phases,
-                    Phase.MIGRATE,
-                    "data is changed without a backup; add the phase 'backup' with an archive");
+            warn(phases, Phase.MIGRATE, "data is changed without a backup; add the phase 'backup' with an archive");
         }
         boolean stops = has(Phase.STOP) || recipe.name().equals(Recipes.SYSTEM);
         if (has(Phase.INSTALL) && !stops) {

@@ -67,7 +67,8 @@ final class RequestReader {
         Map<String, String> headers = new LinkedHashMap<>();
         for (String name : map.keys()) {
             if (!name.matches("[A-Za-z0-9-]+")) {
-                map.problems().add(map.at(name), "'" + name + "' is not a valid header name: letters, digits and - only");
+                map.problems()
+                        .add(map.at(name), "'" + name + "' is not a valid header name: letters, digits and - only");
             }
             if (headers.keySet().stream().anyMatch(name::equalsIgnoreCase)) {
                 map.problems().add(map.at(name), "header '" + name + "' is given twice; names ignore case");

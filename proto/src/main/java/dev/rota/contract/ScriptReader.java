@@ -131,8 +131,7 @@ final class ScriptReader {
     static void refuseUnused(YamlMap map, Set<String> used) {
         for (String name : map.keys()) {
             if (!used.contains(Values.script(name))) {
-                map.problems()
-                        .add(map.at(name), "script '" + name + "' is never used: ${" + Values.script(name) + "}");
+                map.problems().add(map.at(name), "script '" + name + "' is never used: ${" + Values.script(name) + "}");
             }
         }
     }

@@ -219,7 +219,8 @@ final class TemplateCheck {
         Map<String, String> variables = new LinkedHashMap<>();
         for (String name : map.keys()) {
             if (!VARIABLE.matcher(name).matches()) {
-                map.problems().add(map.at(name), "'" + name + "' is not a valid variable name: letters, digits and _ only");
+                map.problems()
+                        .add(map.at(name), "'" + name + "' is not a valid variable name: letters, digits and _ only");
             }
             variables.put(name, text(map.require(name)));
         }

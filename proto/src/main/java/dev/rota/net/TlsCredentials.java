@@ -144,7 +144,8 @@ public final class TlsCredentials {
         return new TlsFileException(
                 file,
                 CertificateChains.isExpired(link, now)
-                        ? "expired on " + link.getNotAfter().toInstant() + subject + "renew that certificate and replace it in this file"
+                        ? "expired on " + link.getNotAfter().toInstant() + subject
+                                + "renew that certificate and replace it in this file"
                         : "is not valid before " + link.getNotBefore().toInstant() + subject
                                 + "check this host's clock");
     }

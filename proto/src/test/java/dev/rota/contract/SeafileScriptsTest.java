@@ -158,7 +158,8 @@ class SeafileScriptsTest {
     void containersAreNotForThisRecipe() throws IOException, InterruptedException {
         Files.createDirectories(top.resolve("seafile-data"));
         seafile.with("release.previous", "9.0.5").with("release.version", "9.0.6");
-        assertThat(seafile.run(Phase.CHECK, "the scripts' prerequisites are met").output())
+        assertThat(seafile.run(Phase.CHECK, "the scripts' prerequisites are met")
+                        .output())
                 .contains("this recipe is for packages");
     }
 

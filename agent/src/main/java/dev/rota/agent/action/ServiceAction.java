@@ -47,7 +47,8 @@ final class ServiceAction implements Action<Work.Service> {
         }
         String file = "PID file " + work.pidFile().orElse("");
         return work.command().isEmpty()
-                ? List.of("stop the process in " + work.pidFile().orElse("") + " with TERM, then KILL near the deadline")
+                ? List.of(
+                        "stop the process in " + work.pidFile().orElse("") + " with TERM, then KILL near the deadline")
                 : List.of("start " + PreviewText.command(work.command()), file);
     }
 
@@ -124,8 +125,7 @@ final class ServiceAction implements Action<Work.Service> {
         Instant giveUp = task.deadline().at();
         if (!Daemons.stop(file, task.context().user(), giveUp.minus(ahead), giveUp)) {
             throw new ActionFailure(
-                    StepCode.TIMED_OUT,
-                    "the process in " + work.pidFile().orElse("") + " is still running after KILL");
+                    StepCode.TIMED_OUT, "the process in " + work.pidFile().orElse("") + " is still running after KILL");
         }
         Instant now = task.context().clock().instant();
         return new ActionResult(now, Duration.between(begun, now).toMillis(), Map.of(), "");

@@ -30,10 +30,7 @@ public final class RotaAgent implements Runnable {
     @Spec
     private CommandSpec spec;
 
-    @Option(
-            names = "--verbose",
-            scope = ScopeType.INHERIT,
-            description = "Print stack traces and debug logs.")
+    @Option(names = "--verbose", scope = ScopeType.INHERIT, description = "Print stack traces and debug logs.")
     private boolean verbose;
 
     /** For picocli. */

@@ -36,8 +36,7 @@ import picocli.CommandLine.Spec;
 @Command(
         name = "try",
         mixinStandardHelpOptions = true,
-        description =
-                "Preview a recipe's phase on this node, or run it with --yes, without a coordinator.")
+        description = "Preview a recipe's phase on this node, or run it with --yes, without a coordinator.")
 final class TryCommand implements Callable<Integer> {
     @Parameters(paramLabel = "RECIPE", description = "A recipe file, or the name of a built-in recipe.")
     private String named;
@@ -60,7 +59,8 @@ final class TryCommand implements Callable<Integer> {
     @Option(
             names = "--set",
             paramLabel = "NAME=VALUE",
-            description = "Set a parameter, or a value that the coordinator supplies: peer.member=..., release.version=...")
+            description =
+                    "Set a parameter, or a value that the coordinator supplies: peer.member=..., release.version=...")
     Map<String, String> given = new LinkedHashMap<>();
 
     @Option(names = "--artifact", paramLabel = "FILE", description = "The release's artifact, for 'fetch'.")

@@ -49,8 +49,7 @@ record TrySetup(Recipe recipe, Optional<Path> config, Map<String, String> given)
         return Recipes.load(null)
                 .find(named)
                 .orElseThrow(() -> new ConfigException(
-                        named,
-                        "no built-in recipe has this name; to use your own, pass its file: " + named + ".yaml"));
+                        named, "no built-in recipe has this name; to use your own, pass its file: " + named + ".yaml"));
     }
 
     /** Those of the given values that a coordinator would say. */

@@ -149,8 +149,9 @@ public final class SettingsLoader {
     private static String node(YamlNode node) {
         String name = node.string();
         if (!name.matches("[A-Za-z0-9][A-Za-z0-9._-]{0,62}")) {
-            node.problem("'" + name
-                    + "' is not a valid node name: 1 to 63 letters, digits, '.', '_' or '-', the first a letter or digit");
+            node.problem(
+                    "'" + name
+                            + "' is not a valid node name: 1 to 63 letters, digits, '.', '_' or '-', the first a letter or digit");
         }
         return name;
     }

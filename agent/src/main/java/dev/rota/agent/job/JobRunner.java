@@ -220,7 +220,10 @@ final class JobRunner {
                 Duration waited = Duration.between(s.since(), now());
                 String log = actions.evidence(context.values().work(action.work()));
                 String message = dead.map(guard -> exited(guard, log))
-                        .orElseGet(() -> missing.get().found() + " (waited " + Text.duration(waited) + FailureLine.error(log).map(line -> "; last error in the log: " + line).orElse("") + ")");
+                        .orElseGet(() -> missing.get().found() + " (waited " + Text.duration(waited)
+                                + FailureLine.error(log)
+                                        .map(line -> "; last error in the log: " + line)
+                                        .orElse("") + ")");
                 String seen = dead.orElseGet(missing::get).output();
                 reporter.keep(withEvidence(seen.substring(Math.max(0, seen.length() - CONDITION_TAIL)), log));
                 return failed(s, StepCode.NOT_PROVEN, message, reporter.output());

@@ -45,7 +45,9 @@ class CommandsTest {
         bench.perform(judged(List.of(0, 3), List.of("^fin"), List.of("error"), "echo begun; echo fine; exit 3"));
         bench.perform(judged(List.of(), List.of(), List.of(), "exit 42"));
         assertFails(
-                judged(List.of(0, 3), List.of(), List.of(), "exit 4"), StepCode.EXIT_STATUS, "exited with code 4, expected 0 or 3");
+                judged(List.of(0, 3), List.of(), List.of(), "exit 4"),
+                StepCode.EXIT_STATUS,
+                "exited with code 4, expected 0 or 3");
         assertFails(
                 judged(List.of(0), List.of("^ine"), List.of(), "echo fine"),
                 StepCode.UNEXPECTED_OUTPUT,

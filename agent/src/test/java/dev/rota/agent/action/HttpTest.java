@@ -141,7 +141,9 @@ class HttpTest {
                 .isTrue();
         assertThat(bench.ask(new Condition.HttpAnswers(Bench.get(url("/status/500")))))
                 .isEqualTo(new ConditionEvaluator.Answer(
-                        false, "expected status 2xx from GET " + url("/status/500") + ", found 500: it is well", "it is well"));
+                        false,
+                        "expected status 2xx from GET " + url("/status/500") + ", found 500: it is well",
+                        "it is well"));
         assertThat(bench.ask(new Condition.HttpAnswers(Bench.get("http://127.0.0.1:" + freePort() + "/")))
                         .holds())
                 .isFalse();

@@ -126,7 +126,12 @@ class RotaAgentTest {
         Files.writeString(dir.resolve("version"), "1.2");
         assertThat(run("observe", "--config", config)).isZero();
         assertThat(out.toString())
-                .contains("member: n1\n", "version: 1.2\n", "healthy: no: ", "healthy does not exist", "members: unknown");
+                .contains(
+                        "member: n1\n",
+                        "version: 1.2\n",
+                        "healthy: no: ",
+                        "healthy does not exist",
+                        "members: unknown");
     }
 
     @Test

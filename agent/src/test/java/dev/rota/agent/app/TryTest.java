@@ -90,7 +90,8 @@ class TryTest {
 
         Files.delete(dir.resolve("run"));
         assertThat(attemptHere("stop", "--dry-run")).isZero();
-        assertThat(out.toString()).contains("passes now: " + dir + "/run does not exist\n", "=> already done, would be skipped");
+        assertThat(out.toString())
+                .contains("passes now: " + dir + "/run does not exist\n", "=> already done, would be skipped");
     }
 
     @Test
@@ -124,8 +125,7 @@ class TryTest {
     @Test
     void whatOnlyACoordinatorKnowsIsShownByNameAndNeededForTheRealThing() {
         assertThat(attemptHere("leave", "--dry-run")).isZero();
-        assertThat(out.toString())
-                .contains("for node n1, run by a serving peer", "run echo n1 leaves '<peer.member>'");
+        assertThat(out.toString()).contains("for node n1, run by a serving peer", "run echo n1 leaves '<peer.member>'");
 
         assertThat(attemptHere("leave", "--yes")).isEqualTo(1);
         assertThat(err.toString()).contains("MISSING_VALUE: no value for '${peer.member}'");

@@ -137,7 +137,8 @@ class SettingsLoaderTest {
             colour: blue
             """))
                 .anySatisfy(p -> assertThat(p).startsWith("agent.yaml:9:1: ").contains("colour"))
-                .anySatisfy(p -> assertThat(p).startsWith("agent.yaml:1:7: ").contains("'n 1' is not a valid node name"))
+                .anySatisfy(
+                        p -> assertThat(p).startsWith("agent.yaml:1:7: ").contains("'n 1' is not a valid node name"))
                 .anySatisfy(p -> assertThat(p).startsWith("agent.yaml:2:16: ").contains("expected host:port"))
                 .anySatisfy(p -> assertThat(p).startsWith("agent.yaml:4:").contains("there is no such file"))
                 .anySatisfy(p -> assertThat(p).startsWith("agent.yaml:7:3: ").contains("no parameter 'rot'"))

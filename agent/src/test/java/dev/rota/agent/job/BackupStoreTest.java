@@ -70,7 +70,11 @@ class BackupStoreTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"saved, b.tar.gz.sha256, cannot be restored", "savEd, b.tar.gz.sha256, expected SHA-256", "saved, moved, .sha256 file"})
+    @CsvSource({
+        "saved, b.tar.gz.sha256, cannot be restored",
+        "savEd, b.tar.gz.sha256, expected SHA-256",
+        "saved, moved, .sha256 file"
+    })
     void aBackupThatFailsVerificationIsNoLongerListedAsVerified(String content, String digestFile, String problem)
             throws IOException {
         BackupStore backups = new BackupStore(new DataLayout(data), 3);

@@ -64,10 +64,8 @@ class FailureMessageTest {
                   stop: {do: [{wait: true, until: [{version: "24.12"}], within: 1s}]}
                 """;
 
-        StepResult result = run(new Scene(
-                dir,
-                RecipeLoader.load(recipe, "files.yaml"),
-                Map.of("root", dir.toString())));
+        StepResult result =
+                run(new Scene(dir, RecipeLoader.load(recipe, "files.yaml"), Map.of("root", dir.toString())));
 
         assertThat(result.getMessage()).matches("expected version 24\\.12, found 23\\.01-1 \\(waited [0-9.]+s\\)");
         assertThat(result.getCode()).isEqualTo("NOT_PROVEN");

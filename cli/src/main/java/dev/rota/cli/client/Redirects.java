@@ -38,7 +38,8 @@ final class Redirects {
         String scheme =
                 requireNonNullElse(parts.group("scheme"), from.getScheme()).toLowerCase(Locale.ROOT);
         if (!scheme.equals("https") && !scheme.equalsIgnoreCase(from.getScheme())) {
-            throw new IOException("the server redirects from " + from.getScheme() + " to " + scheme + ", which is not allowed");
+            throw new IOException(
+                    "the server redirects from " + from.getScheme() + " to " + scheme + ", which is not allowed");
         }
         Matcher server = SERVER.matcher(requireNonNullElse(parts.group("server"), from.getRawAuthority()));
         if (!server.matches() || Integer.parseInt(requireNonNullElse(server.group("port"), "0")) > MAX_PORT) {

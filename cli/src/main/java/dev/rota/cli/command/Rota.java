@@ -168,7 +168,9 @@ public final class Rota {
         if (usage.footer().length == 0) {
             usage.footerHeading("%nExamples:%n")
                     .footer(group.getSubcommands().values().stream()
-                            .flatMap(command -> Stream.of(command.getCommandSpec().usageMessage().footer())
+                            .flatMap(command -> Stream.of(command.getCommandSpec()
+                                            .usageMessage()
+                                            .footer())
                                     .filter(line -> line.startsWith("  rota ") && !line.endsWith("\\"))
                                     .limit(1))
                             .toArray(String[]::new));

@@ -12,8 +12,8 @@ import picocli.CommandLine.ScopeType;
         name = "rota",
         description = {
             "Upgrade self-hosted clusters node by node while the service stays up, or with a full stop"
-                        + " where the release notes, the version path or the cluster require one. This client sends"
-                        + " requests to a coordinator, which does the work."
+                    + " where the release notes, the version path or the cluster require one. This client sends"
+                    + " requests to a coordinator, which does the work."
         },
         footerHeading = "%nExamples:%n",
         footer = {"  rota help upgrade", "  rota status --coordinator coordinator.example.org:7443 --output json"})

@@ -39,10 +39,7 @@ final class TaskHelp {
                     "logs chat --node n2",
                     "hold --all 'storage failure'",
                     "doctor chat --fix"),
-            new Task(
-                    "Schedule",
-                    "windows show sunday",
-                    "freezes list"),
+            new Task("Schedule", "windows show sunday", "freezes list"),
             new Task("Inspect", "status", "nodes chat"),
             new Task(
                     "Administer",
@@ -69,7 +66,8 @@ final class TaskHelp {
             text.append("%n%s:%n".formatted(task.heading()));
             for (String example : task.examples()) {
                 String name = example.split(" ", 2)[0];
-                CommandLine command = Objects.requireNonNull(root.getSubcommands().get(name), name);
+                CommandLine command =
+                        Objects.requireNonNull(root.getSubcommands().get(name), name);
                 String summary = command.getCommandSpec().usageMessage().header()[0];
                 text.append("  %-13s  %s%n%17s$ rota %s%n".formatted(name, summary, "", example));
             }

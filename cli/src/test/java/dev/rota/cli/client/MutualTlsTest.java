@@ -144,8 +144,7 @@ class MutualTlsTest {
                     .isThrownBy(client::status)
                     .satisfies(failure -> {
                         assertThat(failure.exitCode()).isEqualTo(ExitCode.NO_COORDINATOR);
-                        assertThat(failure.sentence())
-                                .endsWith(": its certificate was not issued by the CA in ca.pem");
+                        assertThat(failure.sentence()).endsWith(": its certificate was not issued by the CA in ca.pem");
                     });
         }
         assertThat(operator.requests()).isEmpty();
@@ -203,8 +202,7 @@ class MutualTlsTest {
                     .satisfies(failure -> {
                         assertThat(failure.exitCode()).isEqualTo(ExitCode.USAGE);
                         assertThat(failure.sentence())
-                                .isEqualTo("no usable identity in " + identity
-                                        + ": key.pem does not match cert.pem");
+                                .isEqualTo("no usable identity in " + identity + ": key.pem does not match cert.pem");
                     });
         }
     }

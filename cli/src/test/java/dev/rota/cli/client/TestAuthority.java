@@ -59,7 +59,8 @@ final class TestAuthority {
                 directory.resolve("cert.pem"),
                 pem(
                         "CERTIFICATE",
-                        certificate(new X500Name("CN=someone"), own, false, validity).getEncoded()));
+                        certificate(new X500Name("CN=someone"), own, false, validity)
+                                .getEncoded()));
         Path key = directory.resolve("key.pem");
         Files.writeString(key, pem("PRIVATE KEY", own.getPrivate().getEncoded()));
         Files.setPosixFilePermissions(key, PosixFilePermissions.fromString("rw-------"));

@@ -55,7 +55,8 @@ class HelpGoldenTest {
 
     @Test
     void theTopLevelHelpFitsIn80Columns() {
-        assertThat(rota.line("--help").lines()).allSatisfy(line -> assertThat(line).hasSizeLessThanOrEqualTo(80));
+        assertThat(rota.line("--help").lines())
+                .allSatisfy(line -> assertThat(line).hasSizeLessThanOrEqualTo(80));
     }
 
     @Test

@@ -95,7 +95,8 @@ class InWindowTest {
                 .contains(GetRolloutRequest.newBuilder()
                         .setRollout(CalendarSamples.waiting().getId())
                         .build());
-        assertThat(result.out()).contains("next work    turn of n2, turn of n3\n", "the rollout resumes automatically at " + OPENS);
+        assertThat(result.out())
+                .contains("next work    turn of n2, turn of n3\n", "the rollout resumes automatically at " + OPENS);
     }
 
     @Test

@@ -208,8 +208,10 @@ class ViewGoldenTest {
                 new View<>(
                         "live-lost",
                         Samples.running(),
-                        (r, page) ->
-                                live(r, "rota: lost the connection to the coordinator (connection refused); retrying for 2m", page)),
+                        (r, page) -> live(
+                                r,
+                                "rota: lost the connection to the coordinator (connection refused); retrying for 2m",
+                                page)),
                 new View<>("calendar", CalendarSamples.calendar(), WindowsView::text),
                 new View<>("calendar-held", CalendarSamples.held(), WindowsView::text),
                 new View<>("calendar-empty", Calendar.getDefaultInstance(), WindowsView::text),
@@ -247,7 +249,10 @@ class ViewGoldenTest {
                         (c, page) -> GlobalPauseView.text(c, CalendarSamples.rollouts(), page)),
                 new View<>("status-calendar", CalendarSamples.status(), inBerlin(StatusView::text)),
                 new View<>("plan-in-window", CalendarSamples.plan(), inBerlin(ViewGoldenTest::plan)),
-                new View<>("plan-in-window-brief", CalendarSamples.plan(), inBerlin((p, page) -> PlanView.preview(p, page, false))),
+                new View<>(
+                        "plan-in-window-brief",
+                        CalendarSamples.plan(),
+                        inBerlin((p, page) -> PlanView.preview(p, page, false))),
                 new View<>("plan-never-fits", CalendarSamples.planThatNeverFits(), ViewGoldenTest::plan),
                 new View<>("rollout-waiting", CalendarSamples.waiting(), inBerlin(RolloutView::text)),
                 new View<>(

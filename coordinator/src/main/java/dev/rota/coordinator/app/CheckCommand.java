@@ -17,16 +17,12 @@ import picocli.CommandLine.Spec;
 @Command(
         name = "check",
         mixinStandardHelpOptions = true,
-        description =
-                "Check the configuration, recipes and certificates without starting the coordinator.")
+        description = "Check the configuration, recipes and certificates without starting the coordinator.")
 final class CheckCommand implements Callable<Integer> {
     @Mixin
     private ConfigOption option;
 
-    @Option(
-            names = "--notify",
-            paramLabel = "NAME",
-            description = "Send a test notification to this target.")
+    @Option(names = "--notify", paramLabel = "NAME", description = "Send a test notification to this target.")
     private @Nullable String notify;
 
     @Spec

@@ -41,10 +41,7 @@ public final class Main implements Runnable {
     @Spec
     private CommandSpec spec;
 
-    @Option(
-            names = "--verbose",
-            scope = ScopeType.INHERIT,
-            description = "Show stack traces and debug logs.")
+    @Option(names = "--verbose", scope = ScopeType.INHERIT, description = "Show stack traces and debug logs.")
     private boolean verbose;
 
     /** For picocli. */
@@ -96,7 +93,8 @@ public final class Main implements Runnable {
                 return message;
             }
             if (e instanceof NoSuchFileException) {
-                return "file not found: " + message + "; 'rota-coordinator init' creates the authority, 'issue' creates other certificates";
+                return "file not found: " + message
+                        + "; 'rota-coordinator init' creates the authority, 'issue' creates other certificates";
             }
             return e instanceof AccessDeniedException
                     ? message + ": permission denied; run this command as the file's owner"

@@ -31,8 +31,7 @@ final class NotificationTester {
                     "unknown notification target '" + name + "'; configured: " + String.join(", ", names));
         }
         NotificationTarget target = config.notifications().get(names.indexOf(name));
-        Notification notice = Notification.test(
-                "test notification from coordinator " + config.name(), Instant.now());
+        Notification notice = Notification.test("test notification from coordinator " + config.name(), Instant.now());
         CompletableFuture<Receipt> answer = new CompletableFuture<>();
         try (ExternalNotificationTransport messenger = new ExternalNotificationTransport()) {
             messenger.send(target, notice, answer::complete);

@@ -44,10 +44,12 @@ record ApplicableWindows(boolean free, List<Window> windows, String missing) {
     private static ApplicableWindows named(Calendar calendar, Plan plan, String name) {
         Window window = calendar.windows().get(name);
         if (window == null) {
-            return none("window " + name + " no longer exists; add it again with 'rota windows add', or make another plan");
+            return none(
+                    "window " + name + " no longer exists; add it again with 'rota windows add', or make another plan");
         } else if (!window.scope().covers(plan)) {
-            return none("window " + name + " no longer applies to a " + plan.operation().label() + " of cluster "
-                    + plan.cluster() + "; change it with 'rota windows add --replace', or make another plan");
+            return none("window " + name + " no longer applies to a "
+                    + plan.operation().label() + " of cluster " + plan.cluster()
+                    + "; change it with 'rota windows add --replace', or make another plan");
         }
         return new ApplicableWindows(false, List.of(window), "");
     }

@@ -31,7 +31,8 @@ record RecurrenceEnd(LocalDateTime at, boolean utc) {
         String t = utc ? until.substring(0, until.length() - 1) : until;
         boolean day = t.length() == DATE && !utc;
         if (!day && !(t.length() == TIME && t.charAt(DATE) == 'T')) {
-            throw rule.unreadable("expected UNTIL in the form 20271231, 20271231T235959 or 20271231T235959Z, found " + until);
+            throw rule.unreadable(
+                    "expected UNTIL in the form 20271231, 20271231T235959 or 20271231T235959Z, found " + until);
         }
         return new RecurrenceEnd(time(t, day).orElseThrow(() -> rule.unreadable(until + " is not a valid time")), utc);
     }

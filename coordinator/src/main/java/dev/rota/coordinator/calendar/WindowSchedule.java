@@ -72,7 +72,9 @@ final class WindowSchedule {
         }
         Opening first = new MergedOpenings(openings(new ZonedStarts(ruled(window.start()), zone))).peek();
         if (first != null && first.length().compareTo(MergedOpenings.LONGEST) >= 0) {
-            throw new InvalidWindowException("it never closes: its rule '" + window.rule() + "' reopens it within its duration of " + DurationText.text(window.duration()) + "; use a shorter duration, or plan without a window");
+            throw new InvalidWindowException("it never closes: its rule '" + window.rule()
+                    + "' reopens it within its duration of " + DurationText.text(window.duration())
+                    + "; use a shorter duration, or plan without a window");
         }
     }
 

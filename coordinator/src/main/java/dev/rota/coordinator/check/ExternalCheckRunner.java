@@ -36,8 +36,7 @@ public final class ExternalCheckRunner implements ExternalChecks, AutoCloseable 
                 threads.execute(() -> answer.accept(CommandRunner.run(run.command(), timeout)));
             }
         } catch (RejectedExecutionException e) {
-            answer.accept(new CheckResult(
-                    false, THREADS_MAX + " checks are already in progress, which is the limit"));
+            answer.accept(new CheckResult(false, THREADS_MAX + " checks are already in progress, which is the limit"));
         }
     }
 

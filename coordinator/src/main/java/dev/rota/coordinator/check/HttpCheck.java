@@ -35,7 +35,8 @@ final class HttpCheck {
             return new CheckResult(false, "answered with status " + response.statusCode() + after(body));
         }
         if (check.expect().filter(p -> !p.matcher(body).find()).isPresent()) {
-            return new CheckResult(false, "the response does not contain '" + check.expect().get() + "'" + after(body));
+            return new CheckResult(
+                    false, "the response does not contain '" + check.expect().get() + "'" + after(body));
         }
         return check.reject()
                 .flatMap(p -> found(p, body))

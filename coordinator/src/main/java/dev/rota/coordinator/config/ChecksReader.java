@@ -44,7 +44,8 @@ final class ChecksReader {
         if (!map.has("http")) {
             List.of("expect", "reject", "status", "headers").stream()
                     .filter(map::has)
-                    .forEach(key -> map.problems().add(map.at(key), "'" + key + "' is valid only in a probe with http"));
+                    .forEach(
+                            key -> map.problems().add(map.at(key), "'" + key + "' is valid only in a probe with http"));
         }
         Check check = map.has("tcp")
                 ? tcp(map.require("tcp"))

@@ -89,8 +89,8 @@ final class InventoryReader {
             return name;
         }
         List<String> known = recipes.get().all().stream().map(Recipe::name).toList();
-        node.problem("unknown recipe '" + name + "'" + Nearest.hint(name, known) + "; known: "
-                + String.join(", ", known));
+        node.problem(
+                "unknown recipe '" + name + "'" + Nearest.hint(name, known) + "; known: " + String.join(", ", known));
         return name;
     }
 

@@ -42,10 +42,11 @@ final class CalendarWaitExplanation {
         List<String> lines = new ArrayList<>();
         if (s.rollbacks().isEmpty() && s.currentBatch().isPresent()) {
             PlanSegment next = PlanSegment.from(s.plan(), s.batch());
-            lines.add("the next batch, '" + s.currentBatch().get().title() + "', needs " + DurationText.text(next.needs())
-                    + " of window time: " + DurationText.text(next.forward()) + " to run and "
-                    + DurationText.text(next.back())
-                    + " to roll back");
+            lines.add(
+                    "the next batch, '" + s.currentBatch().get().title() + "', needs " + DurationText.text(next.needs())
+                            + " of window time: " + DurationText.text(next.forward()) + " to run and "
+                            + DurationText.text(next.back())
+                            + " to roll back");
         }
         s.admission().until().ifPresent(end -> lines.add("turns may start until " + end));
         lines.add(b.next().map(t -> "the rollout resumes automatically at " + t).orElse(without(b)));
@@ -75,7 +76,8 @@ final class CalendarWaitExplanation {
                         .filter(f -> f.covers(now) && f.stops(s.plan()))
                         .map(f -> new Answer(
                                 "lift",
-                                "remove the freeze for everything it covers (added by " + f.by() + ": " + f.reason() + ")",
+                                "remove the freeze for everything it covers (added by " + f.by() + ": " + f.reason()
+                                        + ")",
                                 "rota freezes remove " + f.name()))
                         .toList();
             case CalendarAdmission.ALL_HELD ->

@@ -99,8 +99,8 @@ public final class HoldAnswers {
         List<String> others = othersToGoBack(s);
         return others.isEmpty() || !(all || alreadyAll(s))
                 ? "; then end the rollout"
-                : "; then roll back " + String.join(", ", others)
-                        + (others.size() == 1 ? "" : ", one at a time") + "; then end the rollout";
+                : "; then roll back " + String.join(", ", others) + (others.size() == 1 ? "" : ", one at a time")
+                        + "; then end the rollout";
     }
 
     private static boolean alreadyAll(RolloutState s) {

@@ -37,7 +37,8 @@ final class HoldRemedy {
             case BACKUP_UNREADABLE -> "check the disk and the backup's permissions on " + h.node() + ", then retry";
             case BACKUP_MISSING -> "copy the backup to " + h.node() + ", then retry";
             case BACKUP_CHANGED -> "replace the backup on " + h.node() + " with an intact copy, then retry";
-            case AGENT_SILENT -> "start rota-agent on " + atFault(s, h) + " or run 'rota-agent check' there, then retry";
+            case AGENT_SILENT ->
+                "start rota-agent on " + atFault(s, h) + " or run 'rota-agent check' there, then retry";
             case NODE_UNHEALTHY -> "bring " + atFault(s, h) + " back into service, then retry";
             case MEMBERS_DISAGREE -> "repair the cluster's membership with the product's own commands, then retry";
             case REPLICAS_DIFFER -> "let replication finish or repair it, then retry";
@@ -68,7 +69,8 @@ final class HoldRemedy {
                 .map(SUBJECT::matcher)
                 .filter(Matcher::lookingAt)
                 .map(m -> m.group(1))
-                .filter(name -> s.plan().members().stream().anyMatch(m -> m.node().equals(name)))
+                .filter(name ->
+                        s.plan().members().stream().anyMatch(m -> m.node().equals(name)))
                 .findFirst()
                 .orElse(h.node());
     }

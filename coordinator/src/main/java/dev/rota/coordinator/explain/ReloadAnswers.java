@@ -42,8 +42,7 @@ public final class ReloadAnswers {
                                     "take-back",
                                     "roll every node back to the modules it ran before " + r.id(),
                                     "rota plan " + plan.cluster() + " --rollback-of " + r.id())
-                            : new Answer(
-                                    "take-back", "load the previous files on every node, from a directory", anew));
+                            : new Answer("take-back", "load the previous files on every node, from a directory", anew));
         }
         return answers;
     }

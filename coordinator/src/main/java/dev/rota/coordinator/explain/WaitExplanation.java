@@ -192,7 +192,9 @@ public record WaitExplanation(
             String which = u.open().size() == 1 ? u.open().get(0) : "--all";
             return List.of(
                     new Answer(
-                            "confirm", "do the manual work, or decide that it is not needed, then confirm", "rota rollouts confirm " + id + " " + which),
+                            "confirm",
+                            "do the manual work, or decide that it is not needed, then confirm",
+                            "rota rollouts confirm " + id + " " + which),
                     abort(s, leftAsIs(s)));
         } else if (s.status() instanceof RolloutStatus.Held) {
             List<Answer> answers = new ArrayList<>(HoldAnswers.of(s));
@@ -221,8 +223,7 @@ public record WaitExplanation(
                 .forEach(n -> left.add(n + " is out of service"
                         + (f.left().contains(n) ? ", outside the cluster" : "")
                         + (f.down().contains(n) ? ", stopped" : "")));
-        ReloadRules.unproven(s)
-                .forEach(n -> left.add(n + " has changed modules that are not verified"));
+        ReloadRules.unproven(s).forEach(n -> left.add(n + " has changed modules that are not verified"));
         String first = Compensations.noneOpen(s) ? "" : "undo the side effects that are safe to undo, then ";
         return left.isEmpty()
                 ? first + "end the rollout here; every node stays as it is"
@@ -294,8 +295,8 @@ public record WaitExplanation(
     private static List<String> inProgress(RolloutState s, String node) {
         List<String> lines = new ArrayList<>();
         Optional.ofNullable(s.rollbacks().get(node))
-                .ifPresent(t -> lines.add(
-                        node + " is rolling back to " + HoldAnswers.before(s, node) + " (by " + t.by() + "): " + t.why()));
+                .ifPresent(t -> lines.add(node + " is rolling back to " + HoldAnswers.before(s, node) + " (by " + t.by()
+                        + "): " + t.why()));
         lines.addAll(outOfService(s));
         return lines;
     }

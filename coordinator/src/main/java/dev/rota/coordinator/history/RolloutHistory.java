@@ -220,15 +220,15 @@ public final class RolloutHistory {
 
     /** The {@link #sentence(RolloutState)}, unless later rollouts have rolled it back or are in the way. */
     public static String sentence(CoordinatorState all, RolloutState state) {
-        if (!state.status().ended() || state.plan().operation().keepsReleaseAndData() || state.plan().operation() instanceof Operation.Restore) {
+        if (!state.status().ended()
+                || state.plan().operation().keepsReleaseAndData()
+                || state.plan().operation() instanceof Operation.Restore) {
             return sentence(state);
         }
         return new RollbackChain(all, state)
                 .rolledBackBy()
                 .map(by -> "done by rollout " + by)
-                .or(() -> of(all, state)
-                        .later()
-                        .map(later -> "not possible now: rollout " + later + " ran after it"))
+                .or(() -> of(all, state).later().map(later -> "not possible now: rollout " + later + " ran after it"))
                 .orElseGet(() -> sentence(state));
     }
 
@@ -237,8 +237,7 @@ public final class RolloutHistory {
         return switch (state.plan().operation().kind()) {
             case UPGRADE, ROLLBACK, RESTORE -> releaseAndData(state);
             case RELOAD -> reload(state);
-            case PATCH ->
-                "not possible: updated packages are not downgraded; the product's release is unchanged";
+            case PATCH -> "not possible: updated packages are not downgraded; the product's release is unchanged";
             case RESTART, REPAIR -> "not needed: the rollout installs nothing";
         };
     }
@@ -283,7 +282,8 @@ public final class RolloutHistory {
     private static String reload(RolloutState state) {
         String id = state.id();
         if (state.plan().rollbackOf().isPresent()) {
-            return "possible: reload the files of rollout " + state.plan().rollbackOf().get();
+            return "possible: reload the files of rollout "
+                    + state.plan().rollbackOf().get();
         }
         if (loaded(state).isEmpty()) {
             return "possible: no node's modules have changed";

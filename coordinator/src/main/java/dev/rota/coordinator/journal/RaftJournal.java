@@ -292,8 +292,8 @@ public final class RaftJournal implements Journal {
         RecordLog records = RecordLog.open(files, limits.segmentBytes());
         try {
             if (!known && peers.isPresent() && records.last() > 0) {
-                throw new DamagedJournalException(
-                        path.resolve(MemberIdentity.FILE) + ": is missing although the journal contains " + records.last() + " records");
+                throw new DamagedJournalException(path.resolve(MemberIdentity.FILE)
+                        + ": is missing although the journal contains " + records.last() + " records");
             }
             MemberIdentity identity =
                     MemberIdentity.open(files, name, UUID.randomUUID().toString(), path.toString());
@@ -360,11 +360,13 @@ public final class RaftJournal implements Journal {
                     stopped);
         } else if (failure instanceof TimeoutException) {
             return JournalException.unknownOutcome(
-                    "journal " + path + ": not committed within " + limits.appendTimeout() + "; the entry may still be committed",
+                    "journal " + path + ": not committed within " + limits.appendTimeout()
+                            + "; the entry may still be committed",
                     failure);
         } else if (failure instanceof Proposals.Undecided) {
             return JournalException.unknownOutcome(
-                    "journal " + path + ": " + FailureText.describe(failure) + "; the entry may still be committed", failure);
+                    "journal " + path + ": " + FailureText.describe(failure) + "; the entry may still be committed",
+                    failure);
         } else if (!leader) {
             return new NotLeaderException(leaderName());
         }
@@ -424,7 +426,8 @@ public final class RaftJournal implements Journal {
         try {
             Running r = open();
             if (r.membership.voters().size() < 2) {
-                throw new JournalException("coordinator " + name + " is the only coordinator; no other can become the leader");
+                throw new JournalException(
+                        "coordinator " + name + " is the only coordinator; no other can become the leader");
             }
             r.raft.resign();
             return CompletableFuture.completedFuture(null);

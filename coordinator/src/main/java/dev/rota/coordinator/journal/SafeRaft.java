@@ -308,8 +308,8 @@ final class SafeRaft extends RAFT {
             } catch (IOException | RuntimeException e) {
                 die(e);
             } finally {
-                fresh.forEach(
-                        p -> p.result.completeExceptionally(new IllegalStateException("this member is not the leader")));
+                fresh.forEach(p ->
+                        p.result.completeExceptionally(new IllegalStateException("this member is not the leader")));
             }
         }
     }

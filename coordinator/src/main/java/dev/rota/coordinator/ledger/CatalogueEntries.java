@@ -33,7 +33,8 @@ final class CatalogueEntries {
                     ? new Outcome.Accepted(s, known.get().key())
                     : new Outcome.Rejected(
                             RefusalCode.RELEASE_EXISTS,
-                            r.product() + " " + r.version() + " is already in the catalogue with different content, artifact "
+                            r.product() + " " + r.version()
+                                    + " is already in the catalogue with different content, artifact "
                                     + known.get().artifact().sha256() + "; releases are immutable");
         }
         if (s.releases().size() >= CoordinatorState.MAX_RELEASES) {

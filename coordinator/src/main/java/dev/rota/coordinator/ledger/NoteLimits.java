@@ -8,8 +8,7 @@ import java.util.Optional;
 
 /** Limits the number and total size of a product's notes. */
 public final class NoteLimits {
-    private static final String ADVICE =
-            "; import only notes about upgrades, and use --prune to remove obsolete ones";
+    private static final String ADVICE = "; import only notes about upgrades, and use --prune to remove obsolete ones";
 
     private NoteLimits() {}
 
@@ -18,7 +17,8 @@ public final class NoteLimits {
         if (notes.size() > CoordinatorState.MAX_NOTES) {
             return Optional.of(new Outcome.Rejected(
                     RefusalCode.TOO_MANY_NOTES,
-                    product + " would have " + notes.size() + " notes, the limit is " + CoordinatorState.MAX_NOTES + ADVICE));
+                    product + " would have " + notes.size() + " notes, the limit is " + CoordinatorState.MAX_NOTES
+                            + ADVICE));
         }
         long bytes = notes.stream().mapToLong(NoteRef::sizeBytes).sum();
         return bytes <= CoordinatorState.MAX_NOTES_BYTES
@@ -26,6 +26,6 @@ public final class NoteLimits {
                 : Optional.of(new Outcome.Rejected(
                         RefusalCode.NOTES_TOO_LARGE,
                         "the notes of " + product + " would total " + bytes + " bytes, the limit is "
-                                    + CoordinatorState.MAX_NOTES_BYTES + ADVICE));
+                                + CoordinatorState.MAX_NOTES_BYTES + ADVICE));
     }
 }

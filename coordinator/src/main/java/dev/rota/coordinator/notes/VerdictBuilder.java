@@ -110,7 +110,8 @@ final class VerdictBuilder {
             (relation == Relation.GENERAL ? generalUnclear : unclear).add(new Reason(why, true, Optional.of(finding)));
         } else if (statement.tentative()) {
             (relation == Relation.GENERAL ? generalUnclear : unclear)
-                    .add(new Reason("the note says that a soft upgrade may not be possible", true, Optional.of(finding)));
+                    .add(new Reason(
+                            "the note says that a soft upgrade may not be possible", true, Optional.of(finding)));
         } else {
             (relation == Relation.GENERAL ? generalBans : bans)
                     .add(new Reason("the note forbids a soft upgrade", true, Optional.of(finding)));
@@ -170,11 +171,13 @@ final class VerdictBuilder {
             return;
         }
         if (!compatible) {
-            unclear.add(
-                    new Reason("the database changes, and the notes do not say that old nodes are compatible with it", true, change));
-        } else if (lock.isPresent()) {
             unclear.add(new Reason(
-                    "old nodes are compatible with the database change, but it locks tables", true, lock));
+                    "the database changes, and the notes do not say that old nodes are compatible with it",
+                    true,
+                    change));
+        } else if (lock.isPresent()) {
+            unclear.add(
+                    new Reason("old nodes are compatible with the database change, but it locks tables", true, lock));
         }
     }
 

@@ -271,8 +271,8 @@ public final class NotificationRules {
         } else if (r.status() instanceof RolloutStatus.WaitingForCalendar b) {
             barred(was, r, b);
         } else if (r.status() instanceof RolloutStatus.Running && was instanceof RolloutStatus.WaitingForCalendar b) {
-            String sentence =
-                    RolloutDescriptions.does(r.plan()) + " resumed; it had been waiting for the calendar since " + b.since();
+            String sentence = RolloutDescriptions.does(r.plan())
+                    + " resumed; it had been waiting for the calendar since " + b.since();
             about(r, NotificationKind.OPENED, "", "", sentence, "rota rollouts watch " + r.id());
         } else if (r.status() instanceof RolloutStatus.Held h) {
             boolean known = was instanceof RolloutStatus.Held w

@@ -54,7 +54,9 @@ public final class PrivateFiles {
         for (Path file : files) {
             if (Files.exists(file)) {
                 throw new FileAlreadyExistsException(
-                        file.toString(), null, "already exists and is never overwritten; move it or choose another directory");
+                        file.toString(),
+                        null,
+                        "already exists and is never overwritten; move it or choose another directory");
             }
         }
     }

@@ -45,9 +45,7 @@ public final class BackupService {
             }
             if (clusterOf.isEmpty() && !subject.isEmpty()) {
                 throw new Refusal(
-                        Refusal.Kind.NOT_FOUND,
-                        RefusalCode.NO_NODE,
-                        "there is no node or cluster '" + subject + "'");
+                        Refusal.Kind.NOT_FOUND, RefusalCode.NO_NODE, "there is no node or cluster '" + subject + "'");
             }
             List<String> nodes = List.copyOf(clusterOf.keySet());
             return gate.respond(agentQueries.backups(nodes), lists -> view(clusterOf, lists));

@@ -63,21 +63,24 @@ public final class CalendarImportService {
 
     private ImportSource source(ImportCalendarRequest q, String by, Instant now) throws Refusal {
         if (q.getFile().size() > MAX_FILE_BYTES) {
-            throw usage("the calendar file is too large: expected at most " + MAX_FILE_BYTES + " bytes, found " + q.getFile().size() + "; export only the maintenance calendar");
+            throw usage("the calendar file is too large: expected at most " + MAX_FILE_BYTES + " bytes, found "
+                    + q.getFile().size() + "; export only the maintenance calendar");
         }
         if (!q.getPrefix().isEmpty()) {
             CalendarRequests.name("calendar", q.getPrefix());
         }
         if (q.getPrefix().length() > MAX_PREFIX) {
-            throw usage("the prefix must be at most " + MAX_PREFIX + " characters, to leave room for the event's title");
+            throw usage(
+                    "the prefix must be at most " + MAX_PREFIX + " characters, to leave room for the event's title");
         }
         if (!q.getZone().isEmpty() && !ZoneId.getAvailableZoneIds().contains(q.getZone())) {
-            throw usage(
-                    "unknown time zone '" + q.getZone() + "'; use an IANA name such as Europe/Berlin");
+            throw usage("unknown time zone '" + q.getZone() + "'; use an IANA name such as Europe/Berlin");
         }
         CalendarFile file = CalendarFile.read(q.getFile().toByteArray(), q.getZone(), now);
         if (file.events().size() > MAX_EVENTS) {
-            throw usage("the calendar file is too large: expected at most " + MAX_EVENTS + " current or future events, found " + file.events().size() + "; export only the maintenance calendar");
+            throw usage("the calendar file is too large: expected at most " + MAX_EVENTS
+                    + " current or future events, found " + file.events().size()
+                    + "; export only the maintenance calendar");
         }
         if (q.getPrune()
                 && file.events().isEmpty()

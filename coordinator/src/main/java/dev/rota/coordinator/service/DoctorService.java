@@ -125,7 +125,8 @@ public final class DoctorService {
 
     private CompletableFuture<RepairResult> byHand(RepairRequest q, String by) throws Refusal {
         if (q.getByHand().isBlank() || q.getByHand().length() > MAX_REASON || q.getIdsCount() == 0) {
-            throw usage("give the ids of what was undone manually, and a description of 1 to " + MAX_REASON + " characters");
+            throw usage("give the ids of what was undone manually, and a description of 1 to " + MAX_REASON
+                    + " characters");
         }
         return gate.respond(
                 byHand.undone(

@@ -61,7 +61,8 @@ final class ModulesUpload implements Upload<UploadModulesRequest, UploadedModule
         config.cluster(h.getCluster());
         Requests.text("a file name", h.getFileName(), Requests.MAX_TEXT);
         if (h.getSizeBytes() < 1 || h.getSizeBytes() > MAX_BYTES) {
-            throw Requests.usage("expected 1 byte to " + (MAX_BYTES >> 20) + " MB of module files, found " + Long.toUnsignedString(h.getSizeBytes()) + " bytes; add larger files as a release");
+            throw Requests.usage("expected 1 byte to " + (MAX_BYTES >> 20) + " MB of module files, found "
+                    + Long.toUnsignedString(h.getSizeBytes()) + " bytes; add larger files as a release");
         }
         upload = store.begin(h.getSizeBytes(), h.getSha256());
     }

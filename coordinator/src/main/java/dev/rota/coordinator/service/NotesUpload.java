@@ -87,7 +87,9 @@ final class NotesUpload implements Upload<ImportNotesRequest, NotesImport> {
             throw new Refusal(
                     Refusal.Kind.REFUSED,
                     RefusalCode.TOO_MANY_NOTES,
-                    "too many notes: the limit per product is " + CoordinatorState.MAX_NOTES + " notes and " + CoordinatorState.MAX_NOTES_BYTES + " bytes in total; import only the notes about upgrades");
+                    "too many notes: the limit per product is " + CoordinatorState.MAX_NOTES + " notes and "
+                            + CoordinatorState.MAX_NOTES_BYTES
+                            + " bytes in total; import only the notes about upgrades");
         }
         note = file;
         bytes = ByteBuffer.allocate((int) file.getSizeBytes());
@@ -133,8 +135,9 @@ final class NotesUpload implements Upload<ImportNotesRequest, NotesImport> {
 
         NotesHeader h = header;
         if (h == null || note != null || received.isEmpty()) {
-            String what =
-                    h == null ? "the upload contains no header" : note != null ? "the last note is incomplete" : "the upload contains no notes";
+            String what = h == null
+                    ? "the upload contains no header"
+                    : note != null ? "the last note is incomplete" : "the upload contains no notes";
             throw Requests.usage(what);
         }
         return gate.respond(

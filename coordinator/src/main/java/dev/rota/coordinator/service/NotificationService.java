@@ -110,10 +110,13 @@ public final class NotificationService {
         String name = s.target().name();
         Problem.Builder b = Problem.newBuilder()
                 .setCode(DiagnosticCode.NOTIFICATIONS.name())
-                .setSentence(
-                        name + (s.failingSince().isPresent() ? " does not accept notifications: " + s.said() : " missed some notifications")
-                                + "; " + s.waiting() + " queued, " + s.lost() + " dropped")
-                .setAdvice("'rota notifications --failed' lists them; 'rota notifications test " + name + "' tests the target");
+                .setSentence(name
+                        + (s.failingSince().isPresent()
+                                ? " does not accept notifications: " + s.said()
+                                : " missed some notifications")
+                        + "; " + s.waiting() + " queued, " + s.lost() + " dropped")
+                .setAdvice("'rota notifications --failed' lists them; 'rota notifications test " + name
+                        + "' tests the target");
         s.failingSince().ifPresent(t -> b.setSince(TimeCodec.timestamp(t)));
         return b.build();
     }

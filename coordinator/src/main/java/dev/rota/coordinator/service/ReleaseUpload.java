@@ -79,7 +79,8 @@ final class ReleaseUpload implements Upload<AddReleaseRequest, dev.rota.wire.ope
         Requests.version(h.getVersion());
         if (!h.getFollows().isEmpty()
                 && Requests.version(h.getFollows()).compareTo(Requests.version(h.getVersion())) >= 0) {
-            throw Requests.usage(h.getVersion() + " cannot follow " + h.getFollows() + ", which is not older; correct --version or --follows");
+            throw Requests.usage(h.getVersion() + " cannot follow " + h.getFollows()
+                    + ", which is not older; correct --version or --follows");
         }
         if (h.hasSoft() && h.getReason().isBlank()) {
             throw Requests.usage("a release that is declared soft or full-stop needs a reason");

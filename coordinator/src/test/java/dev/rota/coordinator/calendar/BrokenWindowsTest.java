@@ -132,6 +132,8 @@ class BrokenWindowsTest {
                 w.by(),
                 w.at());
 
-        broken(slip, "it excludes 2027-01-05T00:00, but starts at 2027-01-05T20:00 that day; exclude that time instead");
+        broken(
+                slip,
+                "it excludes 2027-01-05T00:00, but starts at 2027-01-05T20:00 that day; exclude that time instead");
     }
 }

@@ -17,7 +17,8 @@ class HoldRemedyTest {
 
     private String remedy(String code, String sentence, String... evidence) {
         return HoldRemedy.of(
-                rollout, new Held(code, "n2", Phase.DRAIN, sentence, List.of(evidence), Situation.T0, Optional.empty()));
+                rollout,
+                new Held(code, "n2", Phase.DRAIN, sentence, List.of(evidence), Situation.T0, Optional.empty()));
     }
 
     @Test

@@ -130,7 +130,8 @@ class NotificationRulesTest {
         admit(CalendarAdmission.until(drive.now().plus(Duration.ofHours(4)), Optional.empty()));
         assertThat(news())
                 .containsExactly(
-                        "opened: the upgrade of chat to 23.04 resumed; it had been waiting for the calendar since " + since);
+                        "opened: the upgrade of chat to 23.04 resumed; it had been waiting for the calendar since "
+                                + since);
     }
 
     @Test

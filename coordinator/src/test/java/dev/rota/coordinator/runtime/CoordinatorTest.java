@@ -625,7 +625,8 @@ public final class CoordinatorTest {
         Hello hello = agents.hello();
 
         assertThat(coordinator.agentEvents().admit("n1", hello)).isEmpty();
-        assertThat(coordinator.agentEvents().admit("n9", hello).orElseThrow()).contains("node 'n9' is not in any cluster");
+        assertThat(coordinator.agentEvents().admit("n9", hello).orElseThrow())
+                .contains("node 'n9' is not in any cluster");
         assertThat(coordinator
                         .agentEvents()
                         .admit("n1", hello.toBuilder().setRecipe("mail").build())
@@ -713,7 +714,8 @@ public final class CoordinatorTest {
         assertThat(announcedAfter(look)).singleElement().satisfies(told -> {
             assertThat(told.silent()).contains(new Entry.SilentAgent(id, node));
             assertThat(told.text())
-                    .startsWith("the upgrade of chat to 2.0 is waiting for the agent of " + node + ", which is not responding")
+                    .startsWith("the upgrade of chat to 2.0 is waiting for the agent of " + node
+                            + ", which is not responding")
                     .contains("backup step of " + node, "fails if there is no result by ");
         });
         assertThat(coordinator.state().rollout(id).orElseThrow().status()).isInstanceOf(RolloutStatus.Running.class);

@@ -144,7 +144,8 @@ class CalendarImportServiceTest {
         assertThat(take(file(MOVE).setFreezes(true))).hasSize(1);
 
         assertThat(take(file().setFreezes(true))).isEmpty();
-        assertThatThrownBy(() -> take(file().setFreezes(true).setPrune(true))).hasMessageContaining("contains no events");
+        assertThatThrownBy(() -> take(file().setFreezes(true).setPrune(true)))
+                .hasMessageContaining("contains no events");
         assertThat(calendar().getFreezesCount()).isOne();
     }
 
@@ -154,7 +155,8 @@ class CalendarImportServiceTest {
                 .hasMessageContaining("is not a valid calendar name");
         assertThatThrownBy(() -> take(file(NIGHTS).setPrefix("a-prefix-that-is-long")))
                 .hasMessageContaining("at most 20");
-        assertThatThrownBy(() -> take(file(NIGHTS).setZone("Berlin"))).hasMessageContaining("unknown time zone 'Berlin'");
+        assertThatThrownBy(() -> take(file(NIGHTS).setZone("Berlin")))
+                .hasMessageContaining("unknown time zone 'Berlin'");
         assertThatThrownBy(() -> take(file("X:" + "y".repeat(1 << 20) + "\n")))
                 .hasMessageContaining("at most 1048576 bytes");
     }

@@ -137,8 +137,7 @@ class CalendarServiceTest {
         calls.stub().addFreeze(add(freeze("sales"), "q1", false));
 
         assertThat(refusal(() -> calls.stub().addFreeze(add(freeze("stock"), "q1", false))))
-                .isEqualTo(
-                        "REQUEST_ID: request id q1 was already used for sales; use a new id for stock");
+                .isEqualTo("REQUEST_ID: request id q1 was already used for sales; use a new id for stock");
         assertThat(refusal(() -> calls.stub().addFreeze(add(freeze("stock"), "", false))))
                 .startsWith("USAGE: a request that changes something needs an id");
     }
@@ -149,7 +148,8 @@ class CalendarServiceTest {
         add(freeze("stock"));
 
         assertThat(refusal(() -> calls.add(hourly("sales", Duration.ofMinutes(20)))))
-                .startsWith("WINDOW_EXISTS: window sales already exists, added by ada; choose another name, or use --replace");
+                .startsWith(
+                        "WINDOW_EXISTS: window sales already exists, added by ada; choose another name, or use --replace");
         assertThat(refusal(() -> add(freeze("stock")))).startsWith("FREEZE_EXISTS: freeze stock already exists");
 
         calls.stub()
@@ -172,7 +172,10 @@ class CalendarServiceTest {
         return Stream.of(
                 window("no name", w -> w.setName(""), "USAGE: '' is not a valid window name: expected 1 to 60 letters"),
                 window("a name that means something", w -> w.setName("any"), "USAGE: 'any' is not a valid window name"),
-                window("a name with a space", w -> w.setName("on sunday"), "USAGE: 'on sunday' is not a valid window name"),
+                window(
+                        "a name with a space",
+                        w -> w.setName("on sunday"),
+                        "USAGE: 'on sunday' is not a valid window name"),
                 window("no zone", w -> w.setZone(""), "USAGE: a window requires a time zone"),
                 window(
                         "a mistyped zone",
@@ -191,8 +194,14 @@ class CalendarServiceTest {
                         "no such day",
                         w -> w.addDates("2027-02-30T14:00"),
                         "USAGE: each of the additional starts must be a local"),
-                window("open for no time", w -> w.setDurationMs(0), "USAGE: expected a window duration of 1 minute to 31 days"),
-                window("open for less than no time", w -> w.setDurationMs(-1), "USAGE: expected a window duration of 1 minute"),
+                window(
+                        "open for no time",
+                        w -> w.setDurationMs(0),
+                        "USAGE: expected a window duration of 1 minute to 31 days"),
+                window(
+                        "open for less than no time",
+                        w -> w.setDurationMs(-1),
+                        "USAGE: expected a window duration of 1 minute"),
                 window(
                         "open for a second",
                         w -> w.setDurationMs(1000),
@@ -284,8 +293,9 @@ class CalendarServiceTest {
                 remove("force", "night").toBuilder().setForce(true).build();
 
         assertThat(refusal(() -> calls.stub().removeWindow(remove("1", "night"))))
-                .isEqualTo("WINDOW_IN_USE: plan " + plan.getId().substring(0, 12)
-                        + " (upgrade of chat, by ada) can still be applied and would be left without a window; use --force to remove window night anyway");
+                .isEqualTo(
+                        "WINDOW_IN_USE: plan " + plan.getId().substring(0, 12)
+                                + " (upgrade of chat, by ada) can still be applied and would be left without a window; use --force to remove window night anyway");
 
         calls.stub()
                 .applyPlan(ApplyPlanRequest.newBuilder()
@@ -330,7 +340,8 @@ class CalendarServiceTest {
                 .build();
         ReleaseAllRequest release =
                 ReleaseAllRequest.newBuilder().setRequestId("release").build();
-        assertThat(refusal(() -> calls.stub().releaseAll(release))).startsWith("NOT_HELD: 'rota hold --all' is not active");
+        assertThat(refusal(() -> calls.stub().releaseAll(release)))
+                .startsWith("NOT_HELD: 'rota hold --all' is not active");
 
         assertThat(calls.stub().holdAll(hold).getStandstill().getReason()).isEqualTo("fire");
         assertThat(calendar().getStandstill().getBy()).isEqualTo("ada");

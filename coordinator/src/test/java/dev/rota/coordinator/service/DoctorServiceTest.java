@@ -100,7 +100,8 @@ class DoctorServiceTest {
                         .getAlarmsList())
                 .singleElement()
                 .asString()
-                .startsWith("AGENT_SILENT: the upgrade of chat to 2.0 is waiting for the agent of n1, which is not responding")
+                .startsWith(
+                        "AGENT_SILENT: the upgrade of chat to 2.0 is waiting for the agent of n1, which is not responding")
                 .contains("fails if there is no result by ");
     }
 

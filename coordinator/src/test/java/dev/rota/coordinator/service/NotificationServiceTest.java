@@ -148,7 +148,8 @@ class NotificationServiceTest {
         await().untilAsserted(() -> assertThat(problems())
                 .singleElement()
                 .satisfies(p -> assertThat(p.getSentence())
-                        .isEqualTo("gone does not accept notifications: answered with status 404; 0 queued, 1 dropped")));
+                        .isEqualTo(
+                                "gone does not accept notifications: answered with status 404; 0 queued, 1 dropped")));
     }
 
     private List<Problem> problems() {

@@ -212,7 +212,8 @@ final class ScriptServiceTest {
         }
         assertThat(run("q3", much.build()).getProblemsList())
                 .singleElement()
-                .satisfies(p -> assertThat(p.getSentence()).startsWith("the script is too large: expected at most 64KB"));
+                .satisfies(
+                        p -> assertThat(p.getSentence()).startsWith("the script is too large: expected at most 64KB"));
         assertThat(problems(run(
                         "q4",
                         TWO.toBuilder()

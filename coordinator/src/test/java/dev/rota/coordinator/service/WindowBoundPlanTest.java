@@ -109,8 +109,7 @@ class WindowBoundPlanTest {
         assertThat(refusal(() -> plan(calls.upgrade("nigth"))))
                 .isEqualTo("NO_WINDOW: there is no window 'nigth'; known windows: night");
         assertThat(refusal(() -> plan(calls.upgrade("").setAtClose("hold"))))
-                .startsWith(
-                        "USAGE: --at-close requires --in-window");
+                .startsWith("USAGE: --at-close requires --in-window");
         assertThat(refusal(() -> plan(calls.upgrade("night").setAtClose("stop"))))
                 .isEqualTo("USAGE: --at-close must be finish, rollback or hold, not 'stop'");
     }
@@ -120,8 +119,9 @@ class WindowBoundPlanTest {
         calls.add(hourly("night", TWO_TURNS).setScope(Scope.newBuilder().addOperations("restart")));
 
         assertThat(refusal(() -> plan(calls.upgrade("night"))))
-                .isEqualTo("WINDOW_SCOPE: window night does not apply to this plan (upgrade of chat, soft): it is limited to the"
-                        + " operation restart");
+                .isEqualTo(
+                        "WINDOW_SCOPE: window night does not apply to this plan (upgrade of chat, soft): it is limited to the"
+                                + " operation restart");
         assertThat(refusal(() -> plan(calls.upgrade("any"))))
                 .startsWith("NO_WINDOW: no window applies to this plan (upgrade of chat, soft)");
         assertThat(plan(calls.upgrade("night").clearTo().setRestart(true))
@@ -200,9 +200,8 @@ class WindowBoundPlanTest {
                         .setName("  of that, stop")
                         .setValue("0s")
                         .setSource("history")
-                        .setThen(
-                                "nothing: this is an estimate; the last 3 times in this cluster it took 0s, at most"
-                                        + " 0s")
+                        .setThen("nothing: this is an estimate; the last 3 times in this cluster it took 0s, at most"
+                                + " 0s")
                         .build());
     }
 
@@ -237,8 +236,9 @@ class WindowBoundPlanTest {
                         "with the current calendar, the remaining work would end by 2027-03-01T14:10:00Z");
         assertThat(refusal(() ->
                         calls.stub().applyPlan(application(plan).setNoWait(true).build())))
-                .isEqualTo("OUTSIDE_WINDOW: the rollout would have to wait: window night is closed; the next opening starts at"
-                        + " 2027-03-01T13:00:00Z");
+                .isEqualTo(
+                        "OUTSIDE_WINDOW: the rollout would have to wait: window night is closed; the next opening starts at"
+                                + " 2027-03-01T13:00:00Z");
 
         String id = apply(plan).getId();
         Rollout rollout = waiting(id);
@@ -338,7 +338,8 @@ class WindowBoundPlanTest {
         assertThat(watched.next().getBinding().getAlarm()).startsWith("'upgrade n1' needs 20m10s");
         assertThat(problems()).containsExactly("NEVER_FITS");
         assertThat(status().getClusters(0).getAlarmsList())
-                .containsExactly("NEVER_FITS: 'upgrade n1' needs 20m10s, including time for a rollback; the longest upcoming opening is 15m");
+                .containsExactly(
+                        "NEVER_FITS: 'upgrade n1' needs 20m10s, including time for a rollback; the longest upcoming opening is 15m");
         assertThat(why(id).getEvidenceList()).anyMatch(e -> e.startsWith("[NEVER_FITS] 'upgrade n1' needs 20m10s"));
         assertThat(why(kept.getId()).getEvidenceList()).anyMatch(e -> e.startsWith("[NEVER_FITS] the upgrade of chat"));
     }

@@ -16,8 +16,8 @@ public final class FailureLine {
     private static final Pattern COLOR = Pattern.compile("\\e\\[[0-9;]*[A-Za-z]");
 
     /** A script's {@code error:} label, or the position at which the agent's own shell wrapper failed. */
-    private static final Pattern PREFIX = Pattern.compile(
-            "^(?:(?i:error): +|rota-job: (?:line )?\\d+: (?:exec: )?(?:.*: (?=Exec format error$))?)");
+    private static final Pattern PREFIX =
+            Pattern.compile("^(?:(?i:error): +|rota-job: (?:line )?\\d+: (?:exec: )?(?:.*: (?=Exec format error$))?)");
 
     private FailureLine() {}
 
@@ -41,7 +41,9 @@ public final class FailureLine {
     }
 
     private static Optional<String> last(List<String> lines) {
-        return lines.stream().reduce((earlier, later) -> later).map(line -> shorten(PREFIX.matcher(line).replaceFirst("")));
+        return lines.stream()
+                .reduce((earlier, later) -> later)
+                .map(line -> shorten(PREFIX.matcher(line).replaceFirst("")));
     }
 
     /** Cuts the middle, because a line starts with its subject and often ends with the remedy. */

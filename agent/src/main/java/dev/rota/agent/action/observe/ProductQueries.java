@@ -191,8 +191,7 @@ public final class ProductQueries {
         String name = request.method() + " " + request.url() + " ";
         try {
             HttpClient.Answer answer = HttpClient.send(request, limit);
-            return new QueryResult(
-                    answer.body(), HttpClient.refusal(request, answer), answer.truncated());
+            return new QueryResult(answer.body(), HttpClient.refusal(request, answer), answer.truncated());
         } catch (IOException e) {
             return QueryResult.failed("", name + "failed: " + e.getMessage());
         }

@@ -88,8 +88,7 @@ public final class UnpackAction implements Action<Work.Unpack> {
             return;
         }
         if (FileTrees.exists(to) && marker(to).isEmpty()) {
-            throw new ActionFailure(
-                    StepCode.BAD_PATH, to + " exists and was not unpacked by Rota; move it away first");
+            throw new ActionFailure(StepCode.BAD_PATH, to + " exists and was not unpacked by Rota; move it away first");
         }
         Files.createDirectories(parent);
         FileTrees.sweep(to);

@@ -114,7 +114,8 @@ class ConditionEvaluatorTest {
         assertThat(bench.ask(lacks).holds()).isTrue();
         assertThat(bench.ask(new Condition.MemberListed("${node.member}", true)).holds())
                 .isTrue();
-        assertThat(bench.ask(new Condition.MemberListed("m-n3", true)).found()).isEqualTo("expected member m-n3, found members m-n1");
+        assertThat(bench.ask(new Condition.MemberListed("m-n3", true)).found())
+                .isEqualTo("expected member m-n3, found members m-n1");
     }
 
     @Test
@@ -124,7 +125,8 @@ class ConditionEvaluatorTest {
         assertThat(bench.ask(new Condition.VersionRuns("1.10.0")).holds()).isTrue();
         assertThat(bench.ask(new Condition.VersionRuns("1.1")).found()).isEqualTo("expected version 1.1, found 1.10");
         bench.file("version", "none");
-        assertThat(bench.ask(new Condition.VersionRuns("1.1")).found()).contains("expected the version in the query's output, found 'none'");
+        assertThat(bench.ask(new Condition.VersionRuns("1.1")).found())
+                .contains("expected the version in the query's output, found 'none'");
     }
 
     @Test
@@ -173,7 +175,8 @@ class ConditionEvaluatorTest {
         }
         assertThat(bench.ask(both)).satisfies(answer -> {
             assertThat(answer.holds()).isFalse();
-            assertThat(answer.found()).startsWith("expected room at " + dir.resolve("data/backups") + " for a backup of up to 4 TB ");
+            assertThat(answer.found())
+                    .startsWith("expected room at " + dir.resolve("data/backups") + " for a backup of up to 4 TB ");
         });
     }
 

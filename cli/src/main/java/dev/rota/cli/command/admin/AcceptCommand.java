@@ -15,9 +15,8 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "accept",
         header = "Accept the current state of nodes as the expected state.",
-        description =
-                "Record the nodes' current state and membership as expected. This clears the drift in status and"
-                        + " nodes, and new plans start from this state. Requires the operator role.",
+        description = "Record the nodes' current state and membership as expected. This clears the drift in status and"
+                + " nodes, and new plans start from this state. Requires the operator role.",
         footerHeading = "%nExamples:%n",
         footer = {
             "  rota nodes accept n2 --reason 'restored manually'",

@@ -18,17 +18,15 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "coordinators",
         header = "List, add and remove coordinators, or change the leader.",
-        description =
-                "Manage the coordinators that share one journal. Three coordinators tolerate the loss of one,"
-                        + " five the loss of two.")
+        description = "Manage the coordinators that share one journal. Three coordinators tolerate the loss of one,"
+                + " five the loss of two.")
 public final class CoordinatorsCommand extends CommandGroup {
     /** An election takes less than this many looks, also when a candidate just hangs. */
     private static final int LOOKS = 40;
 
     private static final Duration PAUSE = Duration.ofMillis(250);
 
-    private static final String FILES =
-            "hint: also update the other coordinators' configuration files: ";
+    private static final String FILES = "hint: also update the other coordinators' configuration files: ";
 
     @Command(
             name = "list",
@@ -74,10 +72,9 @@ public final class CoordinatorsCommand extends CommandGroup {
     @Command(
             name = "remove",
             header = "Remove a coordinator.",
-            description =
-                    "Remove a coordinator's vote, for example after its host is permanently lost. Refused for the"
-                            + " leader (use step-down first), for the last coordinator, and when too few of the others are"
-                            + " reachable. Requires the admin role.",
+            description = "Remove a coordinator's vote, for example after its host is permanently lost. Refused for the"
+                    + " leader (use step-down first), for the last coordinator, and when too few of the others are"
+                    + " reachable. Requires the admin role.",
             footerHeading = "%nExamples:%n",
             footer = "  rota coordinators remove rota-2")
     public static final class Remove extends OneCoordinator {
@@ -96,9 +93,8 @@ public final class CoordinatorsCommand extends CommandGroup {
     @Command(
             name = "step-down",
             header = "Transfer the leadership to another coordinator.",
-            description =
-                    "Make the leader step down, for example before rebooting its host, and wait for a new leader."
-                            + " Rollouts continue. Requires the admin role.",
+            description = "Make the leader step down, for example before rebooting its host, and wait for a new leader."
+                    + " Rollouts continue. Requires the admin role.",
             footerHeading = "%nExamples:%n",
             footer = "  rota coordinators step-down")
     public static final class StepDown extends RemoteCommand {

@@ -44,7 +44,10 @@ public final class DoctorCommand extends RemoteCommand {
             description = "Only this cluster. Default: all.")
     String cluster = "";
 
-    @Parameters(index = "1..*", paramLabel = "ID", description = "With --fix: only these problems. Default: all in the cluster.")
+    @Parameters(
+            index = "1..*",
+            paramLabel = "ID",
+            description = "With --fix: only these problems. Default: all in the cluster.")
     List<String> ids = new ArrayList<>();
 
     @Option(names = "--fix", description = "Undo what is safe to undo.")
@@ -72,7 +75,8 @@ public final class DoctorCommand extends RemoteCommand {
         }
         if (byHand != null && (byHand.isBlank() || fix || ids.isEmpty())) {
             throw CommandFailure.of(
-                    ExitCode.USAGE, "--by-hand requires problem ids and a description of the repair, and cannot be used with --fix");
+                    ExitCode.USAGE,
+                    "--by-hand requires problem ids and a description of the repair, and cannot be used with --fix");
         }
         if (!fix && (wait || (byHand == null && !ids.isEmpty()))) {
             throw CommandFailure.of(ExitCode.USAGE, "ids and --wait require --fix");

@@ -19,8 +19,7 @@ import picocli.CommandLine.Parameters;
             "       rota nodes restore [OPTIONS] NODE",
             "       rota nodes modules NODE|CLUSTER",
         },
-        description =
-                "List every node with its version, service state, agent, current phase and problems.",
+        description = "List every node with its version, service state, agent, current phase and problems.",
         footerHeading = "%nExamples:%n",
         footer = {"  rota nodes", "  rota nodes chat --output json", "  rota nodes backups chat"})
 public final class NodesCommand extends RemoteCommand {

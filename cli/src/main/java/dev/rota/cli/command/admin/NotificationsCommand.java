@@ -22,9 +22,8 @@ import picocli.CommandLine.Parameters;
             "rota notifications [list] [OPTIONS]",
             "       rota notifications test NAME",
         },
-        description =
-                "List the notification targets, whether they are reachable, and the results of recent"
-                        + " notifications. Targets are defined in the coordinators' configuration.",
+        description = "List the notification targets, whether they are reachable, and the results of recent"
+                + " notifications. Targets are defined in the coordinators' configuration.",
         footerHeading = "%nExamples:%n",
         footer = {"  rota notifications", "  rota notifications --failed --to pager", "  rota notifications test pager"
         })
@@ -39,7 +38,11 @@ public final class NotificationsCommand extends RemoteCommand {
         @Option(names = "--failed", description = "Only failed or pending notifications.")
         boolean failed;
 
-        @Option(names = "--to", paramLabel = "NAME", defaultValue = "", description = "Only notifications to this target.")
+        @Option(
+                names = "--to",
+                paramLabel = "NAME",
+                defaultValue = "",
+                description = "Only notifications to this target.")
         String to = "";
 
         @Option(
@@ -108,10 +111,9 @@ public final class NotificationsCommand extends RemoteCommand {
     @Command(
             name = "test",
             header = "Send a test notification.",
-            description =
-                    "Send one test notification from the leader and show the result. Exits with 7 if it was not"
-                            + " delivered. Requires the operator role. Each coordinator has its own configuration: to test"
-                            + " another, run 'rota-coordinator check --notify NAME' on its host.",
+            description = "Send one test notification from the leader and show the result. Exits with 7 if it was not"
+                    + " delivered. Requires the operator role. Each coordinator has its own configuration: to test"
+                    + " another, run 'rota-coordinator check --notify NAME' on its host.",
             footerHeading = "%nExamples:%n",
             footer = "  rota notifications test pager")
     public static final class Test extends RemoteCommand {

@@ -14,9 +14,8 @@ import picocli.CommandLine.Command;
 @Command(
         name = "status",
         header = "Show the coordinators and all clusters.",
-        description =
-                "Show the coordinator that answered, the leader, and each cluster's nodes, running versions and"
-                        + " active rollout.",
+        description = "Show the coordinator that answered, the leader, and each cluster's nodes, running versions and"
+                + " active rollout.",
         footerHeading = "%nExamples:%n",
         footer = {"  rota status", "  rota status --output json"})
 public final class StatusCommand extends RemoteCommand {

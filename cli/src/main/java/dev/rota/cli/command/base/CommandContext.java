@@ -121,9 +121,7 @@ public final class CommandContext {
         String variable = variable("ROTA_COORDINATOR");
         if (variable.isBlank()) {
             throw CommandFailure.of(
-                    ExitCode.USAGE,
-                    "no coordinator given",
-                    "pass --coordinator HOST:PORT or set ROTA_COORDINATOR");
+                    ExitCode.USAGE, "no coordinator given", "pass --coordinator HOST:PORT or set ROTA_COORDINATOR");
         }
         try {
             return Arrays.stream(variable.split(",", -1))

@@ -25,9 +25,8 @@ public final class GlobalOptions {
             names = "--coordinator",
             scope = ScopeType.INHERIT,
             paramLabel = "HOST:PORT",
-            description =
-                    "Coordinator address. Repeat it to try several in order. Default: ROTA_COORDINATOR"
-                        + " (comma-separated).")
+            description = "Coordinator address. Repeat it to try several in order. Default: ROTA_COORDINATOR"
+                    + " (comma-separated).")
     List<Address> coordinators = new ArrayList<>();
 
     @Option(

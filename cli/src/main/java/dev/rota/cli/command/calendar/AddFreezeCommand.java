@@ -124,7 +124,8 @@ public final class AddFreezeCommand extends RemoteCommand {
         if (!ends.isAfter(begins)) {
             CommandFailure failure = CommandFailure.of(
                     ExitCode.USAGE,
-                    "the freeze would end at " + ends.atZone(clocks).toOffsetDateTime() + ", which is not after its start at "
+                    "the freeze would end at " + ends.atZone(clocks).toOffsetDateTime()
+                            + ", which is not after its start at "
                             + begins.atZone(clocks).toOffsetDateTime());
             throw end.to != null && end.to.relative()
                     ? failure.hint("--to +2h counts from now; --for 2h counts from the start")

@@ -74,9 +74,8 @@ public final class AddWindowCommand extends RemoteCommand {
             required = true,
             paramLabel = "TIME",
             converter = WallClockTime.Converter.class,
-            description =
-                    "First opening, such as 2027-03-28T02:00, or the next matching day after it. With --daily,"
-                            + " --weekly or --monthly, a time alone (02:00) is enough.")
+            description = "First opening, such as 2027-03-28T02:00, or the next matching day after it. With --daily,"
+                    + " --weekly or --monthly, a time alone (02:00) is enough.")
     WallClockTime start = new WallClockTime(Optional.empty(), Optional.empty());
 
     @Option(
@@ -112,7 +111,9 @@ public final class AddWindowCommand extends RemoteCommand {
     @Option(names = "--replace", description = "Replace an existing window of the same name.")
     boolean replace;
 
-    @Option(names = "--dry-run", description = "Show when the window would open, without adding it. The viewer role is sufficient.")
+    @Option(
+            names = "--dry-run",
+            description = "Show when the window would open, without adding it. The viewer role is sufficient.")
     boolean dryRun;
 
     public AddWindowCommand(CommandContext context) {

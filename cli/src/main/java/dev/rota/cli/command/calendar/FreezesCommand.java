@@ -20,10 +20,9 @@ import picocli.CommandLine.Parameters;
             "       rota freezes import [OPTIONS] FILE",
             "       rota freezes remove NAME",
         },
-        description =
-                "List the current and upcoming freezes. A freeze blocks new work, even inside a window. Turns in"
-                        + " progress continue until their nodes serve. A freeze blocks rollbacks and restores only if it"
-                        + " names those operations.",
+        description = "List the current and upcoming freezes. A freeze blocks new work, even inside a window. Turns in"
+                + " progress continue until their nodes serve. A freeze blocks rollbacks and restores only if it"
+                + " names those operations.",
         footerHeading = "%nExamples:%n",
         footer = {
             "  rota freezes",

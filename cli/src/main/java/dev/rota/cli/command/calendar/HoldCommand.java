@@ -27,11 +27,10 @@ import picocli.CommandLine.Option;
             "       rota hold --release",
         },
         header = "Pause all rollouts at the next safe point, or resume them.",
-        description =
-                "Without options, show whether all rollouts are paused, and where each one stops. --all pauses"
-                        + " every rollout of every cluster at its next safe point and blocks new ones, including"
-                        + " rollbacks. Turns in progress continue until their nodes serve. To pause one rollout, use 'rota"
-                        + " rollouts pause'.",
+        description = "Without options, show whether all rollouts are paused, and where each one stops. --all pauses"
+                + " every rollout of every cluster at its next safe point and blocks new ones, including"
+                + " rollbacks. Turns in progress continue until their nodes serve. To pause one rollout, use 'rota"
+                + " rollouts pause'.",
         footerHeading = "%nExamples:%n",
         footer = {"  rota hold --all 'the storage is failing'", "  rota hold", "  rota hold --release"})
 public final class HoldCommand extends RemoteCommand {

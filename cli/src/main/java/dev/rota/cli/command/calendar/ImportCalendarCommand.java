@@ -33,15 +33,15 @@ public abstract class ImportCalendarCommand extends RemoteCommand {
             names = "--prefix",
             paramLabel = "NAME",
             defaultValue = "",
-            description = "Prefix for the imported names. It also distinguishes this file's entries from those of other files.")
+            description =
+                    "Prefix for the imported names. It also distinguishes this file's entries from those of other files.")
     String prefix = "";
 
     @Option(
             names = "--zone",
             paramLabel = "ZONE",
             defaultValue = "",
-            description =
-                    "Time zone for times that specify none, such as Europe/Berlin. Default: the file's.")
+            description = "Time zone for times that specify none, such as Europe/Berlin. Default: the file's.")
     String zone = "";
 
     @Mixin
@@ -101,8 +101,8 @@ public abstract class ImportCalendarCommand extends RemoteCommand {
                 .forEach(p -> context().console().note(ImportView.problem(file.toString(), p)));
         return CommandFailure.of(
                 ExitCode.USAGE,
-                (problems.size() == 1 ? "1 problem" : problems.size() + " problems") + " in "
-                        + file + "; nothing was imported",
+                (problems.size() == 1 ? "1 problem" : problems.size() + " problems") + " in " + file
+                        + "; nothing was imported",
                 "correct the source calendar or the file");
     }
 

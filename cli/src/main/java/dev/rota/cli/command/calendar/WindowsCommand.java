@@ -28,10 +28,9 @@ import picocli.CommandLine.Parameters;
             "       rota windows show NAME",
             "       rota windows remove NAME",
         },
-        description =
-                "List the maintenance windows with their next openings, and the freezes. A plan bound to a"
-                        + " window with --in-window starts a node's turn only while that window is open. Other plans start"
-                        + " when they are applied.",
+        description = "List the maintenance windows with their next openings, and the freezes. A plan bound to a"
+                + " window with --in-window starts a node's turn only while that window is open. Other plans start"
+                + " when they are applied.",
         footerHeading = "%nExamples:%n",
         footer = {
             "  rota windows",

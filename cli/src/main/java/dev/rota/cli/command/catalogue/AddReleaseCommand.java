@@ -9,7 +9,6 @@ import dev.rota.cli.view.catalogue.ReleasesView;
 import dev.rota.wire.operator.v1.Release;
 import dev.rota.wire.operator.v1.ReleaseHeader;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.time.LocalDate;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.ArgGroup;
@@ -28,12 +27,11 @@ import picocli.CommandLine.Parameters;
             "           [--date YYYY-MM-DD] [--notes FILE]... [OPTIONS]",
         },
         header = "Add a release to the catalogue.",
-        description =
-                "Upload a release and its artifact to the coordinators. The size and SHA-256 are computed"
-                        + " before the upload and verified by the coordinator. --soft or --full-stop declares whether"
-                        + " clusters may be upgraded to this release node by node, with the reason in --reason. Without"
-                        + " either, the product's own procedure decides. Files given with --notes are stored as"
-                        + " VERSION/NAME and read for every plan whose path includes this release.",
+        description = "Upload a release and its artifact to the coordinators. The size and SHA-256 are computed"
+                + " before the upload and verified by the coordinator. --soft or --full-stop declares whether"
+                + " clusters may be upgraded to this release node by node, with the reason in --reason. Without"
+                + " either, the product's own procedure decides. Files given with --notes are stored as"
+                + " VERSION/NAME and read for every plan whose path includes this release.",
         footerHeading = "%nExamples:%n",
         footer = {
             "  rota releases add ejabberd 24.02 --file ejabberd-24.02.tar.gz",

@@ -35,7 +35,7 @@ public final class ArtifactOptions {
             names = "--url",
             paramLabel = "URL",
             description = "The artifact's http or https URL. It is downloaded and verified on this host. Needs"
-                        + " --sha256.")
+                    + " --sha256.")
     @Nullable String url;
 
     private @Nullable ReleaseBundle bundle;

@@ -20,11 +20,10 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "import",
         header = "Import a directory of release notes.",
-        description =
-                "Upload a product's release notes and show the hops they cover. Files ending in .md, .rst or"
-                        + " .txt are imported, up to 10 MiB each and 2000 per product; others are skipped. A note"
-                        + " replaces the one with the same path, so repeating an import changes nothing. Exit with code"
-                        + " 4 if there are no notes or none names a release.",
+        description = "Upload a product's release notes and show the hops they cover. Files ending in .md, .rst or"
+                + " .txt are imported, up to 10 MiB each and 2000 per product; others are skipped. A note"
+                + " replaces the one with the same path, so repeating an import changes nothing. Exit with code"
+                + " 4 if there are no notes or none names a release.",
         footerHeading = "%nExamples:%n",
         footer = {
             "  rota releases import ejabberd docs/archive",
@@ -69,7 +68,8 @@ public final class ImportNotesCommand extends RemoteCommand {
         if (!skipped.isEmpty()) {
             context()
                     .console()
-                    .note("skipped " + skipped.size() + (skipped.size() == 1 ? " file that is not a note: " : " files that are not notes: ")
+                    .note("skipped " + skipped.size()
+                            + (skipped.size() == 1 ? " file that is not a note: " : " files that are not notes: ")
                             + String.join(", ", skipped.subList(0, Math.min(skipped.size(), MAX_NAMED)))
                             + (skipped.size() > MAX_NAMED ? ", ..." : ""));
         }

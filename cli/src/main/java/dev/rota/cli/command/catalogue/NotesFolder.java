@@ -54,7 +54,8 @@ record NotesFolder(List<LocalNote> notes, List<String> skipped) {
                     skipped.add(path);
                 }
                 if (found.size() + skipped.size() > MAX_FILES) {
-                    throw usage(folder + " contains more than " + MAX_FILES + " files; give the directory that contains only the notes");
+                    throw usage(folder + " contains more than " + MAX_FILES
+                            + " files; give the directory that contains only the notes");
                 }
                 return FileVisitResult.CONTINUE;
             }
@@ -75,7 +76,8 @@ record NotesFolder(List<LocalNote> notes, List<String> skipped) {
                 throw usage("--notes " + file + (Files.exists(file) ? " is not a regular file" : " does not exist"));
             }
             if (!note(name.toString())) {
-                throw usage("--notes " + file + " is not a release note: its name must end with " + String.join(", ", ENDINGS));
+                throw usage("--notes " + file + " is not a release note: its name must end with "
+                        + String.join(", ", ENDINGS));
             }
             if (Files.size(file) == 0) {
                 throw usage("--notes " + file + " is empty");

@@ -31,9 +31,8 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "recipes",
         header = "List, show, create and check recipes locally.",
-        description =
-                "A recipe is a YAML file that describes how to restart and upgrade a product. These commands"
-                        + " use local files and need no coordinator.",
+        description = "A recipe is a YAML file that describes how to restart and upgrade a product. These commands"
+                + " use local files and need no coordinator.",
         footerHeading = "%nExamples:%n",
         footer = {"  rota recipes list", "  rota recipes new shop", "  rota recipes lint shop.yaml"})
 public final class RecipesCommand extends CommandGroup {
@@ -42,7 +41,8 @@ public final class RecipesCommand extends CommandGroup {
         @Option(
                 names = "--recipes",
                 paramLabel = "DIR",
-                description = "Also load the recipes in this directory. They replace built-in recipes of the same name.")
+                description =
+                        "Also load the recipes in this directory. They replace built-in recipes of the same name.")
         @Nullable Path path;
 
         Recipes load() {
@@ -61,9 +61,8 @@ public final class RecipesCommand extends CommandGroup {
     @Command(
             name = "list",
             header = "List recipes.",
-            description =
-                    "List the installed recipes, each with its description and the parameters that have no"
-                        + " default and must be set on every agent.",
+            description = "List the installed recipes, each with its description and the parameters that have no"
+                    + " default and must be set on every agent.",
             footerHeading = "%nExamples:%n",
             footer = {"  rota recipes list", "  rota recipes list --recipes /etc/rota/recipes"})
     public static final class List implements Callable<Integer> {
@@ -87,8 +86,7 @@ public final class RecipesCommand extends CommandGroup {
     @Command(
             name = "show",
             header = "Show the text of a recipe.",
-            description =
-                    "Print a recipe with its comments, to read or to copy as the basis of your own.",
+            description = "Print a recipe with its comments, to read or to copy as the basis of your own.",
             footerHeading = "%nExamples:%n",
             footer = {"  rota recipes show mattermost", "  rota recipes show ejabberd > /etc/rota/recipes/ejabberd.yaml"
             })
@@ -127,10 +125,9 @@ public final class RecipesCommand extends CommandGroup {
     @Command(
             name = "new",
             header = "Create a recipe from a template.",
-            description =
-                    "Write NAME.yaml from a template that covers most products, with comments on what to change."
-                        + " You can lint it as it is. An existing file is never overwritten. See write-a-recipe.md in"
-                        + " the manual.",
+            description = "Write NAME.yaml from a template that covers most products, with comments on what to change."
+                    + " You can lint it as it is. An existing file is never overwritten. See write-a-recipe.md in"
+                    + " the manual.",
             footerHeading = "%nExamples:%n",
             footer = {"  rota recipes new shop", "  rota recipes new shop --to /etc/rota/recipes"})
     public static final class New implements Callable<Integer> {
@@ -175,10 +172,9 @@ public final class RecipesCommand extends CommandGroup {
     @Command(
             name = "lint",
             header = "Check recipes for errors.",
-            description =
-                    "Load recipes as an agent would and report every error with its file, line, column and fix."
-                        + " Warn about valid but risky constructs, such as a stop without a proof. Exit with code 2 on"
-                        + " errors, and with --strict also on warnings.",
+            description = "Load recipes as an agent would and report every error with its file, line, column and fix."
+                    + " Warn about valid but risky constructs, such as a stop without a proof. Exit with code 2 on"
+                    + " errors, and with --strict also on warnings.",
             footerHeading = "%nExamples:%n",
             footer = {"  rota recipes lint shop.yaml", "  rota recipes lint --strict /etc/rota/recipes/*.yaml"})
     public static final class Lint implements Callable<Integer> {

@@ -15,9 +15,8 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "releases",
         header = "Manage releases and their release notes.",
-        description =
-                "Manage the catalogue: the releases that clusters can be upgraded to, their artifacts, and"
-                        + " the release notes that decide the upgrade mode.",
+        description = "Manage the catalogue: the releases that clusters can be upgraded to, their artifacts, and"
+                + " the release notes that decide the upgrade mode.",
         footerHeading = "%nExamples:%n",
         footer = {"  rota releases add ejabberd 24.02 --file ejabberd-24.02.tar.gz", "  rota releases list"})
 public final class ReleasesCommand extends CommandGroup {
@@ -25,9 +24,8 @@ public final class ReleasesCommand extends CommandGroup {
     @Command(
             name = "list",
             header = "List releases.",
-            description =
-                    "List the releases in the catalogue, for one product or all: the release date, whether it was"
-                        + " withdrawn, and how many notes cover hops to it.",
+            description = "List the releases in the catalogue, for one product or all: the release date, whether it was"
+                    + " withdrawn, and how many notes cover hops to it.",
             footerHeading = "%nExamples:%n",
             footer = {"  rota releases list", "  rota releases list ejabberd --output json"})
     public static final class List extends RemoteCommand {
@@ -56,9 +54,8 @@ public final class ReleasesCommand extends CommandGroup {
     @Command(
             name = "show",
             header = "Show one release.",
-            description =
-                    "Show a release's artifact with size and SHA-256, whether it allows a soft upgrade, whether"
-                        + " it was withdrawn, and what the release notes say about each hop to it.",
+            description = "Show a release's artifact with size and SHA-256, whether it allows a soft upgrade, whether"
+                    + " it was withdrawn, and what the release notes say about each hop to it.",
             footerHeading = "%nExamples:%n",
             footer = "  rota releases show ejabberd 24.02")
     public static final class Show extends RemoteCommand {

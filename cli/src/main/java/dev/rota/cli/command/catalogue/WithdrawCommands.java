@@ -19,9 +19,8 @@ public final class WithdrawCommands {
     @Command(
             name = "withdraw",
             header = "Withdraw a release.",
-            description =
-                    "Mark a release as not installable. New and existing plans that lead to it are refused. It"
-                        + " stays in the catalogue, and a rollout in progress continues.",
+            description = "Mark a release as not installable. New and existing plans that lead to it are refused. It"
+                    + " stays in the catalogue, and a rollout in progress continues.",
             footerHeading = "%nExamples:%n",
             footer = "  rota releases withdraw ejabberd 24.02 --reason 'loses offline messages'")
     public static final class Withdraw extends OneRelease {
@@ -58,10 +57,9 @@ public final class WithdrawCommands {
     @Command(
             name = "remove",
             header = "Remove a release.",
-            description =
-                    "Remove a release from the catalogue, and its artifact unless another release shares it."
-                        + " Refused while a rollout in progress needs it, or a cluster's newest plan that has not been"
-                        + " fully applied. Release notes are kept.",
+            description = "Remove a release from the catalogue, and its artifact unless another release shares it."
+                    + " Refused while a rollout in progress needs it, or a cluster's newest plan that has not been"
+                    + " fully applied. Release notes are kept.",
             footerHeading = "%nExamples:%n",
             footer = "  rota releases remove ejabberd 22.10")
     public static final class Remove extends OneRelease {

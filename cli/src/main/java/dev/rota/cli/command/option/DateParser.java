@@ -35,6 +35,7 @@ final class DateParser {
         return new TypeConversionException(
                 thrown.getCause() == null
                         ? "'" + text + "' is not " + expected
-                        : "'" + text + "' is not a valid date or time: " + thrown.getCause().getMessage());
+                        : "'" + text + "' is not a valid date or time: "
+                                + thrown.getCause().getMessage());
     }
 }

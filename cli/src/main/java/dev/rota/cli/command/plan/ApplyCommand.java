@@ -18,11 +18,10 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "apply",
         header = "Start the rollout of a plan.",
-        description =
-                "Start the rollout of a plan. The plan is refused if its inputs have changed. --wait follows"
-                        + " the rollout: a live view on a terminal, otherwise one line per change. It exits with code 7"
-                        + " if the rollout needs an operator. Ctrl-C does not stop the rollout. A plan bound to a"
-                        + " window waits for it to open; --wait shows the opening time and keeps following.",
+        description = "Start the rollout of a plan. The plan is refused if its inputs have changed. --wait follows"
+                + " the rollout: a live view on a terminal, otherwise one line per change. It exits with code 7"
+                + " if the rollout needs an operator. Ctrl-C does not stop the rollout. A plan bound to a"
+                + " window waits for it to open; --wait shows the opening time and keeps following.",
         footerHeading = "%nExamples:%n",
         footer = {
             "  rota apply 3f9a2c41d07e",
@@ -39,9 +38,8 @@ public final class ApplyCommand extends RemoteCommand {
 
     @Option(
             names = "--no-wait",
-            description =
-                    "Start only if the first turn can start now. Exit with code 9 outside the window, during a"
-                        + " freeze, or under 'rota hold --all'.")
+            description = "Start only if the first turn can start now. Exit with code 9 outside the window, during a"
+                    + " freeze, or under 'rota hold --all'.")
     boolean noWait;
 
     @Option(

@@ -18,9 +18,8 @@ final class ApplyOptions {
 
     @Option(
             names = "--apply",
-            description =
-                    "Apply the plan immediately and follow the rollout until it ends or is held, like 'rota apply"
-                        + " PLAN --wait'.")
+            description = "Apply the plan immediately and follow the rollout until it ends or is held, like 'rota apply"
+                    + " PLAN --wait'.")
     boolean apply;
 
     @Option(

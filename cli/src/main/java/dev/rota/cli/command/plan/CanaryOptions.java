@@ -15,17 +15,15 @@ final class CanaryOptions {
             names = "--canary",
             paramLabel = "N|NODE",
             split = ",",
-            description =
-                    "Nodes that take their turns first, one at a time: a count, or comma-separated names.")
+            description = "Nodes that take their turns first, one at a time: a count, or comma-separated names.")
     List<String> canary = List.of();
 
     @Option(
             names = "--pause-after",
             paramLabel = "canary",
             completionCandidates = Choices.Pauses.class,
-            description =
-                    "Pause after the canaries until 'rota rollouts resume'. A command that follows the rollout"
-                        + " exits with code 7.")
+            description = "Pause after the canaries until 'rota rollouts resume'. A command that follows the rollout"
+                    + " exits with code 7.")
     Choices.@Nullable Pause pauseAfter;
 
     /** What is wrong with the options; empty when nothing is. */

@@ -6,15 +6,13 @@ import picocli.CommandLine.Option;
 final class DataLossOptions {
     @Option(
             names = "--accept-loss",
-            description =
-                    "Accept the loss of data written since the backups. Without this, a plan that loses data is"
-                        + " refused, except in a dry run.")
+            description = "Accept the loss of data written since the backups. Without this, a plan that loses data is"
+                    + " refused, except in a dry run.")
     boolean accept;
 
     @Option(
             names = "--no-backup",
-            description =
-                    "Do not back up the current data before restoring; it will be lost. Use this if the product"
-                        + " can no longer make a backup.")
+            description = "Do not back up the current data before restoring; it will be lost. Use this if the product"
+                    + " can no longer make a backup.")
     boolean noBackup;
 }

@@ -17,18 +17,16 @@ final class FailureOptions {
             names = "--on-failure",
             paramLabel = "WHAT",
             completionCandidates = Choices.OnFailures.class,
-            description =
-                    "Action when a step or health gate fails: hold waits for an operator (default); rollback-node"
-                        + " rolls the node back and ends the rollout; rollback-all also rolls back the nodes already"
-                        + " upgraded.")
+            description = "Action when a step or health gate fails: hold waits for an operator (default); rollback-node"
+                    + " rolls the node back and ends the rollout; rollback-all also rolls back the nodes already"
+                    + " upgraded.")
     Choices.@Nullable OnFailure then;
 
     @Option(
             names = "--retries",
             paramLabel = "N",
-            description =
-                    "Automatic retries of a failed step, where a retry may help, before --on-failure applies."
-                        + " Default: 0, at most 20.")
+            description = "Automatic retries of a failed step, where a retry may help, before --on-failure applies."
+                    + " Default: 0, at most 20.")
     @Nullable Integer retries;
 
     @Option(

@@ -12,9 +12,8 @@ final class MixedVersionOption {
     @Option(
             names = "--mixed-limit",
             paramLabel = "TIME",
-            description =
-                    "Raise an alarm if the cluster runs two versions for longer than this. From 1m to 24h."
-                        + " Default: 24h.")
+            description = "Raise an alarm if the cluster runs two versions for longer than this. From 1m to 24h."
+                    + " Default: 24h.")
     @Nullable Duration limit;
 
     /** What is wrong with it, empty if nothing is. */

@@ -10,17 +10,15 @@ final class MonitoringOptions {
     @Option(
             names = "--between-stable",
             paramLabel = "TIME",
-            description =
-                    "How long the whole cluster must stay healthy before the next node leaves service. Default:"
-                        + " from the recipe.")
+            description = "How long the whole cluster must stay healthy before the next node leaves service. Default:"
+                    + " from the recipe.")
     @Nullable Duration betweenStable;
 
     @Option(
             names = "--downtime-budget",
             paramLabel = "TIME",
-            description =
-                    "Hold the rollout if the total downtime measured by the outside probe exceeds this. Default:"
-                        + " no limit.")
+            description = "Hold the rollout if the total downtime measured by the outside probe exceeds this. Default:"
+                    + " no limit.")
     @Nullable Duration downtimeBudget;
 
     @Option(

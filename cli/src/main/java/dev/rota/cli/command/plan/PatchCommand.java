@@ -17,12 +17,11 @@ import picocli.CommandLine.Option;
 @Command(
         name = "patch",
         header = "Plan operating system updates, node by node.",
-        description =
-                "Plan operating system package updates (apt or dnf). Each node in turn is backed up, drained,"
-                        + " removed from the cluster, stopped, updated, rebooted if needed, started and checked for"
-                        + " health. The plan lists the updates available on the nodes, and exactly those versions are"
-                        + " installed. Held packages are not changed. Automatic updates are suspended until all nodes"
-                        + " are done. If no node has updates, the command says so and exits with code 0.",
+        description = "Plan operating system package updates (apt or dnf). Each node in turn is backed up, drained,"
+                + " removed from the cluster, stopped, updated, rebooted if needed, started and checked for"
+                + " health. The plan lists the updates available on the nodes, and exactly those versions are"
+                + " installed. Held packages are not changed. Automatic updates are suspended until all nodes"
+                + " are done. If no node has updates, the command says so and exits with code 0.",
         footerHeading = "%nExamples:%n",
         footer = {
             "  rota patch chat --dry-run",
@@ -35,9 +34,8 @@ public final class PatchCommand extends SameVersionCommand {
             names = "--reboot",
             paramLabel = "WHEN",
             completionCandidates = Choices.Reboots.class,
-            description =
-                    "Whether to reboot a node after its update: when-needed (default), always or never. With"
-                        + " always, nodes without updates also take a turn.")
+            description = "Whether to reboot a node after its update: when-needed (default), always or never. With"
+                    + " always, nodes without updates also take a turn.")
     Choices.@Nullable Reboot reboot;
 
     @Option(names = "--security-only", description = "Install only security updates.")

@@ -21,10 +21,9 @@ import picocli.CommandLine.Parameters;
             "       rota plan [OPTIONS] CLUSTER --rollback-of ROLLOUT",
             "       rota plan show PLAN",
         },
-        description =
-                "Plan how a cluster reaches a version, without changing any node. The output is a summary;"
-                        + " --explain shows all rules, batches, digests, rollback details and time-outs. 'rota apply'"
-                        + " runs exactly this plan, and refuses it if its inputs have changed.",
+        description = "Plan how a cluster reaches a version, without changing any node. The output is a summary;"
+                + " --explain shows all rules, batches, digests, rollback details and time-outs. 'rota apply'"
+                + " runs exactly this plan, and refuses it if its inputs have changed.",
         footerHeading = "%nExamples:%n",
         footer = {
             "  rota plan chat --to 24.02",
@@ -60,9 +59,8 @@ public final class PlanCommand extends RemoteCommand implements PlanRequestSourc
 
     @Option(
             names = "--dry-run",
-            description =
-                    "Show the plan without saving it or prefetching artifacts. Works for the viewer role, and"
-                        + " while a rollout is in progress.")
+            description = "Show the plan without saving it or prefetching artifacts. Works for the viewer role, and"
+                    + " while a rollout is in progress.")
     boolean dryRun;
 
     public PlanCommand(CommandContext context) {
@@ -78,8 +76,7 @@ public final class PlanCommand extends RemoteCommand implements PlanRequestSourc
         require(to.isEmpty() || rollback.of.isEmpty(), "use either --to or --rollback-of, not both");
         require(
                 !(rollback.loss.accept || rollback.loss.noBackup) || !rollback.of.isEmpty(),
-                (rollback.loss.accept ? "--accept-loss" : "--no-backup")
-                        + " needs --rollback-of");
+                (rollback.loss.accept ? "--accept-loss" : "--no-backup") + " needs --rollback-of");
         require(upgrade.problem().isEmpty(), upgrade.problem());
         require(
                 upgrade.turns.canaries.canary.isEmpty() || rollback.of.isEmpty(),

@@ -27,11 +27,10 @@ import picocli.CommandLine.Parameters;
             "                   [--from FILE|DIR|VERSION|ROLLOUT]",
         },
         header = "Plan a module reload without a restart.",
-        description =
-                "Plan a reload of ejabberd code, Nextcloud apps or Mattermost plugins without a restart. The"
-                        + " plan compares the running and installed modules on every node. One node at a time then"
-                        + " loads the new files and verifies that it runs them. By default, a node that fails is rolled"
-                        + " back and the rollout ends. A change that needs a restart is refused, with the reason.",
+        description = "Plan a reload of ejabberd code, Nextcloud apps or Mattermost plugins without a restart. The"
+                + " plan compares the running and installed modules on every node. One node at a time then"
+                + " loads the new files and verifies that it runs them. By default, a node that fails is rolled"
+                + " back and the rollout ends. A change that needs a restart is refused, with the reason.",
         footerHeading = "%nExamples:%n",
         footer = {
             "  rota reload chat",
@@ -54,19 +53,16 @@ public final class ReloadCommand extends RemoteCommand implements PlanRequestSou
             description = "Reload only these modules, comma-separated. A module that no node knows is an error.")
     List<String> modules = List.of();
 
-    @Option(
-            names = "--all-changed",
-            description = "Reload all changed modules. This is the default without --modules.")
+    @Option(names = "--all-changed", description = "Reload all changed modules. This is the default without --modules.")
     boolean allChanged;
 
     @Option(
             names = "--from",
             paramLabel = "FILE|DIR|VERSION|ROLLOUT",
             defaultValue = "",
-            description =
-                    "Source of the new files: a file, a directory, a tar.gz archive or a release in the"
-                        + " catalogue. They are installed on every node first. Give the id of an earlier reload to"
-                        + " complete it on the remaining nodes. Default: the files already installed.")
+            description = "Source of the new files: a file, a directory, a tar.gz archive or a release in the"
+                    + " catalogue. They are installed on every node first. Give the id of an earlier reload to"
+                    + " complete it on the remaining nodes. Default: the files already installed.")
     String from = "";
 
     @Mixin
@@ -79,9 +75,8 @@ public final class ReloadCommand extends RemoteCommand implements PlanRequestSou
             names = "--on-failure",
             paramLabel = "WHAT",
             completionCandidates = Choices.OnFailures.class,
-            description =
-                    "Action when a node fails: rollback-node restores its previous modules (default);"
-                        + " rollback-all also rolls back the nodes already reloaded; hold waits for an operator.")
+            description = "Action when a node fails: rollback-node restores its previous modules (default);"
+                    + " rollback-all also rolls back the nodes already reloaded; hold waits for an operator.")
     Choices.@Nullable OnFailure onFailure;
 
     @Mixin

@@ -8,11 +8,10 @@ import picocli.CommandLine.Command;
 @Command(
         name = "restart",
         header = "Plan a restart of a cluster, node by node.",
-        description =
-                "Plan a rolling restart. Each node in turn is backed up, drained, removed from the cluster,"
-                        + " stopped, started and checked for health. Nothing is installed, and the service stays up. If"
-                        + " it cannot stay up, as with a single node, the plan is refused unless you accept the outage"
-                        + " with --mode full-stop.",
+        description = "Plan a rolling restart. Each node in turn is backed up, drained, removed from the cluster,"
+                + " stopped, started and checked for health. Nothing is installed, and the service stays up. If"
+                + " it cannot stay up, as with a single node, the plan is refused unless you accept the outage"
+                + " with --mode full-stop.",
         footerHeading = "%nExamples:%n",
         footer = {
             "  rota restart chat",

@@ -17,8 +17,8 @@ import picocli.CommandLine.Parameters;
         header = "Plan the restore of a node from a backup.",
         description = {
             "Plan a full stop of the node's cluster that restores a backup on the node and keeps the"
-                        + " installed release. 'rota nodes backups' lists the backups. If the nodes join each other,"
-                        + " all of them get the restored data. The plan shows what is lost; 'rota apply' runs it.",
+                    + " installed release. 'rota nodes backups' lists the backups. If the nodes join each other,"
+                    + " all of them get the restored data. The plan shows what is lost; 'rota apply' runs it.",
             "To also roll back the release, use 'rota plan CLUSTER --rollback-of ROLLOUT'."
         },
         footerHeading = "%nExamples:%n",
@@ -35,9 +35,8 @@ public final class RestoreCommand extends RemoteCommand {
             names = "--backup",
             paramLabel = "HOP",
             defaultValue = "",
-            description =
-                    "The backup, identified by its hop, such as chat-7.1. Default: the newest backup of the"
-                        + " installed release.")
+            description = "The backup, identified by its hop, such as chat-7.1. Default: the newest backup of the"
+                    + " installed release.")
     String backup = "";
 
     @Mixin
@@ -63,9 +62,7 @@ public final class RestoreCommand extends RemoteCommand {
     public void validate() {
         if (node.isBlank()) {
             throw CommandFailure.of(
-                    ExitCode.USAGE,
-                    "missing node: rota nodes restore NODE",
-                    "see rota help nodes restore");
+                    ExitCode.USAGE, "missing node: rota nodes restore NODE", "see rota help nodes restore");
         }
         if (!binding.problem().isEmpty()) {
             throw CommandFailure.of(ExitCode.USAGE, binding.problem(), "see rota help nodes restore");
@@ -83,7 +80,6 @@ public final class RestoreCommand extends RemoteCommand {
                 .setDryRun(dryRun);
         gate.into(request);
         binding.into(request);
-        return context()
-                .show(client, client.createPlan(request.build()), explain::text);
+        return context().show(client, client.createPlan(request.build()), explain::text);
     }
 }

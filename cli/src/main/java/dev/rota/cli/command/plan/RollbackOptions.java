@@ -9,9 +9,8 @@ final class RollbackOptions {
             names = "--rollback-of",
             paramLabel = "ROLLOUT",
             defaultValue = "",
-            description =
-                    "Roll back a rollout that has ended. Its backups are restored if the previous release cannot"
-                        + " use the current data. The plan shows what is lost.")
+            description = "Roll back a rollout that has ended. Its backups are restored if the previous release cannot"
+                    + " use the current data. The plan shows what is lost.")
     String of = "";
 
     @Mixin

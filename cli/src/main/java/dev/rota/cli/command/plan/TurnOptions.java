@@ -12,10 +12,9 @@ final class TurnOptions {
             paramLabel = "N|N%",
             converter = NodeCount.Converter.class,
             defaultValue = "1",
-            description =
-                    "Maximum nodes out of service at once: a count, or a percentage of the cluster (rounded down,"
-                        + " at least 1). Above 1, nodes of one zone take their turns in parallel (default:"
-                        + " ${DEFAULT-VALUE}).")
+            description = "Maximum nodes out of service at once: a count, or a percentage of the cluster (rounded down,"
+                    + " at least 1). Above 1, nodes of one zone take their turns in parallel (default:"
+                    + " ${DEFAULT-VALUE}).")
     NodeCount maxUnavailable = new NodeCount(1, 0);
 
     @Option(
@@ -23,9 +22,8 @@ final class TurnOptions {
             paramLabel = "N|N%",
             converter = NodeCount.Converter.class,
             defaultValue = "1",
-            description =
-                    "Minimum nodes in service at all times: a count, or a percentage, rounded up (default:"
-                        + " ${DEFAULT-VALUE}).")
+            description = "Minimum nodes in service at all times: a count, or a percentage, rounded up (default:"
+                    + " ${DEFAULT-VALUE}).")
     NodeCount minServing = new NodeCount(1, 0);
 
     @Mixin

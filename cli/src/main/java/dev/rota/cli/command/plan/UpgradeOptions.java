@@ -16,8 +16,7 @@ final class UpgradeOptions {
             names = "--mode",
             paramLabel = "MODE",
             completionCandidates = Choices.Modes.class,
-            description =
-                    "soft or full-stop. Default: decided by the rules. soft is refused if a rule forbids it.")
+            description = "soft or full-stop. Default: decided by the rules. soft is refused if a rule forbids it.")
     @Nullable Mode mode;
 
     @Mixin
@@ -35,18 +34,16 @@ final class UpgradeOptions {
             names = "--assume",
             paramLabel = "NAME=VALUE",
             mapFallbackValue = "yes",
-            description =
-                    "State a fact that release notes or manual steps depend on, such as storage=sql, or ldap=no"
-                        + " if the plan says [only ldap=yes]. Applied on top of the coordinator's assume setting."
-                        + " Repeatable.")
+            description = "State a fact that release notes or manual steps depend on, such as storage=sql, or ldap=no"
+                    + " if the plan says [only ldap=yes]. Applied on top of the coordinator's assume setting."
+                    + " Repeatable.")
     Map<String, String> assume = new LinkedHashMap<>();
 
     @Option(
             names = "--override-notes",
             paramLabel = "WHY",
-            description =
-                    "Do not treat unclear release notes as a ban on a soft upgrade. Explicit bans still apply."
-                        + " Admins only; the reason is saved with the plan.")
+            description = "Do not treat unclear release notes as a ban on a soft upgrade. Explicit bans still apply."
+                    + " Admins only; the reason is saved with the plan.")
     @Nullable String overrideNotes;
 
     @Mixin

@@ -13,19 +13,17 @@ final class WindowOptions {
             paramLabel = "NAME",
             defaultValue = "",
             fallbackValue = "any",
-            description =
-                    "Run in this maintenance window, across several openings if needed. Without a name, use any"
-                        + " matching window. Default: start when applied.")
+            description = "Run in this maintenance window, across several openings if needed. Without a name, use any"
+                    + " matching window. Default: start when applied.")
     String window = "";
 
     @Option(
             names = "--at-close",
             paramLabel = "WHAT",
             completionCandidates = Choices.AtCloses.class,
-            description =
-                    "Action for a node that is still in its turn when the window closes: finish continues until"
-                        + " it serves (default); rollback rolls it back and ends the rollout; hold waits for an"
-                        + " operator.")
+            description = "Action for a node that is still in its turn when the window closes: finish continues until"
+                    + " it serves (default); rollback rolls it back and ends the rollout; hold waits for an"
+                    + " operator.")
     Choices.@Nullable AtClose atClose;
 
     /** What is wrong with them, empty if nothing is. */

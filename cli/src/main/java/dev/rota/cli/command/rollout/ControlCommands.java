@@ -20,8 +20,7 @@ public final class ControlCommands {
     @Command(
             name = "pause",
             header = "Pause a rollout.",
-            description =
-                    "Let the turns in progress finish, and start no others until the rollout is resumed.",
+            description = "Let the turns in progress finish, and start no others until the rollout is resumed.",
             footerHeading = "%nExamples:%n",
             footer = "  rota rollouts pause chat")
     public static final class Pause extends Control {
@@ -69,18 +68,16 @@ public final class ControlCommands {
     @Command(
             name = "rollback",
             header = "Roll back the node at which a rollout is held.",
-            description =
-                    "Roll back the node at which a rollout is held to its previous release, in reverse order and"
-                            + " with the same gates, then end the rollout. Nodes upgraded earlier stay upgraded unless --all"
-                            + " is given. If the rollback itself is held, continue it. 'rota why' shows whether a rollback is"
-                            + " possible, and its steps.",
+            description = "Roll back the node at which a rollout is held to its previous release, in reverse order and"
+                    + " with the same gates, then end the rollout. Nodes upgraded earlier stay upgraded unless --all"
+                    + " is given. If the rollback itself is held, continue it. 'rota why' shows whether a rollback is"
+                    + " possible, and its steps.",
             footerHeading = "%nExamples:%n",
             footer = {"  rota rollouts rollback chat", "  rota rollouts rollback chat --all"})
     public static final class Rollback extends Control {
         @Option(
                 names = "--all",
-                description =
-                        "Also roll back the nodes upgraded earlier, one at a time, in reverse order.")
+                description = "Also roll back the nodes upgraded earlier, one at a time, in reverse order.")
         boolean all;
 
         public Rollback(CommandContext context) {
@@ -96,9 +93,8 @@ public final class ControlCommands {
     @Command(
             name = "skip",
             header = "Skip the node or step at which a rollout is held.",
-            description =
-                    "Continue without the held node, if the rollout has not changed it yet, or without a failed"
-                            + " announcement or cleanup. Nothing else can be skipped.",
+            description = "Continue without the held node, if the rollout has not changed it yet, or without a failed"
+                    + " announcement or cleanup. Nothing else can be skipped.",
             footerHeading = "%nExamples:%n",
             footer = "  rota rollouts skip chat")
     public static final class Skip extends Control {
@@ -152,9 +148,8 @@ public final class ControlCommands {
     @Command(
             name = "accept-migration",
             header = "Continue after a failed migration that you repaired manually.",
-            description =
-                    "Record your name and reason, and continue the held rollout after the failed migration. Later"
-                            + " migrations still run. Rota does not check your repair. Available when 'rota why' offers it.",
+            description = "Record your name and reason, and continue the held rollout after the failed migration. Later"
+                    + " migrations still run. Rota does not check your repair. Available when 'rota why' offers it.",
             footerHeading = "%nExamples:%n",
             footer = "  rota rollouts accept-migration files --reason 'added the column manually'")
     public static final class AcceptMigration extends RolloutsCommand.OneRollout {

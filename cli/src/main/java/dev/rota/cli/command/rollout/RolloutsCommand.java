@@ -81,10 +81,9 @@ public final class RolloutsCommand extends CommandGroup {
     @Command(
             name = "report",
             header = "Report a rollout's measurements.",
-            description =
-                    "Report a rollout's duration, the product's share of it, the outside probe's results in total"
-                            + " and per batch, and the duration of each phase. For a rollout in progress, report the figures"
-                            + " so far.",
+            description = "Report a rollout's duration, the product's share of it, the outside probe's results in total"
+                    + " and per batch, and the duration of each phase. For a rollout in progress, report the figures"
+                    + " so far.",
             footerHeading = "%nExamples:%n",
             footer = {"  rota rollouts report chat", "  rota rollouts report 7c1d90 --output json"})
     public static final class Report extends OneRollout {

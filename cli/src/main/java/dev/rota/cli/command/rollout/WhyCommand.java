@@ -18,10 +18,9 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "why",
         header = "Explain a hold or a wait, and show the next command.",
-        description =
-                "Explain why a rollout, script run, cluster, node or unapplied plan is held or waiting: the"
-                        + " cause, the next command, the evidence and the other options. For a rollout that waits for the"
-                        + " calendar, also show when it resumes, its next work and its expected end.",
+        description = "Explain why a rollout, script run, cluster, node or unapplied plan is held or waiting: the"
+                + " cause, the next command, the evidence and the other options. For a rollout that waits for the"
+                + " calendar, also show when it resumes, its next work and its expected end.",
         footerHeading = "%nExamples:%n",
         footer = {"  rota why chat", "  rota why n2", "  rota why 7c1d90", "  rota why 3f9a2c41d07e"})
 public final class WhyCommand extends RemoteCommand {

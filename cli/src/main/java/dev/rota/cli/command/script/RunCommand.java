@@ -33,13 +33,12 @@ import picocli.CommandLine.Parameters;
             "       rota run list [NAME]",
             "       rota run show|watch|confirm|abort RUN",
         },
-        description =
-                "Run the steps of a YAML script on the coordinators, in order: upgrades, reloads, restarts,"
-                        + " patches, checks, announcements, waits and manual steps. The whole file is validated first; if"
-                        + " it has errors, all are reported and nothing starts. The run stops at a failed step, and the"
-                        + " same command resumes it there. A script has at most one run at a time: a run in progress is"
-                        + " left alone.%n%nWith --wait, follow the run. Exits with 7 if it needs an operator, and with 6"
-                        + " if it ended early.",
+        description = "Run the steps of a YAML script on the coordinators, in order: upgrades, reloads, restarts,"
+                + " patches, checks, announcements, waits and manual steps. The whole file is validated first; if"
+                + " it has errors, all are reported and nothing starts. The run stops at a failed step, and the"
+                + " same command resumes it there. A script has at most one run at a time: a run in progress is"
+                + " left alone.%n%nWith --wait, follow the run. Exits with 7 if it needs an operator, and with 6"
+                + " if it ended early.",
         footerHeading = "%nExamples:%n",
         footer = {
             "  rota run sunday.yaml --check",
@@ -73,9 +72,8 @@ public final class RunCommand extends RemoteCommand {
             names = "--once",
             paramLabel = "WHAT",
             defaultValue = "",
-            description =
-                    "Run at most once for this key, such as a date or a job number. After that run has ended, the"
-                            + " same command only reports its result.")
+            description = "Run at most once for this key, such as a date or a job number. After that run has ended, the"
+                    + " same command only reports its result.")
     String once = "";
 
     private @Nullable ScriptFile script;
@@ -146,8 +144,7 @@ public final class RunCommand extends RemoteCommand {
     @Command(
             name = "list",
             header = "List script runs.",
-            description =
-                    "List the stored runs, oldest first, and what the unfinished ones are waiting for.",
+            description = "List the stored runs, oldest first, and what the unfinished ones are waiting for.",
             footerHeading = "%nExamples:%n",
             footer = {"  rota run list", "  rota run list sunday"})
     public static final class Runs extends RemoteCommand {
@@ -172,8 +169,7 @@ public final class RunCommand extends RemoteCommand {
     @Command(
             name = "show",
             header = "Show one run.",
-            description =
-                    "Show a run: the result and rollout of each step, and the cause of any hold.",
+            description = "Show a run: the result and rollout of each step, and the cause of any hold.",
             footerHeading = "%nExamples:%n",
             footer = {"  rota run show sunday", "  rota run show sunday-3 --output json"})
     public static final class Show extends OneRun {
@@ -224,9 +220,8 @@ public final class RunCommand extends RemoteCommand {
     @Command(
             name = "abort",
             header = "Abort a run.",
-            description =
-                    "End a run: no further step starts, and the rollout in progress ends at its next safe point."
-                            + " Completed work is kept. A held rollout stays held until an operator resolves it.",
+            description = "End a run: no further step starts, and the rollout in progress ends at its next safe point."
+                    + " Completed work is kept. A held rollout stays held until an operator resolves it.",
             footerHeading = "%nExamples:%n",
             footer = "  rota run abort sunday")
     public static final class Abort extends Control {
@@ -259,8 +254,7 @@ public final class RunCommand extends RemoteCommand {
     abstract static class OneRun extends RemoteCommand {
         @Parameters(
                 paramLabel = "RUN",
-                description =
-                        "A run id, or a script name (its active run, otherwise its newest).")
+                description = "A run id, or a script name (its active run, otherwise its newest).")
         String name = "";
 
         OneRun(CommandContext context) {

@@ -53,7 +53,8 @@ public final class RolloutWatch extends Watch<Rollout> {
 
     @Override
     String detachMessage(Rollout last, Page page) {
-        String state = last.hasBarred() ? ScheduleView.waits(last.getBarred(), page) + "; check again with" : "continues";
+        String state =
+                last.hasBarred() ? ScheduleView.waits(last.getBarred(), page) + "; check again with" : "continues";
         return "the rollout " + state + ": rota rollouts watch " + IdFormat.shown(last.getId());
     }
 

@@ -62,9 +62,7 @@ public final class NotificationsView {
     private static String state(NotificationTarget t, Page page) {
         String now = t.hasFailingSince()
                 ? "failing since " + TimeFormat.withAge(t.getFailingSince(), page) + ": " + t.getSaid()
-                : t.hasTookLast()
-                        ? "last delivery " + TimeFormat.withAge(t.getTookLast(), page)
-                        : "nothing sent yet";
+                : t.hasTookLast() ? "last delivery " + TimeFormat.withAge(t.getTookLast(), page) : "nothing sent yet";
         return now
                 + (t.getWaiting() == 0 ? "" : "; " + t.getWaiting() + " pending")
                 + (t.getLost() == 0 ? "" : "; " + t.getLost() + " dropped");

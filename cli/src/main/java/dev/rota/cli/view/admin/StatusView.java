@@ -122,7 +122,8 @@ public final class StatusView {
             text.line("")
                     .field(
                             cluster.getName(),
-                            "DRIFT: " + cluster.getDrifting() + (cluster.getDrifting() == 1 ? " node differs" : " nodes differ")
+                            "DRIFT: " + cluster.getDrifting()
+                                    + (cluster.getDrifting() == 1 ? " node differs" : " nodes differ")
                                     + " from the recorded state: rota nodes " + cluster.getName(),
                             Tone.BAD);
         }

@@ -28,7 +28,8 @@ public final class ImportView {
         Text text =
                 new Text(page).line(page.paint(Tone.STRONG, counts(done) + (dryRun ? " (nothing was changed)" : "")));
         if (done.getPassed() > 0) {
-            text.line(done.getPassed() + (done.getPassed() == 1 ? " past or cancelled event" : " past or cancelled events") + " skipped");
+            text.line(done.getPassed()
+                    + (done.getPassed() == 1 ? " past or cancelled event" : " past or cancelled events") + " skipped");
         }
         if (done.getChangesCount() == 0) {
             return text.toString();

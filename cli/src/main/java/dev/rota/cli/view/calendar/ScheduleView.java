@@ -67,7 +67,8 @@ public final class ScheduleView {
         int parts = binding.getForecastCount();
         return parts == 0
                 ? ""
-                : TimeFormat.planned(binding.getForecast(parts - 1).getTo(), page) + ", if every step takes its full allowance";
+                : TimeFormat.planned(binding.getForecast(parts - 1).getTo(), page)
+                        + ", if every step takes its full allowance";
     }
 
     private static void alarm(Binding binding, Text text) {
@@ -82,7 +83,10 @@ public final class ScheduleView {
             return;
         }
         Table table = Table.of(
-                Column.folded("FROM", 14), Column.folded("TO", 14), Column.right("DURATION"), Column.folded("WORK", 16));
+                Column.folded("FROM", 14),
+                Column.folded("TO", 14),
+                Column.right("DURATION"),
+                Column.folded("WORK", 16));
         for (List<Forecast> part : parts(binding.getForecastList())) {
             Forecast first = part.get(0);
             Forecast last = part.get(part.size() - 1);
@@ -184,9 +188,7 @@ public final class ScheduleView {
     }
 
     private static String until(Barred barred, Page page) {
-        return barred.hasNext()
-                ? "resumes " + TimeFormat.ahead(barred.getNext(), page)
-                : "the resume time is unknown";
+        return barred.hasNext() ? "resumes " + TimeFormat.ahead(barred.getNext(), page) : "the resume time is unknown";
     }
 
     /** The same of one among others, with why and since when, and the command that says more. */
@@ -196,8 +198,8 @@ public final class ScheduleView {
         text.line("")
                 .paragraph(
                         0,
-                        id + " has been waiting" + since + " (" + reason(barred, text.page()) + "); " + until(barred, text.page())
-                                + ": rota why " + id);
+                        id + " has been waiting" + since + " (" + reason(barred, text.page()) + "); "
+                                + until(barred, text.page()) + ": rota why " + id);
     }
 
     private static String reason(Barred barred, Page page) {

@@ -91,9 +91,7 @@ public final class WindowsView {
         }
         if (window.getNextCount() == 0) {
             text.line("").line(page.paint(Tone.WARN, "It never opens again."));
-            return text.heading("To reschedule it")
-                    .line(replace(window))
-                    .toString();
+            return text.heading("To reschedule it").line(replace(window)).toString();
         }
         Table table = Table.of(OpeningFormat.COLUMNS);
         window.getNextList().forEach(opening -> table.row(OpeningFormat.cells(opening)));

@@ -22,12 +22,24 @@ final class ChangeTable {
     /** One row, with versions as they are shown. */
     record Change(String name, String before, String after) {}
 
-    static void add(String noun, List<PlannedModule> planned, Function<PlannedModule, Change> row, Text text, boolean complete) {
-        Map<Change, List<String>> nodes = new TreeMap<>(
-                Comparator.comparing((Change c) -> !c.after().equals("removed")).thenComparing(Change::name).thenComparing(Change::before).thenComparing(Change::after));
-        planned.forEach(p -> nodes.computeIfAbsent(row.apply(p), c -> new ArrayList<>()).add(p.getNode()));
+    static void add(
+            String noun,
+            List<PlannedModule> planned,
+            Function<PlannedModule, Change> row,
+            Text text,
+            boolean complete) {
+        Map<Change, List<String>> nodes =
+                new TreeMap<>(Comparator.comparing((Change c) -> !c.after().equals("removed"))
+                        .thenComparing(Change::name)
+                        .thenComparing(Change::before)
+                        .thenComparing(Change::after));
+        planned.forEach(
+                p -> nodes.computeIfAbsent(row.apply(p), c -> new ArrayList<>()).add(p.getNode()));
         Table table = Table.of(
-                Column.left(noun.toUpperCase(Locale.ROOT)), Column.left("FROM"), Column.left("TO"), Column.folded("NODES", 12));
+                Column.left(noun.toUpperCase(Locale.ROOT)),
+                Column.left("FROM"),
+                Column.left("TO"),
+                Column.folded("NODES", 12));
         int shown = Abbreviations.shown(nodes.size(), SUMMARY_ROWS, complete);
         nodes.entrySet().stream()
                 .limit(shown)

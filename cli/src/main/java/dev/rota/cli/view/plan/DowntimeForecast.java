@@ -39,13 +39,16 @@ final class DowntimeForecast {
                 .toList();
         return count
                 + (known ? " of " + PlanView.about(ms) + (stops.size() == 1 ? "" : " in total") : " of unknown length")
-                + (manual.isEmpty() ? "" : ", plus the manual " + (manual.size() == 1 ? "step " : "steps ") + String.join(", ", manual));
+                + (manual.isEmpty()
+                        ? ""
+                        : ", plus the manual " + (manual.size() == 1 ? "step " : "steps ") + String.join(", ", manual));
     }
 
     /** From the batch that takes the last node out to the one that returns the first. Both count in full. */
     private static List<Batch> outage(List<Batch> batches) {
         Set<String> serving = lanes(batches).map(Lane::getNode).collect(Collectors.toCollection(HashSet::new));
-        String returns = lanes(batches).anyMatch(lane -> lane.getPhasesList().contains("undrain")) ? "undrain" : "verify";
+        String returns =
+                lanes(batches).anyMatch(lane -> lane.getPhasesList().contains("undrain")) ? "undrain" : "verify";
         List<Batch> outage = new ArrayList<>();
         for (Batch batch : batches) {
             batch.getLanesList().stream()
@@ -62,7 +65,10 @@ final class DowntimeForecast {
     }
 
     private static long longestLane(Batch batch) {
-        return batch.getLanesList().stream().mapToLong(Lane::getEstimateMs).max().orElse(0);
+        return batch.getLanesList().stream()
+                .mapToLong(Lane::getEstimateMs)
+                .max()
+                .orElse(0);
     }
 
     private static Stream<Lane> lanes(List<Batch> batches) {

@@ -31,8 +31,7 @@ public final class MonitoringView {
             text.field("blocker", b.getName() + ": " + b.getWhat());
         }
         if (o.getBlockersCount() > 0) {
-            text.field(
-                    "blocked", "hold if a blocker stays active for " + Units.setting(o.getBlockedLimitMs()));
+            text.field("blocked", "hold if a blocker stays active for " + Units.setting(o.getBlockedLimitMs()));
         }
         if (o.getBetweenStableMs() > 0) {
             text.field(
@@ -43,7 +42,8 @@ public final class MonitoringView {
     }
 
     private static String probe(Probe p) {
-        return p.getWhat() + ", every " + Units.setting(p.getEveryMs()) + ", time-out " + Units.setting(p.getTimeoutMs());
+        return p.getWhat() + ", every " + Units.setting(p.getEveryMs()) + ", time-out "
+                + Units.setting(p.getTimeoutMs());
     }
 
     private static String budget(Oversight o) {

@@ -38,7 +38,10 @@ final class PlanDetailsView {
         List<Hop> hops = PlanView.hops(plan);
         for (int i = 0; i < hops.size(); i++) {
             Hop hop = hops.get(i);
-            text.heading(hops.size() == 1 ? "Procedure" : "Hop " + (i + 1) + " of " + hops.size() + ": " + hop.getFrom() + " -> " + hop.getTo());
+            text.heading(
+                    hops.size() == 1
+                            ? "Procedure"
+                            : "Hop " + (i + 1) + " of " + hops.size() + ": " + hop.getFrom() + " -> " + hop.getTo());
             hop(plan, hop, text);
         }
         findings(plan, text);

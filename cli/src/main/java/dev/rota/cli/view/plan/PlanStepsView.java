@@ -43,8 +43,9 @@ final class PlanStepsView {
     }
 
     private static void manual(ManualStep step, boolean severalHops, Text text, boolean complete) {
-        text.item(step.getId() + ", " + when(step.getWhen()) + (severalHops ? " of the hop to " + step.getRelease() : "")
-                + ": " + step.getTitle() + source(step.hasCited() ? List.of(step.getCited()) : List.of()));
+        text.item(
+                step.getId() + ", " + when(step.getWhen()) + (severalHops ? " of the hop to " + step.getRelease() : "")
+                        + ": " + step.getTitle() + source(step.hasCited() ? List.of(step.getCited()) : List.of()));
         code(step.getLinesList(), text, complete);
     }
 

@@ -46,7 +46,8 @@ final class RollbackStatement {
         }
         Optional<Batch> irreversible = first(plan, "irreversible");
         if (irreversible.isPresent()) {
-            return "not possible with Rota once the batch '" + irreversible.get().getTitle() + "' starts";
+            return "not possible with Rota once the batch '"
+                    + irreversible.get().getTitle() + "' starts";
         }
         if (first(plan, "").isPresent()) {
             return "unknown: the coordinator does not report it";

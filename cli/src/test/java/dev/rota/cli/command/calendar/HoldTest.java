@@ -35,7 +35,9 @@ class HoldTest {
                                 .setReason("the storage is failing")
                                 .build(),
                         UNDER_WAY);
-        assertThat(result.out()).startsWith("all rollouts are paused\n").contains("rota hold --release", "60303ae22b99");
+        assertThat(result.out())
+                .startsWith("all rollouts are paused\n")
+                .contains("rota hold --release", "60303ae22b99");
     }
 
     @Test

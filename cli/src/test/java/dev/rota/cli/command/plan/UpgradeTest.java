@@ -186,8 +186,7 @@ class UpgradeTest {
         Result result = rota.line(UPGRADE + options);
 
         try (Harness plan = new Harness()) {
-            assertThat(result.out())
-                    .isEqualTo(withoutCommands(plan.line("plan chat --to 24.02" + options)));
+            assertThat(result.out()).isEqualTo(withoutCommands(plan.line("plan chat --to 24.02" + options)));
             assertThat(rota.operator.request(CreatePlanRequest.class))
                     .isEqualTo(plan.operator.request(CreatePlanRequest.class));
         }

@@ -99,11 +99,15 @@ class PlanViewTest {
 
     @Test
     void aLargeClusterIsSummarizedUnlessExplained() {
-        Plan.Builder plan = Plan.newBuilder().setOperation("patch").setMode("soft").setReboot("never");
+        Plan.Builder plan =
+                Plan.newBuilder().setOperation("patch").setMode("soft").setReboot("never");
         for (int n = 1; n <= 500; n++) {
             plan.addBatches(batch("n" + n, 60, "stop", "install", "start"));
             for (int p = 10; p < 90; p++) {
-                plan.addPackages(PlannedModule.newBuilder().setNode("n" + n).setName("lib" + p).setAfter("2"));
+                plan.addPackages(PlannedModule.newBuilder()
+                        .setNode("n" + n)
+                        .setName("lib" + p)
+                        .setAfter("2"));
             }
         }
 
@@ -111,7 +115,9 @@ class PlanViewTest {
 
         assertThat(summary(plan)).contains("500 in 500 turns", "n8 and 492 more", "zsh", "69 more packages");
         assertThat(summary(plan).lines()).hasSizeLessThanOrEqualTo(30);
-        assertThat(PlanView.text(plan.build(), PAGE, true)).contains("lib89", "n500").doesNotContain(" more");
+        assertThat(PlanView.text(plan.build(), PAGE, true))
+                .contains("lib89", "n500")
+                .doesNotContain(" more");
     }
 
     private static String summary(Plan.Builder plan) {
@@ -122,6 +128,9 @@ class PlanViewTest {
         return Batch.newBuilder()
                 .setTitle(phases[0])
                 .setReversibility("reversible")
-                .addLanes(Lane.newBuilder().setNode(node).setEstimateMs(seconds * 1000L).addAllPhases(List.of(phases)));
+                .addLanes(Lane.newBuilder()
+                        .setNode(node)
+                        .setEstimateMs(seconds * 1000L)
+                        .addAllPhases(List.of(phases)));
     }
 }

@@ -35,11 +35,7 @@ import picocli.CommandLine.Spec;
 final class NotesEvaluateCommand implements Callable<Integer> {
     private static final int MAX_ROWS_BYTES = 16 << 20;
 
-    @Option(
-            names = "--rows",
-            required = true,
-            paramLabel = "FILE",
-            description = "The table, with a header line.")
+    @Option(names = "--rows", required = true, paramLabel = "FILE", description = "The table, with a header line.")
     private Path rows;
 
     @Option(

@@ -8,7 +8,11 @@ import picocli.CommandLine.Option;
 
 /** The options shared by the notes commands: product, note files and output format. */
 final class NotesInput {
-    @Option(names = "--product", required = true, paramLabel = "PRODUCT", description = "The product that the notes describe.")
+    @Option(
+            names = "--product",
+            required = true,
+            paramLabel = "PRODUCT",
+            description = "The product that the notes describe.")
     private String product;
 
     @Option(
@@ -19,11 +23,7 @@ final class NotesInput {
             description = "The notes: Markdown, reStructuredText or plain text.")
     private List<Path> notes;
 
-    @Option(
-            names = "--output",
-            defaultValue = "text",
-            paramLabel = "text|json",
-            description = "The output format.")
+    @Option(names = "--output", defaultValue = "text", paramLabel = "text|json", description = "The output format.")
     private NotesCommand.Output output;
 
     @SuppressWarnings("NullAway.Init") // set by picocli before anything is called

@@ -18,7 +18,8 @@ public final class MembershipCheck {
         for (String node : cluster.nodeNames()) {
             Optional<List<String>> listed = observed(view, node).flatMap(NodeObservation::members);
             if (listed.isPresent() && !new TreeSet<>(listed.get()).containsAll(expected)) {
-                sentences.add("expected members " + expected + " on " + node + ", found " + new TreeSet<>(listed.get()));
+                sentences.add(
+                        "expected members " + expected + " on " + node + ", found " + new TreeSet<>(listed.get()));
             }
         }
         return sentences;

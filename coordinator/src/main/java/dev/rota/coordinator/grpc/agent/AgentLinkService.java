@@ -114,7 +114,8 @@ public final class AgentLinkService extends AgentLinkGrpc.AgentLinkImplBase impl
     private StatusRuntimeException missing(String sha256, boolean agent) {
         return agent && expected.test(sha256)
                 ? Status.UNAVAILABLE
-                        .withDescription("artifact " + sha256 + " is still being copied from another coordinator; try again")
+                        .withDescription(
+                                "artifact " + sha256 + " is still being copied from another coordinator; try again")
                         .asRuntimeException()
                 : Status.NOT_FOUND
                         .withDescription("no artifact has the digest '" + sha256 + "'")
@@ -127,7 +128,8 @@ public final class AgentLinkService extends AgentLinkGrpc.AgentLinkImplBase impl
         if (offset < 0 || offset > content.sizeBytes()) {
             content.close();
             throw Status.OUT_OF_RANGE
-                    .withDescription("offset " + Long.toUnsignedString(offset) + " is beyond the end of artifact " + request.getSha256() + " (" + content.sizeBytes() + " bytes)")
+                    .withDescription("offset " + Long.toUnsignedString(offset) + " is beyond the end of artifact "
+                            + request.getSha256() + " (" + content.sizeBytes() + " bytes)")
                     .asRuntimeException();
         }
         new ArtifactSender(request.getSha256(), content, offset, out);

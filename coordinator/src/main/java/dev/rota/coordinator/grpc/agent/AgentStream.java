@@ -92,7 +92,8 @@ final class AgentStream implements StreamObserver<AgentMessage> {
         }
         Hello hello = message.getHello();
         if (!hello.getNode().equals(node)) {
-            end(Status.PERMISSION_DENIED.withDescription("expected the certificate of node '" + hello.getNode() + "', found that of node " + node));
+            end(Status.PERMISSION_DENIED.withDescription(
+                    "expected the certificate of node '" + hello.getNode() + "', found that of node " + node));
             return;
         }
         synchronized (slot) {
@@ -111,7 +112,8 @@ final class AgentStream implements StreamObserver<AgentMessage> {
             AgentStream before = slot.current();
             if (before != null && before.open() && !before.instance.equals(hello.getInstance())) {
                 LOG.warn("rejected a second agent with the certificate of node {}", node);
-                end(Status.FAILED_PRECONDITION.withDescription("two agents use the certificate of node " + node + ", and the one with another data directory is already" + " connected; stop one of them"));
+                end(Status.FAILED_PRECONDITION.withDescription("two agents use the certificate of node " + node
+                        + ", and the one with another data directory is already" + " connected; stop one of them"));
                 return;
             }
             if (before != null) {
@@ -154,8 +156,7 @@ final class AgentStream implements StreamObserver<AgentMessage> {
                 case BACKUPS -> events.backups(node, message.getBackups());
                 case MODULES -> events.modules(node, message.getModules());
                 case HELLO, BODY_NOT_SET ->
-                    end(Status.INVALID_ARGUMENT.withDescription(
-                            "agent " + node + ": Hello must be sent only once"));
+                    end(Status.INVALID_ARGUMENT.withDescription("agent " + node + ": Hello must be sent only once"));
             }
         }
     }

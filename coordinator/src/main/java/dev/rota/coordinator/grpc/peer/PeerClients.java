@@ -149,7 +149,8 @@ public final class PeerClients implements ArtifactPeers, NotificationPeers, Auto
     private ManagedChannel channel(String coordinator) throws IOException {
         String address = addresses.apply(coordinator);
         if (address.isEmpty()) {
-            throw new IOException("the address of coordinator '" + coordinator + "' is unknown; add it to 'coordinators' in the configuration");
+            throw new IOException("the address of coordinator '" + coordinator
+                    + "' is unknown; add it to 'coordinators' in the configuration");
         }
         ManagedChannel channel = channels.computeIfAbsent(address, connector::connect);
         // gRPC's own pause after a failed connection grows to minutes.

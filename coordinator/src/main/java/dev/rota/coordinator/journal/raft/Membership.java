@@ -69,7 +69,8 @@ public final class Membership {
             requireAlone();
         } else if (newest().known() && !configured.equals(voters())) {
             LOG.warn(
-                    "journal {}: the configuration lists the coordinators {}, but the members are {}; correct coordinators:" + " in the configuration, or use rota coordinators add or remove",
+                    "journal {}: the configuration lists the coordinators {}, but the members are {}; correct coordinators:"
+                            + " in the configuration, or use rota coordinators add or remove",
                     path,
                     String.join(", ", configured),
                     String.join(", ", voters()));
@@ -201,9 +202,8 @@ public final class Membership {
     private void compare(String name, Rpc.Introduction who) throws JournalException {
         Roster theirs = who.roster();
         if (theirs.known() && !theirs.cluster().equals(roster.cluster())) {
-            throw new JournalException(
-                    "journal " + path + ": coordinator " + name
-                            + " has a journal of another cluster; one of the two uses the wrong data directory or address");
+            throw new JournalException("journal " + path + ": coordinator " + name
+                    + " has a journal of another cluster; one of the two uses the wrong data directory or address");
         }
         boolean replaced = roster.voters().containsKey(name) && !roster.has(name, who.incarnation());
         if (replaced) {
@@ -220,7 +220,8 @@ public final class Membership {
         } else if (theirs.voters().containsKey(name)) {
             throw new JournalException("journal " + path + ": is empty, but the cluster of " + other
                     + " knows a coordinator " + name
-                    + " with a different data directory, and its acknowledged records are missing;" + " return to that directory, or replace the coordinator: rota coordinators remove " + name
+                    + " with a different data directory, and its acknowledged records are missing;"
+                    + " return to that directory, or replace the coordinator: rota coordinators remove " + name
                     + ", start this one, rota coordinators add " + name);
         } else {
             once("this coordinator is not a member yet; run rota coordinators add " + name);

@@ -8,6 +8,8 @@ public final class DamagedJournalException extends IOException {
 
     public DamagedJournalException(String message) {
         super(message
-                + "; nothing was changed. With several coordinators: replace this one (rota coordinators remove, an empty" + " directory, rota coordinators add); never use an older copy, which lacks acknowledged" + " records. With a single coordinator: restore the journal directory from a backup");
+                + "; nothing was changed. With several coordinators: replace this one (rota coordinators remove, an empty"
+                + " directory, rota coordinators add); never use an older copy, which lacks acknowledged"
+                + " records. With a single coordinator: restore the journal directory from a backup");
     }
 }

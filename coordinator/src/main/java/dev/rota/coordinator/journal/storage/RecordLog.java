@@ -70,7 +70,8 @@ public final class RecordLog implements AutoCloseable {
             }
             Segment before = segments.peekLast();
             if (before == null ? first > base + 1 : first != before.last() + 1) {
-                throw new DamagedJournalException(file(first) + ": starts with record " + first + ", but the previous record is " + (before == null ? base : before.last()));
+                throw new DamagedJournalException(file(first) + ": starts with record " + first
+                        + ", but the previous record is " + (before == null ? base : before.last()));
             }
             // All of an older file was durable before the next one was begun; what is in the snapshot need not be here.
             long needed = i + 1 < firsts.size() ? firsts.get(i + 1) - 1 : committed > base ? committed : 0;

@@ -35,14 +35,17 @@ public record AvailabilityBounds(int maxUnavailable, int minServing, String maxA
     /** Why nodes of a cluster of so many cannot take their turns within these bounds, if they cannot. */
     public Optional<Refused> refused(int nodes) {
         if (maxUnavailable < 1) {
-            return Optional.of(new Refused(
-                    RefusalCode.MAX_UNAVAILABLE,
-                    "--max-unavailable " + max() + " is too low: soft mode takes at least one node out of service; allow 1, or use --mode full-stop"));
+            return Optional.of(
+                    new Refused(
+                            RefusalCode.MAX_UNAVAILABLE,
+                            "--max-unavailable " + max()
+                                    + " is too low: soft mode takes at least one node out of service; allow 1, or use --mode full-stop"));
         }
         return nodes - 1 < minServing
                 ? Optional.of(new Refused(
                         RefusalCode.MIN_SERVING,
-                        "with one node out of service, only " + (nodes - 1) + " of " + nodes + " serve, fewer than --min-serving " + min()))
+                        "with one node out of service, only " + (nodes - 1) + " of " + nodes
+                                + " serve, fewer than --min-serving " + min()))
                 : Optional.empty();
     }
 

@@ -114,13 +114,13 @@ public final class TurnOrder {
                             left.stream().filter(masters::contains))
                     .limit(request.count())
                     .toList();
-            counted.forEach(c -> canary(c, counted, masters.contains(c) ? "; the master, but no other node is left" : ""));
+            counted.forEach(
+                    c -> canary(c, counted, masters.contains(c) ? "; the master, but no other node is left" : ""));
         } else {
             List<String> named = request.nodes();
             named.stream()
                     .filter(left::contains)
-                    .forEach(c -> canary(
-                            c, named, masters.contains(c) ? "; the master, but named as a canary" : ""));
+                    .forEach(c -> canary(c, named, masters.contains(c) ? "; the master, but named as a canary" : ""));
         }
     }
 
@@ -178,7 +178,9 @@ public final class TurnOrder {
             alone(
                     node,
                     Why.CONFIGURATION,
-                    ofDomain > 1 ? "alone: no other node" + where + " is left" : "alone: there is no other node" + where);
+                    ofDomain > 1
+                            ? "alone: no other node" + where + " is left"
+                            : "alone: there is no other node" + where);
         } else {
             byConfiguration(node);
         }
@@ -231,14 +233,16 @@ public final class TurnOrder {
             boolean there = in.cluster().nodeNames().containsAll(unknown);
             return Optional.of("canary " + String.join(", ", unknown)
                     + (there
-                            ? " already runs the target version" : " is not a node of " + in.cluster().name()) + "; nodes to upgrade: "
+                            ? " already runs the target version"
+                            : " is not a node of " + in.cluster().name()) + "; nodes to upgrade: "
                     + String.join(", ", todo));
         }
         int canaries = Math.max(request.count(), request.nodes().size());
         return canaries > 0 && canaries >= todo.size()
                 ? Optional.of("with " + canaries + (canaries == 1 ? " canary" : " canaries")
                         + ", no other node is left: " + todo.size()
-                        + (todo.size() == 1 ? " node is" : " nodes are") + " to be upgraded; use fewer canaries, or plan without --canary")
+                        + (todo.size() == 1 ? " node is" : " nodes are")
+                        + " to be upgraded; use fewer canaries, or plan without --canary")
                 : Optional.empty();
     }
 

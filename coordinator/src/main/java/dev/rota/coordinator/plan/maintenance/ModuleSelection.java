@@ -135,7 +135,8 @@ final class ModuleSelection {
                 .sorted()
                 .toList();
         String restart = offered
-                ? "Install the file on every node, with the product's own tools or in a release, then run 'rota restart " + cluster + "'"
+                ? "Install the file on every node, with the product's own tools or in a release, then run 'rota restart "
+                        + cluster + "'"
                 : "Run 'rota restart " + cluster + "' to load it in a rolling restart";
         return Optional.of(new Refused(
                 RefusalCode.STRUCTURAL_CHANGE,
@@ -183,7 +184,8 @@ final class ModuleSelection {
                 .flatMap(name -> apart(name, ObservedModule::loaded).map(s -> name + " (" + s + ")").stream())
                 .limit(SHOWN)
                 .reduce((a, b) -> a + "; " + b)
-                .map(s -> ". But the nodes run different versions of " + s + "; --from loads the same files on all nodes")
+                .map(s ->
+                        ". But the nodes run different versions of " + s + "; --from loads the same files on all nodes")
                 .orElse("");
     }
 
@@ -205,7 +207,8 @@ final class ModuleSelection {
             steps.add(new ManualStep(
                     "m" + (steps.size() + 1),
                     beforeBatch,
-                    "check that " + noun + " " + name + " is safe to load while the product runs: its changes could not be compared",
+                    "check that " + noun + " " + name
+                            + " is safe to load while the product runs: its changes could not be compared",
                     chosen().filter(p ->
                                     p.module().name().equals(name) && p.module().change() == Change.UNKNOWN)
                             .map(p -> p.node() + ": " + p.module().detail())

@@ -102,9 +102,11 @@ public final class PatchPlanner {
         return seen.entrySet().stream()
                 .filter(e -> e.getValue().modules().size() >= MAX_PACKAGES)
                 .findFirst()
-                .map(e -> new Refused(
-                        RefusalCode.TOO_MANY_PACKAGES,
-                        e.getKey() + " has " + MAX_PACKAGES + " or more packages to update: that amounts to an operating system upgrade, which Rota does not install"));
+                .map(
+                        e -> new Refused(
+                                RefusalCode.TOO_MANY_PACKAGES,
+                                e.getKey() + " has " + MAX_PACKAGES
+                                        + " or more packages to update: that amounts to an operating system upgrade, which Rota does not install"));
     }
 
     private SortedMap<String, List<Reload.Change>> packages() {

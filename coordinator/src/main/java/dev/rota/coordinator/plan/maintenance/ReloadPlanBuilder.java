@@ -78,7 +78,8 @@ final class ReloadPlanBuilder {
             if (list == null) {
                 return Optional.of(new Refused(
                         RefusalCode.NODE_SILENT,
-                        "the agent of node " + node + " does not report " + question + "; see 'rota why " + node + "', and update the agent if it is an older version"));
+                        "the agent of node " + node + " does not report " + question + "; see 'rota why " + node
+                                + "', and update the agent if it is an older version"));
             }
             if (!list.code().isEmpty()) {
                 return Optional.of(new Refused(

@@ -64,7 +64,8 @@ public final class ReloadPlanner {
     public static Refused noModules(Inventory.Cluster cluster) {
         return new Refused(
                 RefusalCode.NO_MODULES,
-                "the recipe " + cluster.recipe() + " does not define how to reload modules; use 'rota restart " + cluster.name() + "' for a rolling restart");
+                "the recipe " + cluster.recipe() + " does not define how to reload modules; use 'rota restart "
+                        + cluster.name() + "' for a rolling restart");
     }
 
     private PlanResult plan() {
@@ -87,7 +88,8 @@ public final class ReloadPlanner {
         List<String> names = reload.names();
         reasons.add(new Reason(
                 Reason.Code.RELOAD,
-                "no node leaves service to reload " + names.size() + " " + modules.noun() + (names.size() == 1 ? "" : "s") + ": " + String.join(", ", names),
+                "no node leaves service to reload " + names.size() + " " + modules.noun()
+                        + (names.size() == 1 ? "" : "s") + ": " + String.join(", ", names),
                 true));
         return reasons;
     }

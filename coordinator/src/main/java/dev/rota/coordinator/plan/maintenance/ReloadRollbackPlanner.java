@@ -111,7 +111,8 @@ public final class ReloadRollbackPlanner {
         if (!strange.isEmpty()) {
             return new Refused(
                     RefusalCode.VERSIONS_CHANGED,
-                    String.join("; ", strange) + ", which is neither the version that rollout " + id + " loaded nor the previous one; 'rota reload "
+                    String.join("; ", strange) + ", which is neither the version that rollout " + id
+                            + " loaded nor the previous one; 'rota reload "
                             + in.cluster().name() + " --from DIRECTORY' loads the same files on every node");
         }
         if (changes.isEmpty()) {
@@ -124,7 +125,8 @@ public final class ReloadRollbackPlanner {
                 reload,
                 List.of(new Reason(
                         Reason.Code.TAKES_BACK,
-                        String.join(", ", changes.keySet()) + (changes.size() == 1 ? " reloads" : " reload") + " the files kept from before rollout " + id + "; no node leaves service",
+                        String.join(", ", changes.keySet()) + (changes.size() == 1 ? " reloads" : " reload")
+                                + " the files kept from before rollout " + id + "; no node leaves service",
                         true)),
                 List.of(),
                 List.of(new RollbackNote(

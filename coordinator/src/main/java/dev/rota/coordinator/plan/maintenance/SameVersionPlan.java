@@ -39,7 +39,8 @@ final class SameVersionPlan {
         return versions.size() > 1
                 ? Optional.of(new Refused(
                         RefusalCode.MIXED_VERSIONS,
-                        "the nodes of " + in.cluster().name() + " run different versions " + versions + "; upgrade them to one version first ('rota plan "
+                        "the nodes of " + in.cluster().name() + " run different versions " + versions
+                                + "; upgrade them to one version first ('rota plan "
                                 + in.cluster().name() + " --to " + versions.last() + "'), then plan again"))
                 : Optional.empty();
     }

@@ -82,7 +82,9 @@ public record ModeDecision(Mode mode, List<Reason> reasons) {
         }
         return new Reason(
                 Code.PROCEDURE_DEFAULT,
-                allowed ? "the default is a full stop; the notes allow soft: re-add the release with --soft --reason TEXT" : "the product's " + hop.change().label() + " procedure is a full stop",
+                allowed
+                        ? "the default is a full stop; the notes allow soft: re-add the release with --soft --reason TEXT"
+                        : "the product's " + hop.change().label() + " procedure is a full stop",
                 true,
                 allowed ? notes.cited() : Optional.empty());
     }
@@ -101,8 +103,7 @@ public record ModeDecision(Mode mode, List<Reason> reasons) {
 
     public static Reason notClustered(PlanInputs in) {
         if (!in.recipe().clustered()) {
-            return new Reason(
-                    Code.NOT_CLUSTERED, in.recipe().name() + " does not run as a cluster", true);
+            return new Reason(Code.NOT_CLUSTERED, in.recipe().name() + " does not run as a cluster", true);
         }
         long serving = in.cluster().nodes().stream()
                 .flatMap(n -> Optional.ofNullable(in.observations().get(n.name())).stream())
@@ -119,7 +120,8 @@ public record ModeDecision(Mode mode, List<Reason> reasons) {
         if (rule.kind() == PathRule.Kind.EVERY_RELEASE && !hop.skipped().isEmpty()) {
             return new Reason(
                     Code.PATH_SKIPS,
-                    in.recipe().name() + " requires every release, but " + hop.from() + " to " + hop.to() + " skips withdrawn "
+                    in.recipe().name() + " requires every release, but " + hop.from() + " to " + hop.to()
+                            + " skips withdrawn "
                             + String.join(
                                     ", ",
                                     hop.skipped().stream().map(Version::text).toList()),
@@ -144,7 +146,8 @@ public record ModeDecision(Mode mode, List<Reason> reasons) {
             String unit = rule.by().label();
             return new Reason(
                     Code.PATH_SKIPS,
-                    from + " to " + to + " skips " + list + "; a soft upgrade of " + in.recipe().name() + " cannot skip a " + unit,
+                    from + " to " + to + " skips " + list + "; a soft upgrade of "
+                            + in.recipe().name() + " cannot skip a " + unit,
                     true);
         }
         boolean known = new KnownReleases(in.recipe(), List.of()).listed(from, to);
@@ -152,7 +155,8 @@ public record ModeDecision(Mode mode, List<Reason> reasons) {
                 Code.PATH_SKIPS,
                 known
                         ? follows(in, hop)
-                        : to + " is not known to directly follow " + from + "; if it does, re-add it with --follows " + from,
+                        : to + " is not known to directly follow " + from + "; if it does, re-add it with --follows "
+                                + from,
                 !known);
     }
 
@@ -212,19 +216,20 @@ public record ModeDecision(Mode mode, List<Reason> reasons) {
             return new Reason(
                     Code.NOTES_UNCLEAR,
                     in.notes().isEmpty()
-                            ? "the catalogue has no release notes for " + in.recipe().name()
+                            ? "the catalogue has no release notes for "
+                                    + in.recipe().name()
                             : "nothing in the release notes is unclear",
                     false);
         }
-        String answer =
-                overridden ? passed : "; use --assume NAME=VALUE or --override-notes WHY";
+        String answer = overridden ? passed : "; use --assume NAME=VALUE or --override-notes WHY";
         return new Reason(Code.NOTES_UNCLEAR, notes.sentence() + answer, !overridden, notes.cited());
     }
 
     private static String missing(PlanInputs in, HopNotes notes) {
         String all =
                 String.join(", ", notes.missing().stream().map(Version::text).toList());
-        return "release notes for " + all + " are missing; run 'rota releases import " + in.recipe().name() + " DIRECTORY'";
+        return "release notes for " + all + " are missing; run 'rota releases import "
+                + in.recipe().name() + " DIRECTORY'";
     }
 
     private static Version older(Version a, Version b) {

@@ -90,7 +90,8 @@ public final class SqlSchedule {
                 .findFirst()
                 .map(i -> new Reason(
                         Reason.Code.SCHEMA_HAZARD,
-                        "new nodes may need SQL that is unsafe while old nodes run (notes, line " + i.statement().firstLine() + ")",
+                        "new nodes may need SQL that is unsafe while old nodes run (notes, line "
+                                + i.statement().firstLine() + ")",
                         true,
                         Optional.of(HopNotes.citation(i.finding()))));
     }

@@ -49,8 +49,8 @@ final class HopRules {
         if (!absent.isEmpty()) {
             return new Refused(
                     RefusalCode.PATH_FORBIDDEN,
-                    recipe.name() + " cannot skip a release: between " + from + " and " + to + ", the catalogue lacks " + String.join(", ", absent) + ": " + add(absent.get(0))
-                            + ", then plan again",
+                    recipe.name() + " cannot skip a release: between " + from + " and " + to + ", the catalogue lacks "
+                            + String.join(", ", absent) + ": " + add(absent.get(0)) + ", then plan again",
                     absent);
         }
         stops.add(to);

@@ -80,7 +80,8 @@ public final class PathFinder {
         if (from.compareNumbers(minimum) < 0) {
             return new Refused(
                     RefusalCode.PATH_FORBIDDEN,
-                    recipe.name() + " " + from + " is too old: Rota upgrades from " + minimum + " or later; upgrade to " + minimum + " with the product's own procedure first",
+                    recipe.name() + " " + from + " is too old: Rota upgrades from " + minimum + " or later; upgrade to "
+                            + minimum + " with the product's own procedure first",
                     List.of(minimum.text()));
         }
         return search(from, to);
@@ -146,7 +147,8 @@ public final class PathFinder {
                 RefusalCode.PATH_FORBIDDEN,
                 recipe.name() + " upgrades from " + from + " to " + to + " only via " + via
                         + (stone.why().isEmpty() ? "" : ": " + stone.why())
-                        + "; that release is not in the catalogue: add it ('rota releases add " + recipe.name() + " " + via + " --file FILE') and upgrade to it first"
+                        + "; that release is not in the catalogue: add it ('rota releases add " + recipe.name() + " "
+                        + via + " --file FILE') and upgrade to it first"
                         + rest,
                 all);
     }

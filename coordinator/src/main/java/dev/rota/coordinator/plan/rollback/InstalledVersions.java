@@ -42,9 +42,11 @@ final class InstalledVersions {
                 .filter(n -> found(n).isEmpty())
                 .findFirst()
                 .flatMap(n -> in.notReady())
-                .map(r -> new Refused(
-                        r.code(),
-                        r.sentence() + ". The installed release cannot be determined from the node's files or an earlier rollout"));
+                .map(
+                        r -> new Refused(
+                                r.code(),
+                                r.sentence()
+                                        + ". The installed release cannot be determined from the node's files or an earlier rollout"));
     }
 
     /** Nodes whose product does not say its version. */

@@ -52,10 +52,11 @@ final class RecoveryPlanBuilder {
     /** A node that leaves needs a backup of this very rollout, so it cannot do without. */
     Optional<Refused> backupNeeded() {
         return loss.now() && BatchLayout.joins(in.recipe())
-                ? Optional.of(new Refused(
-                        RefusalCode.BACKUP_NEEDED,
-                        "nodes of " + in.recipe().name()
-                                + " must leave and rejoin the cluster, which requires a backup of each; plan without --no-backup"))
+                ? Optional.of(
+                        new Refused(
+                                RefusalCode.BACKUP_NEEDED,
+                                "nodes of " + in.recipe().name()
+                                        + " must leave and rejoin the cluster, which requires a backup of each; plan without --no-backup"))
                 : Optional.empty();
     }
 
@@ -67,12 +68,11 @@ final class RecoveryPlanBuilder {
                 .map(RollbackSource.Backup::at)
                 .min(Comparator.naturalOrder());
         return since.filter(at -> !loss.sinceBackup() && !request.dryRun())
-                .map(
-                        at -> new Refused(
-                                RefusalCode.DATA_LOST,
-                                what + " overwrites the current data: everything written to "
-                                        + in.cluster().name() + " since " + at
-                                        + " is lost. To accept that, add --accept-loss; --dry-run shows the plan"));
+                .map(at -> new Refused(
+                        RefusalCode.DATA_LOST,
+                        what + " overwrites the current data: everything written to "
+                                + in.cluster().name() + " since " + at
+                                + " is lost. To accept that, add --accept-loss; --dry-run shows the plan"));
     }
 
     /** Whether all nodes but one leave, and join that one again. */
@@ -128,7 +128,10 @@ final class RecoveryPlanBuilder {
         List<RollbackNote> all = new ArrayList<>();
         restored.forEach((node, b) -> all.add(new RollbackNote(
                 false,
-                "data written since " + b.at() + " is lost: " + (canShrink() ? "all nodes are restored from the backup of " + node : node + " is restored from its backup"),
+                "data written since " + b.at() + " is lost: "
+                        + (canShrink()
+                                ? "all nodes are restored from the backup of " + node
+                                : node + " is restored from its backup"),
                 Optional.empty())));
         if (!restored.isEmpty() && in.recipe().phases().containsKey(Phase.BACKUP)) {
             all.addAll(saved());
@@ -147,13 +150,13 @@ final class RecoveryPlanBuilder {
         List<String> stopped = backsUpStopped ? List.of() : standing.stopped();
         List<RollbackNote> all = new ArrayList<>();
         if (loss.now()) {
-            all.add(new RollbackNote(
-                    false, "the current data is not backed up first (--no-backup)", Optional.empty()));
+            all.add(new RollbackNote(false, "the current data is not backed up first (--no-backup)", Optional.empty()));
         } else {
             if (!stopped.isEmpty()) {
                 all.add(new RollbackNote(
                         false,
-                        "the current data of " + String.join(", ", stopped) + " is not backed up first, because the product is not running there",
+                        "the current data of " + String.join(", ", stopped)
+                                + " is not backed up first, because the product is not running there",
                         Optional.empty()));
             }
             if (stopped.size() < in.cluster().nodes().size()) {

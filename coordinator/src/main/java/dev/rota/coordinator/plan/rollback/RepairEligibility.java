@@ -27,13 +27,15 @@ final class RepairEligibility {
         boolean left = out.stream().anyMatch(c -> c.phase() == Phase.LEAVE);
         if (o.version().isEmpty()) {
             return left
-                    ? Optional.of(
-                            "rule 4: " + node + " is outside the cluster and not running: start the product, join it through a serving node, then try again" + joinCommands(in, node, o, out))
+                    ? Optional.of("rule 4: " + node
+                            + " is outside the cluster and not running: start the product, join it through a serving node, then try again"
+                            + joinCommands(in, node, o, out))
                     : startObstacle(in, node, out, o);
         }
         if (left && !seesAll(in, o)) {
             return Optional.of(
-                    "rule 4: " + node + " is outside the cluster, and joining can wipe it: join it through a serving node with the product's own commands, then try again");
+                    "rule 4: " + node
+                            + " is outside the cluster, and joining can wipe it: join it through a serving node with the product's own commands, then try again");
         }
         return o.healthy()
                 ? Optional.empty()
@@ -58,7 +60,9 @@ final class RepairEligibility {
     }
 
     static String gone(Inputs in, String node) {
-        return "node " + node + " is no longer in cluster " + in.cluster().name() + "; if the leftover was undone manually, record that with 'rota doctor " + in.cluster().name() + " ID --by-hand TEXT'";
+        return "node " + node + " is no longer in cluster " + in.cluster().name()
+                + "; if the leftover was undone manually, record that with 'rota doctor "
+                + in.cluster().name() + " ID --by-hand TEXT'";
     }
 
     private static boolean seesAll(Inputs in, NodeObservation o) {
@@ -83,8 +87,7 @@ final class RepairEligibility {
                     + in.cluster().name() + " --rollback-of " + out.get(0).rollout()
                     + "', or start the product with its own commands, then try again");
         } else if (installed.isEmpty()) {
-            return Optional.of(
-                    node + " is not running, and its installed release is not in the catalogue" + byHand);
+            return Optional.of(node + " is not running, and its installed release is not in the catalogue" + byHand);
         } else if (!others && !in.untouched().keySet().containsAll(in.cluster().nodeNames())) {
             return Optional.of("no node of " + in.cluster().name() + " serves" + first(in)
                     + " with the product's own commands, then try again");

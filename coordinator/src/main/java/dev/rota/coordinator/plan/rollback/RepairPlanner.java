@@ -145,7 +145,8 @@ public final class RepairPlanner {
         NodeObservation o = Objects.requireNonNull(in.observations().get(node));
         Found runs = has(node, o).orElseThrow();
         if (found.isPresent() && !found.get().equals(runs)) {
-            String why = node + " has " + runs.version() + ", but the nodes in this repair have " + found.get().version() + ": try again when they serve";
+            String why = node + " has " + runs.version() + ", but the nodes in this repair have "
+                    + found.get().version() + ": try again when they serve";
             out.forEach(c -> keep(c, why));
             return;
         }
@@ -190,7 +191,8 @@ public final class RepairPlanner {
         if (spec == null || spec.undo().isEmpty()) {
             keep(
                     c,
-                    "the recipe no longer defines how to undo " + c.phase().label() + "; undo it manually and record that with 'rota doctor "
+                    "the recipe no longer defines how to undo " + c.phase().label()
+                            + "; undo it manually and record that with 'rota doctor "
                             + in.cluster().name() + " " + c.id() + " --by-hand TEXT'");
             return Optional.empty();
         }

@@ -144,7 +144,8 @@ public final class RestorePlanner {
     private Refused ofAnother(SavedBackup s, Version version) {
         return new Refused(
                 RefusalCode.BACKUP_OF_OTHER_RELEASE,
-                "backup " + s.hop() + " of " + node + " is from version " + s.version() + ", and the installed " + version + " may not run on it; 'rota plan "
+                "backup " + s.hop() + " of " + node + " is from version " + s.version() + ", and the installed "
+                        + version + " may not run on it; 'rota plan "
                         + in.cluster().name() + " --rollback-of " + s.rollout() + "' rolls back both release and data");
     }
 

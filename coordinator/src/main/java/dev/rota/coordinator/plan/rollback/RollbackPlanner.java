@@ -114,7 +114,8 @@ public final class RollbackPlanner {
         return planned.isEmpty()
                 ? new Refused(
                         RefusalCode.NOTHING_TO_TAKE_BACK,
-                        "no node runs a release that rollout " + past.id() + " installed; there is nothing to roll back")
+                        "no node runs a release that rollout " + past.id()
+                                + " installed; there is nothing to roll back")
                 : putBack.refused(planned, "rolling back rollout " + past.id())
                         .<PlanResult>map(r -> r)
                         .orElseGet(() -> new Planned(putBack.whole(
@@ -155,9 +156,7 @@ public final class RollbackPlanner {
 
     private Optional<Refused> noCanaries() {
         return request.options().canaries().any()
-                ? Optional.of(new Refused(
-                        RefusalCode.CANARY,
-                        "a rollback has no canaries; plan without --canary"))
+                ? Optional.of(new Refused(RefusalCode.CANARY, "a rollback has no canaries; plan without --canary"))
                 : Optional.empty();
     }
 
@@ -166,7 +165,10 @@ public final class RollbackPlanner {
         return past.state()
                 .map(state -> new Refused(
                         RefusalCode.NOT_ENDED,
-                        "rollout " + past.id() + " is " + state + " and must end first: roll back its current node with 'rota rollouts rollback " + past.id() + "', or end a full stop with 'rota rollouts abort " + past.id() + "'; then plan again"));
+                        "rollout " + past.id() + " is " + state
+                                + " and must end first: roll back its current node with 'rota rollouts rollback "
+                                + past.id() + "', or end a full stop with 'rota rollouts abort " + past.id()
+                                + "'; then plan again"));
     }
 
     /** What came later is taken back first. */
@@ -174,8 +176,8 @@ public final class RollbackPlanner {
         return past.later()
                 .map(later -> new Refused(
                         RefusalCode.ROLLOUT_TOO_OLD,
-                        "rollout " + later + " of cluster " + cluster.name() + " ran after " + past.id() + "; roll back " + later
-                                + " first"));
+                        "rollout " + later + " of cluster " + cluster.name() + " ran after " + past.id()
+                                + "; roll back " + later + " first"));
     }
 
     private Optional<Refused> inOrder() {
@@ -188,10 +190,11 @@ public final class RollbackPlanner {
             case RESTORE ->
                 Optional.of(new Refused(
                         RefusalCode.RESTORED,
-                        "rollout " + past.id() + " restored a backup; to get the data it replaced, run 'rota nodes restore NODE --backup " + past.id() + ".1'"));
+                        "rollout " + past.id()
+                                + " restored a backup; to get the data it replaced, run 'rota nodes restore NODE --backup "
+                                + past.id() + ".1'"));
             case REPAIR -> nothingToRollBack("installed nothing: it undid the leftovers of earlier rollouts");
-            case RESTART, PATCH ->
-                nothingToRollBack("restarted the nodes and did not change their release");
+            case RESTART, PATCH -> nothingToRollBack("restarted the nodes and did not change their release");
             case RELOAD ->
                 nothingToRollBack("did not change any node's release: 'rota reload "
                         + in.cluster().name() + " --from DIRECTORY' reloads the previous module files");
@@ -207,7 +210,9 @@ public final class RollbackPlanner {
         return past.halfChangedBy()
                 .map(by -> new Refused(
                         RefusalCode.DATA_HALF_CHANGED,
-                        "rollout " + past.id() + " started with data that " + by + " had left partly changed, and a rollback would put that data into service. If " + past.id() + " was aborted, " + plan
+                        "rollout " + past.id() + " started with data that " + by
+                                + " had left partly changed, and a rollback would put that data into service. If "
+                                + past.id() + " was aborted, " + plan
                                 + " --rollback-of "
                                 + past.plan().rollbackOf().orElse(by) + "' finishes its work; after that, " + plan
                                 + " --to VERSION' upgrades"));
@@ -229,7 +234,9 @@ public final class RollbackPlanner {
                 ? Optional.empty()
                 : Optional.of(new Refused(
                         RefusalCode.VERSIONS_CHANGED,
-                        "expected " + done.hop().from() + " or " + done.hop().to() + " on every node after rollout " + past.id() + ", but " + String.join(", ", strange) + "; its rollback cannot undo later changes"));
+                        "expected " + done.hop().from() + " or " + done.hop().to() + " on every node after rollout "
+                                + past.id() + ", but " + String.join(", ", strange)
+                                + "; its rollback cannot undo later changes"));
     }
 
     private List<Inventory.Node> running(Version version) {
@@ -247,7 +254,11 @@ public final class RollbackPlanner {
                     RefusalCode.RELEASE_MISSING,
                     "the rollback needs " + in.recipe().name() + " " + hop.from() + ", which "
                             + (target.isEmpty()
-                                    ? "is neither in the catalogue nor on disk on " + String.join(", ", lacking) + ": add it" : "was withdrawn: remove it ('rota releases remove " + in.recipe().name() + " " + hop.from() + "') and add it again") + " ('rota releases add " + in.recipe().name() + " " + hop.from()
+                                    ? "is neither in the catalogue nor on disk on " + String.join(", ", lacking)
+                                            + ": add it"
+                                    : "was withdrawn: remove it ('rota releases remove "
+                                            + in.recipe().name() + " " + hop.from() + "') and add it again")
+                            + " ('rota releases add " + in.recipe().name() + " " + hop.from()
                             + " --file FILE'), then plan again"));
         }
         if (way == Reversibility.IRREVERSIBLE) {
@@ -375,7 +386,8 @@ public final class RollbackPlanner {
                 soft
                         ? "the hop was soft, and " + hop.from() + " can run alongside " + hop.to()
                         : way == Reversibility.WITH_RESTORE
-                                ? hop.from() + " cannot run on data of " + hop.to() + ", so all nodes stop to restore the backup"
+                                ? hop.from() + " cannot run on data of " + hop.to()
+                                        + ", so all nodes stop to restore the backup"
                                 : "the hop from " + hop.from() + " to " + hop.to() + " was a full stop",
                 true));
         return new Decided(soft ? Mode.SOFT : Mode.FULL_STOP, looked);
@@ -402,14 +414,17 @@ public final class RollbackPlanner {
     private Optional<Refused> tooTight() {
         int total = in.cluster().nodes().size();
         if (bounds.maxUnavailable() < 1) {
-            return Optional.of(new Refused(
-                    RefusalCode.MAX_UNAVAILABLE,
-                    "--max-unavailable " + bounds.max() + " is too low: a soft rollback takes one node out of service at a time; allow 1, or use --mode full-stop"));
+            return Optional.of(
+                    new Refused(
+                            RefusalCode.MAX_UNAVAILABLE,
+                            "--max-unavailable " + bounds.max()
+                                    + " is too low: a soft rollback takes one node out of service at a time; allow 1, or use --mode full-stop"));
         }
         return total - 1 < bounds.minServing()
                 ? Optional.of(new Refused(
                         RefusalCode.MIN_SERVING,
-                        "with one node out of service, only " + (total - 1) + " of " + total + " serve, fewer than --min-serving " + bounds.min()))
+                        "with one node out of service, only " + (total - 1) + " of " + total
+                                + " serve, fewer than --min-serving " + bounds.min()))
                 : Optional.empty();
     }
 
@@ -453,7 +468,8 @@ public final class RollbackPlanner {
             manual.add(new ManualStep(
                     "b" + (manual.size() + 1),
                     before,
-                    "undo this manual step for " + done.hop().to() + " if it breaks " + done.hop().from() + " and the backup does not revert it: " + step.title(),
+                    "undo this manual step for " + done.hop().to() + " if it breaks "
+                            + done.hop().from() + " and the backup does not revert it: " + step.title(),
                     step.lines(),
                     step.cited()));
         }

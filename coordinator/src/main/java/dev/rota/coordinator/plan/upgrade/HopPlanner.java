@@ -95,7 +95,8 @@ final class HopPlanner {
             if (target.isEmpty()) {
                 return new Refused(
                         RefusalCode.PATH_FORBIDDEN,
-                        "the upgrade path includes " + hop.to() + ", which is not in the catalogue: add it ('rota releases add "
+                        "the upgrade path includes " + hop.to()
+                                + ", which is not in the catalogue: add it ('rota releases add "
                                 + in.recipe().name() + " " + hop.to() + " --file FILE'), then plan again");
             }
             Optional<Refused> refused = add(hop, target.get());

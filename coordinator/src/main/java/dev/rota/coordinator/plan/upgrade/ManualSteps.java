@@ -161,11 +161,8 @@ public final class ManualSteps {
 
     private static List<String> problems(List<SqlStatement> statements) {
         return statements.stream()
-                .flatMap(s ->
-                        s
-                                .problem()
-                                .map(p -> "-- line " + s.firstLine() + " cannot run as written: " + p)
-                                .stream())
+                .flatMap(
+                        s -> s.problem().map(p -> "-- line " + s.firstLine() + " cannot run as written: " + p).stream())
                 .toList();
     }
 

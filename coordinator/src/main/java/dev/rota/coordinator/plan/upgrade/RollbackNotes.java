@@ -30,43 +30,46 @@ final class RollbackNotes {
         batches.stream()
                 .skip(ManualSteps.firstEffect(batches))
                 .findFirst()
-                .ifPresent(b ->
-                        u.can("aborting before '" + b.title() + "' changes nothing"));
+                .ifPresent(b -> u.can("aborting before '" + b.title() + "' changes nothing"));
         if (!obstacle.isEmpty()) {
-            u.cannot("rollback to " + hop.from() + " is impossible once " + hop.to() + " is installed ("
-                    + obstacle + ")");
+            u.cannot("rollback to " + hop.from() + " is impossible once " + hop.to() + " is installed (" + obstacle
+                    + ")");
             return List.copyOf(u.found);
         }
         u.turn(recipe, hop, mode, kept);
         if (recipe.phases().containsKey(Phase.BACKUP)) {
-            u.can(
-                    "each agent keeps a verified backup of its node's data and configuration from before the change; "
-                            + (kept
-                                    ? "a rollback does not need it"
-                                    : putBack(recipe)));
+            u.can("each agent keeps a verified backup of its node's data and configuration from before the change; "
+                    + (kept ? "a rollback does not need it" : putBack(recipe)));
         } else {
             u.cannot("nothing is backed up: the recipe of " + recipe.name() + " has no backup phase");
         }
         if (batches.stream().anyMatch(b -> b.has(Phase.CONTRACT))) {
-            u.cannot("after the contract SQL, " + hop.from() + " may not run on the database: a rollback needs a full stop and loses data written since the backup");
+            u.cannot(
+                    "after the contract SQL, " + hop.from()
+                            + " may not run on the database: a rollback needs a full stop and loses data written since the backup");
         } else if (recipe.downgradeAllowed()) {
             u.can(recipe.name() + " can be downgraded to " + hop.from() + " with --allow-downgrade");
         } else if (kept) {
             u.can("a plan with --rollback-of returns to " + hop.from() + " and keeps the data");
         } else {
-            u.cannot(recipe.name() + " " + hop.from() + " cannot run on newer data: after a full stop, a rollback needs the backup and loses data written since");
+            u.cannot(
+                    recipe.name() + " " + hop.from()
+                            + " cannot run on newer data: after a full stop, a rollback needs the backup and loses data written since");
         }
         if (!kept
                 && (recipe.phases().containsKey(Phase.MIGRATE)
                         || !hop.migrations().isEmpty())) {
-            u.cannot("the data migration" + (hop.migrations().isEmpty() ? "" : " (" + String.join(", ", hop.scripts()) + ")") + " cannot be undone without a backup");
+            u.cannot("the data migration"
+                    + (hop.migrations().isEmpty() ? "" : " (" + String.join(", ", hop.scripts()) + ")")
+                    + " cannot be undone without a backup");
         }
         notes.findings().stream()
                 .filter(f -> f.kind() == Finding.Kind.ONE_WAY && !f.optional())
                 .map(HopNotes::citation)
                 .distinct()
                 .limit(MAX_CITED)
-                .forEach(c -> u.found.add(new RollbackNote(false, "the release notes describe an irreversible change", Optional.of(c))));
+                .forEach(c -> u.found.add(
+                        new RollbackNote(false, "the release notes describe an irreversible change", Optional.of(c))));
         return List.copyOf(u.found);
     }
 
@@ -84,7 +87,8 @@ final class RollbackNotes {
             can("a node whose turn fails can be rolled back to " + hop.from()
                     + " with 'rota rollouts rollback', or automatically with --on-failure rollback-node");
         } else {
-            cannot("a node cannot be rolled back once " + hop.to() + " has started on it: the recipe of " + recipe.name() + " does not define how to restore a backup");
+            cannot("a node cannot be rolled back once " + hop.to() + " has started on it: the recipe of "
+                    + recipe.name() + " does not define how to restore a backup");
         }
     }
 

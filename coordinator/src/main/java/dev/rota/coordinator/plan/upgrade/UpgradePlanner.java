@@ -59,7 +59,8 @@ public final class UpgradePlanner {
         if (versions.size() > 1) {
             return new Refused(
                     RefusalCode.MIXED_VERSIONS,
-                    "the nodes run " + versions + " besides " + to + "; a cluster may run at most two versions: bring the nodes to one version first");
+                    "the nodes run " + versions + " besides " + to
+                            + "; a cluster may run at most two versions: bring the nodes to one version first");
         }
         Version from = versions.first();
         PathResult path = PathFinder.find(
@@ -75,7 +76,8 @@ public final class UpgradePlanner {
         if (hops.size() > MAX_HOPS) {
             return new Refused(
                     RefusalCode.PATH_FORBIDDEN,
-                    "the path from " + from + " to " + to + " has " + hops.size() + " hops, and the limit is " + MAX_HOPS + "; plan the first part with 'rota plan "
+                    "the path from " + from + " to " + to + " has " + hops.size() + " hops, and the limit is "
+                            + MAX_HOPS + "; plan the first part with 'rota plan "
                             + in.cluster().name() + " --to "
                             + hops.get(MAX_HOPS - 1).to() + "'");
         }

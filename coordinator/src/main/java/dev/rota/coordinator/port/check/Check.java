@@ -49,7 +49,9 @@ public sealed interface Check {
                 URI url = new URI(address);
                 boolean web = "http".equals(url.getScheme()) || "https".equals(url.getScheme());
                 if (!web || url.getHost() == null || address.length() > MAX_ADDRESS) {
-                    return Optional.of("'" + address + "' is not a valid URL: expected http://host/path or https://host/path, at most " + MAX_ADDRESS + " characters");
+                    return Optional.of("'" + address
+                            + "' is not a valid URL: expected http://host/path or https://host/path, at most "
+                            + MAX_ADDRESS + " characters");
                 }
                 return url.getUserInfo() == null
                         ? Optional.empty()
@@ -100,7 +102,8 @@ public sealed interface Check {
 
         /** That the text is none, and what would be. */
         public static String none(String text) {
-            return "'" + text + "' is not a valid HTTP status: expected a code such as 200, or a range such as 200..299";
+            return "'" + text
+                    + "' is not a valid HTTP status: expected a code such as 200, or a range such as 200..299";
         }
 
         @Override

@@ -84,8 +84,8 @@ final class CalendarGate {
             String what, Duration needs, CalendarAdmission a, Instant now) {
         return a.until().filter(end -> now.plus(needs).isAfter(end)).map(end -> {
             String left = DurationText.text(Duration.between(now, end));
-            String sentence = what + " may take " + DurationText.text(needs) + " including a rollback, but only "
-                + left + (left.equals("1s") ? " is" : " are") + " left until " + end;
+            String sentence = what + " may take " + DurationText.text(needs) + " including a rollback, but only " + left
+                    + (left.equals("1s") ? " is" : " are") + " left until " + end;
             return new WaitingForCalendar(CalendarAdmission.TOO_SHORT, sentence, a.next(), now);
         });
     }

@@ -100,7 +100,8 @@ final class ControlHandler {
                 : new Rejected(
                         RefusalCode.NOT_NOW,
                         "rollout " + s.id()
-                                + " is already aborting and ends at the next safe point; follow it with 'rota rollouts watch " + s.id()
+                                + " is already aborting and ends at the next safe point; follow it with 'rota rollouts watch "
+                                + s.id()
                                 + "'");
     }
 
@@ -150,7 +151,8 @@ final class ControlHandler {
             if (obstacle.isPresent()) {
                 return new Rejected(
                         RefusalCode.NOT_SAFE_TO_SKIP,
-                        "rollout " + state.id() + " cannot skip " + stuck.getKey() + ": " + obstacle.get() + "; see 'rota why " + state.id() + "'");
+                        "rollout " + state.id() + " cannot skip " + stuck.getKey() + ": " + obstacle.get()
+                                + "; see 'rota why " + state.id() + "'");
             }
             s = SkipRules.skip(s, stuck.getKey(), stuck.getValue(), e.by(), e.at());
         }

@@ -21,13 +21,12 @@ final class FailureText {
     }
 
     static String gate(String node, GatePurpose purpose, boolean rollback, String problem) {
-        String what =
-                switch (purpose) {
-                    case TAKE_OUT -> " cannot be taken out";
-                    case LEAVE -> " cannot leave the cluster";
-                    case JOIN -> " cannot join the cluster";
-                    case VERIFY -> " failed its health check";
-                };
+        String what = switch (purpose) {
+            case TAKE_OUT -> " cannot be taken out";
+            case LEAVE -> " cannot leave the cluster";
+            case JOIN -> " cannot join the cluster";
+            case VERIFY -> " failed its health check";
+        };
         return node + what + during(rollback) + ": " + problem;
     }
 

@@ -191,13 +191,17 @@ final class HealthGate {
         SortedSet<String> then = new TreeSet<>(absent);
         then.add(node);
         if (plan.members().size() - then.size() < plan.minServing()) {
-            add(HoldCode.NO_SLOT, "fewer than " + plan.minServing() + " nodes (--min-serving) would serve without " + String.join(", ", then));
+            add(
+                    HoldCode.NO_SLOT,
+                    "fewer than " + plan.minServing() + " nodes (--min-serving) would serve without "
+                            + String.join(", ", then));
         }
         SortedSet<String> domains = FailureDomains.of(plan).of(then);
         if (domains.size() > 1) {
             add(
                     HoldCode.NO_SLOT,
-                    "nodes of " + String.join(" and ", domains) + " would be out of service at once: " + String.join(", ", then));
+                    "nodes of " + String.join(" and ", domains) + " would be out of service at once: "
+                            + String.join(", ", then));
         }
     }
 
@@ -336,7 +340,9 @@ final class HealthGate {
             String l = left.getOrDefault(name, "nothing");
             String r = right.getOrDefault(name, "nothing");
             if (!l.equals(r)) {
-                add(HoldCode.REPLICAS_DIFFER, "replicas of " + name + " differ: " + a + " has " + l + ", " + b + " has " + r);
+                add(
+                        HoldCode.REPLICAS_DIFFER,
+                        "replicas of " + name + " differ: " + a + " has " + l + ", " + b + " has " + r);
                 return;
             }
         }
@@ -348,8 +354,9 @@ final class HealthGate {
                 .forEach(o -> o.version()
                         .filter(v -> !v.equals(hop.from()) && !v.equals(hop.to()))
                         .ifPresent(v -> strange.put(o.node(), v)));
-        strange.forEach((n, v) ->
-                add(HoldCode.VERSION_WRONG, n + " runs the wrong version: expected " + hop.from()
+        strange.forEach((n, v) -> add(
+                HoldCode.VERSION_WRONG,
+                n + " runs the wrong version: expected " + hop.from()
                         + (hop.from().equals(hop.to()) ? "" : " or " + hop.to()) + ", found " + v));
     }
 

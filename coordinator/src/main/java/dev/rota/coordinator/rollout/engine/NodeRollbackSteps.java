@@ -80,8 +80,8 @@ public final class NodeRollbackSteps {
             return Optional.of("SQL statements are not undone by rolling back a node");
         }
         if (!hop.rollbackPath().obstacle().isEmpty() && begun(Phase.INSTALL)) {
-            return Optional.of(hop.from() + " cannot be reinstalled ("
-                    + hop.rollbackPath().obstacle() + ")");
+            return Optional.of(
+                    hop.from() + " cannot be reinstalled (" + hop.rollbackPath().obstacle() + ")");
         }
         if (hop.mode() != Mode.SOFT) {
             return Optional.of("a single node cannot be rolled back in a full stop");
@@ -130,9 +130,8 @@ public final class NodeRollbackSteps {
     private Optional<String> obstacleInService() {
         return !begun(CHANGES_DATA) || rejoins() || hop.rollbackPath().readsNewerData()
                 ? Optional.empty()
-                : Optional.of(
-                        "restoring the backup of " + node + " would lose the data written since its upgrade, and "
-                                + hop.from() + " cannot run on its current data");
+                : Optional.of("restoring the backup of " + node + " would lose the data written since its upgrade, and "
+                        + hop.from() + " cannot run on its current data");
     }
 
     /** What it leaves behind when it leaves again, its peers give it back. */

@@ -99,8 +99,10 @@ public final class ParallelTurnRules {
                                 ? node + " continues until it serves again"
                                 : node + (out(s, node) ? " is drained and waiting" : " is in service and waiting"));
             }
-            other.ifPresent(o -> lines.add(node + " is waiting for " + o
-                    + ": nodes are taken out, leave and join one at a time, and only while those that returned are healthy"));
+            other.ifPresent(
+                    o -> lines.add(
+                            node + " is waiting for " + o
+                                    + ": nodes are taken out, leave and join one at a time, and only while those that returned are healthy"));
         }
         return lines;
     }

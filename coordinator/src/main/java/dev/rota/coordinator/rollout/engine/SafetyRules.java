@@ -216,8 +216,8 @@ public final class SafetyRules {
         for (String n : newlyBack(before, after).toList()) {
             Optional<String> obstacle = NodeRollbackSteps.obstacle(asked, n);
             if (obstacle.isPresent()) {
-                return Optional.of(
-                        new Violation(10, n, Phase.INSTALL, "rule 10: " + n + " would be rolled back: " + obstacle.get()));
+                return Optional.of(new Violation(
+                        10, n, Phase.INSTALL, "rule 10: " + n + " would be rolled back: " + obstacle.get()));
             }
         }
         return Optional.empty();
@@ -253,7 +253,10 @@ public final class SafetyRules {
     private static Optional<Violation> noAccidentalDowngrade(RolloutState before, RolloutState after) {
         PlannedHop hop = after.hop();
         return hop.to().compareTo(hop.from()) < 0 && !hop.downgrade()
-                ? broken(10, after, "going from " + hop.from() + " to " + hop.to() + " is a downgrade that was not requested")
+                ? broken(
+                        10,
+                        after,
+                        "going from " + hop.from() + " to " + hop.to() + " is a downgrade that was not requested")
                 : Optional.empty();
     }
 
@@ -305,7 +308,8 @@ public final class SafetyRules {
                     && !turned
                     && !anew
                     && after.node(n).step() < before.node(n).step()) {
-                return Optional.of(new Violation(15, n, Phase.STAGE, "rule 15: " + n + " would return to an earlier step of its turn"));
+                return Optional.of(new Violation(
+                        15, n, Phase.STAGE, "rule 15: " + n + " would return to an earlier step of its turn"));
             }
         }
         return Optional.empty();

@@ -40,8 +40,8 @@ public final class SkipRules {
         boolean lastHop = s.plan().endOf(s.hop()) == s.plan().batches().size();
         return lastHop
                 ? Optional.empty()
-                : Optional.of("the upgrade path continues beyond " + s.hop().to() + ", and " + node + " would be left behind on "
-                        + s.hop().from() + ": a cluster may run at most two versions");
+                : Optional.of("the upgrade path continues beyond " + s.hop().to() + ", and " + node
+                        + " would be left behind on " + s.hop().from() + ": a cluster may run at most two versions");
     }
 
     private static boolean stepOnly(RolloutState s, String node, Stuck stuck) {

@@ -280,7 +280,8 @@ final class StepScheduler {
         boolean needsPeer = PendingEffects.onPeer(step) || step.phase() == Phase.JOIN;
         Optional<String> peer = needsPeer ? PeerSelector.choose(t, node, step, attempt) : Optional.empty();
         if (needsPeer && peer.isEmpty()) {
-            String sentence = "no serving peer is available for the " + step.phase().label() + " step of " + node;
+            String sentence =
+                    "no serving peer is available for the " + step.phase().label() + " step of " + node;
             return FailureHandler.hold(
                     t.with(node, new NodeState.Stuck(index, step.phase(), attempt, Optional.empty())),
                     new RolloutStatus.Held(HoldCode.NO_PEER, node, step.phase(), sentence, List.of(), now));

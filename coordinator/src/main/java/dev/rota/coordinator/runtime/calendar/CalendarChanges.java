@@ -68,7 +68,8 @@ public final class CalendarChanges {
             throw new Refusal(
                     Kind.USAGE,
                     RefusalCode.WINDOW_OVER,
-                    "window " + window.name() + " would never open: all its openings are in the past; it starts at " + window.start() + " " + window.zone()
+                    "window " + window.name() + " would never open: all its openings are in the past; it starts at "
+                            + window.start() + " " + window.zone()
                             + (window.rule().isEmpty() ? " and does not recur" : " and recurs by " + window.rule()));
         }
     }
@@ -213,7 +214,8 @@ public final class CalendarChanges {
             throw new Refusal(
                     Kind.USAGE,
                     RefusalCode.REQUEST_ID,
-                    "request id " + requestId + " was already used for " + before.get() + "; use a new id for " + subject);
+                    "request id " + requestId + " was already used for " + before.get() + "; use a new id for "
+                            + subject);
         }
         return before.isPresent();
     }

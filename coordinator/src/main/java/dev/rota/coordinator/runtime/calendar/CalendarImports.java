@@ -127,7 +127,9 @@ public final class CalendarImports {
             throw new Refusal(
                     Refusal.Kind.REFUSED,
                     RefusalCode.TOO_MANY_CHANGES,
-                    "the file would change " + entries.size() + " windows or freezes, but the limits are " + Calendar.MAX_WINDOWS + " windows and " + Calendar.MAX_FREEZES + " freezes; export only the maintenance calendar");
+                    "the file would change " + entries.size() + " windows or freezes, but the limits are "
+                            + Calendar.MAX_WINDOWS + " windows and " + Calendar.MAX_FREEZES
+                            + " freezes; export only the maintenance calendar");
         }
         if (!dryRun && !entries.isEmpty()) {
             proposer.propose(new Entry.CalendarChanged(requestId, entries));

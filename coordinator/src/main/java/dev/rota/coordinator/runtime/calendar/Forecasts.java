@@ -73,7 +73,8 @@ public final class Forecasts {
             throw new Refusal(
                     Kind.REFUSED,
                     RefusalCode.NEVER_FITS,
-                    "the " + plan.operation().label() + " of " + plan.cluster() + " does not fit: " + alarm + "; 'rota windows preview " + (window.isEmpty() ? "--cluster " + plan.cluster() : window)
+                    "the " + plan.operation().label() + " of " + plan.cluster() + " does not fit: " + alarm
+                            + "; 'rota windows preview " + (window.isEmpty() ? "--cluster " + plan.cluster() : window)
                             + "' lists the next openings; add or extend openings, or shorten the health gate (--stable)");
         }
     }

@@ -144,6 +144,7 @@ public final class WindowBindings {
         return admission
                 .until()
                 .filter(end -> begins.plus(needs).isAfter(end))
-                .map(end -> "the first turn and its rollback need " + Units.format(needs) + ", and nothing may start after " + end);
+                .map(end -> "the first turn and its rollback need " + Units.format(needs)
+                        + ", and nothing may start after " + end);
     }
 }

@@ -49,13 +49,17 @@ final class WindowUsage {
                 .findFirst();
         if (rollout.isPresent()) {
             String id = rollout.get().id();
-            throw refusal("rollout " + id + " of cluster " + rollout.get().plan().cluster() + " uses window " + name + "; abort it first (rota rollouts abort " + id + "), or replace the window with one that also" + " applies to it (rota windows add " + name + " --replace)");
+            throw refusal("rollout " + id + " of cluster "
+                    + rollout.get().plan().cluster() + " uses window " + name + "; abort it first (rota rollouts abort "
+                    + id + "), or replace the window with one that also" + " applies to it (rota windows add " + name
+                    + " --replace)");
         }
         Optional<Run> run = state.runs().unfinished().stream()
                 .filter(r -> r.script().window().equals(name) && !after.containsKey(name))
                 .findFirst();
         if (run.isPresent()) {
-            throw refusal("script run " + run.get().id() + " has steps left in window " + name + "; abort it first, or replace the window (rota windows add " + name + " --replace)");
+            throw refusal("script run " + run.get().id() + " has steps left in window " + name
+                    + "; abort it first, or replace the window (rota windows add " + name + " --replace)");
         }
     }
 
@@ -68,7 +72,8 @@ final class WindowUsage {
                 .toList();
         if (!plans.isEmpty()) {
             throw refusal((plans.size() == 1 ? "plan " : "plans ") + String.join(", ", plans)
-                    + " can still be applied and would be left without a window; use --force to remove window " + name + " anyway");
+                    + " can still be applied and would be left without a window; use --force to remove window " + name
+                    + " anyway");
         }
     }
 

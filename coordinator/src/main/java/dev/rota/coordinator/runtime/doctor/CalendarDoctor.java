@@ -88,7 +88,8 @@ public final class CalendarDoctor {
                 "",
                 DiagnosticCode.CLOCK_JUMPED.name(),
                 "the clock of coordinator " + members.own() + " jumped "
-                        + (jump.by().isNegative() ? "back" : "forward") + " by " + DurationText.text(jump.by().abs()) + "; a window may have opened or closed unnoticed",
+                        + (jump.by().isNegative() ? "back" : "forward") + " by "
+                        + DurationText.text(jump.by().abs()) + "; a window may have opened or closed unnoticed",
                 Optional.of(jump.at()),
                 "",
                 "check the next openings (rota windows preview) and the host's time service (timedatectl)");

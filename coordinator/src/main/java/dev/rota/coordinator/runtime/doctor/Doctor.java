@@ -121,7 +121,8 @@ public final class Doctor {
                 r.plan().cluster(),
                 why.node().orElse(""),
                 why.code().isEmpty() ? r.status().label().toUpperCase(Locale.ROOT) : why.code(),
-                "rollout " + r.id() + " is " + r.status().label() + (forAPerson ? ": " : " and waits for ") + why.waitingFor(),
+                "rollout " + r.id() + " is " + r.status().label() + (forAPerson ? ": " : " and waits for ")
+                        + why.waitingFor(),
                 why.since(),
                 r.id(),
                 false,
@@ -149,7 +150,8 @@ public final class Doctor {
                     s.sentence(node),
                     s.reload(),
                     advice.isEmpty()
-                            ? "reload the installed modules on every node: 'rota reload " + cluster.name() + " --modules " + String.join(",", s.modules()) + "'"
+                            ? "reload the installed modules on every node: 'rota reload " + cluster.name()
+                                    + " --modules " + String.join(",", s.modules()) + "'"
                             : advice));
         });
         return all;
@@ -226,8 +228,7 @@ public final class Doctor {
         Optional<Inventory.Cluster> found = config.inventory().cluster(name);
         if (open.isEmpty() || found.isEmpty()) {
             return open.stream()
-                    .map(c -> finding(
-                            name, c, Optional.of("cluster " + name + " no longer exists" + byHand(name, c))))
+                    .map(c -> finding(name, c, Optional.of("cluster " + name + " no longer exists" + byHand(name, c))))
                     .toList();
         }
         Inventory.Cluster cluster = found.get();
@@ -246,7 +247,8 @@ public final class Doctor {
     }
 
     private static String byHand(String cluster, Compensation c) {
-        return ": if it was undone manually, record that with 'rota doctor " + cluster + " " + c.id() + " --by-hand TEXT'";
+        return ": if it was undone manually, record that with 'rota doctor " + cluster + " " + c.id()
+                + " --by-hand TEXT'";
     }
 
     /** What is left over, with what keeps it from being undone. */

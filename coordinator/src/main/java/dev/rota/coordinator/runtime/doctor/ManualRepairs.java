@@ -47,7 +47,11 @@ public final class ManualRepairs {
     private void commit(Entry.ManuallyUndone entry) throws Refusal {
         proposer.propose(entry);
         proposer.onCommit(() -> LOG.info(
-                "{} recorded {} of {} as undone manually: {}", entry.by(), entry.ids(), entry.cluster(), entry.reason()));
+                "{} recorded {} of {} as undone manually: {}",
+                entry.by(),
+                entry.ids(),
+                entry.cluster(),
+                entry.reason()));
     }
 
     private static void check(CoordinatorState s, String cluster, List<String> ids) throws Refusal {

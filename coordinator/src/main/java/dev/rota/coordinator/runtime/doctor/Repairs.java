@@ -144,7 +144,8 @@ public final class Repairs {
             throw new Refusal(
                     Kind.NOT_FOUND,
                     RefusalCode.NO_PROBLEM,
-                    "there is no leftover " + String.join(", ", unknown) + " in cluster " + cluster.name() + "; 'rota doctor " + cluster.name() + "' lists the leftovers");
+                    "there is no leftover " + String.join(", ", unknown) + " in cluster " + cluster.name()
+                            + "; 'rota doctor " + cluster.name() + "' lists the leftovers");
         }
         Set<String> nodes = new HashSet<>();
         all.stream()

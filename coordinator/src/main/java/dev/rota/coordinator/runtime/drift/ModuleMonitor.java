@@ -69,7 +69,8 @@ public final class ModuleMonitor {
         /** For an operator. */
         public String sentence(String node) {
             return why.isEmpty()
-                    ? "the files of " + String.join(", ", modules) + " on " + node + " were changed, and it may still run the old code"
+                    ? "the files of " + String.join(", ", modules) + " on " + node
+                            + " were changed, and it may still run the old code"
                     : "it is unknown whether " + node + " runs the installed code of " + String.join(", ", modules)
                             + ": " + why;
         }

@@ -150,6 +150,7 @@ public final class CoordinatorMembers implements Leadership {
             return Refusal.notLeader("there is no leader at the moment; try again", "");
         }
         String address = address(leader);
-        return Refusal.notLeader(leader + " is the leader; ask there" + (address.isEmpty() ? "" : ": " + address), address);
+        return Refusal.notLeader(
+                leader + " is the leader; ask there" + (address.isEmpty() ? "" : ": " + address), address);
     }
 }

@@ -237,7 +237,9 @@ public final class Proposer {
                     () -> refuse(
                             reply,
                             JournalException.unknownOutcome(
-                                    "no commit within " + COMMIT_TIMEOUT.toSeconds() + " s; the change may still be committed", null)),
+                                    "no commit within " + COMMIT_TIMEOUT.toSeconds()
+                                            + " s; the change may still be committed",
+                                    null)),
                     COMMIT_TIMEOUT.toMillis(),
                     TimeUnit.MILLISECONDS);
             var unused = reply.whenComplete((result, failure) -> timer.cancel(false));

@@ -132,7 +132,8 @@ public final class Replica implements Journal.Listener {
                 before.state().equals(tip)
                         ? before.decide(entry, ledger)
                         : before.rejected(
-                                RefusalCode.STALE, "the state changed while the request was being processed; try again"));
+                                RefusalCode.STALE,
+                                "the state changed while the request was being processed; try again"));
     }
 
     /** Raises the feature level if every coordinator supports a higher one. Nothing is decided until that append has ended. */
@@ -254,7 +255,9 @@ public final class Replica implements Journal.Listener {
 
     @Override
     public void leadership(boolean leader, long term) {
-        LOG.info(leader ? "this coordinator is the leader in term {}" : "this coordinator is not the leader in term {}", term);
+        LOG.info(
+                leader ? "this coordinator is the leader in term {}" : "this coordinator is not the leader in term {}",
+                term);
         leadsTerm = leader ? term : 0;
         leadershipChanged.accept(leader);
     }

@@ -46,7 +46,8 @@ public final class RolloutProposer {
         Entry entry = new Entry.RolloutChanged("", rolloutId, s.get().revision(), event);
         Replica.SpeculativeResult speculative = replica.speculate(tip.get(), entry);
         if (speculative.outcome() instanceof Outcome.Rejected r) {
-            LOG.warn("event {} of rollout {} was rejected: {}", event.getClass().getSimpleName(), rolloutId, r.reason());
+            LOG.warn(
+                    "event {} of rollout {} was rejected: {}", event.getClass().getSimpleName(), rolloutId, r.reason());
             return true;
         }
         RolloutState after = ((Outcome.Accepted) speculative.outcome())

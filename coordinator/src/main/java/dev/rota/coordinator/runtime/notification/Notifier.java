@@ -90,8 +90,7 @@ public final class Notifier implements AutoCloseable {
     public CompletableFuture<Delivery> test(String name, String by) throws Refusal {
         NotificationTarget target = target(name).target();
         CompletableFuture<Delivery> result = new CompletableFuture<>();
-        senders.orElseThrow()
-                .send(target, Notification.test(by + " sent a test notification", clock.now()), result);
+        senders.orElseThrow().send(target, Notification.test(by + " sent a test notification", clock.now()), result);
         return result;
     }
 
@@ -105,7 +104,9 @@ public final class Notifier implements AutoCloseable {
                         Refusal.Kind.NOT_FOUND,
                         RefusalCode.NO_TARGET,
                         "the leader's configuration has no notification target '" + name + "'"
-                                + (names.isEmpty() ? "; no targets are configured" : "; known targets: " + String.join(", ", names))));
+                                + (names.isEmpty()
+                                        ? "; no targets are configured"
+                                        : "; known targets: " + String.join(", ", names))));
     }
 
     /** How those fare who are told, in the order of the configuration. */

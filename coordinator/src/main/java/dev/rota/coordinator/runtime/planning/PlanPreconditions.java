@@ -114,7 +114,8 @@ public final class PlanPreconditions {
                 throw new Refusal(
                         Kind.REFUSED,
                         RefusalCode.PLAN_APPLIED,
-                        "plan " + plan.id().substring(0, 12) + " was already applied as rollout " + r.id() + " (" + r.status().label() + "); "
+                        "plan " + plan.id().substring(0, 12) + " was already applied as rollout " + r.id() + " ("
+                                + r.status().label() + "); "
                                 + (r.status().ended()
                                         ? "make a new plan"
                                         : "follow it with 'rota rollouts watch " + r.id() + "'"));
@@ -146,7 +147,10 @@ public final class PlanPreconditions {
             throw new Refusal(
                     Kind.REFUSED,
                     RefusalCode.CLUSTER_BUSY,
-                    "rollout " + active.get().id() + " of cluster " + cluster + " is " + active.get().status().label() + "; see 'rota why " + active.get().id() + "', or end it with 'rota rollouts abort " + active.get().id() + "'");
+                    "rollout " + active.get().id() + " of cluster " + cluster + " is "
+                            + active.get().status().label() + "; see 'rota why "
+                            + active.get().id() + "', or end it with 'rota rollouts abort "
+                            + active.get().id() + "'");
         }
     }
 
@@ -183,7 +187,8 @@ public final class PlanPreconditions {
             throw new Refusal(
                     Kind.REFUSED,
                     RefusalCode.RECIPE_DIFFERS,
-                    "recipe " + cluster.recipe() + " differs between the agent of " + node.get() + " and the coordinator; install the same file on both"
+                    "recipe " + cluster.recipe() + " differs between the agent of " + node.get()
+                            + " and the coordinator; install the same file on both"
                             + (Recipes.isBuiltIn(revision.get()) ? ", or the same release of Rota" : ""));
         }
     }

@@ -68,8 +68,7 @@ public final class PlanStaleness {
                 ? Optional.of("it rolls back rollout " + rollout + ", which is no longer in the history")
                 : past.get()
                         .later()
-                        .map(later ->
-                                "it rolls back rollout " + rollout + ", but rollout " + later + " has run since");
+                        .map(later -> "it rolls back rollout " + rollout + ", but rollout " + later + " has run since");
     }
 
     /** What is configured otherwise than when the plan was made: the nodes, and what watches them from outside. */
@@ -93,7 +92,8 @@ public final class PlanStaleness {
                 .findFirst()
                 .or(() -> alike
                         ? Optional.empty()
-                        : Optional.of("the outside probe or the blockers of cluster " + plan.cluster() + " changed since planning"));
+                        : Optional.of("the outside probe or the blockers of cluster " + plan.cluster()
+                                + " changed since planning"));
     }
 
     /** A node that is not what the plan was made for; one that was not seen is one, too. */

@@ -136,7 +136,8 @@ public final class PlannerFactory {
                 throw new Refusal(
                         Kind.NOT_FOUND,
                         RefusalCode.NO_ROLLOUT,
-                        "rollout " + past.id() + " belongs to cluster " + past.plan().cluster() + ", not to " + cluster.name());
+                        "rollout " + past.id() + " belongs to cluster "
+                                + past.plan().cluster() + ", not to " + cluster.name());
             }
             return past.plan().operation() instanceof Reload reload
                     ? reloadRollback(past.id(), reload)
@@ -215,7 +216,8 @@ public final class PlannerFactory {
                 throw new Refusal(
                         Kind.NOT_FOUND,
                         RefusalCode.NO_ROLLOUT,
-                        "rollout " + r.id() + " is not a reload of cluster " + cluster.name() + "; see 'rota rollouts list'");
+                        "rollout " + r.id() + " is not a reload of cluster " + cluster.name()
+                                + "; see 'rota rollouts list'");
             }
             if (reload.artifact().isPresent()) {
                 stored(reload.artifact().get().sha256());
@@ -239,7 +241,9 @@ public final class PlannerFactory {
                     .orElseThrow(() -> new Refusal(
                             Kind.NOT_FOUND,
                             RefusalCode.FILES_GONE,
-                            "the files " + sha256 + " are not stored on the coordinator; upload them again with 'rota reload " + cluster.name() + " --from FILE'"));
+                            "the files " + sha256
+                                    + " are not stored on the coordinator; upload them again with 'rota reload "
+                                    + cluster.name() + " --from FILE'"));
         }
 
         private Release usableRelease(Version version) throws Refusal {

@@ -49,7 +49,8 @@ public final class MemberChanges {
                 throw new Refusal(
                         member.isEmpty() ? Kind.NOT_FOUND : Kind.REFUSED,
                         RefusalCode.NOT_CONNECTED,
-                        "coordinator '" + name + "' is not connected; start it with a configuration that lists all" + " coordinators, then add it; connected: " + names(connected()));
+                        "coordinator '" + name + "' is not connected; start it with a configuration that lists all"
+                                + " coordinators, then add it; connected: " + names(connected()));
             }
             return () -> bounded(journal.addMember(name));
         });
@@ -63,7 +64,8 @@ public final class MemberChanges {
                         throw new Refusal(
                                 Kind.NOT_FOUND,
                                 RefusalCode.NO_COORDINATOR,
-                                "there is no coordinator '" + name + "'; known coordinators: " + names(journal.members()));
+                                "there is no coordinator '" + name + "'; known coordinators: "
+                                        + names(journal.members()));
                     }
                     dispensable(name);
                     return () -> bounded(journal.removeMember(name))
@@ -114,7 +116,8 @@ public final class MemberChanges {
                     RefusalCode.NO_MAJORITY_LEFT,
                     "without " + name + " there would be " + left.size() + " coordinators, of which " + needed
                             + " must be reachable and " + reachable.size()
-                            + (reachable.size() == 1 ? " is" : " are") + " (" + names(reachable) + "); reconnect another one first");
+                            + (reachable.size() == 1 ? " is" : " are") + " (" + names(reachable)
+                            + "); reconnect another one first");
         }
     }
 
@@ -139,7 +142,8 @@ public final class MemberChanges {
         return new Refusal(
                 Kind.UNAVAILABLE,
                 RefusalCode.JOURNAL,
-                "the change was not confirmed within " + LIMIT_SECONDS + " s and may still take effect; check with 'rota coordinators list'");
+                "the change was not confirmed within " + LIMIT_SECONDS
+                        + " s and may still take effect; check with 'rota coordinators list'");
     }
 
     private Optional<Member> find(String name) {

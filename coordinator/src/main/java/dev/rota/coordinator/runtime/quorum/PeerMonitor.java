@@ -70,7 +70,8 @@ public final class PeerMonitor {
         Boolean before = agrees.isEmpty() ? null : told.put(name, agrees.get());
         if (agrees.isPresent() && !agrees.get() && !Boolean.FALSE.equals(before)) {
             LOG.warn(
-                    "the clusters configured on coordinator {} differ from the active ones and would replace them if it" + " became leader; make the configuration files match",
+                    "the clusters configured on coordinator {} differ from the active ones and would replace them if it"
+                            + " became leader; make the configuration files match",
                     name);
         }
     }

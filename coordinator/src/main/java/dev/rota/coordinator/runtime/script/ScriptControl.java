@@ -120,7 +120,10 @@ public final class ScriptControl {
                 if (changed.add(o.cluster())) {
                     planned.put(number, plans.plan("", o.request().dry(), by));
                 } else {
-                    found.remarks().put(number, "planned when the step starts, because an earlier step changes " + o.cluster());
+                    found.remarks()
+                            .put(
+                                    number,
+                                    "planned when the step starts, because an earlier step changes " + o.cluster());
                 }
             }
         });
@@ -224,7 +227,8 @@ public final class ScriptControl {
             throw new Refusal(
                     Kind.USAGE,
                     RefusalCode.NAME_TAKEN,
-                    "'" + script.name() + "' is the name of a cluster, so run ids would clash with rollout ids; rename the script");
+                    "'" + script.name()
+                            + "' is the name of a cluster, so run ids would clash with rollout ids; rename the script");
         }
         Optional<Run> run = state.get().runs().unfinished(script.name());
         if (run.isEmpty() || run.get().script().digest().equals(script.digest())) {
@@ -240,7 +244,8 @@ public final class ScriptControl {
         throw new Refusal(
                 Kind.REFUSED,
                 RefusalCode.RUN_UNFINISHED,
-                "run " + run.get().id() + " is in progress with a different version of the script; wait until it ends" + " or stops, or abort it with 'rota run abort " + script.name() + "'");
+                "run " + run.get().id() + " is in progress with a different version of the script; wait until it ends"
+                        + " or stops, or abort it with 'rota run abort " + script.name() + "'");
     }
 
     /** Begins a run, or lets the one that has stopped go on. One that is in progress is left alone. */
@@ -309,9 +314,7 @@ public final class ScriptControl {
                 .runs()
                 .named(ref)
                 .orElseThrow(() -> new Refusal(
-                        Kind.NOT_FOUND,
-                        RefusalCode.NO_RUN,
-                        "there is no run '" + ref + "'; see 'rota run list'"));
+                        Kind.NOT_FOUND, RefusalCode.NO_RUN, "there is no run '" + ref + "'; see 'rota run list'"));
     }
 
     private Instant now() {

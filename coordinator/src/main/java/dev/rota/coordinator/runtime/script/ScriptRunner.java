@@ -213,7 +213,8 @@ public final class ScriptRunner {
         if (begun.isPresent()) {
             happened(run, new RunEvent.RolloutBegun(begun.get(), now()));
         } else if (run.status() instanceof RunStatus.Aborting a) {
-            happened(run, ended(ScriptStepResult.Outcome.FAILED, DiagnosticCode.ABORTED.name(), "aborted by " + a.by()));
+            happened(
+                    run, ended(ScriptStepResult.Outcome.FAILED, DiagnosticCode.ABORTED.name(), "aborted by " + a.by()));
         } else {
             // The plan needs no request id: only applying it must not happen twice.
             var unused = plans.plan("", what.request(), run.by())

@@ -60,7 +60,8 @@ public final class CalendarRequests {
 
     public static String name(String what, String name) throws Refusal {
         if (!NAME.matcher(name).matches() || name.equals(ANY)) {
-            throw usage("'" + shown(name) + "' is not a valid " + what + " name: expected 1 to " + MAX_NAME + " letters, digits, '.', '_' or '-', starting with a letter or digit, and not '" + ANY + "'");
+            throw usage("'" + shown(name) + "' is not a valid " + what + " name: expected 1 to " + MAX_NAME
+                    + " letters, digits, '.', '_' or '-', starting with a letter or digit, and not '" + ANY + "'");
         }
         return name;
     }
@@ -80,7 +81,8 @@ public final class CalendarRequests {
             throw usage("a window requires a time zone; use an IANA name such as Europe/Berlin");
         }
         if (w.getDurationMs() <= 0 || w.getDurationMs() > Duration.ofDays(31).toMillis()) {
-            throw usage("expected a window duration of 1 minute to 31 days, found " + Long.toUnsignedString(w.getDurationMs()) + " ms");
+            throw usage("expected a window duration of 1 minute to 31 days, found "
+                    + Long.toUnsignedString(w.getDurationMs()) + " ms");
         }
         return new Window(
                 name("window", w.getName()),
@@ -108,8 +110,9 @@ public final class CalendarRequests {
 
     private static LocalDateTime local(String what, String text) throws Refusal {
         return parsed(text)
-                .orElseThrow(
-                        () -> usage(what + " must be a local time such as 2027-03-28T02:30, without zone or offset; found '" + shown(text) + "'"))
+                .orElseThrow(() ->
+                        usage(what + " must be a local time such as 2027-03-28T02:30, without zone or offset; found '"
+                                + shown(text) + "'"))
                 .truncatedTo(ChronoUnit.SECONDS);
     }
 
@@ -128,8 +131,7 @@ public final class CalendarRequests {
     public Freeze freeze(dev.rota.wire.operator.v1.Freeze f) throws Refusal {
         Instant from = f.hasFrom() ? instant("from", f.getFrom()) : now;
         if (!f.hasTo()) {
-            throw usage(
-                    "a freeze requires an end; to pause all rollouts indefinitely, use 'rota hold --all REASON'");
+            throw usage("a freeze requires an end; to pause all rollouts indefinitely, use 'rota hold --all REASON'");
         }
         Instant to = instant("to", f.getTo());
         if (!to.isAfter(from)) {
@@ -139,7 +141,8 @@ public final class CalendarRequests {
             throw usage("the freeze is in the past: it ends at " + to + ", and it is now " + now);
         }
         if (Duration.between(from, to).compareTo(MAX_FREEZE) > 0) {
-            throw usage("a freeze may last at most " + MAX_FREEZE.toDays() + " days, but from " + from + " to " + to + " it would last " + Duration.between(from, to).toDays());
+            throw usage("a freeze may last at most " + MAX_FREEZE.toDays() + " days, but from " + from + " to " + to
+                    + " it would last " + Duration.between(from, to).toDays());
         }
         return new Freeze(
                 f.getName().isEmpty() ? "" : name("freeze", f.getName()),
@@ -161,7 +164,8 @@ public final class CalendarRequests {
 
     public Scope scope(dev.rota.wire.operator.v1.Scope s) throws Refusal {
         if (s.getClustersCount() > MAX_CLUSTERS) {
-            throw usage("expected at most " + MAX_CLUSTERS + " clusters, found " + s.getClustersCount() + "; omit them to cover all clusters");
+            throw usage("expected at most " + MAX_CLUSTERS + " clusters, found " + s.getClustersCount()
+                    + "; omit them to cover all clusters");
         }
         for (String cluster : s.getClustersList()) {
             if (inventory.cluster(cluster).isEmpty()) {
@@ -178,12 +182,14 @@ public final class CalendarRequests {
         }
         for (String operation : s.getOperationsList()) {
             if (!OPERATIONS.contains(operation)) {
-                throw usage("the operation must be one of " + String.join(", ", OPERATIONS) + ", not '" + shown(operation) + "'");
+                throw usage("the operation must be one of " + String.join(", ", OPERATIONS) + ", not '"
+                        + shown(operation) + "'");
             }
         }
         Set<Mode> modes = new HashSet<>();
         for (String mode : s.getModesList()) {
-            modes.add(Mode.of(mode).orElseThrow(() -> usage("the mode must be soft or full-stop, not '" + shown(mode) + "'")));
+            modes.add(Mode.of(mode)
+                    .orElseThrow(() -> usage("the mode must be soft or full-stop, not '" + shown(mode) + "'")));
         }
         return new Scope(new TreeSet<>(s.getClustersList()), new TreeSet<>(s.getOperationsList()), modes);
     }

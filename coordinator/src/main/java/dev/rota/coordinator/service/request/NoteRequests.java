@@ -21,7 +21,8 @@ public final class NoteRequests {
                 || path.indexOf('\\') >= 0
                 || path.chars().anyMatch(Character::isISOControl)
                 || List.of(path.split("/", -1)).stream().anyMatch(NoteRequests::leadsElsewhere)) {
-            throw Requests.usage("'" + path + "' is not a valid path: expected a path inside the directory, with names separated by /");
+            throw Requests.usage("'" + path
+                    + "' is not a valid path: expected a path inside the directory, with names separated by /");
         }
         if (ENDINGS.stream().noneMatch(path.toLowerCase(Locale.ROOT)::endsWith)) {
             throw Requests.usage(
@@ -35,7 +36,8 @@ public final class NoteRequests {
             throw new Refusal(
                     Refusal.Kind.USAGE,
                     RefusalCode.NOTE_TOO_LARGE,
-                    "note " + path + " is too large: expected at most " + NoteRef.MAX_BYTES + " bytes, found " + Long.toUnsignedString(size));
+                    "note " + path + " is too large: expected at most " + NoteRef.MAX_BYTES + " bytes, found "
+                            + Long.toUnsignedString(size));
         }
         if (note.getSha256().length() != SHA_256_DIGITS) {
             throw Requests.usage("note " + path + " has no SHA-256");

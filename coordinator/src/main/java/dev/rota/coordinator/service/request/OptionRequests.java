@@ -61,15 +61,15 @@ final class OptionRequests {
     private static Optional<WindowBinding> binding(CreatePlanRequest q) throws Refusal {
         if (q.getInWindow().isEmpty()) {
             if (!q.getAtClose().isEmpty()) {
-                throw usage(
-                        "--at-close requires --in-window NAME");
+                throw usage("--at-close requires --in-window NAME");
             }
             return Optional.empty();
         }
         WindowBinding.AtClose atClose = q.getAtClose().isEmpty()
                 ? WindowBinding.AtClose.FINISH
                 : WindowBinding.AtClose.of(q.getAtClose())
-                        .orElseThrow(() -> usage("--at-close must be finish, rollback or hold, not '" + q.getAtClose() + "'"));
+                        .orElseThrow(() ->
+                                usage("--at-close must be finish, rollback or hold, not '" + q.getAtClose() + "'"));
         boolean any = q.getInWindow().equals(CalendarRequests.ANY);
         String window = any ? "" : CalendarRequests.name("window", q.getInWindow());
         return Optional.of(new WindowBinding(window, atClose, new TreeMap<>()));
@@ -93,7 +93,8 @@ final class OptionRequests {
         FailurePolicy.Then then = f.getThen().isEmpty()
                 ? unsaid
                 : FailurePolicy.Then.of(f.getThen())
-                        .orElseThrow(() -> usage("the failure policy must be hold, rollback-node or rollback-all, not '" + f.getThen() + "'"));
+                        .orElseThrow(() -> usage("the failure policy must be hold, rollback-node or rollback-all, not '"
+                                + f.getThen() + "'"));
         if (f.getRetries() < 0 || f.getRetries() > FailurePolicy.MAX_RETRIES) {
             throw usage("the number of retries must be from 0 to " + FailurePolicy.MAX_RETRIES);
         }

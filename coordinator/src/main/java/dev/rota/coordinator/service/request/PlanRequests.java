@@ -59,8 +59,7 @@ public final class PlanRequests {
     private static OperationRequest operation(CreatePlanRequest q) throws Refusal {
         List<OperationKind> kinds = kinds(q);
         if (kinds.size() > 1) {
-            throw usage(
-                    "a plan must be exactly one of: upgrade, rollback, restore, restart, patch or reload");
+            throw usage("a plan must be exactly one of: upgrade, rollback, restore, restart, patch or reload");
         }
         SortedMap<String, String> assume = assumptions(q.getAssumeMap());
         String override = reason(q.getOverrideNotes(), "overriding the notes");
@@ -84,7 +83,9 @@ public final class PlanRequests {
         }
         for (Map.Entry<String, String> e : given.entrySet()) {
             if (!e.getKey().matches("[a-z][a-z0-9._-]{0,31}") || !e.getValue().matches("\\S{1,63}")) {
-                throw usage("'" + e.getKey() + "=" + e.getValue() + "' is not a valid assumption: expected a name of lower-case" + " letters, digits and ._- and a one-word value, such as storage=sql");
+                throw usage("'" + e.getKey() + "=" + e.getValue()
+                        + "' is not a valid assumption: expected a name of lower-case"
+                        + " letters, digits and ._- and a one-word value, such as storage=sql");
             }
         }
         return new TreeMap<>(given);
@@ -102,8 +103,7 @@ public final class PlanRequests {
             return new OperationRequest.Patch(Patch.Reboot.WHEN_NEEDED, c.getSecurityOnly());
         }
         Patch.Reboot reboot = Patch.Reboot.of(c.getReboot())
-                .orElseThrow(() ->
-                        usage("reboot must be when-needed, always or never, not '" + c.getReboot() + "'"));
+                .orElseThrow(() -> usage("reboot must be when-needed, always or never, not '" + c.getReboot() + "'"));
         return new OperationRequest.Patch(reboot, c.getSecurityOnly());
     }
 
@@ -113,7 +113,8 @@ public final class PlanRequests {
         }
         for (String name : c.getNamesList()) {
             if (name.isBlank() || name.length() > MAX_NAME || name.chars().anyMatch(Character::isWhitespace)) {
-                throw usage("'" + name + "' is not a valid module name: expected 1 to " + MAX_NAME + " characters without spaces");
+                throw usage("'" + name + "' is not a valid module name: expected 1 to " + MAX_NAME
+                        + " characters without spaces");
             }
         }
         if (Stream.of(c.getArtifact(), c.getRelease(), c.getRollout())

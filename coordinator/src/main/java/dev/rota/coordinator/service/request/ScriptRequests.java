@@ -50,7 +50,8 @@ public record ScriptRequests(
         });
         read.part(0, "steps", () -> {
             if (sent.getStepsCount() < 1 || sent.getStepsCount() > Script.MAX_STEPS) {
-                throw usage("expected 1 to " + Script.MAX_STEPS + " steps in the script, found " + sent.getStepsCount());
+                throw usage(
+                        "expected 1 to " + Script.MAX_STEPS + " steps in the script, found " + sent.getStepsCount());
             }
         });
         read.part(0, "", () -> {
@@ -143,7 +144,8 @@ public record ScriptRequests(
                 || !q.getInWindow().isEmpty()
                 || !q.getAtClose().isEmpty()) {
             throw usage(
-                    "a script can only upgrade, restart, reload and patch; it does not support dry runs, overriding the" + " notes, rollbacks, restores or a window per step");
+                    "a script can only upgrade, restart, reload and patch; it does not support dry runs, overriding the"
+                            + " notes, rollbacks, restores or a window per step");
         }
         PlanRequest request = PlanRequests.read(q.toBuilder()
                 .setInWindow(binding.getInWindow())
@@ -152,7 +154,8 @@ public record ScriptRequests(
         ModuleChoice modules = q.getReload();
         if (!modules.getArtifact().isEmpty() || !modules.getRollout().isEmpty()) {
             throw usage(
-                    "a script can only reload the installed modules or those of a release in the catalogue; uploaded" + " files are not kept for it");
+                    "a script can only reload the installed modules or those of a release in the catalogue; uploaded"
+                            + " files are not kept for it");
         }
         return new Task.Operation(request);
     }

@@ -117,7 +117,8 @@ public final class ExplanationViews {
                     : new Refusal(
                             noRollout.kind(),
                             RefusalCode.NO_ROLLOUT,
-                            "there is no node, cluster, rollout, run or plan '" + subject + "'; see 'rota status' and 'rota rollouts list'");
+                            "there is no node, cluster, rollout, run or plan '" + subject
+                                    + "'; see 'rota status' and 'rota rollouts list'");
             unknown.addSuppressed(noPlan);
             throw unknown;
         }

@@ -97,11 +97,7 @@ public final class LimitViews {
                 .or(() -> recipe.map(Recipe::gate))
                 .orElse(g);
         GateSettings d = GateSettings.DEFAULT;
-        time(
-                "health gate, wait first",
-                g.initial(),
-                source(g.initial(), r.initial(), d.initial()),
-                "the checks start");
+        time("health gate, wait first", g.initial(), source(g.initial(), r.initial(), d.initial()), "the checks start");
         time("health gate, stable", g.stable(), source(g.stable(), r.stable(), d.stable()), "the gate passes");
         time("health gate, retry", g.retry(), source(g.retry(), r.retry(), d.retry()), HELD + "the gate has failed");
         time("health gate, every", g.every(), source(g.every(), r.every(), d.every()), "the gate checks again");
@@ -213,11 +209,7 @@ public final class LimitViews {
     }
 
     private void alarms() {
-        time(
-                "no progress after a deadline",
-                Stall.BOUND,
-                BUILT_IN,
-                "an alarm: STALLED in status, why and watch");
+        time("no progress after a deadline", Stall.BOUND, BUILT_IN, "an alarm: STALLED in status, why and watch");
         Duration mixed = plan.options().mixedLimit();
         time(
                 "mixed versions",

@@ -40,7 +40,8 @@ final class ModuleWarnings {
     List<String> alarms() {
         List<String> all = new ArrayList<>();
         found.apart()
-                .forEach(a -> all.add(DiagnosticCode.MODULES_DIFFER.name() + ": " + a.sentence() + "; 'rota doctor " + cluster + "' shows how to complete or roll back the reload"));
+                .forEach(a -> all.add(DiagnosticCode.MODULES_DIFFER.name() + ": " + a.sentence() + "; 'rota doctor "
+                        + cluster + "' shows how to complete or roll back the reload"));
         found.stale().forEach((node, s) -> {
             if (!s.why().isEmpty()) {
                 all.add(DiagnosticCode.STALE_MODULES.name() + ": " + s.sentence(node));

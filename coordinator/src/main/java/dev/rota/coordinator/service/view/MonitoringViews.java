@@ -114,11 +114,13 @@ final class MonitoringViews {
     static List<String> alarms(RolloutState s) {
         List<String> alarms = new ArrayList<>();
         BlockedNode.of(s)
-                .ifPresent(b -> alarms.add(BlockedNode.CODE + ": " + b.node() + " has been blocked since " + b.since() + "; the rollout will be held at " + b.until() + " unless this clears: "
+                .ifPresent(b -> alarms.add(BlockedNode.CODE + ": " + b.node() + " has been blocked since " + b.since()
+                        + "; the rollout will be held at " + b.until() + " unless this clears: "
                         + String.join("; ", b.said())));
         ProbeLog log = s.monitoring().probe();
         if (log.down()) {
-            alarms.add(BaselineProblem.PROBE_FAILS + ": the outside probe failed at " + log.watchedUntil() + ": " + log.said());
+            alarms.add(BaselineProblem.PROBE_FAILS + ": the outside probe failed at " + log.watchedUntil() + ": "
+                    + log.said());
         }
         return alarms;
     }

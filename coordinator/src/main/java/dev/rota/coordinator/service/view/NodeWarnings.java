@@ -26,8 +26,7 @@ record NodeWarnings(String code, String waitingFor, List<String> evidence, List<
                     RefusalCode.LEFT_OVER.name(),
                     "an operator: a rollout left changes on " + node + " that must be undone",
                     left,
-                    List.of(answer(
-                            "doctor", "list the leftovers and how to undo them", "rota doctor " + cluster))));
+                    List.of(answer("doctor", "list the leftovers and how to undo them", "rota doctor " + cluster))));
         }
         return Optional.ofNullable(s.clusterFacts().recorded().get(node))
                 .map(RecordedNode::drift)

@@ -186,7 +186,8 @@ public final class RunViews {
             }
             return Optional.of(b.addAnswers(answer(
                             "go on",
-                            "fix the cause, then run the script again to resume at this step; this step and later ones may be" + " edited",
+                            "fix the cause, then run the script again to resume at this step; this step and later ones may be"
+                                    + " edited",
                             "rota run FILE"))
                     .addAnswers(abort(r))
                     .build());

@@ -241,8 +241,8 @@ public final class StatusViews {
     /** While a rollout is in progress nodes leave and join as it is meant; otherwise this is for a person to repair. */
     private Optional<String> alone(Inventory.Cluster c, String node) {
         return MembershipCheck.isAlone(c, node, seen(c))
-                ? Optional.of(
-                        "the node is outside the cluster: it lists no other node, and none lists it; rejoin it" + " manually")
+                ? Optional.of("the node is outside the cluster: it lists no other node, and none lists it; rejoin it"
+                        + " manually")
                 : Optional.empty();
     }
 
@@ -317,8 +317,7 @@ public final class StatusViews {
             modules.stale(node).ifPresent(s -> b.addEvidence(s.sentence(node)));
             return b.setState("disconnected")
                     .setCode(HoldCode.AGENT_SILENT.name())
-                    .setWaitingFor(
-                            "the agent of " + node + " to connect; run 'rota-agent check' on the node")
+                    .setWaitingFor("the agent of " + node + " to connect; run 'rota-agent check' on the node")
                     .build();
         }
         boolean serving = serving(c, node);
@@ -332,8 +331,8 @@ public final class StatusViews {
         if (alone.isPresent()) {
             return b.setState("not serving")
                     .setCode(RefusalCode.MEMBERS_DISAGREE.name())
-                    .setWaitingFor(
-                            "an operator: " + node + " is outside the cluster; rejoin it manually and return it to the load balancer")
+                    .setWaitingFor("an operator: " + node
+                            + " is outside the cluster; rejoin it manually and return it to the load balancer")
                     .addEvidence(alone.get())
                     .build();
         }

@@ -167,7 +167,8 @@ class AgentLinkServiceTest {
         TestAgent second = TestAgent.greeting(channel, "n1", "another");
 
         assertThat(second.awaitEnd().getCode()).isEqualTo(Status.Code.FAILED_PRECONDITION);
-        assertThat(second.awaitEnd().getDescription()).contains("two agents use the certificate of node n1", "stop one");
+        assertThat(second.awaitEnd().getDescription())
+                .contains("two agents use the certificate of node n1", "stop one");
         connections.send("n1", observe(1));
         assertThat(first.awaitMessage(2).hasObserve()).isTrue();
         assertThat(events.all).containsExactly("n1 connected");

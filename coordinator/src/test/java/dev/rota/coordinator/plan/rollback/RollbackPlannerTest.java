@@ -299,7 +299,8 @@ class RollbackPlannerTest {
         Story story = stopped("1.1");
         RolloutSummary past = story.past(ALL, List.of(), "n1", "n2");
         assertThat(story.refused(past).code()).isEqualTo("VERSION_UNKNOWN");
-        assertThat(story.refused(past).sentence()).contains("cannot be determined from the node's files or an earlier rollout");
+        assertThat(story.refused(past).sentence())
+                .contains("cannot be determined from the node's files or an earlier rollout");
 
         Plan plan = story.plan(left(past, Map.of("n1", Version.parse("1.1"), "n2", Version.parse("1.0"))));
         assertThat(plan.members()).extracting(m -> m.version().text()).containsExactly("1.1", "1.0");
@@ -482,7 +483,8 @@ class RollbackPlannerTest {
         PlanResult.Refused refused = story.refused(story.past(ALL, IN_ORDER, "n1"));
         assertThat(refused.code()).isEqualTo("RELEASE_MISSING");
         assertThat(refused.sentence())
-                .containsSubsequence("was withdrawn", "rota releases remove shop 23.01", "rota releases add shop 23.01");
+                .containsSubsequence(
+                        "was withdrawn", "rota releases remove shop 23.01", "rota releases add shop 23.01");
     }
 
     @Test

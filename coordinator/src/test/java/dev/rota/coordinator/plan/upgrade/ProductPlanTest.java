@@ -159,9 +159,8 @@ class ProductPlanTest {
     void aMinorVersionNobodyKnowsIsNotTakenSoftly() {
         Plan plan = Situation.of("mattermost", "11.10.1", "11.12.0", "n1", "n2").plan();
         assertThat(of(plan, Code.PATH_SKIPS).sentence())
-                .isEqualTo(
-                        "11.12.0 is not known to directly follow 11.10.1; if it does, re-add it with --follows"
-                                + " 11.10.1");
+                .isEqualTo("11.12.0 is not known to directly follow 11.10.1; if it does, re-add it with --follows"
+                        + " 11.10.1");
         assertThat(plan.mode()).isEqualTo(Mode.FULL_STOP);
     }
 
@@ -192,7 +191,8 @@ class ProductPlanTest {
     void theWebServerOfACloudIsBroughtUpToDateByHand() {
         String steps = byHand(Situation.of("nextcloud", "29.0.9", "30.0.1", "n1"));
         assertThat(steps)
-                .isEqualTo("1 configure nginx to serve files that end in .webp as static files [only web_server=nginx]");
+                .isEqualTo(
+                        "1 configure nginx to serve files that end in .webp as static files [only web_server=nginx]");
         assertThat(byHand(Situation.of("nextcloud", "29.0.9", "30.0.1", "n1").assume("web_server", "apache")))
                 .isEmpty();
         assertThat(byHand(Situation.of("nextcloud", "12.0.13", "13.0.1", "n1"))).contains("X-Frame-Options");

@@ -154,7 +154,8 @@ class EngineTest {
         });
         assertThat(d.rollout().node("n1"))
                 .isInstanceOfSatisfying(
-                        Gating.class, g -> assertThat(g.evidence()).anyMatch(e -> e.endsWith("on n2, found [shop@n2, shop@n3]")));
+                        Gating.class,
+                        g -> assertThat(g.evidence()).anyMatch(e -> e.endsWith("on n2, found [shop@n2, shop@n3]")));
     }
 
     /** The others no longer list the node, and it runs alone, empty. */
@@ -184,7 +185,8 @@ class EngineTest {
         });
         assertThat(d.rollout().node("n2"))
                 .isInstanceOfSatisfying(
-                        Gating.class, g -> assertThat(g.evidence()).contains("replicas of carts differ: n1 has 6, n2 has 7"));
+                        Gating.class,
+                        g -> assertThat(g.evidence()).contains("replicas of carts differ: n1 has 6, n2 has 7"));
         assertThat(d.rollout().facts().outOfService()).isEmpty();
     }
 
@@ -197,7 +199,8 @@ class EngineTest {
         });
         assertThat(d.rollout().node("n1"))
                 .isInstanceOfSatisfying(
-                        Gating.class, g -> assertThat(g.evidence()).containsExactly("replicas of carts differ: n1 has 8, n2 has 7"));
+                        Gating.class,
+                        g -> assertThat(g.evidence()).containsExactly("replicas of carts differ: n1 has 8, n2 has 7"));
     }
 
     @Test
@@ -213,7 +216,8 @@ class EngineTest {
                         Gating.class,
                         g -> assertThat(g.evidence())
                                 .containsExactly(
-                                        "replicas of carts differ: n1 has 7, n3 has 6", "n2 does not report its replicas"));
+                                        "replicas of carts differ: n1 has 7, n3 has 6",
+                                        "n2 does not report its replicas"));
     }
 
     @Test

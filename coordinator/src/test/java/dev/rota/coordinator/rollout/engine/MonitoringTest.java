@@ -171,9 +171,7 @@ class MonitoringTest {
         d.wait(Duration.ofMillis(1_001));
         look(d, "n1", blocked("2 alerts fire"));
         assertThat(d.held().code()).isEqualTo("BLOCKED");
-        assertThat(d.held().sentence())
-                .isEqualTo(
-                        "n1 cannot be taken out: blocker alerts is active: 2 alerts fire");
+        assertThat(d.held().sentence()).isEqualTo("n1 cannot be taken out: blocker alerts is active: 2 alerts fire");
         assertThat(d.rollout().facts().outOfService()).isEmpty();
         assertThat(WaitExplanation.answers(d.rollout()))
                 .extracting(WaitExplanation.Answer::name)
@@ -291,8 +289,7 @@ class MonitoringTest {
         fails(d, 1);
         assertThat(d.held().code()).isEqualTo("BUDGET_EXCEEDED");
         assertThat(d.held().sentence()).isEqualTo("the service was unavailable for 1001 ms, the budget is 1000 ms");
-        assertThat(d.held().evidence())
-                .contains("probe: GET http://127.0.0.1:8080/", "last failure: no connection");
+        assertThat(d.held().evidence()).contains("probe: GET http://127.0.0.1:8080/", "last failure: no connection");
 
         int guard = 0;
         while (!(d.rollout().node("n1") instanceof NodeState.Waiting) && guard++ < 100) {
@@ -329,11 +326,14 @@ class MonitoringTest {
     void whileANodeGoesOnWhySaysSoAndAnAbortWaitsUntilItServes() {
         Drive d = overWhileStopped(budget(1000));
         assertThat(WaitExplanation.explain(d.rollout(), n -> true, d.now()).evidence())
-                .contains("out of service: n1", "nodes that are out of service continue their turns until they serve again");
+                .contains(
+                        "out of service: n1",
+                        "nodes that are out of service continue their turns until they serve again");
         assertThat(WaitExplanation.answers(d.rollout()))
                 .extracting(WaitExplanation.Answer::effect)
                 .containsExactly(
-                        "review 'rota rollouts report r1', then continue with a fresh budget", "end the rollout once all nodes serve again");
+                        "review 'rota rollouts report r1', then continue with a fresh budget",
+                        "end the rollout once all nodes serve again");
 
         d.control(Control.ABORT);
         assertThat(d.rollout().status()).isInstanceOf(RolloutStatus.Stopping.class);

@@ -168,7 +168,8 @@ class ParallelTurnRulesTest {
 
         assertThat(d.rollout().node("n3"))
                 .isInstanceOfSatisfying(
-                        Gating.class, open -> assertThat(open.evidence()).contains("the agent of n1 is not responding"));
+                        Gating.class,
+                        open -> assertThat(open.evidence()).contains("the agent of n1 is not responding"));
     }
 
     private static SortedMap<String, NodeObservation> without(SortedMap<String, NodeObservation> view, String node) {
@@ -184,7 +185,8 @@ class ParallelTurnRulesTest {
 
         assertThat(d.rollout().node("n1"))
                 .isInstanceOfSatisfying(
-                        Gating.class, open -> assertThat(open.evidence()).contains("the agent of n1 is not responding"));
+                        Gating.class,
+                        open -> assertThat(open.evidence()).contains("the agent of n1 is not responding"));
     }
 
     @Test

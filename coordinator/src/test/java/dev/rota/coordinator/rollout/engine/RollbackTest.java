@@ -146,7 +146,8 @@ class RollbackTest {
         assertThat(d.rollout().node("n2"))
                 .isInstanceOfSatisfying(
                         Gating.class,
-                        g -> assertThat(g.evidence()).anyMatch(line -> line.contains("expected artifact eeeeeeeeeeee")));
+                        g -> assertThat(g.evidence())
+                                .anyMatch(line -> line.contains("expected artifact eeeeeeeeeeee")));
     }
 
     private static SortedMap<String, NodeObservation> otherArtifact(SortedMap<String, NodeObservation> v, String node) {
@@ -278,7 +279,8 @@ class RollbackTest {
         assertThat(d.rollout().facts().upgraded()).containsExactly("n1");
         assertThat(WaitExplanation.explain(d.rollout(), n -> true, d.now()).waitingFor())
                 .contains(
-                        "n2 rolled back to 1.0", "still on 1.1: n1 (restoring the backup of n1 would lose the data written since");
+                        "n2 rolled back to 1.0",
+                        "still on 1.1: n1 (restoring the backup of n1 would lose the data written since");
     }
 
     @Test
@@ -341,7 +343,10 @@ class RollbackTest {
     @Test
     void inAFullStopNoNodeGoesBackByItself() {
         Drive d = failedAt(with(shop().mode(Mode.FULL_STOP), 0, Then.ROLLBACK_NODE), "n2", Phase.INSTALL);
-        assertThat(d.held().evidence()).last().asString().contains("no rollback by policy: a single node cannot be rolled back in a full stop");
+        assertThat(d.held().evidence())
+                .last()
+                .asString()
+                .contains("no rollback by policy: a single node cannot be rolled back in a full stop");
         assertThat(answers(d)).containsExactly("retry", "abort");
         assertThat(d.control(Control.ROLLBACK).rejection()).isEqualTo("NO_WAY_BACK");
     }

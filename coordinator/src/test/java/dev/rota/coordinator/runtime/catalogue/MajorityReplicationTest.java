@@ -121,7 +121,8 @@ class MajorityReplicationTest {
 
         assertThatThrownBy(done::join)
                 .hasRootCauseInstanceOf(Refusal.class)
-                .hasMessageContaining("the file is stored on 1 coordinator, 2 are needed (c3: not connected; c2: the disk"
-                        + " is full); try again");
+                .hasMessageContaining(
+                        "the file is stored on 1 coordinator, 2 are needed (c3: not connected; c2: the disk"
+                                + " is full); try again");
     }
 }

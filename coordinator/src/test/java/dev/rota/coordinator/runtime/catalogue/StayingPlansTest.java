@@ -306,8 +306,7 @@ class StayingPlansTest {
                 .hasEntrySatisfying(
                         "n1",
                         stale -> assertThat(stale.sentence("n1"))
-                                .contains(
-                                        "unknown", "carts", "install of reload " + id, "its agent is not connected"));
+                                .contains("unknown", "carts", "install of reload " + id, "its agent is not connected"));
     }
 
     @Test

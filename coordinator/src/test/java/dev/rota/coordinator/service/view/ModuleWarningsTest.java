@@ -160,7 +160,8 @@ class ModuleWarningsTest {
 
         assertThat(status().getStale()).isEqualTo(1);
         assertThat(why("chat").getEvidenceList())
-                .anyMatch(e -> e.startsWith("n1: its agent is not connected; it is unknown whether n1 runs the installed code of carts"));
+                .anyMatch(e -> e.startsWith(
+                        "n1: its agent is not connected; it is unknown whether n1 runs the installed code of carts"));
         assertThat(why("r1").getCode()).isEqualTo("STALE_MODULES");
         assertThat(doctor())
                 .filteredOn(p -> p.getNode().equals("n1"))
