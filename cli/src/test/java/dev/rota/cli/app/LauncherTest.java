@@ -27,12 +27,13 @@ class LauncherTest {
         "upgrade chat --to 2 --file=a, true",
         "--verbose upgrade --url u chat --to 2, true"
     })
-    void commandsThatHashAnArtifactKeepTheOptimizingCompiler(String line, boolean optimizing) throws Exception {
+    void commandsThatHashAnArtifactKeepTheOptimizingCompiler(String line, boolean optimizing)
+            throws IOException, InterruptedException {
         assertThat(jvmArguments(line).contains("-XX:TieredStopAtLevel=1")).isNotEqualTo(optimizing);
     }
 
     @Test
-    void aPipeIsNotInteractive() throws Exception {
+    void aPipeIsNotInteractive() throws IOException, InterruptedException {
         assertThat(jvmArguments("status")).contains("-Drota.interactive=false");
     }
 
