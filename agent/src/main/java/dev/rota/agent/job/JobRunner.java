@@ -51,6 +51,10 @@ final class JobRunner {
 
     /** The output of the work that ended last; empty after an agent restart. */
     private String workOutput = "";
+
+    /** The tail of the product's log before that work started; empty after an agent restart. */
+    private String earlierLog = "";
+
     /** Whether a restarted agent, going on from what is on the disk, would do nothing again that has ended. */
     private boolean upToDate = true;
 
@@ -170,6 +174,7 @@ final class JobRunner {
             if (resuming && !actions.canResume(work, task, s.bootId().equals(ProcessTable.bootId()))) {
                 return new JobEvent.Lost();
             }
+            earlierLog = resuming ? "" : actions.evidence(work);
             resuming = false;
             ActionResult done = actions.perform(work, task);
             workOutput = done.output();
@@ -219,9 +224,10 @@ final class JobRunner {
             if (last || dead.isPresent() || deadline.passed()) {
                 Duration waited = Duration.between(s.since(), now());
                 String log = actions.evidence(context.values().work(action.work()));
-                String message = dead.map(guard -> exited(guard, log))
+                String recent = addedSince(earlierLog, log);
+                String message = dead.map(guard -> exited(guard, recent))
                         .orElseGet(() -> missing.get().found() + " (waited " + Text.duration(waited)
-                                + FailureLine.error(log)
+                                + FailureLine.error(recent)
                                         .map(line -> "; last error in the log: " + line)
                                         .orElse("") + ")");
                 String seen = dead.orElseGet(missing::get).output();
@@ -234,6 +240,15 @@ final class JobRunner {
             }
             deadline.pause(action.every());
         }
+    }
+
+    /** A log's tail without the part that overlaps an earlier tail. */
+    private static String addedSince(String earlier, String tail) {
+        int overlap = Math.min(earlier.length(), tail.length());
+        while (!earlier.regionMatches(earlier.length() - overlap, tail, 0, overlap)) {
+            overlap--;
+        }
+        return tail.substring(overlap);
     }
 
     /** The message for a failed {@code alive} guard. An error in the guard's own output is the most recent one. */

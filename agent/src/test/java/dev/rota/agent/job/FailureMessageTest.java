@@ -49,6 +49,19 @@ class FailureMessageTest {
     }
 
     @Test
+    void anErrorOfAnEarlierRunIsNotTheCause() throws IOException {
+        Files.writeString(dir.resolve("log"), "serving\n".repeat(1000) + "error: socket closed\n");
+
+        StepResult result = run("""
+                - service: {start: [echo, "VERSION names no release"], pid: "${root}/pid", log: "${root}/log"}
+                  alive: [{process: {pid: "${root}/pid", runs: true}}]
+                  until: [{file: "${root}/ready"}]
+                """);
+
+        assertThat(result.getMessage()).isEqualTo("the process exited (VERSION names no release)");
+    }
+
+    @Test
     void theWrongVersionRuns() throws IOException {
         Files.writeString(dir.resolve("version"), "23.01-1\n");
         String recipe = """

@@ -188,7 +188,8 @@ public final class ExplanationViews {
                 .ifPresent(r -> {
                     WaitExplanation why = why(r);
                     b.addEvidence("the last rollout " + r.id() + " to "
-                            + r.plan().to() + " is " + r.status().label() + "; it waits for " + why.waitingFor());
+                            + r.plan().to() + ": " + r.status().label()
+                            + (why.waitingFor().equals("nothing") ? "" : "; it waits for " + why.waitingFor()));
                     b.addAllEvidence(why.evidence());
                     b.addAnswers(answer("why", "show details of the last rollout", "rota why " + r.id()));
                 });
