@@ -5,17 +5,12 @@ import dev.rota.coordinator.rollout.state.RolloutState;
 import dev.rota.coordinator.rollout.state.RolloutStatus.Held;
 import dev.rota.coordinator.rollout.state.StepRecord;
 import java.util.Arrays;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** Says in one line what an operator must do before retrying a held rollout. */
 final class HoldRemedy {
     /** For a code that only a newer coordinator knows. */
     private static final String GENERAL = "fix the cause, then retry";
-
-    /** A hold stores the node in its turn. The node at fault is only in the text, also in that of older versions. */
-    private static final Pattern SUBJECT = Pattern.compile("(?:the agent of )?(\\S+) ");
 
     private HoldRemedy() {}
 
@@ -63,12 +58,13 @@ final class HoldRemedy {
                 .orElse(h.node());
     }
 
-    /** The subject of a gate's first problem, or else of the hold's sentence. */
+    /**
+     * The subject of a gate's first problem, or else of the hold's sentence. A hold stores the node in its turn; the node at fault is
+     * only in the text, also in that of older versions.
+     */
     private static String atFault(RolloutState s, Held h) {
         return Stream.concat(h.evidence().stream().limit(1), Stream.of(h.sentence()))
-                .map(SUBJECT::matcher)
-                .filter(Matcher::lookingAt)
-                .map(m -> m.group(1))
+                .map(text -> text.replaceFirst("^the agent of ", "").split(" ", 2)[0])
                 .filter(name ->
                         s.plan().members().stream().anyMatch(m -> m.node().equals(name)))
                 .findFirst()
