@@ -15,7 +15,7 @@ import java.util.concurrent.TimeUnit;
 /** Runs short commands synchronously. On timeout, kills the command and the processes it started. */
 public final class CommandRunner {
     /** More output than this is read and dropped. */
-    private static final int MAX_OUTPUT_BYTES = 256 * 1024;
+    private static final int MAX_OUTPUT_BYTES = 1024 * 1024;
 
     private static final int MAX_STDIN_BYTES = 64 * 1024;
     private static final long POLL_MS = 5;

@@ -20,7 +20,7 @@ class CommandsLimitTest {
         CommandRunner.Result result = CommandRunner.run(
                 shell("head -c 3000000 /dev/zero | tr '\\0' x; echo end", Optional.empty()), Duration.ofSeconds(30));
         assertThat(result.exit()).isZero();
-        assertThat(result.output()).hasSize(256 * 1024);
+        assertThat(result.output()).hasSize(1024 * 1024);
     }
 
     @Test

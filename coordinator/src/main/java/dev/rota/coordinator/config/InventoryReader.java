@@ -1,5 +1,6 @@
 package dev.rota.coordinator.config;
 
+import dev.rota.contract.ClusterLimits;
 import dev.rota.contract.Recipe;
 import dev.rota.contract.Recipes;
 import dev.rota.contract.yaml.Nearest;
@@ -59,6 +60,10 @@ final class InventoryReader {
         List<Node> members = nodes.list(this::node);
         if (nodes.isList() && members.isEmpty()) {
             nodes.problem("cluster '" + name + "' has no node");
+        }
+        if (members.size() > ClusterLimits.MAX_NODES) {
+            nodes.problem("cluster '" + name + "' has " + members.size() + " nodes, and the limit is "
+                    + ClusterLimits.MAX_NODES + "; split it into several clusters");
         }
         checks.put(name, ChecksReader.read(map));
         return new Cluster(name, recipe(recipe), members, assume(map.get("assume")));

@@ -15,6 +15,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -107,6 +109,19 @@ class CoordinatorConfigTest {
                 .isInstanceOf(ConfigException.class)
                 .hasMessageContaining(directory.resolve("rota.yaml").toString())
                 .hasMessageContaining(message);
+    }
+
+    @Test
+    void aClusterMayHaveAThousandNodesAndNoMore() throws IOException {
+        String thousand = IntStream.rangeClosed(1, 1_000)
+                .mapToObj(i -> "{name: n" + i + "}")
+                .collect(Collectors.joining(", "));
+
+        assertThat(load(SHORTEST.replace("{name: n1}", thousand)).inventory().nodeCount())
+                .isEqualTo(1_000);
+        assertThatThrownBy(() -> load(SHORTEST.replace("{name: n1}", thousand + ", {name: extra}")))
+                .isInstanceOf(ConfigException.class)
+                .hasMessageContaining("cluster 'chat' has 1001 nodes, and the limit is 1000");
     }
 
     @Test

@@ -6,6 +6,7 @@ import dev.rota.agent.action.api.HttpClient;
 import dev.rota.agent.action.api.OutputExpectations;
 import dev.rota.agent.action.api.StepContext;
 import dev.rota.agent.exec.CommandRunner;
+import dev.rota.contract.ClusterLimits;
 import dev.rota.contract.Recipe;
 import dev.rota.contract.StepCode;
 import dev.rota.contract.Text;
@@ -29,7 +30,6 @@ public final class ProductQueries {
     static final Duration COMMAND_LIMIT = Duration.ofSeconds(10);
 
     static final Duration HTTP_LIMIT = Duration.ofSeconds(5);
-    private static final int MAX_MEMBERS = 256;
     private static final int MAX_PAIRS = 1_000;
 
     private final StepContext context;
@@ -54,12 +54,12 @@ public final class ProductQueries {
         Matcher found = ask(query, deadline, "the members");
         SortedSet<String> members = new TreeSet<>();
         while (found.find()) {
-            members.add(group(found, "member"));
+            members.add(member(found));
         }
         if (members.isEmpty()) {
             throw none("the members", found);
         }
-        requireAtMost(MAX_MEMBERS, members.size(), "the members");
+        requireAtMost(ClusterLimits.MAX_MEMBERS, members.size(), "the members");
         return members;
     }
 
@@ -103,7 +103,18 @@ public final class ProductQueries {
         if (!found.find()) {
             throw none("the master", found);
         }
-        return group(found, "member");
+        return member(found);
+    }
+
+    private static String member(Matcher found) throws ActionFailure {
+        String name = group(found, "member");
+        if (name.length() > ClusterLimits.MAX_MEMBER_NAME) {
+            throw new ActionFailure(
+                    StepCode.UNEXPECTED_OUTPUT,
+                    "the query found a member name of " + name.length() + " characters, and the limit is "
+                            + ClusterLimits.MAX_MEMBER_NAME + "; correct the recipe's pattern");
+        }
+        return name;
     }
 
     private static String group(Matcher found, String name) {

@@ -28,17 +28,32 @@ class ProductQueriesTest {
     }
 
     @Test
+    void aThousandMembersWithLongNamesAreAllReported() throws ActionFailure, IOException, InterruptedException {
+        List<String> names = IntStream.range(1000, 2000)
+                .mapToObj(i -> "n".repeat(250) + i)
+                .toList();
+        bench.file("members", String.join("\n".repeat(500), names));
+        assertThat(queries.members(bench.deadline())).containsExactlyElementsOf(names);
+    }
+
+    @Test
+    void aMemberNameThatTheCoordinatorWouldRefuseFails() throws IOException {
+        bench.file("members", "n".repeat(256));
+        assertThatThrownBy(() -> queries.members(bench.deadline())).hasMessageContaining("256 characters");
+    }
+
+    @Test
     void aListBeyondItsLimitFails() throws IOException {
-        bench.file("members", IntStream.range(0, 257).mapToObj(i -> "n" + i).collect(Collectors.joining("\n")));
+        bench.file("members", IntStream.range(0, 2001).mapToObj(i -> "n" + i).collect(Collectors.joining("\n")));
         bench.file("replicas", "table 1\n".repeat(1001));
-        assertThatThrownBy(() -> queries.members(bench.deadline())).hasMessageContaining("257 entries");
+        assertThatThrownBy(() -> queries.members(bench.deadline())).hasMessageContaining("2001 entries");
         assertThatThrownBy(() -> queries.replicas(bench.deadline())).hasMessageContaining("1001 entries");
     }
 
     @Test
     void truncatedOutputGivesAFirstMatchButNoList() throws ActionFailure, IOException, InterruptedException {
-        bench.file("version", "1.0" + "\n".repeat(300_000));
-        bench.file("members", "n1" + "\n".repeat(300_000) + "n2");
+        bench.file("version", "1.0" + "\n".repeat(1_100_000));
+        bench.file("members", "n1" + "\n".repeat(1_100_000) + "n2");
         assertThat(queries.version(bench.deadline())).isEqualTo("1.0");
         assertThatThrownBy(() -> queries.members(bench.deadline())).hasMessageContaining("too long");
     }
@@ -46,13 +61,13 @@ class ProductQueriesTest {
     @Test
     void truncatedOutputDoesNotProveThatAPatternIsAbsent() throws InterruptedException {
         Work.Run run = new Work.Run(
-                List.of("seq", "99999"),
+                List.of("seq", "299999"),
                 Map.of(),
                 Optional.empty(),
                 Optional.empty(),
                 List.of(0),
                 List.of(),
-                List.of("99999"));
+                List.of("299999"));
         assertThat(bench.ask(new Condition.CommandAnswers(run)).holds()).isFalse();
     }
 

@@ -1,6 +1,7 @@
 package dev.rota.coordinator.grpc.agent;
 
 import com.google.protobuf.Timestamp;
+import dev.rota.contract.ClusterLimits;
 import dev.rota.contract.Phase;
 import dev.rota.contract.RolloutNumbers;
 import dev.rota.wire.agent.v1.AgentMessage;
@@ -78,7 +79,7 @@ final class AgentMessageLimits {
         text("observation.running_version", o.getRunningVersion(), WORD);
         text("observation.artifact_sha256", o.getArtifactSha256(), WORD);
         text("observation.unhealthy_reason", o.getUnhealthyReason(), SENTENCE);
-        texts("observation.members", o.getMembersList(), 256, NAME);
+        texts("observation.members", o.getMembersList(), ClusterLimits.MAX_MEMBERS, ClusterLimits.MAX_MEMBER_NAME);
         entries("observation.replicas", o.getReplicasMap(), 1000);
         texts("observation.problems", o.getProblemsList(), 20, 500);
         texts("observation.stale_modules", o.getStaleModulesList(), 100, NAME);

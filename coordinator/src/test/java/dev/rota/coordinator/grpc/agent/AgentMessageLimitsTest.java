@@ -27,7 +27,7 @@ class AgentMessageLimitsTest {
     void whatIsAtItsBoundIsAccepted() {
         Observation.Builder o = Observation.newBuilder()
                 .setUnhealthyReason("x".repeat(2000))
-                .addAllMembers(Collections.nCopies(256, "m"))
+                .addAllMembers(Collections.nCopies(2000, "m"))
                 .addAllProblems(Collections.nCopies(20, "x".repeat(500)));
         IntStream.range(0, 1000).forEach(i -> o.putReplicas("table" + i, "1"));
 
@@ -53,8 +53,8 @@ class AgentMessageLimitsTest {
                 observation(Observation.newBuilder().addAllWarnings(Collections.nCopies(21, "w"))),
                 "observation.warnings has 21 entries");
         assertRefused(
-                observation(Observation.newBuilder().addAllMembers(Collections.nCopies(257, "m"))),
-                "observation.members has 257 entries");
+                observation(Observation.newBuilder().addAllMembers(Collections.nCopies(2001, "m"))),
+                "observation.members has 2001 entries");
         assertRefused(
                 observation(Observation.newBuilder().addProblems("x".repeat(501))), "observation.problems has 501");
         assertRefused(
