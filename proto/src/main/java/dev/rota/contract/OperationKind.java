@@ -12,7 +12,8 @@ public enum OperationKind {
     RESTART,
     RELOAD,
     PATCH,
-    REPAIR;
+    REPAIR,
+    FINALIZE;
 
     /** The name in scripts, scopes, replies and the journal. */
     public String label() {
@@ -28,7 +29,7 @@ public enum OperationKind {
     public boolean schedulable() {
         return switch (this) {
             case UPGRADE, ROLLBACK, RESTORE, RESTART, RELOAD, PATCH -> true;
-            case REPAIR -> false;
+            case REPAIR, FINALIZE -> false;
         };
     }
 
@@ -36,14 +37,14 @@ public enum OperationKind {
     public boolean scriptable() {
         return switch (this) {
             case UPGRADE, RESTART, RELOAD, PATCH -> true;
-            case ROLLBACK, RESTORE, REPAIR -> false;
+            case ROLLBACK, RESTORE, REPAIR, FINALIZE -> false;
         };
     }
 
     /** Whether every node keeps its release and data, however the rollout ends. */
     public boolean keepsReleaseAndData() {
         return switch (this) {
-            case RESTART, RELOAD, PATCH, REPAIR -> true;
+            case RESTART, RELOAD, PATCH, REPAIR, FINALIZE -> true;
             case UPGRADE, ROLLBACK, RESTORE -> false;
         };
     }

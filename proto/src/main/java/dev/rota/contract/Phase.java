@@ -25,7 +25,9 @@ public enum Phase {
     /** Runs SQL that the old release tolerates, with the recipe's section {@code sql}; not part of a turn. */
     EXPAND("expand"),
     /** Runs SQL that the old release may not tolerate, with the recipe's section {@code sql}; not part of a turn. */
-    CONTRACT("contract");
+    CONTRACT("contract"),
+    /** Irreversible work that runs once, on one node, when every node runs the new release. */
+    FINALIZE("finalize");
 
     private final String label;
 

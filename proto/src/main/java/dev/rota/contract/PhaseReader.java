@@ -12,7 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Collectors;
+
 
 /** Reads the phases of a recipe. */
 final class PhaseReader {
@@ -25,7 +25,7 @@ final class PhaseReader {
     private static final Set<Phase> PEER_PHASES =
             EnumSet.of(Phase.ANNOUNCE, Phase.DRAIN, Phase.LEAVE, Phase.JOIN, Phase.UNDRAIN);
     /** Phases whose effect may be shared by the whole cluster. */
-    private static final Set<Phase> ONCE_PHASES = EnumSet.of(Phase.ANNOUNCE, Phase.MIGRATE);
+    private static final Set<Phase> ONCE_PHASES = EnumSet.of(Phase.ANNOUNCE, Phase.MIGRATE, Phase.FINALIZE);
 
     /** Phases that come before any node is touched, whose effect no other phase takes back. */
     private static final Set<Phase> UNDO_PHASES = EnumSet.of(Phase.CHECK, Phase.ANNOUNCE);
@@ -43,9 +43,7 @@ final class PhaseReader {
             Phase.VERIFY,
             Phase.UNDRAIN);
 
-    private static final Set<Phase> TURN = EnumSet.range(Phase.STAGE, Phase.CLEANUP).stream()
-            .filter(phase -> phase != Phase.RELOAD)
-            .collect(Collectors.toCollection(() -> EnumSet.noneOf(Phase.class)));
+    private static final Set<Phase> TURN = EnumSet.complementOf(EnumSet.of(Phase.RELOAD, Phase.EXPAND, Phase.CONTRACT));
 
     /** Phases of a node whose product goes on running while modules of it are loaded again. */
     private static final Set<Phase> MODULES =

@@ -1,5 +1,6 @@
 package dev.rota.contract;
 
+import java.util.Set;
 import dev.rota.contract.yaml.Nearest;
 import java.time.Duration;
 import java.util.List;
@@ -46,6 +47,7 @@ import java.util.stream.Stream;
  * @param modules what can be loaded again while the product runs; absent: nothing
  * @param scripts texts that commands need as files, by name; the agent keeps them, {@link Values#script} is where
  * @param installation how the recipe adapts to the installation on a node
+ * @param availability what the cluster needs while nodes are down
  */
 public record Recipe(
         String name,
@@ -79,8 +81,9 @@ public record Recipe(
         Watching watching,
         Optional<Modules> modules,
         Map<String, String> scripts,
-        Installation installation) {
-    /** A recipe without the sections of {@link Installation}. */
+        Installation installation,
+        Availability availability) {
+    /** A recipe without the sections of {@link Installation} and {@link Availability}. */
     public Recipe(
             String name,
             String digest,
@@ -145,7 +148,8 @@ public record Recipe(
                 watching,
                 modules,
                 scripts,
-                Installation.NONE);
+                Installation.NONE,
+                Availability.NONE);
     }
 
     /**
@@ -158,6 +162,35 @@ public record Recipe(
     public record Installation(Optional<Query> discover, Optional<Query> survey, Optional<PhaseSpec> sql) {
         /** None of the three. */
         public static final Installation NONE = new Installation(Optional.empty(), Optional.empty(), Optional.empty());
+    }
+
+    /**
+     * What the cluster needs while nodes are down.
+     *
+     * @param quorum the product works only while a majority of its members runs
+     * @param voters lists the members that vote, dead ones included; group {@code member}
+     * @param okToStop conditions that must hold on a node before it is taken out
+     * @param whileStopped those of {@link #NEED_PRODUCT} that also work on a stopped node
+     */
+    public record Availability(boolean quorum, Optional<Query> voters, List<Condition> okToStop, Set<Phase> whileStopped) {
+        /** The phases that usually talk to the running product. */
+        public static final List<Phase> NEED_PRODUCT = List.of(Phase.CHECK, Phase.BACKUP, Phase.DRAIN, Phase.LEAVE);
+
+        /** No requirements. */
+        public static final Availability NONE = new Availability(false, Optional.empty(), List.of(), Set.of());
+    }
+
+    /** Whether a phase can be part of the turn of a node whose product is stopped. */
+    public boolean worksWhileStopped(Phase phase) {
+        PhaseSpec spec = phases.get(phase);
+        return !Availability.NEED_PRODUCT.contains(phase)
+                || availability.whileStopped().contains(phase)
+                || (spec != null && (spec.stopped() || spec.on() == On.PEER));
+    }
+
+    /** The same for a cluster that is configured with a quorum. */
+    public Recipe withQuorum() {
+        return copy(phases, new Availability(true, availability.voters(), availability.okToStop(), availability.whileStopped()));
     }
 
     /** What of a cluster its hazards and steps by hand depend on, by the names operators say it with. */
@@ -175,6 +208,10 @@ public record Recipe(
 
     /** The same with other phases. */
     public Recipe with(Map<Phase, PhaseSpec> others) {
+        return copy(others, availability);
+    }
+
+    private Recipe copy(Map<Phase, PhaseSpec> others, Availability needs) {
         return new Recipe(
                 name,
                 digest,
@@ -207,7 +244,8 @@ public record Recipe(
                 watching,
                 modules,
                 scripts,
-                installation);
+                installation,
+                needs);
     }
 
     /** Whether a text can be the name of a recipe. */

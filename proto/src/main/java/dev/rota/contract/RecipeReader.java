@@ -73,6 +73,10 @@ final class RecipeReader {
                 "members",
                 "replicas",
                 "master",
+                "quorum",
+                "voters",
+                "ok_to_stop",
+                "while_stopped",
                 "health",
                 "installed",
                 "gate",
@@ -139,7 +143,8 @@ final class RecipeReader {
                 new Recipe.Installation(
                         root.get("discover").map(n -> queries.each(n, "name", "value")),
                         root.get("survey").map(n -> queries.each(n, "name", "value")),
-                        root.get("sql").map(new PhaseReader(templates, membersKnown, false)::readSql)));
+                        root.get("sql").map(new PhaseReader(templates, membersKnown, false)::readSql)),
+                AvailabilityReader.read(root, templates, clustered, membersKnown));
         RecipeRules.check(recipe, root, templates.used());
         if (root.problems().isEmpty()) {
             declared.ifPresent(map -> ParameterReader.refuseUnused(map, templates.used()));

@@ -1,5 +1,6 @@
 package dev.rota.agent.app;
 
+import dev.rota.agent.action.observe.StopChecks;
 import dev.rota.agent.action.observe.ProductObserver;
 import dev.rota.agent.action.observe.Survey;
 import dev.rota.agent.config.Settings;
@@ -44,6 +45,13 @@ final class ObserveCommand implements Callable<Integer> {
             PrintWriter out = spec.commandLine().getOut();
             ProductObserver.describe(observer.observe(replicas, true))
                     .forEach((name, value) -> out.println(name + ": " + value.replace("\n", "\n  ")));
+            StopChecks.Voters voters = StopChecks.voters(contexts.observation());
+            voters.names().ifPresent(names -> out.println("voters: " + String.join(", ", names)));
+            voters.problem().ifPresent(out::println);
+            if (!contexts.observation().recipe().availability().okToStop().isEmpty()) {
+                String objection = StopChecks.objection(contexts.observation());
+                out.println("ok to stop: " + (objection.isEmpty() ? "yes" : "no: " + objection));
+            }
             undiscovered.ifPresent(why -> out.println("discovery failed: " + why));
             contexts.parameters()
                     .discovered()

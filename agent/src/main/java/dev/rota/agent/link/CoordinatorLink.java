@@ -258,7 +258,9 @@ public final class CoordinatorLink implements JobListener, AutoCloseable {
                         new ObservationQueue.Questions(
                                 message.getObserve().getReplicas(),
                                 message.getObserve().getMaster(),
-                                message.getObserve().getSurvey()));
+                                message.getObserve().getSurvey(),
+ message.getObserve().getVoters(),
+ message.getObserve().getOkToStop()));
             }
             case LIST_BACKUPS -> {
                 long requestId = message.getListBackups().getRequestId();

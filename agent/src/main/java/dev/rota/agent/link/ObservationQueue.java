@@ -1,5 +1,6 @@
 package dev.rota.agent.link;
 
+import dev.rota.agent.action.observe.StopChecks;
 import com.google.protobuf.Timestamp;
 import dev.rota.agent.action.api.StepContext;
 import dev.rota.agent.action.observe.ProductObserver;
@@ -31,6 +32,7 @@ final class ObservationQueue {
     private static final Logger LOG = LoggerFactory.getLogger(ObservationQueue.class);
     private static final int MAX_WAITING = 64;
     private static final int MAX_STALE = 100;
+    private static final int MAX_PROBLEMS = 20;
 
     private final StaleModules stale;
     private final ExecutorService pool;
@@ -56,8 +58,8 @@ final class ObservationQueue {
     }
 
     /** What to ask beside the usual. */
-    record Questions(boolean replicas, boolean master, boolean survey) {
-        static final Questions NONE = new Questions(false, false, false);
+    record Questions(boolean replicas, boolean master, boolean survey, boolean voters, boolean okToStop) {
+        static final Questions NONE = new Questions(false, false, false, false, false);
     }
 
     /** Sets the revision of the recipe for all observations that begin after this call. */
@@ -130,7 +132,17 @@ final class ObservationQueue {
                 also.survey() ? Optional.of(pool.submit(() -> Survey.of(context))) : Optional.empty();
         Optional<Future<RollbackSurvey>> rollback =
                 also.survey() ? Optional.of(pool.submit(() -> RollbackSurvey.of(context))) : Optional.empty();
+        Optional<Future<StopChecks.Voters>> voters = also.voters() ? Optional.of(pool.submit(() -> StopChecks.voters(context))) : Optional.empty();
+        Optional<Future<String>> objection = also.okToStop() ? Optional.of(pool.submit(() -> StopChecks.objection(context))) : Optional.empty();
         Observation.Builder b = encode(new ProductObserver(context, pool).observe(also.replicas(), also.master()));
+        if (voters.isPresent()) {
+            StopChecks.Voters found = voters.get().get();
+            found.names().ifPresent(names -> b.addAllVoters(names).setVotersKnown(true));
+            found.problem().filter(p -> b.getProblemsCount() < MAX_PROBLEMS).ifPresent(b::addProblems);
+        }
+        if (objection.isPresent()) {
+            b.setStopObjection(objection.get().get());
+        }
         if (pending.isPresent()) {
             Survey survey = pending.get().get();
             b.setSurveyKnown(survey.error().isEmpty())

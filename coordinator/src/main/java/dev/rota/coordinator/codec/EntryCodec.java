@@ -25,6 +25,7 @@ import dev.rota.wire.journal.v1.ConfirmedRecord;
 import dev.rota.wire.journal.v1.ControlledRecord;
 import dev.rota.wire.journal.v1.EntryRecord;
 import dev.rota.wire.journal.v1.LookedRecord;
+import dev.rota.wire.journal.v1.RecipeAdoptedRecord;
 import dev.rota.wire.journal.v1.RolloutChangedRecord;
 import dev.rota.wire.journal.v1.RolloutStartedRecord;
 import dev.rota.wire.journal.v1.TimePassedRecord;
@@ -162,6 +163,10 @@ public final class EntryCodec {
                         r.getConfirmed().getStepsList(), r.getConfirmed().getBy(), at);
             case PROBED -> new Event.Probed(MonitoringStateCodec.decode(r.getProbed()), at);
             case ADMITTED -> new Event.Admitted(CalendarCodec.decode(r.getAdmitted()), at);
+            case RECIPE_ADOPTED -> {
+                RecipeAdoptedRecord a = r.getRecipeAdopted();
+                yield new Event.RecipeAdopted(PlanCodec.decode(a.getPlan()), a.getBy(), a.getSentence(), at);
+            }
             case EVENT_NOT_SET -> throw new IllegalArgumentException("rollout event of an unknown kind");
         };
         return new Entry.RolloutChanged(request, r.getRolloutId(), r.getExpectedRevision(), event);
@@ -222,6 +227,11 @@ public final class EntryCodec {
         public RolloutChangedRecord.Builder confirmed(Event.Confirmed e) {
             return to.setConfirmed(
                     ConfirmedRecord.newBuilder().addAllSteps(e.steps()).setBy(e.by()));
+        }
+
+        @Override
+        public RolloutChangedRecord.Builder recipeAdopted(Event.RecipeAdopted e) {
+            return to.setRecipeAdopted(RecipeAdoptedRecord.newBuilder().setPlan(PlanCodec.encode(e.plan())).setBy(e.by()).setSentence(e.sentence()));
         }
     }
 }

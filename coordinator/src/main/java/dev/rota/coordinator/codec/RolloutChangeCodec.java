@@ -41,7 +41,8 @@ final class RolloutChangeCodec {
                 Deltas.diff(before.rollbacks(), after.rollbacks(), b::addRemovedBack),
                 Deltas.inserted(before.compensations(), after.compensations(), b.getCompensationsBuilder()),
                 Deltas.diff(batches(before), batches(after), b::addRemovedProbeBatches));
-        return b.setPut(RolloutCodec.encode(put, 0))
+        boolean amended = after.amendments().size() > before.amendments().size();
+        return b.setPut(amended ? RolloutCodec.encodeAmended(put, 0) : RolloutCodec.encode(put, 0))
                 .setRemovedFacts(RolloutCodec.encode(combine(before.facts(), after.facts(), Deltas::onlyIn)))
                 .build();
     }
@@ -120,6 +121,7 @@ final class RolloutChangeCodec {
                 compensations,
                 new MonitoringState(probe, s.monitoring().known()),
                 s.admission(),
-                s.closing());
+                s.closing(),
+                s.amendments());
     }
 }

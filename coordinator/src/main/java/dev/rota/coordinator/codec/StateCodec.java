@@ -60,7 +60,7 @@ final class StateCodec {
         Map<String, Integer> plans = writePlans(s, out);
         for (RolloutState r : s.inOrder()) {
             int plan = Objects.requireNonNull(plans.get(r.plan().id()));
-            part().addRollouts(RolloutCodec.encode(r, plan)).build().writeTo(out);
+            part().addRollouts(r.amendments().isEmpty() ? RolloutCodec.encode(r, plan) : RolloutCodec.encodeAmended(r, plan)).build().writeTo(out);
         }
         for (String id : s.requestOrder()) {
             String subject = Objects.requireNonNull(s.requests().get(id));

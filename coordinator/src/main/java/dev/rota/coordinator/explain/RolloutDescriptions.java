@@ -20,6 +20,7 @@ public final class RolloutDescriptions {
     /** What a plan does, as the subject of a sentence. */
     public static String does(Plan p) {
         return switch (p.operation().kind()) {
+            case FINALIZE -> "the finalization of " + p.to() + " on " + p.cluster();
             case REPAIR -> "the repair of " + p.cluster();
             case RELOAD -> "the module reload of " + p.cluster();
             case PATCH -> "the operating system update of " + p.cluster();

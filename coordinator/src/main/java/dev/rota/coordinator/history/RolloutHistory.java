@@ -239,6 +239,7 @@ public final class RolloutHistory {
             case RELOAD -> reload(state);
             case PATCH -> "not possible: updated packages are not downgraded; the product's release is unchanged";
             case RESTART, REPAIR -> "not needed: the rollout installs nothing";
+            case FINALIZE -> "impossible: finalization cannot be undone";
         };
     }
 

@@ -1,5 +1,6 @@
 package dev.rota.coordinator.plan;
 
+import dev.rota.coordinator.domain.plan.Safeguards;
 import dev.rota.contract.Recipe;
 import dev.rota.contract.Recipe.GateSettings;
 import dev.rota.coordinator.domain.inventory.Inventory;
@@ -26,6 +27,7 @@ public final class PlanBuilder {
     private GateSettings gate;
     private Turns turns = Turns.PLAIN;
     private boolean replicasCompared;
+    private List<String> absent = List.of();
     private Evidence evidence = Evidence.none();
     private SortedMap<String, String> basis = new TreeMap<>();
 
@@ -49,7 +51,9 @@ public final class PlanBuilder {
     /** For a request, with the cluster's monitoring added to its options. */
     public static PlanBuilder of(PlanInputs in, PlanRequest request, Function<Inventory.Node, Plan.Member> member) {
         RolloutOptions options = request.options().with(MonitoringPlanner.of(in, request));
-        return new PlanBuilder(in.cluster(), in.recipe(), member, options, in.now(), in.by());
+        PlanBuilder builder = new PlanBuilder(in.cluster(), in.recipe(), member, options, in.now(), in.by());
+        builder.absent = in.absent();
+        return builder;
     }
 
     public PlanBuilder options(RolloutOptions value) {
@@ -97,6 +101,7 @@ public final class PlanBuilder {
                 turns,
                 recipe.members().isPresent(),
                 replicasCompared,
+                Safeguards.of(recipe, absent),
                 evidence,
                 options,
                 basis,

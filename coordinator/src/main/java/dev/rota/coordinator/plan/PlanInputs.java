@@ -33,6 +33,8 @@ import java.util.TreeMap;
  * @param measured how long phases took before, for this cluster or at least this product
  * @param failed versions the cluster was rolled back from
  * @param monitoring the cluster's external checks and current probe result
+ * @param recorded the version that each node was last recorded to run
+ * @param absent excluded nodes that are down; {@code cluster} omits them
  */
 public record PlanInputs(
         Inventory.Cluster cluster,
@@ -45,7 +47,14 @@ public record PlanInputs(
         List<FailedVersion> failed,
         Instant now,
         String by,
-        MonitoringInputs monitoring) {
+        MonitoringInputs monitoring,
+        Map<String, Version> recorded,
+        List<String> absent) {
+
+    /** For a whole cluster without records. */
+    public PlanInputs(Inventory.Cluster cluster, Recipe recipe, Collection<Release> releases, List<Note> notes, String notesDigest, Map<String, NodeObservation> observations, Map<Phase, Duration> measured, List<FailedVersion> failed, Instant now, String by, MonitoringInputs monitoring) {
+        this(cluster, recipe, releases, notes, notesDigest, observations, measured, failed, now, by, monitoring, Map.of(), List.of());
+    }
     /** The release of that version in the catalogue. */
     public Optional<Release> release(Version version) {
         return releases.stream().filter(r -> r.version().equals(version)).findFirst();

@@ -181,7 +181,8 @@ class SnapshotCodecTest {
                 r.compensations(),
                 r.monitoring(),
                 r.admission(),
-                r.closing());
+                r.closing(),
+                r.amendments());
     }
 
     @Test

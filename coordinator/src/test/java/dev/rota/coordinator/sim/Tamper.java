@@ -196,7 +196,8 @@ final class Tamper implements BiFunction<CoordinatorState, Entry, Outcome> {
                 r.compensations(),
                 r.monitoring(),
                 r.admission(),
-                r.closing());
+                r.closing(),
+                r.amendments());
     }
 
     private static CoordinatorState with(CoordinatorState s, RolloutState r) {

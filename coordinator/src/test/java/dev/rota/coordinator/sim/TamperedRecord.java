@@ -63,6 +63,7 @@ final class TamperedRecord {
                 all,
                 r.monitoring(),
                 r.admission(),
-                r.closing());
+                r.closing(),
+                r.amendments());
     }
 }

@@ -50,16 +50,24 @@ public final class ProductQueries {
 
     /** The members as this node's product reports them. */
     public SortedSet<String> members(Deadline deadline) throws ActionFailure, InterruptedException {
-        Recipe.Query query = context.recipe().members().orElseThrow(() -> noQuery("members"));
-        Matcher found = ask(query, deadline, "the members");
+        return names(context.recipe().members().orElseThrow(() -> noQuery("members")), deadline, "the members");
+    }
+
+    /** The voting members that the product is configured with, dead ones included. */
+    SortedSet<String> voters(Deadline deadline) throws ActionFailure, InterruptedException {
+        return names(context.recipe().availability().voters().orElseThrow(() -> noQuery("voters")), deadline, "the voters");
+    }
+
+    private SortedSet<String> names(Recipe.Query query, Deadline deadline, String what) throws ActionFailure, InterruptedException {
+        Matcher found = ask(query, deadline, what);
         SortedSet<String> members = new TreeSet<>();
         while (found.find()) {
             members.add(member(found));
         }
         if (members.isEmpty()) {
-            throw none("the members", found);
+            throw none(what, found);
         }
-        requireAtMost(ClusterLimits.MAX_MEMBERS, members.size(), "the members");
+        requireAtMost(ClusterLimits.MAX_MEMBERS, members.size(), what);
         return members;
     }
 

@@ -36,7 +36,7 @@ final class RollbackStatement {
                         lossless
                                 ? "possible by reloading the previous modules"
                                 : "not possible with Rota: the recipe cannot reload the previous modules";
-                    case ROLLBACK, RESTORE, REPAIR -> "";
+                    case ROLLBACK, RESTORE, REPAIR, FINALIZE -> "";
                 });
     }
 

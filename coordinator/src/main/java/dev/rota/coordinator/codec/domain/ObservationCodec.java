@@ -53,7 +53,9 @@ public final class ObservationCodec {
                 List.copyOf(o.getProblemsList()),
                 o.getProductMs(),
                 o.getMaster().isEmpty() ? Optional.empty() : Optional.of(o.getMaster()),
-                survey(o));
+                survey(o),
+                o.getVotersKnown() ? Optional.of(shared.apply(List.copyOf(o.getVotersList()))) : Optional.empty(),
+                o.hasStopObjection() ? Optional.of(o.getStopObjection()) : Optional.empty());
     }
 
     private static Optional<Survey> survey(Observation o) {
@@ -67,7 +69,8 @@ public final class ObservationCodec {
                 o.getRollbackObstacle(),
                 o.getRollbackVersionsList().stream()
                         .flatMap(v -> Version.tryParse(v).stream())
-                        .toList()));
+.toList(),
+ Version.tryParse(o.getInstalledVersion())));
     }
 
     /**

@@ -28,7 +28,7 @@ final class OperationCodec {
     static PlanRecord.Builder write(Plan plan, PlanRecord.Builder to) {
         to.setOperation(plan.operation().label());
         return switch (plan.operation().kind()) {
-            case UPGRADE, ROLLBACK, RESTORE, RESTART, REPAIR -> to;
+            case UPGRADE, ROLLBACK, RESTORE, RESTART, REPAIR, FINALIZE -> to;
             case RELOAD -> to.setReload(ReloadCodec.encode(plan.reload().orElseThrow()));
             case PATCH -> to.setPatch(ReloadCodec.encode(plan.patch().orElseThrow()));
         };
@@ -50,6 +50,7 @@ final class OperationCodec {
             case RELOAD -> ReloadCodec.decode(r.getReload(), first.rollbackOf().map(RollbackSource::rollout));
             case PATCH -> ReloadCodec.decode(r.getPatch());
             case REPAIR -> new Operation.Repair();
+            case FINALIZE -> new Operation.Finalize();
         };
     }
 
@@ -102,7 +103,7 @@ final class OperationCodec {
                 new OperationRequest.Patch(
                         ReloadCodec.reboot(r.getPatch().getReboot()),
                         r.getPatch().getSecurityOnly());
-            case ROLLBACK, RESTORE, REPAIR -> throw notScriptable(kind);
+            case ROLLBACK, RESTORE, REPAIR, FINALIZE -> throw notScriptable(kind);
         };
         return new PlanRequest(q.getCluster(), operation, OptionsCodec.decode(q), false);
     }

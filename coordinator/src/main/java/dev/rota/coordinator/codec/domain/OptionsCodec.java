@@ -1,5 +1,6 @@
 package dev.rota.coordinator.codec.domain;
 
+import dev.rota.coordinator.domain.plan.NodeSelection;
 import dev.rota.coordinator.domain.Mode;
 import dev.rota.coordinator.domain.monitoring.MonitoringPolicy;
 import dev.rota.coordinator.domain.plan.Canaries;
@@ -92,7 +93,7 @@ final class OptionsCodec {
             b.setOversight(MonitoringPolicyCodec.encode(p.monitoring()));
         }
         p.binding().ifPresent(w -> b.setBinding(CalendarCodec.encode(w)));
-        return b;
+        return b.addAllOnlyNodes(p.selection().only()).addAllExcludedNodes(p.selection().excluded()).setDeferFinalize(p.deferFinalize());
     }
 
     static RolloutOptions decode(PlanRecord r) {
@@ -121,7 +122,9 @@ final class OptionsCodec {
                 p.hasFailure() ? decode(p.getFailure()) : FailurePolicy.DEFAULT,
                 p.getMixedLimitMs() == 0 ? RolloutOptions.DEFAULT_MIXED_LIMIT : Duration.ofMillis(p.getMixedLimitMs()),
                 p.hasOversight() ? MonitoringPolicyCodec.decode(p.getOversight()) : MonitoringPolicy.none(),
-                p.hasBinding() ? Optional.of(CalendarCodec.decode(p.getBinding())) : Optional.empty());
+                p.hasBinding() ? Optional.of(CalendarCodec.decode(p.getBinding())) : Optional.empty(),
+ new NodeSelection(p.getOnlyNodesList(), p.getExcludedNodesList()),
+ p.getDeferFinalize());
     }
 
     static Turns decode(TurnsRecord r) {

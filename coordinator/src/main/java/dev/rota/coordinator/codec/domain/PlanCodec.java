@@ -1,5 +1,6 @@
 package dev.rota.coordinator.codec.domain;
 
+import dev.rota.coordinator.domain.plan.Safeguards;
 import com.google.protobuf.CodedOutputStream;
 import com.google.protobuf.MessageLite;
 import dev.rota.contract.Phase;
@@ -16,6 +17,7 @@ import dev.rota.wire.journal.v1.BatchRecord;
 import dev.rota.wire.journal.v1.LaneRecord;
 import dev.rota.wire.journal.v1.MemberRecord;
 import dev.rota.wire.journal.v1.PlanRecord;
+import dev.rota.wire.journal.v1.SafeguardsRecord;
 import dev.rota.wire.journal.v1.PlannedStepRecord;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -73,6 +75,9 @@ public final class PlanCodec {
             b.setEvidence(EvidenceCodec.encode(p.evidence()));
         }
         OptionsCodec.write(p, b);
+        if (!p.safeguards().equals(Safeguards.NONE)) {
+            b.setSafeguards(encode(p.safeguards()));
+        }
         if (!first.rollbackPath().equals(RollbackPath.NONE)) {
             b.setWayBack(HopCodec.encode(first.rollbackPath()));
         }
@@ -87,6 +92,14 @@ public final class PlanCodec {
                         .setArtifactSha256(m.artifactSha256())));
         p.batches().forEach(batch -> b.addBatches(encode(batch)));
         return OperationCodec.write(p, b).build();
+    }
+
+    private static SafeguardsRecord encode(Safeguards s) {
+        return SafeguardsRecord.newBuilder().setQuorum(s.quorum()).setVotersListed(s.votersListed()).setOkToStop(s.okToStop()).setFinalizes(s.finalizes()).addAllAbsent(s.absent()).build();
+    }
+
+    private static Safeguards decode(SafeguardsRecord r) {
+        return new Safeguards(r.getQuorum(), r.getVotersListed(), r.getOkToStop(), r.getFinalizes(), r.getAbsentList());
     }
 
     private static BatchRecord encode(Plan.Batch batch) {
@@ -149,6 +162,7 @@ public final class PlanCodec {
                 OptionsCodec.decode(r.getPolicy().getTurns()),
                 r.getMembersCompared(),
                 r.getReplicasCompared(),
+                decode(r.getSafeguards()),
                 EvidenceCodec.decode(r.getEvidence()),
                 OptionsCodec.decode(r),
                 ObservationCodec.sorted(r.getBasisMap()),

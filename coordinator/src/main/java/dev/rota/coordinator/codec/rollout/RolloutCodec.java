@@ -1,5 +1,6 @@
 package dev.rota.coordinator.codec.rollout;
 
+import dev.rota.coordinator.rollout.state.Amendment;
 import dev.rota.coordinator.codec.domain.CalendarCodec;
 import dev.rota.coordinator.codec.domain.EvidenceCodec;
 import dev.rota.coordinator.codec.domain.ObservationCodec;
@@ -13,6 +14,7 @@ import dev.rota.coordinator.rollout.state.NodeRollback;
 import dev.rota.coordinator.rollout.state.NodeState;
 import dev.rota.coordinator.rollout.state.RolloutState;
 import dev.rota.coordinator.rollout.state.StepRecord;
+import dev.rota.wire.journal.v1.AmendmentRecord;
 import dev.rota.wire.journal.v1.AttemptsRecord;
 import dev.rota.wire.journal.v1.EndedStepRecord;
 import dev.rota.wire.journal.v1.FactsRecord;
@@ -30,7 +32,7 @@ public final class RolloutCodec {
     private RolloutCodec() {}
 
     /**
-     * A rollout's record.
+     * A rollout's record, without its amended plan.
      *
      * @param plan index of its plan in the snapshot
      */
@@ -56,6 +58,7 @@ public final class RolloutCodec {
         MonitoringStateCodec.encode(s.monitoring()).ifPresent(b::setOverseen);
         s.rollbacks().forEach((node, t) -> b.addBack(NodeRollbackCodec.encode(node, t)));
         s.skipped().forEach(skip -> b.addSkipped(NodeRollbackCodec.encode(skip)));
+        s.amendments().forEach(a -> b.addAmendments(AmendmentRecord.newBuilder().setKind(a.kind().name()).setBatch(a.batch()).setBy(a.by()).setAtUs(TimeCodec.micros(a.at())).setSentence(a.sentence())));
         s.compensations().forEach(c -> b.addCompensations(CompensationCodec.encode(c)));
         if (!s.admission().equals(CalendarAdmission.FREE)) {
             b.setAdmission(CalendarCodec.encode(s.admission()));
@@ -76,7 +79,7 @@ public final class RolloutCodec {
         r.getAttemptsList().forEach(a -> attempts.put(a.getStep(), a.getCount()));
         return new RolloutState(
                 r.getId(),
-                plans.get(r.getPlan()),
+                r.hasAmendedPlan() ? PlanCodec.decode(r.getAmendedPlan()) : plans.get(r.getPlan()),
                 r.getStartedBy(),
                 TimeCodec.instant(r.getStartedAtUs()),
                 r.getRevision(),
@@ -94,7 +97,17 @@ public final class RolloutCodec {
                 r.getCompensationsList().stream().map(CompensationCodec::decode).toList(),
                 MonitoringStateCodec.decode(r),
                 CalendarCodec.decode(r.getAdmission()),
-                r.getClosing());
+                r.getClosing(),
+                r.getAmendmentsList().stream().map(RolloutCodec::decode).toList());
+    }
+
+    /** A rollout's record that also holds its plan. */
+    public static RolloutRecord encodeAmended(RolloutState s, int plan) {
+        return encode(s, plan).toBuilder().setAmendedPlan(PlanCodec.encode(s.plan())).build();
+    }
+
+    private static Amendment decode(AmendmentRecord r) {
+        return new Amendment(Amendment.Kind.valueOf(r.getKind()), r.getBatch(), r.getBy(), TimeCodec.instant(r.getAtUs()), r.getSentence());
     }
 
     public static FactsRecord encode(NodeFacts f) {

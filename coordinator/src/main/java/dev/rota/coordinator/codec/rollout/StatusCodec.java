@@ -34,6 +34,7 @@ final class StatusCodec {
                     .setPhase(s.phase().label())
                     .setSentence(s.sentence())
                     .addAllEvidence(s.evidence())
+                    .addAllFaulty(s.faulty())
                     .setSinceUs(TimeCodec.micros(s.since()));
             s.asked().ifPresent(asked -> held.setAsked(stopping(asked)));
             b.setHeld(held);
@@ -103,7 +104,8 @@ final class StatusCodec {
                 r.getSentence(),
                 r.getEvidenceList(),
                 TimeCodec.instant(r.getSinceUs()),
-                r.hasAsked() ? Optional.of(stopping(r.getAsked())) : Optional.empty());
+                r.hasAsked() ? Optional.of(stopping(r.getAsked())) : Optional.empty(),
+                r.getFaultyList());
     }
 
     private static StoppingRecord stopping(RolloutStatus.Stopping s) {

@@ -18,6 +18,8 @@ import java.util.SortedMap;
  * @param productMs milliseconds spent inside the product's own commands
  * @param master the member that leads the others; empty when it was not asked, or the product does not say
  * @param survey empty when none was requested; not stored in the journal
+ * @param voters the configured voting members, if they were requested and reported; not stored in the journal
+ * @param stopObjection why the product must not be stopped here, or "" if it may; empty unless requested; not stored in the journal
  */
 public record NodeObservation(
         String node,
@@ -33,7 +35,9 @@ public record NodeObservation(
         List<String> problems,
         long productMs,
         Optional<String> master,
-        Optional<Survey> survey) {
+        Optional<Survey> survey,
+        Optional<List<String>> voters,
+        Optional<String> stopObjection) {
     /** Copies the lists. */
     public NodeObservation {
         members = members.map(List::copyOf);
@@ -72,6 +76,16 @@ public record NodeObservation(
                 Optional.empty());
     }
 
+    /** An observation without the answers that precede a stop. */
+    public NodeObservation(String node, Instant at, String member, Optional<Version> version, String artifactSha256, boolean healthy, String unhealthyReason, Optional<List<String>> members, Optional<SortedMap<String, String>> replicas, long diskFreeBytes, List<String> problems, long productMs, Optional<String> master, Optional<Survey> survey) {
+        this(node, at, member, version, artifactSha256, healthy, unhealthyReason, members, replicas, diskFreeBytes, problems, productMs, master, survey, Optional.empty(), Optional.empty());
+    }
+
+    /** Whether the product shows no sign of life: it reports no version and fails its health check. */
+    public boolean stopped() {
+        return version.isEmpty() && !healthy;
+    }
+
     /** The same, found out with so much of the product's time. */
     public NodeObservation withProductMs(long ms) {
         return new NodeObservation(
@@ -86,8 +100,6 @@ public record NodeObservation(
                 replicas,
                 diskFreeBytes,
                 problems,
-                ms,
-                master,
-                survey);
+                ms, master, survey, voters, stopObjection);
     }
 }

@@ -1,5 +1,6 @@
 package dev.rota.coordinator.domain.inventory;
 
+import java.util.Optional;
 import dev.rota.contract.Version;
 import java.util.Collections;
 import java.util.List;
@@ -14,17 +15,24 @@ import java.util.TreeMap;
  * @param error why facts and warnings are unknown; empty when the survey succeeded
  * @param rollbackObstacle why the running release could not be installed again; empty when it could
  * @param rollbackVersions releases the node can install from its own disk
+ * @param installed the release on the node's disk, if the agent can tell
  */
 public record Survey(
         Map<String, String> facts,
         List<String> warnings,
         String error,
         String rollbackObstacle,
-        List<Version> rollbackVersions) {
+        List<Version> rollbackVersions,
+        Optional<Version> installed) {
     /** Copies the collections. */
     public Survey {
         facts = Collections.unmodifiableSortedMap(new TreeMap<>(facts));
         warnings = List.copyOf(warnings);
         rollbackVersions = List.copyOf(rollbackVersions);
+    }
+
+    /** Of a node that cannot tell which release is on its disk. */
+    public Survey(Map<String, String> facts, List<String> warnings, String error, String rollbackObstacle, List<Version> rollbackVersions) {
+        this(facts, warnings, error, rollbackObstacle, rollbackVersions, Optional.empty());
     }
 }

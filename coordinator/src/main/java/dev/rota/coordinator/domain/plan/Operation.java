@@ -14,7 +14,8 @@ public sealed interface Operation
                 Operation.Restart,
                 Reload,
                 Patch,
-                Operation.Repair {
+                Operation.Repair,
+                Operation.Finalize {
 
     /** Installs another release, in one or more hops. */
     record Upgrade() implements Operation {
@@ -61,6 +62,14 @@ public sealed interface Operation
         }
     }
 
+    /** Runs the finalize phase that an upgrade left pending. */
+    record Finalize() implements Operation {
+        @Override
+        public OperationKind kind() {
+            return OperationKind.FINALIZE;
+        }
+    }
+
     /** Its kind. */
     OperationKind kind();
 
@@ -79,7 +88,7 @@ public sealed interface Operation
         return switch (kind()) {
             case ROLLBACK, RESTORE, REPAIR -> true;
             case RELOAD -> rollbackOf().isPresent();
-            case UPGRADE, RESTART, PATCH -> false;
+            case UPGRADE, RESTART, PATCH, FINALIZE -> false;
         };
     }
 
@@ -92,7 +101,7 @@ public sealed interface Operation
     default boolean keepsNodesInService() {
         return switch (kind()) {
             case RELOAD -> true;
-            case UPGRADE, ROLLBACK, RESTORE, RESTART, PATCH, REPAIR -> false;
+            case UPGRADE, ROLLBACK, RESTORE, RESTART, PATCH, REPAIR, FINALIZE -> false;
         };
     }
 
@@ -100,7 +109,7 @@ public sealed interface Operation
     default boolean restartsInPlace() {
         return switch (kind()) {
             case RESTART, PATCH -> true;
-            case UPGRADE, ROLLBACK, RESTORE, RELOAD, REPAIR -> false;
+            case UPGRADE, ROLLBACK, RESTORE, RELOAD, REPAIR, FINALIZE -> false;
         };
     }
 
@@ -108,7 +117,7 @@ public sealed interface Operation
     default boolean onlyCompensates() {
         return switch (kind()) {
             case REPAIR -> true;
-            case UPGRADE, ROLLBACK, RESTORE, RESTART, RELOAD, PATCH -> false;
+            case UPGRADE, ROLLBACK, RESTORE, RESTART, RELOAD, PATCH, FINALIZE -> false;
         };
     }
 
@@ -116,7 +125,7 @@ public sealed interface Operation
     default boolean installsPermanently() {
         return switch (kind()) {
             case PATCH -> true;
-            case UPGRADE, ROLLBACK, RESTORE, RESTART, RELOAD, REPAIR -> false;
+            case UPGRADE, ROLLBACK, RESTORE, RESTART, RELOAD, REPAIR, FINALIZE -> false;
         };
     }
 }

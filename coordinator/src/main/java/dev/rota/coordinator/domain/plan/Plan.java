@@ -23,10 +23,11 @@ import java.util.stream.IntStream;
  * @param id SHA-256 (hex) of the canonical form of all the rest
  * @param recipeDigest of the recipe it was made with
  * @param hops the way, one release after the other; at least one, each beginning where the one before ends
- * @param members every node of the cluster as it was when the plan was made
+ * @param members every node of the cluster as it was when the plan was made, except {@link Safeguards#absent} ones
  * @param batches of all hops, run one after the other
  * @param membersCompared the product lists its members, and the lists are compared before leave and in the health gate
  * @param replicasCompared the product's replicas are compared before a node leaves
+ * @param safeguards the product's requirements
  * @param evidence what the release notes had to say
  * @param options the request's options, completed by the planner
  * @param basis what else it was made from, by what it is called: digests that must be the same when it is applied
@@ -44,6 +45,7 @@ public record Plan(
         Turns turns,
         boolean membersCompared,
         boolean replicasCompared,
+        Safeguards safeguards,
         Evidence evidence,
         RolloutOptions options,
         SortedMap<String, String> basis,
@@ -270,29 +272,30 @@ public record Plan(
 
     /** This plan under its content address. */
     public Plan withId(String newId) {
-        return copy(newId, options);
+        return copy(newId, recipeDigest, batches, gate, turns, safeguards, options);
     }
 
     /** With other options, and so without a content address. */
     public Plan with(RolloutOptions other) {
-        return copy("", other);
+        return copy("", recipeDigest, batches, gate, turns, safeguards, other);
     }
 
-    private Plan copy(String newId, RolloutOptions newOptions) {
+    /** With the turns in another order. An amended plan keeps the id of the plan that was approved. */
+    public Plan reordered(List<Batch> newBatches, Turns newTurns) {
+        return copy(id, recipeDigest, newBatches, gate, newTurns, safeguards, options);
+    }
+
+    /** With another revision of the recipe, under the same id. */
+    public Plan withRecipe(String digest, List<Batch> newBatches, GateSettings newGate, Safeguards newSafeguards) {
+        return copy(id, digest, newBatches, newGate, turns, newSafeguards, options);
+    }
+
+    private Plan copy(String newId, String digest, List<Batch> newBatches, GateSettings newGate, Turns newTurns, Safeguards newSafeguards, RolloutOptions newOptions) {
         return new Plan(
                 newId,
                 operation,
                 cluster,
-                product,
-                recipeDigest,
-                hops,
-                members,
-                batches,
-                gate,
-                turns,
-                membersCompared,
-                replicasCompared,
-                evidence,
+                product, digest, hops, members, newBatches, newGate, newTurns, membersCompared, replicasCompared, newSafeguards, evidence,
                 newOptions,
                 basis,
                 createdAt,

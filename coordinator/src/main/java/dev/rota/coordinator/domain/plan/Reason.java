@@ -36,6 +36,8 @@ public record Reason(Code code, String sentence, boolean decided, Optional<Citat
         /** Of a reload: in what the nodes differ. */
         MODULES_DIFFER,
         /** Of a patch: what an agent could not find out about the packages of its host. */
-        PACKAGES_UNSURE
+        PACKAGES_UNSURE,
+        /** Nothing is installed: an earlier upgrade is finalized. */
+        FINALIZE
     }
 }

@@ -19,6 +19,8 @@ import java.util.Optional;
  * @param mixedLimit how long the cluster may run two versions before an alarm
  * @param monitoring external monitoring; the planner adds the configured probe and blockers
  * @param binding the maintenance window; empty to start when applied
+ * @param selection the nodes to work on
+ * @param deferFinalize leave the last finalize phase to {@code rota rollouts finalize}
  */
 public record RolloutOptions(
         Optional<Mode> mode,
@@ -29,7 +31,9 @@ public record RolloutOptions(
         FailurePolicy failure,
         Duration mixedLimit,
         MonitoringPolicy monitoring,
-        Optional<WindowBinding> binding) {
+        Optional<WindowBinding> binding,
+        NodeSelection selection,
+        boolean deferFinalize) {
     /** The default, and longest, mixed-version limit. */
     public static final Duration DEFAULT_MIXED_LIMIT = Duration.ofHours(24);
 
@@ -46,7 +50,9 @@ public record RolloutOptions(
             FailurePolicy.DEFAULT,
             DEFAULT_MIXED_LIMIT,
             MonitoringPolicy.none(),
-            Optional.empty());
+            Optional.empty(),
+            NodeSelection.ALL,
+            false);
 
     /** Health gate settings that replace the recipe's where present. */
     public record GateOverrides(
@@ -68,29 +74,39 @@ public record RolloutOptions(
     /** With another failure policy. */
     public RolloutOptions with(FailurePolicy other) {
         return new RolloutOptions(
-                mode, gate, maxUnavailable, minServing, canaries, other, mixedLimit, monitoring, binding);
+                mode, gate, maxUnavailable, minServing, canaries, other, mixedLimit, monitoring, binding, selection, deferFinalize);
     }
 
     /** With other monitoring. */
     public RolloutOptions with(MonitoringPolicy other) {
         return new RolloutOptions(
-                mode, gate, maxUnavailable, minServing, canaries, failure, mixedLimit, other, binding);
+                mode, gate, maxUnavailable, minServing, canaries, failure, mixedLimit, other, binding, selection, deferFinalize);
     }
 
     /** Bound to a window. */
     public RolloutOptions with(WindowBinding other) {
         return new RolloutOptions(
-                mode, gate, maxUnavailable, minServing, canaries, failure, mixedLimit, monitoring, Optional.of(other));
+                mode, gate, maxUnavailable, minServing, canaries, failure, mixedLimit, monitoring, Optional.of(other), selection, deferFinalize);
     }
 
     /** Bound to no window. */
     public RolloutOptions unbound() {
         return new RolloutOptions(
-                mode, gate, maxUnavailable, minServing, canaries, failure, mixedLimit, monitoring, Optional.empty());
+                mode, gate, maxUnavailable, minServing, canaries, failure, mixedLimit, monitoring, Optional.empty(), selection, deferFinalize);
     }
 
     /** With other availability bounds. */
     public RolloutOptions withBounds(CountOrPercent unavailable, CountOrPercent serving) {
-        return new RolloutOptions(mode, gate, unavailable, serving, canaries, failure, mixedLimit, monitoring, binding);
+        return new RolloutOptions(mode, gate, unavailable, serving, canaries, failure, mixedLimit, monitoring, binding, selection, deferFinalize);
+    }
+
+    /** For other nodes. */
+    public RolloutOptions with(NodeSelection other) {
+        return new RolloutOptions(mode, gate, maxUnavailable, minServing, canaries, failure, mixedLimit, monitoring, binding, other, deferFinalize);
+    }
+
+    /** With the finalize phase deferred, or not. */
+    public RolloutOptions withDeferFinalize(boolean defer) {
+        return new RolloutOptions(mode, gate, maxUnavailable, minServing, canaries, failure, mixedLimit, monitoring, binding, selection, defer);
     }
 }

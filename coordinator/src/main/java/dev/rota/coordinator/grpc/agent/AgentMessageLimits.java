@@ -81,6 +81,9 @@ final class AgentMessageLimits {
         text("observation.unhealthy_reason", o.getUnhealthyReason(), SENTENCE);
         texts("observation.members", o.getMembersList(), ClusterLimits.MAX_MEMBERS, ClusterLimits.MAX_MEMBER_NAME);
         entries("observation.replicas", o.getReplicasMap(), 1000);
+        texts("observation.voters", o.getVotersList(), ClusterLimits.MAX_MEMBERS, ClusterLimits.MAX_MEMBER_NAME);
+        texts("observation.stop_objection", List.of(o.getStopObjection()), 1, 2_000);
+        texts("observation.installed_version", List.of(o.getInstalledVersion()), 1, 255);
         texts("observation.problems", o.getProblemsList(), 20, 500);
         texts("observation.stale_modules", o.getStaleModulesList(), 100, NAME);
         text("observation.survey_error", o.getSurveyError(), 500);

@@ -218,7 +218,7 @@ public final class BatchLayout {
             case UPGRADE -> true;
             case RESTART -> !INSTALLS.contains(phase);
             case PATCH -> !INSTALLS.contains(phase) || Patch.PHASES.contains(phase);
-            case ROLLBACK, RESTORE, RELOAD, REPAIR ->
+            case ROLLBACK, RESTORE, RELOAD, REPAIR, FINALIZE ->
                 throw new IllegalStateException("a " + kind.label() + " has its own layout");
         };
     }

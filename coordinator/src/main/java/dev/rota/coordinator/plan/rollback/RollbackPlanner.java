@@ -193,6 +193,7 @@ public final class RollbackPlanner {
                         "rollout " + past.id()
                                 + " restored a backup; to get the data it replaced, run 'rota nodes restore NODE --backup "
                                 + past.id() + ".1'"));
+            case FINALIZE -> nothingToRollBack("installed nothing: it finalized an upgrade");
             case REPAIR -> nothingToRollBack("installed nothing: it undid the leftovers of earlier rollouts");
             case RESTART, PATCH -> nothingToRollBack("restarted the nodes and did not change their release");
             case RELOAD ->

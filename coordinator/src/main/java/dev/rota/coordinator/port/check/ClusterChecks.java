@@ -7,15 +7,21 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The external probe and blockers configured for a cluster.
+ * The external probe, blockers and quorum rule configured for a cluster.
  *
  * @param probe of the service; empty: it is not probed
  * @param blockers each with a name of its own
+ * @param quorum a majority of the members must stay up, whatever the recipe says
  */
-public record ClusterChecks(Optional<Probe> probe, List<Blocker> blockers) {
+public record ClusterChecks(Optional<Probe> probe, List<Blocker> blockers, boolean quorum) {
     /** Copies the list. */
     public ClusterChecks {
         blockers = List.copyOf(blockers);
+    }
+
+    /** Without a quorum rule of its own. */
+    public ClusterChecks(Optional<Probe> probe, List<Blocker> blockers) {
+        this(probe, blockers, false);
     }
 
     /** Nothing. */

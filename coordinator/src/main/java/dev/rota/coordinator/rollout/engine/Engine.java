@@ -141,5 +141,10 @@ public final class Engine {
         public Transition confirmed(Event.Confirmed e) {
             return ControlHandler.confirmed(state, e);
         }
+
+        @Override
+        public Transition recipeAdopted(Event.RecipeAdopted e) {
+            return ControlHandler.recipeAdopted(state, e);
+        }
     }
 }

@@ -54,6 +54,7 @@ final class FailureText {
             case CLEANUP -> "clean up";
             case EXPAND -> "run the expand SQL";
             case CONTRACT -> "run the contract SQL";
+            case FINALIZE -> "finalize the upgrade";
         };
     }
 }

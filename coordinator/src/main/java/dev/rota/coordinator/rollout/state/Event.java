@@ -1,5 +1,6 @@
 package dev.rota.coordinator.rollout.state;
 
+import dev.rota.coordinator.domain.plan.Plan;
 import dev.rota.coordinator.domain.StepKey;
 import dev.rota.coordinator.domain.StepReport;
 import dev.rota.coordinator.domain.calendar.CalendarAdmission;
@@ -37,6 +38,8 @@ public sealed interface Event {
         R controlled(Controlled event);
 
         R confirmed(Confirmed event);
+
+        R recipeAdopted(RecipeAdopted event);
     }
 
     /** The rollout begins. */
@@ -150,6 +153,19 @@ public sealed interface Event {
         @Override
         public <R> R accept(Visitor<R> visitor) {
             return visitor.confirmed(this);
+        }
+    }
+
+    /**
+     * An admin has the rollout continue with another revision of its recipe.
+     *
+     * @param plan the rollout's plan, adapted to that revision
+     * @param sentence what changes, and why
+     */
+    record RecipeAdopted(Plan plan, String by, String sentence, Instant at) implements Event {
+        @Override
+        public <R> R accept(Visitor<R> visitor) {
+            return visitor.recipeAdopted(this);
         }
     }
 

@@ -37,6 +37,7 @@ import java.util.stream.Stream;
  * @param monitoring external monitoring results
  * @param admission what the calendar lets it do, as the leader read it last
  * @param closing the reason turns must end after their current step; empty if they continue
+ * @param amendments the changes that {@code plan} has had since it was applied, oldest first
  */
 public record RolloutState(
         String id,
@@ -58,7 +59,8 @@ public record RolloutState(
         List<Compensation> compensations,
         MonitoringState monitoring,
         CalendarAdmission admission,
-        String closing) {
+        String closing,
+        List<Amendment> amendments) {
     /** Phases after which a node is not what it was before its turn. */
     private static final Set<Phase> EFFECTS = EnumSet.of(
             Phase.DRAIN,
@@ -82,6 +84,7 @@ public record RolloutState(
         rollbacks = ImmutableSorted.copyOf(rollbacks);
         skipped = List.copyOf(skipped);
         compensations = List.copyOf(compensations);
+        amendments = List.copyOf(amendments);
     }
 
     /** A rollout before its first event. */
@@ -117,7 +120,8 @@ public record RolloutState(
                 List.of(),
                 MonitoringState.begin(at, known),
                 CalendarAdmission.FREE,
-                "");
+                "",
+                List.of());
     }
 
     /** The hop the current batch belongs to; the last one after the last batch. */
@@ -175,6 +179,11 @@ public record RolloutState(
     /** Whether a person had the node stay as it was. */
     public boolean leftOut(String node) {
         return skipped.stream().anyMatch(s -> s.turn() && s.node().equals(node));
+    }
+
+    /** Whether the node was excluded or skipped: it has no turn, and may be down as long as the others suffice. */
+    public boolean passedOver(String node) {
+        return leftOut(node) || !plan.options().selection().includes(node);
     }
 
     /** Whether every node is still what it was before the rollout. */
@@ -327,9 +336,20 @@ public record RolloutState(
         return d.state();
     }
 
+    /** With a changed plan, and the record of that change. */
+    public RolloutState amended(Plan changed, Amendment amendment) {
+        Draft d = new Draft(this);
+        d.plan = changed;
+        d.amendments = new ArrayList<>(amendments);
+        d.amendments.add(amendment);
+        return d.state();
+    }
+
     /** A state with some parts changed; what never changes comes from the state before. */
     private static final class Draft {
         private final RolloutState before;
+        private Plan plan;
+        private List<Amendment> amendments;
         private long revision;
         private RolloutStatus status;
         private int batch;
@@ -349,6 +369,8 @@ public record RolloutState(
 
         Draft(RolloutState before) {
             this.before = before;
+            this.plan = before.plan;
+            this.amendments = before.amendments;
             this.revision = before.revision;
             this.status = before.status;
             this.batch = before.batch;
@@ -370,7 +392,7 @@ public record RolloutState(
         RolloutState state() {
             return new RolloutState(
                     before.id,
-                    before.plan,
+                    plan,
                     before.startedBy,
                     before.startedAt,
                     revision,
@@ -388,7 +410,8 @@ public record RolloutState(
                     compensations,
                     overseen,
                     admission,
-                    closing);
+                    closing,
+                    amendments);
         }
     }
 

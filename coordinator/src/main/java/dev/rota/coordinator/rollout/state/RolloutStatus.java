@@ -67,6 +67,7 @@ public sealed interface RolloutStatus {
      * @param code stable word
      * @param evidence oldest first
      * @param asked what an operator had asked for before it was held, and still gets once it goes on
+     * @param faulty the nodes whose state fails a gate; empty if the cause is not one of single nodes
      */
     record Held(
             String code,
@@ -75,11 +76,18 @@ public sealed interface RolloutStatus {
             String sentence,
             List<String> evidence,
             Instant since,
-            Optional<Stopping> asked)
+            Optional<Stopping> asked,
+            List<String> faulty)
             implements RolloutStatus {
         /** Copies the evidence. */
         public Held {
             evidence = List.copyOf(evidence);
+            faulty = List.copyOf(faulty);
+        }
+
+        /** With no node at fault. */
+        public Held(String code, String node, Phase phase, String sentence, List<String> evidence, Instant since, Optional<Stopping> asked) {
+            this(code, node, phase, sentence, evidence, since, asked, List.of());
         }
 
         /** Nobody had asked for anything. */
@@ -94,7 +102,7 @@ public sealed interface RolloutStatus {
 
         /** The same hold, with what had been asked for. */
         public Held with(Optional<Stopping> stopping) {
-            return new Held(code, node, phase, sentence, evidence, since, stopping);
+            return new Held(code, node, phase, sentence, evidence, since, stopping, faulty);
         }
 
         /** What it becomes when a person lets it go on. */

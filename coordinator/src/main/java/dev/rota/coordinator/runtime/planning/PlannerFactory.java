@@ -80,7 +80,7 @@ public final class PlannerFactory {
         public boolean readsNotes() {
             return switch (kind) {
                 case UPGRADE, ROLLBACK, RESTORE -> true;
-                case RESTART, RELOAD, PATCH, REPAIR -> false;
+                case RESTART, RELOAD, PATCH, REPAIR, FINALIZE -> false;
             };
         }
     }

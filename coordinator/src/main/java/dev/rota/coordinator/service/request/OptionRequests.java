@@ -2,6 +2,7 @@ package dev.rota.coordinator.service.request;
 
 import static dev.rota.coordinator.service.request.Requests.usage;
 
+import dev.rota.coordinator.domain.plan.NodeSelection;
 import dev.rota.coordinator.domain.Mode;
 import dev.rota.coordinator.domain.monitoring.Budget;
 import dev.rota.coordinator.domain.monitoring.MonitoringPolicy;
@@ -44,7 +45,9 @@ final class OptionRequests {
                 failure(q),
                 mixedLimit(q.getMixedLimitMs()),
                 oversight(q),
-                binding(q));
+                binding(q),
+                NodeSelection.ALL,
+                false);
     }
 
     private static CountOrPercent bound(String name, int count, int percent) throws Refusal {

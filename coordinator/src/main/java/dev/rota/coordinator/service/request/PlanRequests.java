@@ -52,7 +52,7 @@ public final class PlanRequests {
             case RESTART -> q.getRestart();
             case RELOAD -> q.hasReload();
             case PATCH -> q.hasPatch();
-            case REPAIR -> false;
+            case REPAIR, FINALIZE -> false;
         };
     }
 
@@ -73,7 +73,7 @@ public final class PlanRequests {
             case RESTART -> new OperationRequest.Restart();
             case RELOAD -> reload(q.getReload());
             case PATCH -> patch(q.getPatch());
-            case REPAIR -> throw new IllegalStateException("no field requests a repair");
+            case REPAIR, FINALIZE -> throw new IllegalStateException("no field requests a repair or a finalization");
         };
     }
 

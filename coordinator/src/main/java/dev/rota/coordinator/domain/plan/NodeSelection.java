@@ -1,0 +1,25 @@
+package dev.rota.coordinator.domain.plan;
+
+import java.util.List;
+
+/**
+ * The nodes that an operation applies to.
+ *
+ * @param only given with {@code --nodes}; empty for all
+ * @param excluded given with {@code --exclude}
+ */
+public record NodeSelection(List<String> only, List<String> excluded) {
+    /** Every node. */
+    public static final NodeSelection ALL = new NodeSelection(List.of(), List.of());
+
+    /** Copies the lists. */
+    public NodeSelection {
+        only = List.copyOf(only);
+        excluded = List.copyOf(excluded);
+    }
+
+    /** Whether the operation applies to a node. */
+    public boolean includes(String node) {
+        return (only.isEmpty() || only.contains(node)) && !excluded.contains(node);
+    }
+}

@@ -1,0 +1,32 @@
+package dev.rota.contract;
+
+import java.util.stream.Collectors;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Stream;
+import dev.rota.contract.yaml.YamlMap;
+import dev.rota.contract.yaml.YamlNode;
+
+/** Reads the keys {@code quorum}, {@code voters}, {@code ok_to_stop} and {@code while_stopped} of a recipe. */
+final class AvailabilityReader {
+    private AvailabilityReader() {}
+
+    static Recipe.Availability read(YamlMap root, TemplateCheck templates, boolean clustered, boolean membersKnown) {
+        if (!clustered) {
+            Stream.of("quorum", "voters").filter(root::has).forEach(key -> root.problems()
+                    .add(root.at(key), "a product with 'clustered: false' has no '" + key + "'; remove one of the two"));
+        }
+        return new Recipe.Availability(
+                root.get("quorum").map(n -> n.oneOf("majority", "none").equals("majority")).orElse(false),
+                root.get("voters").map(n -> new QueryReader(templates).each(n, "member")),
+                root.get("ok_to_stop").map(new ConditionReader(templates, membersKnown)::list).orElse(List.of()),
+                root.get("while_stopped").map(AvailabilityReader::phases).orElse(Set.of()));
+    }
+
+    private static Set<Phase> phases(YamlNode node) {
+        String[] labels = Recipe.Availability.NEED_PRODUCT.stream().map(Phase::label).toArray(String[]::new);
+        return node.list(item -> item.oneOf(labels)).stream()
+                .flatMap(label -> Phase.of(label).stream())
+                .collect(Collectors.toUnmodifiableSet());
+    }
+}
