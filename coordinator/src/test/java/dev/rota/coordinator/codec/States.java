@@ -210,7 +210,8 @@ final class States {
                 List.of(),
                 overseen(status),
                 status instanceof RolloutStatus.WaitingForCalendar ? CalendarSamples.closed() : CalendarSamples.open(),
-                mixed ? "" : "the window has closed");
+                mixed ? "" : "the window has closed",
+                List.of());
     }
 
     private static MonitoringState overseen(RolloutStatus status) {
