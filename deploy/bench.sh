@@ -2,13 +2,15 @@
 # Measures Rota's latencies and compares each with this machine's baseline from the same run. It checks no limits and fails only if it
 # cannot run. A measurement that this machine does not support is reported as skipped.
 #
-# deploy/bench.sh [commits|notes|windows|agents|steps|failover|all] [DIRECTORY]
+# deploy/bench.sh [commits|notes|windows|agents|steps|scale|failover|all] [DIRECTORY]
 #   commits    commits to the journal, compared with plain synced writes
 #   notes      reading release notes, compared with plain decoding
 #   windows    computing when maintenance windows open, compared with plain time conversion
 #   agents     10,000 agents on one coordinator: connecting, resident memory, CPU, reconnecting after kill -9; takes about three
 #              minutes, 3 GB of memory and 10,500 open files (ulimit -Hn)
 #   steps      Rota's overhead in a rollout, with one coordinator and with three; takes about seven minutes
+#   scale      upgrades one cluster of 100 simulated nodes and one of 1,000 at --max-unavailable 10%, and compares time and coordinator
+#              memory per node; fails if a rollout fails or takes out too many nodes
 #   failover   how long three coordinators take to elect a new leader
 #   all        all of the above; the default
 # deploy/bench.sh backup [--size MB] [--scale N] [--files N] [DIRECTORY]
@@ -23,7 +25,7 @@ case ${1:-} in
     sed -n '2,/^set/s/^#\( \|$\)//p' "$0"
     exit 0
     ;;
-  backup | commits | notes | windows | agents | steps | failover | all)
+  backup | commits | notes | windows | agents | steps | scale | failover | all)
     which=$1
     shift
     ;;

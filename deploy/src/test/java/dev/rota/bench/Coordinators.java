@@ -105,6 +105,15 @@ final class Coordinators {
         return new Operator(address, operator, ca());
     }
 
+    /** The process id of the first coordinator. */
+    long pid() {
+        return ground.processes()
+                .running(process(addresses.keySet().iterator().next()))
+                .orElseThrow()
+                .process()
+                .pid();
+    }
+
     /** Ends all of them. */
     void stop() throws InterruptedException {
         for (String name : addresses.keySet()) {

@@ -36,6 +36,7 @@ final class Operator implements AutoCloseable {
     private static final Duration ANSWER_WITHIN = Duration.ofSeconds(20);
     private static final Duration ROLLOUT_WITHIN = Duration.ofSeconds(60);
     private static final long LOOK_EVERY_MS = 400;
+    private static final int MAX_RESPONSE_BYTES = 64 << 20;
     private static final String SUCCEEDED = "succeeded";
     private static final String RUNNING = "running";
 
@@ -44,6 +45,7 @@ final class Operator implements AutoCloseable {
     Operator(String address, Credentials own, Path ca) throws IOException {
         this.channel = NettyChannelBuilder.forTarget("dns:///" + address)
                 .sslContext(Identities.context(own, ca))
+                .maxInboundMessageSize(MAX_RESPONSE_BYTES)
                 .build();
     }
 
@@ -97,18 +99,19 @@ final class Operator implements AutoCloseable {
      * @throws IOException when it did not succeed
      */
     Rollout upgrade(String cluster, String version) throws IOException, InterruptedException {
-        Plan plan = stub().createPlan(CreatePlanRequest.newBuilder()
-                .setRequestId(requestId())
-                .setCluster(cluster)
-                .setTo(version)
-                .setMode("soft")
-                .build());
+        return upgrade(CreatePlanRequest.newBuilder().setCluster(cluster).setTo(version), ROLLOUT_WITHIN);
+    }
+
+    /** Plans and applies a soft upgrade with the request's options, and fails unless it succeeds in time. */
+    Rollout upgrade(CreatePlanRequest.Builder request, Duration timeout) throws IOException, InterruptedException {
+        Plan plan = stub().createPlan(
+                        request.setRequestId(requestId()).setMode("soft").build());
         String id = stub().applyPlan(ApplyPlanRequest.newBuilder()
                         .setRequestId(requestId())
                         .setPlanId(plan.getId())
                         .build())
                 .getId();
-        Until.holds("rollout " + id + " ends", ROLLOUT_WITHIN, () -> {
+        Until.holds("rollout " + id + " ends", timeout, () -> {
             // Each look costs the coordinators a round; few of them, so that they are not what is measured.
             TimeUnit.MILLISECONDS.sleep(LOOK_EVERY_MS);
             return !rollout(id).getState().equals(RUNNING);
