@@ -63,6 +63,7 @@ public final class CoordinatorLink implements JobListener, AutoCloseable {
     private Executor lists = Runnable::run;
     private @Nullable LinkSession session;
     private boolean welcomed;
+    private MemberListFilter memberLists = new MemberListFilter(Welcome.getDefaultInstance());
     private boolean closed;
     private Clock clock = Clock.systemUTC();
     private long sequence;
@@ -295,6 +296,7 @@ public final class CoordinatorLink implements JobListener, AutoCloseable {
         timers.forEach(t -> t.cancel(false));
         timers.clear();
         welcomed = true;
+        memberLists = new MemberListFilter(welcome);
         refusals.welcomed();
         Duration spread = Duration.ofMillis(Integer.toUnsignedLong(welcome.getReconnectSpreadMs()));
         route.spread(spread);
@@ -354,7 +356,7 @@ public final class CoordinatorLink implements JobListener, AutoCloseable {
 
     private void send(Observation observation) {
         if (welcomed) {
-            send(AgentMessage.newBuilder().setObservation(observation).build());
+            send(AgentMessage.newBuilder().setObservation(memberLists.apply(observation)).build());
         }
     }
 

@@ -1,6 +1,7 @@
 package dev.rota.coordinator.ledger;
 
 import dev.rota.contract.Version;
+import dev.rota.coordinator.domain.NameLists;
 import dev.rota.coordinator.domain.inventory.NodeObservation;
 import dev.rota.coordinator.domain.inventory.RecordedNode;
 import dev.rota.coordinator.domain.plan.Plan;
@@ -45,7 +46,7 @@ public final class Drift {
                     + shortDigest(recipeDigest));
         }
         o.members()
-                .filter(m -> !recorded.members().isEmpty())
+                .filter(m -> !recorded.members().isEmpty() && !m.equals(recorded.members()))
                 .ifPresent(m -> members(all, recorded.members(), m, down));
         return all;
     }
@@ -57,10 +58,10 @@ public final class Drift {
         listed.forEach(fewer::remove);
         fewer.removeAll(down);
         if (!more.isEmpty()) {
-            all.add("lists members that were not recorded: " + String.join(", ", more));
+            all.add("lists members that were not recorded: " + NameLists.text(more));
         }
         if (!fewer.isEmpty()) {
-            all.add("no longer lists members: " + String.join(", ", fewer));
+            all.add("no longer lists members: " + NameLists.text(fewer));
         }
     }
 

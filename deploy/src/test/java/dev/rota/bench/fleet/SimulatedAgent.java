@@ -2,6 +2,7 @@ package dev.rota.bench.fleet;
 
 import com.google.protobuf.Timestamp;
 import dev.rota.agent.link.Backoff;
+import dev.rota.agent.link.MemberListFilter;
 import dev.rota.agent.link.SilenceTimeout;
 import dev.rota.agent.link.TlsChannels;
 import dev.rota.wire.agent.v1.AgentLinkGrpc;
@@ -32,6 +33,9 @@ import org.jspecify.annotations.Nullable;
 final class SimulatedAgent {
     private static final Duration GOOD = Duration.ofSeconds(5);
     private static final int CONNECT_LIMIT_MS = 5_000;
+
+    /** Sends the member list with every observation, which is the cost for a product whose list changes all the time. */
+    private static final boolean FULL_LISTS = Boolean.getBoolean("bench.fullLists");
 
     /** Counts. */
     interface Listener {
@@ -141,6 +145,7 @@ final class SimulatedAgent {
         private final ManagedChannel channel;
         private final long begun = System.nanoTime();
         private @Nullable ClientCallStreamObserver<AgentMessage> out;
+        private MemberListFilter memberLists = new MemberListFilter(Welcome.getDefaultInstance());
         private boolean welcomed;
         private boolean ended;
         private long sequence;
@@ -199,6 +204,7 @@ final class SimulatedAgent {
                 return;
             }
             welcomed = true;
+            memberLists = new MemberListFilter(FULL_LISTS ? Welcome.getDefaultInstance() : welcome);
             term = welcome.getTerm();
             Duration spread = Duration.ofMillis(welcome.getReconnectSpreadMs());
             backoff.spread(spread);
@@ -230,9 +236,9 @@ final class SimulatedAgent {
 
         private void observe(long request) {
             send(AgentMessage.newBuilder()
-                    .setObservation(node.look()
+                    .setObservation(memberLists.apply(node.look()
                             .setRequestId(request)
-                            .setAt(Timestamp.newBuilder().setSeconds(System.currentTimeMillis() / 1000)))
+                            .setAt(Timestamp.newBuilder().setSeconds(System.currentTimeMillis() / 1000)).build()))
                     .build());
         }
 

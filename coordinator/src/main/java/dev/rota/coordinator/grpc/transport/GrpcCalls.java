@@ -11,6 +11,7 @@ import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import io.grpc.stub.ServerCallStreamObserver;
 import io.grpc.stub.StreamObserver;
+import java.nio.charset.StandardCharsets;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BiFunction;
 import org.slf4j.Logger;
@@ -20,6 +21,9 @@ import org.slf4j.LoggerFactory;
 public final class GrpcCalls {
     /** Trailer with the stable code of a refusal. */
     public static final Metadata.Key<String> CODE = Metadata.Key.of("rota-code", Metadata.ASCII_STRING_MARSHALLER);
+
+    /** A status travels in the trailers, and clients accept 8 KB of those. */
+    private static final int MAX_DESCRIPTION_BYTES = 7_000;
 
     private static final Logger LOG = LoggerFactory.getLogger(GrpcCalls.class);
 
@@ -154,7 +158,28 @@ public final class GrpcCalls {
         if (!e.leader().isEmpty()) {
             trailers.put(LeaderRedirect.LEADER, e.leader());
         }
-        return status(e.kind()).withDescription(e.getMessage()).asRuntimeException(trailers);
+        return status(e.kind()).withDescription(fitted(String.valueOf(e.getMessage()))).asRuntimeException(trailers);
+    }
+
+    /** Omits the middle of a message that a client would reject. Its end usually holds the advice. */
+    private static String fitted(String message) {
+        String text = message;
+        int kept = Math.min(message.length(), MAX_DESCRIPTION_BYTES);
+        while (encodedSize(text) > MAX_DESCRIPTION_BYTES) {
+            kept /= 2;
+            text = message.substring(0, kept - kept / 2) + " [" + (message.length() - kept) + " characters omitted] "
+                    + message.substring(message.length() - kept / 2);
+        }
+        return text;
+    }
+
+    /** The size after gRPC's percent-encoding. */
+    private static int encodedSize(String text) {
+        int size = 0;
+        for (byte b : text.getBytes(StandardCharsets.UTF_8)) {
+            size += b < ' ' || b >= '~' || b == '%' ? 3 : 1;
+        }
+        return size;
     }
 
     private static Status status(Refusal.Kind kind) {
