@@ -1,10 +1,10 @@
 package dev.rota.agent.link;
 
-import dev.rota.agent.action.observe.StopChecks;
 import com.google.protobuf.Timestamp;
 import dev.rota.agent.action.api.StepContext;
 import dev.rota.agent.action.observe.ProductObserver;
 import dev.rota.agent.action.observe.RollbackSurvey;
+import dev.rota.agent.action.observe.StopChecks;
 import dev.rota.agent.action.observe.Survey;
 import dev.rota.agent.job.ContextFactory;
 import dev.rota.agent.job.StaleModules;
@@ -152,7 +152,7 @@ final class ObservationQueue {
         }
         if (rollback.isPresent()) {
             RollbackSurvey found = rollback.get().get();
-            b.setRollbackObstacle(found.obstacle()).addAllRollbackVersions(found.versions());
+            b.setRollbackObstacle(found.obstacle()).addAllRollbackVersions(found.versions()).setInstalledVersion(found.installed());
         }
         // Without any discovery the health checks ran with defaults, and their failure is only a consequence.
         if (!b.getHealthy() && contexts.parameters().discovered().isEmpty()) {

@@ -8,30 +8,24 @@ import dev.rota.agent.action.packages.PackageManager;
 import dev.rota.agent.action.packages.PackageSet;
 import dev.rota.agent.action.packages.PackageStore;
 import dev.rota.agent.action.packages.RollbackPackages;
-import dev.rota.agent.action.release.ReleaseDirectories;
+import dev.rota.agent.action.release.ReleaseLinks;
 import dev.rota.agent.action.release.UnpackAction;
 import dev.rota.agent.file.DiskFullException;
-import dev.rota.contract.Template;
-import dev.rota.contract.Values;
 import dev.rota.contract.Version;
 import dev.rota.contract.Work;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Reports which artifact is installed on this node, and which releases the node can roll back to. */
 public final class InstalledReleases {
     private static final Duration LIMIT = Duration.ofSeconds(7);
-    private static final String ANY_VERSION = "<version>";
 
     private final StepContext context;
 
@@ -117,7 +111,7 @@ public final class InstalledReleases {
     /** The releases that can be installed without an artifact, lowest first: intact package sets, or directories to link to. */
     public List<String> rollbackVersions() throws IOException {
         Optional<String> name = packageName();
-        return (name.isPresent() ? packageSets(name.get()) : linkTargets())
+        return (name.isPresent() ? packageSets(name.get()) : ReleaseLinks.of(context).available())
                 .stream().sorted().map(Version::text).toList();
     }
 
@@ -136,23 +130,27 @@ public final class InstalledReleases {
         }
     }
 
-    /** The versions for which every link to a release has its target. */
-    private Set<Version> linkTargets() throws IOException {
-        Map<String, String> values = new TreeMap<>(context.values().asMap());
-        values.put(Values.RELEASE_VERSION, ANY_VERSION);
-        List<Set<Version>> perLink = new ArrayList<>();
-        for (Work.Link link : applicable(Work.Link.class).toList()) {
-            if (Template.names(link.target()).contains(Values.RELEASE_VERSION)
-                    && values.keySet().containsAll(Template.names(link.link() + link.target()))) {
-                Path target = Path.of(Template.expand(link.link(), values))
-                        .resolveSibling(Template.expand(link.target(), values));
-                perLink.add(ReleaseDirectories.find(target, ANY_VERSION).keySet());
-            }
+    /** Records a linked release that Rota did not unpack, so that a rollback can return to it. */
+    public void adopt() throws IOException, InterruptedException {
+        ReleaseLinks links = ReleaseLinks.of(context);
+        if (!links.isEmpty()) {
+            links.adopt(running(Deadline.in(LIMIT, context.clock())));
         }
-        return perLink.stream()
-                .flatMap(Set::stream)
-                .filter(version -> perLink.stream().allMatch(found -> found.contains(version)))
-                .collect(Collectors.toSet());
+    }
+
+    /** The release on disk, according to the package database or the recipe's links; empty if that is not certain. */
+    public Optional<Version> installedVersion() throws IOException, InterruptedException {
+        Optional<String> name = packageName();
+        if (name.isEmpty()) {
+            return ReleaseLinks.of(context).installed();
+        }
+        try {
+            PackageManager.Installed found = PackageManager.owning(name.get(), Deadline.in(LIMIT, context.clock()))
+                    .installed(name.get());
+            return found.complete() ? PackageManager.release(found.version()) : Optional.empty();
+        } catch (ActionFailure unknown) {
+            return Optional.empty();
+        }
     }
 
     private Optional<String> packageName() {

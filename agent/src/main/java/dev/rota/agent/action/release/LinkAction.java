@@ -24,6 +24,7 @@ public final class LinkAction implements Action<Work.Link> {
     @Override
     public ActionResult perform(Work.Link work, ActionTask task) throws ActionFailure, IOException {
         Path link = Path.of(work.link());
+        ReleaseLinks.of(task.context()).exposeAdopted();
         Path target = ReleaseDirectories.target(link, Path.of(work.target()), task.context());
         if (work.target().isEmpty() || !Files.exists(link.resolveSibling(target))) {
             throw new ActionFailure(
@@ -40,7 +41,7 @@ public final class LinkAction implements Action<Work.Link> {
             Path old = Files.readSymbolicLink(link);
             if (!old.equals(target)) {
                 // first the way back, then the switch: a crash in between leaves both right
-                point(link.resolveSibling(link.getFileName() + ".previous"), old);
+                point(previous(link), old);
                 point(link, target);
                 return ActionResult.at(task.context().clock().instant(), Map.of("link.previous", old.toString()));
             }
@@ -51,6 +52,11 @@ public final class LinkAction implements Action<Work.Link> {
     @Override
     public List<String> preview(Work.Link work) {
         return List.of("link " + work.link(), "to " + work.target());
+    }
+
+    /** The link that keeps the former target. */
+    static Path previous(Path link) {
+        return link.resolveSibling(link.getFileName() + ".previous");
     }
 
     /** An installer or a bare binary is not unpacked, so its digest is recorded when its directory becomes the installed one. */

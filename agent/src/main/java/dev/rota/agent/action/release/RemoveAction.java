@@ -22,7 +22,8 @@ import java.util.Set;
 
 /**
  * Removes files or trees; with {@code keep}, all but the newest entries of each directory. Never removes the target of
- * a symbolic link in the same or the parent directory, which may be the running release or the rollback release.
+ * a symbolic link in the same or the parent directory, which may be the running release or the rollback release,
+ * nor a release that the recipe's links need.
  */
 public final class RemoveAction implements Action<Work.Remove> {
     /** Nothing directly below the root is ever removed as a whole. */
@@ -37,7 +38,7 @@ public final class RemoveAction implements Action<Work.Remove> {
                 throw new ActionFailure(StepCode.BAD_PATH, path + " is too close to the root to be removed");
             }
             if (work.keep() > 0) {
-                removed += removeOld(path, work.keep());
+                removed += removeOld(path, work.keep(), ReleaseLinks.of(task.context()).inUse());
             } else if (FileTrees.exists(path)) {
                 FileTrees.delete(path);
                 removed++;
@@ -52,11 +53,12 @@ public final class RemoveAction implements Action<Work.Remove> {
         return work.keep() == 0 ? List.of(paths) : List.of(paths, "keep the newest " + work.keep() + " entries");
     }
 
-    private static int removeOld(Path directory, int keep) throws IOException {
+    private static int removeOld(Path directory, int keep, Set<Path> releases) throws IOException {
         if (!Files.isDirectory(directory)) {
             return 0;
         }
         Set<Path> inUse = linkTargets(directory);
+        inUse.addAll(releases);
         Path parent = directory.getParent();
         if (parent != null) {
             inUse.addAll(linkTargets(parent));

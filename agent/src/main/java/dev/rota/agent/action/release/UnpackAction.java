@@ -87,7 +87,8 @@ public final class UnpackAction implements Action<Work.Unpack> {
         if (marker(to).filter(digest::equals).isPresent()) {
             return;
         }
-        if (FileTrees.exists(to) && marker(to).isEmpty()) {
+        boolean foreign = FileTrees.exists(to) && marker(to).isEmpty();
+        if (foreign && !ReleaseLinks.of(context).holdsReplacedRelease(to)) {
             throw new ActionFailure(StepCode.BAD_PATH, to + " exists and was not unpacked by Rota; move it away first");
         }
         Files.createDirectories(parent);
@@ -98,6 +99,10 @@ public final class UnpackAction implements Action<Work.Unpack> {
                 extract(from, digest, fresh, context, progress);
             }
             FileSystemSync.sync(parent);
+            if (foreign) {
+                // The artifact's digest must describe the files, so an adopted release is set aside instead of being reused.
+                Files.move(to, to.resolveSibling(to.getFileName() + ".before-rota"));
+            }
             FileTrees.replace(fresh, to);
         } finally {
             FileTrees.delete(fresh);

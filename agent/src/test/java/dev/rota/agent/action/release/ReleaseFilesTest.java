@@ -14,6 +14,7 @@ import dev.rota.agent.action.api.StepContext;
 import dev.rota.agent.action.api.TemplateExpander;
 import dev.rota.agent.action.observe.ConditionEvaluator;
 import dev.rota.agent.action.observe.InstalledReleases;
+import dev.rota.agent.action.observe.RollbackSurvey;
 import dev.rota.agent.action.packages.PackageManager;
 import dev.rota.agent.exec.RunAs;
 import dev.rota.agent.file.Digests;
@@ -38,6 +39,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Releases that are not packages: bundles with a file per architecture, bare binaries, and directories that are already there. */
 class ReleaseFilesTest {
@@ -69,6 +71,76 @@ class ReleaseFilesTest {
         Files.delete(directory);
         assertThat(new ConditionEvaluator(context(existing, new byte[0])).missing(linked, new Bench(root).deadline()))
                 .isPresent();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"etcd-v3.3.15-linux-amd64", "releases/3.3.15", "releases/vendor", "opt/any name"})
+    void theReleaseThatPredatesRotaSurvivesCleanupAndIsLinkedAgain(String location)
+            throws ActionFailure, IOException, InterruptedException {
+        Path original = preinstall(location);
+        ReleaseLinks.of(context("3.3.15", new byte[0])).adopt(Optional.of(Version.parse("3.3.15")));
+        for (String version : List.of("3.4.0", "3.5.0", "3.6.0")) {
+            StepContext upgrade = context(version, bundle(NATIVE, zip(Map.of(version, SCRIPT))));
+            perform(upgrade, new Work.Fetch(), UNPACK, LINK, new Work.Remove(List.of("${root}/releases"), 1));
+            assertThat(RollbackSurvey.of(upgrade).installed()).isEqualTo(version);
+        }
+
+        StepContext rollback = context("3.3.15", new byte[0]);
+        assertThat(RollbackSurvey.of(rollback).versions()).containsExactly("3.3.15", "3.5.0", "3.6.0");
+        perform(rollback, LINK);
+
+        assertThat(root.resolve("current").toRealPath()).isEqualTo(original.toRealPath());
+        assertThat(RollbackSurvey.of(rollback).installed()).isEqualTo("3.3.15");
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "etcd-v3.3.15-linux-amd64,3.3.15",
+        "etcd-v3.4.0-rc.1-linux-amd64,3.4.0-rc.1",
+        "releases/23.01,23.01",
+        "etcd-3.3,''",
+        "app-1.2.3-jdk17.0.2,''",
+        "vendor,''"
+    })
+    void aStoppedNodeReportsItsReleaseOnlyIfItIsCertain(String location, String version)
+            throws IOException, InterruptedException {
+        preinstall(location);
+
+        assertThat(RollbackSurvey.of(context("9.0", new byte[0])).installed()).isEqualTo(version);
+        assertThat(root.resolve("releases/3.3.15")).doesNotExist();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"etcd-v3.3.15-linux-amd64", "releases/3.3.15"})
+    void theArtifactOfAnAdoptedReleaseIsUnpackedWithoutLosingTheOriginal(String location)
+            throws ActionFailure, IOException, InterruptedException {
+        preinstall(location);
+        StepContext upgrade = context("3.4.0", bundle(NATIVE, zip(Map.of("new", SCRIPT))));
+        RollbackSurvey.of(upgrade);
+        perform(upgrade, new Work.Fetch(), UNPACK, LINK);
+
+        perform(context("3.3.15", bundle(NATIVE, zip(Map.of("old", SCRIPT)))), new Work.Fetch(), UNPACK, LINK);
+
+        assertThat(root.resolve("current/old")).exists();
+        assertThat(root.resolve("releases/3.3.15.before-rota/server")).exists();
+    }
+
+    @Test
+    void aDirectoryThatWasNeverInstalledIsNotReplaced() throws IOException, InterruptedException {
+        preinstall("releases/3.3.15");
+        Files.createDirectories(root.resolve("releases/3.4.0"));
+        StepContext upgrade = context("3.4.0", bundle(NATIVE, zip(Map.of("new", SCRIPT))));
+        RollbackSurvey.of(upgrade);
+
+        assertThatThrownBy(() -> perform(upgrade, new Work.Fetch(), UNPACK))
+                .hasMessageContaining("was not unpacked by Rota");
+    }
+
+    private Path preinstall(String location) throws IOException {
+        Path directory = Files.createDirectories(root.resolve(location));
+        Files.write(directory.resolve("server"), SCRIPT);
+        Files.createSymbolicLink(root.resolve("current"), directory);
+        return directory;
     }
 
     @Test
