@@ -142,6 +142,11 @@ public final class FakeOperator extends RecordingOperator {
         watches.add(observer -> List.of(rollouts).forEach(observer::onNext));
     }
 
+    /** What {@code ListCoordinators} answers. */
+    public void coordinators(CoordinatorList now) {
+        coordinators = now;
+    }
+
     /** What {@code GetStatus} answers. */
     public void status(Status now) {
         status = now;

@@ -168,7 +168,7 @@ final class GrpcOperatorClient implements OperatorClient {
 
     @Override
     public Plan createPlan(CreatePlanRequest request) {
-        return call(timeout.plus(AGENTS_ASKED), stub -> stub.createPlan(request));
+        return SelectionSupport.require(request, call(timeout.plus(AGENTS_ASKED), stub -> stub.createPlan(request)));
     }
 
     @Override
@@ -298,6 +298,7 @@ final class GrpcOperatorClient implements OperatorClient {
 
     @Override
     public ScriptAnswer runScript(RunScriptRequest request) {
+        SelectionSupport.require(request.getScript(), this::coordinators);
         return call(stub -> stub.runScript(request));
     }
 

@@ -67,6 +67,7 @@ public final class PlanService {
                 RequestGate.authorize(caller, Role.ADMIN);
             }
             PlanRequest request = PlanRequests.read(q);
+            gate.requireFeatureLevel(request.options());
             return gate.respond(operations.plan(q.getRequestId(), request, by), plan -> view(plan, q.getDryRun()));
         });
     }

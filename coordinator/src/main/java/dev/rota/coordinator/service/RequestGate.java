@@ -1,5 +1,9 @@
 package dev.rota.coordinator.service;
 
+import dev.rota.contract.RefusalCode;
+import dev.rota.coordinator.codec.FeatureLevel;
+import dev.rota.coordinator.domain.plan.NodeSelection;
+import dev.rota.coordinator.domain.plan.RolloutOptions;
 import dev.rota.coordinator.runtime.loop.CoordinatorMembers;
 import dev.rota.coordinator.runtime.loop.Futures;
 import dev.rota.coordinator.runtime.loop.Refusal;
@@ -39,6 +43,20 @@ final class RequestGate {
     void requireLeader() throws Refusal {
         if (!members.leads()) {
             throw members.notLeader();
+        }
+    }
+
+    /** Refuses options that the journal formats before {@link FeatureLevel#OUTCOMES} would drop. */
+    void requireFeatureLevel(RolloutOptions options) throws Refusal {
+        boolean needed = !options.selection().equals(NodeSelection.ALL) || options.deferFinalize();
+        if (needed && members.featureLevel() < FeatureLevel.OUTCOMES) {
+            requireLeader();
+            throw new Refusal(
+                    Refusal.Kind.REFUSED,
+                    RefusalCode.FEATURE_LEVEL,
+                    "--nodes, --exclude and --defer-finalize need feature level " + FeatureLevel.OUTCOMES
+                            + ", and the coordinators are at level " + members.featureLevel()
+                            + "; upgrade all coordinators first");
         }
     }
 

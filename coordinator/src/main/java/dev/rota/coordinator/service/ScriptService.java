@@ -16,6 +16,7 @@ import dev.rota.coordinator.runtime.script.ScriptControl.Problem;
 import dev.rota.coordinator.script.Run;
 import dev.rota.coordinator.script.RunStatus;
 import dev.rota.coordinator.script.Script;
+import dev.rota.coordinator.script.Task;
 import dev.rota.coordinator.security.Identity;
 import dev.rota.coordinator.security.Role;
 import dev.rota.coordinator.service.request.ScriptRequests;
@@ -95,6 +96,11 @@ public final class ScriptService {
                 throw usage("the --once value must be at most " + MAX_ONCE + " characters, such as a date");
             }
             ScriptRequests read = ScriptRequests.read(q.getScript());
+            for (Script.Step step : read.steps().values()) {
+                if (step.task() instanceof Task.Operation o) {
+                    gate.requireFeatureLevel(o.request().options());
+                }
+            }
             Script script = ScriptCodec.address(read.script()).once(q.getOnce());
             Optional<Run> repeated = scripts.repeated(q.getRequestId(), script);
             if (repeated.isPresent() && !q.getCheck()) {

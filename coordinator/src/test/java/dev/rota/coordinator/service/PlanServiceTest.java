@@ -65,6 +65,20 @@ final class PlanServiceTest {
     }
 
     @Test
+    void aSelectionNamesNodesOnceAndIsNotForRecovery() {
+        CreatePlanRequest some = PLAN.toBuilder().addNodes("n1").build();
+
+        asked(Role.OPERATOR, some.toBuilder().addNodes("n1").build(), "--nodes names n1 twice");
+        asked(Role.OPERATOR, PLAN.toBuilder().addExclude("").build(), "--exclude: '' is not a valid node name");
+        asked(Role.OPERATOR, some.toBuilder().clearTo().setRollbackOf("r").build(), "cannot be used for a rollback");
+        asked(
+                Role.OPERATOR,
+                PLAN.toBuilder().clearTo().setRestart(true).setDeferFinalize(true).build(),
+                "only be used for an upgrade");
+        asked(Role.OPERATOR, some.toBuilder().setDeferFinalize(true).build(), "NOT_FOUND");
+    }
+
+    @Test
     void aPlanDoesOneThing() {
         CreatePlanRequest restart = PLAN.toBuilder().setRestart(true).build();
         CreatePlanRequest reload = PLAN.toBuilder()

@@ -31,6 +31,7 @@ import picocli.CommandLine.Parameters;
             "  rota plan chat --to 24.02 --max-unavailable 30%% --canary 2",
             "  rota plan chat --to 24.02 --canary n3 --pause-after canary",
             "  rota plan chat --to 24.02 --mode full-stop",
+            "  rota plan chat --to 24.02 --exclude n3",
             "  rota plan chat --to 24.02 --retries 2 --on-failure rollback-node",
             "  rota plan chat --to 24.02 --assume storage=mysql --explain",
             "  rota plan chat --to 24.02 --in-window sunday --at-close rollback",
@@ -81,6 +82,12 @@ public final class PlanCommand extends RemoteCommand implements PlanRequestSourc
         require(
                 upgrade.turns.canaries.canary.isEmpty() || rollback.of.isEmpty(),
                 "--canary cannot be used with --rollback-of");
+        require(
+                !upgrade.selection.given() || rollback.of.isEmpty(),
+                "--nodes and --exclude cannot be used with --rollback-of: a rollback covers the nodes that the rollout changed");
+        require(
+                upgrade.deferFinalize == null || rollback.of.isEmpty(),
+                "--defer-finalize cannot be used with --rollback-of");
     }
 
     @Override

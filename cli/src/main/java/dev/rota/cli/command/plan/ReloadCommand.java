@@ -66,6 +66,9 @@ public final class ReloadCommand extends RemoteCommand implements PlanRequestSou
     String from = "";
 
     @Mixin
+    SelectionOptions selection = new SelectionOptions();
+
+    @Mixin
     CanaryOptions canaries = new CanaryOptions();
 
     @Mixin
@@ -98,7 +101,7 @@ public final class ReloadCommand extends RemoteCommand implements PlanRequestSou
                 : modules.size() > MAX_MODULES || new HashSet<>(modules).size() < modules.size()
                         ? "--modules takes up to " + MAX_MODULES + " distinct names"
                         : "";
-        Stream.of(names, canaries.problem(), binding.problem(), carryOut.problem())
+        Stream.of(names, selection.problem(), canaries.problem(), binding.problem(), carryOut.problem())
                 .filter(problem -> !problem.isEmpty())
                 .findFirst()
                 .ifPresent(problem -> {
@@ -113,6 +116,7 @@ public final class ReloadCommand extends RemoteCommand implements PlanRequestSou
         CreatePlanRequest.Builder request = CreatePlanRequest.newBuilder()
                 .setCluster(cluster)
                 .setReload(ModuleChoice.newBuilder().addAllNames(modules).setRelease(source.release()));
+        selection.into(request);
         canaries.into(request);
         gate.into(request);
         binding.into(request);

@@ -16,6 +16,7 @@ import picocli.CommandLine.Command;
         footer = {
             "  rota restart chat",
             "  rota restart chat --apply",
+            "  rota restart chat --nodes n2 --apply",
             "  rota restart chat --in-window --apply",
             "  rota restart chat --canary 1 --pause-after canary",
             "  rota restart wiki --mode full-stop --dry-run"

@@ -27,6 +27,9 @@ abstract class SameVersionCommand extends RemoteCommand implements PlanRequestSo
     @Nullable Mode mode;
 
     @Mixin
+    SelectionOptions selection = new SelectionOptions();
+
+    @Mixin
     GateOptions gate = new GateOptions();
 
     @Mixin
@@ -53,7 +56,7 @@ abstract class SameVersionCommand extends RemoteCommand implements PlanRequestSo
 
     @Override
     public void validate() {
-        Stream.of(turns.problem(), failure.problem(), binding.problem(), carryOut.problem())
+        Stream.of(selection.problem(), turns.problem(), failure.problem(), binding.problem(), carryOut.problem())
                 .filter(problem -> !problem.isEmpty())
                 .findFirst()
                 .ifPresent(problem -> {
@@ -65,6 +68,7 @@ abstract class SameVersionCommand extends RemoteCommand implements PlanRequestSo
     public CreatePlanRequest.Builder request() {
         CreatePlanRequest.Builder request =
                 CreatePlanRequest.newBuilder().setCluster(cluster).setMode(mode == null ? "" : Choices.word(mode));
+        selection.into(request);
         turns.into(request);
         failure.policy().ifPresent(request::setFailure);
         gate.into(request);

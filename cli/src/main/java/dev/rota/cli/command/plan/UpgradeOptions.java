@@ -20,6 +20,9 @@ final class UpgradeOptions {
     @Nullable Mode mode;
 
     @Mixin
+    SelectionOptions selection = new SelectionOptions();
+
+    @Mixin
     GateOptions gate = new GateOptions();
 
     @Mixin
@@ -58,6 +61,13 @@ final class UpgradeOptions {
             description = "Retry a version that was rolled back on this cluster. The reason is saved with the plan.")
     @Nullable String again;
 
+    @Option(
+            names = "--defer-finalize",
+            negatable = true,
+            description = "Leave the recipe's irreversible finalize phase to 'rota rollouts finalize', so that a rollback"
+                    + " stays possible until then.")
+    @Nullable Boolean deferFinalize;
+
     @Mixin
     MonitoringOptions oversight = new MonitoringOptions();
 
@@ -67,6 +77,7 @@ final class UpgradeOptions {
     /** The first usage error, or an empty string. */
     String problem() {
         return Stream.of(
+                        selection.problem(),
                         turns.problem(),
                         failure.problem(),
                         mixed.problem(),
@@ -95,6 +106,10 @@ final class UpgradeOptions {
                 .putAllAssume(assume)
                 .setOverrideNotes(overrideNotes == null ? "" : overrideNotes)
                 .setAgain(again == null ? "" : again);
+        selection.into(request);
+        if (deferFinalize != null) {
+            request.setDeferFinalize(deferFinalize);
+        }
         turns.into(request);
         failure.policy().ifPresent(request::setFailure);
         gate.into(request);

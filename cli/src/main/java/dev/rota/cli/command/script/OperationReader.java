@@ -123,7 +123,10 @@ final class OperationReader {
     private static List<String> arguments(OptionSpec option, YamlNode value) {
         String name = option.longestName();
         if (option.arity().max() == 0) {
-            return value.bool() ? List.of(name) : List.of();
+            if (value.bool()) {
+                return List.of(name);
+            }
+            return option.negatable() ? List.of("--no-" + name.substring(2)) : List.of();
         } else if (Map.class.isAssignableFrom(option.type())) {
             YamlMap map = value.map();
             return map.keys().stream()
@@ -131,6 +134,9 @@ final class OperationReader {
                     .toList();
         }
         List<YamlNode> values = value.isList() && option.isMultiValue() ? value.list() : List.of(value);
+        if (values.isEmpty() && name.equals("--nodes")) {
+            value.problem("nodes needs at least one name; omit it to work on all nodes");
+        }
         return values.stream().map(v -> name + "=" + v.word()).toList();
     }
 

@@ -2,6 +2,7 @@ package dev.rota.coordinator.service.request;
 
 import static dev.rota.coordinator.service.request.Requests.usage;
 
+import dev.rota.contract.ClusterLimits;
 import dev.rota.coordinator.domain.plan.NodeSelection;
 import dev.rota.coordinator.domain.Mode;
 import dev.rota.coordinator.domain.monitoring.Budget;
@@ -12,12 +13,15 @@ import dev.rota.coordinator.domain.plan.FailurePolicy;
 import dev.rota.coordinator.domain.plan.RolloutOptions;
 import dev.rota.coordinator.domain.plan.WindowBinding;
 import dev.rota.coordinator.runtime.loop.Refusal;
+import dev.rota.coordinator.security.Names;
 import dev.rota.wire.operator.v1.CreatePlanRequest;
 import java.time.Duration;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.SortedSet;
 import java.util.TreeMap;
+import java.util.TreeSet;
 
 /** Reads and validates the rollout options of a request. */
 final class OptionRequests {
@@ -46,8 +50,26 @@ final class OptionRequests {
                 mixedLimit(q.getMixedLimitMs()),
                 oversight(q),
                 binding(q),
-                NodeSelection.ALL,
-                false);
+                new NodeSelection(nodes("--nodes", q.getNodesList()), nodes("--exclude", q.getExcludeList())),
+                q.getDeferFinalize());
+    }
+
+    /** Sorted, so that the order of the names changes no plan id or script digest. */
+    private static List<String> nodes(String option, List<String> names) throws Refusal {
+        if (names.size() > ClusterLimits.MAX_NODES) {
+            throw usage(option + " takes at most " + ClusterLimits.MAX_NODES + " names, found " + names.size());
+        }
+        SortedSet<String> sorted = new TreeSet<>();
+        for (String name : names) {
+            Requests.text("a node name", name, MAX_NAME);
+            if (!Names.valid(name)) {
+                throw usage(option + ": '" + name + "' is not a valid node name: " + Names.RULE);
+            }
+            if (!sorted.add(name)) {
+                throw usage(option + " names " + name + " twice");
+            }
+        }
+        return List.copyOf(sorted);
     }
 
     private static CountOrPercent bound(String name, int count, int percent) throws Refusal {

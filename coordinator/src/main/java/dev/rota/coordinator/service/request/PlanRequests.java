@@ -44,6 +44,10 @@ public final class PlanRequests {
         return set.isEmpty() ? List.of(OperationKind.UPGRADE) : set;
     }
 
+    private static boolean selectsNodes(CreatePlanRequest q) {
+        return q.getNodesCount() > 0 || q.getExcludeCount() > 0;
+    }
+
     private static boolean requests(CreatePlanRequest q, OperationKind kind) {
         return switch (kind) {
             case UPGRADE -> !q.getTo().isEmpty();
@@ -60,6 +64,12 @@ public final class PlanRequests {
         List<OperationKind> kinds = kinds(q);
         if (kinds.size() > 1) {
             throw usage("a plan must be exactly one of: upgrade, rollback, restore, restart, patch or reload");
+        }
+        if (selectsNodes(q) && (kinds.contains(OperationKind.ROLLBACK) || kinds.contains(OperationKind.RESTORE))) {
+            throw usage("--nodes and --exclude cannot be used for a " + kinds.get(0).label());
+        }
+        if (q.getDeferFinalize() && !kinds.contains(OperationKind.UPGRADE)) {
+            throw usage("--defer-finalize can only be used for an upgrade");
         }
         SortedMap<String, String> assume = assumptions(q.getAssumeMap());
         String override = reason(q.getOverrideNotes(), "overriding the notes");

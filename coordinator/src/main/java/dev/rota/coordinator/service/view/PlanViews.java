@@ -6,6 +6,7 @@ import dev.rota.coordinator.domain.Citation;
 import dev.rota.coordinator.domain.Mode;
 import dev.rota.coordinator.domain.plan.FailurePolicy;
 import dev.rota.coordinator.domain.plan.ManualStep;
+import dev.rota.coordinator.domain.plan.NodeSelection;
 import dev.rota.coordinator.domain.plan.Operation;
 import dev.rota.coordinator.domain.plan.Plan;
 import dev.rota.coordinator.domain.plan.PlannedHop;
@@ -18,10 +19,12 @@ import dev.rota.coordinator.plan.upgrade.RollbackFeasibility;
 import dev.rota.wire.operator.v1.Batch;
 import dev.rota.wire.operator.v1.Gate;
 import dev.rota.wire.operator.v1.Lane;
+import dev.rota.wire.operator.v1.NodeScope;
 import dev.rota.wire.operator.v1.PlannedModule;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** Builds the responses that describe plans. */
 public final class PlanViews {
@@ -54,6 +57,10 @@ public final class PlanViews {
                 .setRestores(restores(p))
                 .setOversight(MonitoringViews.wire(p.oversight()))
                 .addAllPausesBefore(p.turns().pausesBefore())
+                .setScope(scope(p))
+                .setQuorum(p.safeguards().quorum())
+                .setOkToStop(p.safeguards().okToStop())
+                .setFinalization(finalization(p))
                 .setMaxUnavailableAsked(p.options().maxUnavailable().percentText())
                 .setMinServingAsked(p.options().minServing().percentText())
                 .setGate(Gate.newBuilder()
@@ -91,6 +98,32 @@ public final class PlanViews {
             b.addBatches(batch(p.batches().get(i)).setReversibility(back.get(i).label()));
         }
         return b.build();
+    }
+
+    static NodeScope scope(Plan p) {
+        NodeSelection selection = p.options().selection();
+        List<String> absent = p.safeguards().absent();
+        Stream<String> unselected = p.members().stream().map(m -> m.node()).filter(n -> !selection.includes(n));
+        return NodeScope.newBuilder()
+                .addAllNodes(selection.only())
+                .addAllExclude(selection.excluded())
+                .addAllLeftOut(Stream.concat(unselected, absent.stream()).sorted().toList())
+                .addAllAbsent(absent)
+                .build();
+    }
+
+    private static String finalization(Plan p) {
+        if (!p.safeguards().finalizes()) {
+            return "";
+        }
+        int lastHop = p.hops().get(p.hops().size() - 1).firstBatch();
+        if (p.batches().stream().skip(lastHop).anyMatch(b -> b.has(Phase.FINALIZE))) {
+            return "planned";
+        }
+        if (!(p.operation() instanceof Operation.Upgrade)) {
+            return "";
+        }
+        return p.options().deferFinalize() ? "deferred" : "waiting";
     }
 
     private static PlannedModule.Builder module(String node, Reload.Change c) {

@@ -61,6 +61,7 @@ public final class RolloutViews {
                 .setOperation(p.operation().label())
                 .setRollbackOf(PlanViews.rollbackOf(p))
                 .setRestores(PlanViews.restores(p))
+                .setScope(PlanViews.scope(p))
                 .setReversibility(RolloutHistory.fromHere(s).label())
                 .setGoingBack(RolloutHistory.sentence(s));
         p.path().forEach(v -> b.addPath(v.text()));
@@ -80,6 +81,7 @@ public final class RolloutViews {
                     .setPhase(h.phase().label())
                     .setSentence(h.sentence())
                     .addAllEvidence(h.evidence())
+                    .addAllFaulty(h.faulty())
                     .setSince(TimeCodec.timestamp(h.since()))
                     .addAllAnswers(answers(WaitExplanation.answers(s))));
         }
@@ -110,6 +112,11 @@ public final class RolloutViews {
                     .addAllAnswers(answers(why.answers()));
         }
         rollback(s).ifPresent(b::setRollback);
+        s.amendments().forEach(a -> b.addAmendmentsBuilder()
+                .setKind(a.kind().name())
+                .setBy(a.by())
+                .setAt(TimeCodec.timestamp(a.at()))
+                .setSentence(a.sentence()));
         p.members().forEach(m -> b.addNodes(node(s, m.node())));
         Map<String, TransferProgress> transfers = TransferViews.of(s, agents);
         for (NodeProgress.Builder node : b.getNodesBuilderList()) {

@@ -1,0 +1,47 @@
+package dev.rota.cli.client;
+
+import dev.rota.cli.exit.CommandFailure;
+import dev.rota.cli.exit.ExitCode;
+import dev.rota.wire.operator.v1.CoordinatorList;
+import dev.rota.wire.operator.v1.CreatePlanRequest;
+import dev.rota.wire.operator.v1.Plan;
+import dev.rota.wire.operator.v1.Script;
+import java.util.Set;
+import java.util.function.Supplier;
+
+/** Detects a coordinator that would ignore a node selection or a deferred finalization, as older versions do with unknown fields. */
+final class SelectionSupport {
+    private static final int FEATURE_LEVEL = 7;
+
+    private SelectionSupport() {}
+
+    /** Returns the plan if it honours the request. */
+    static Plan require(CreatePlanRequest request, Plan plan) {
+        boolean honoured = plan.hasScope()
+                && Set.copyOf(plan.getScope().getNodesList()).equals(Set.copyOf(request.getNodesList()))
+                && Set.copyOf(plan.getScope().getExcludeList()).equals(Set.copyOf(request.getExcludeList()));
+        if (needed(request) && !honoured) {
+            throw unsupported();
+        }
+        return plan;
+    }
+
+    /** A script's plans are made and applied without this client, so the coordinators are asked first. */
+    static void require(Script script, Supplier<CoordinatorList> coordinators) {
+        if (script.getStepsList().stream().anyMatch(step -> needed(step.getOperation()))
+                && coordinators.get().getFeatureLevel() < FEATURE_LEVEL) {
+            throw unsupported();
+        }
+    }
+
+    private static boolean needed(CreatePlanRequest request) {
+        return request.getNodesCount() > 0 || request.getExcludeCount() > 0 || request.getDeferFinalize();
+    }
+
+    private static CommandFailure unsupported() {
+        return CommandFailure.of(
+                ExitCode.REFUSED,
+                "the coordinators are too old for --nodes, --exclude and --defer-finalize; nothing was started",
+                "upgrade all coordinators; 'rota coordinators list' must show feature level " + FEATURE_LEVEL);
+    }
+}

@@ -1,0 +1,61 @@
+package dev.rota.cli.command.plan;
+
+import dev.rota.wire.operator.v1.CreatePlanRequest;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Option;
+
+/** Options that limit an operation to some of a cluster's nodes. */
+final class SelectionOptions {
+    @Option(
+            names = "--nodes",
+            paramLabel = "NODE",
+            split = ",",
+            description = "Work only on these nodes, comma-separated. Default: all.")
+    @Nullable List<String> nodes;
+
+    @Option(
+            names = "--exclude",
+            paramLabel = "NODE",
+            split = ",",
+            description = "Leave out these nodes, comma-separated. They may be down, and then count against the quorum.")
+    @Nullable List<String> exclude;
+
+    boolean given() {
+        return nodes != null || exclude != null;
+    }
+
+    /** The first usage error, or an empty string. */
+    String problem() {
+        String problem = problem("--nodes", nodes);
+        return problem.isEmpty() ? problem("--exclude", exclude) : problem;
+    }
+
+    /** An empty list, as from an unset shell variable, must not select all nodes. */
+    private static String problem(String option, @Nullable List<String> given) {
+        if (given == null) {
+            return "";
+        }
+        List<String> names = names(given);
+        if (names.isEmpty() || names.contains("")) {
+            return option + " needs node names, such as n1,n2";
+        }
+        Set<String> seen = new HashSet<>();
+        for (String name : names) {
+            if (!seen.add(name)) {
+                return option + " names " + name + " twice";
+            }
+        }
+        return "";
+    }
+
+    void into(CreatePlanRequest.Builder request) {
+        request.addAllNodes(names(nodes)).addAllExclude(names(exclude));
+    }
+
+    private static List<String> names(@Nullable List<String> given) {
+        return given == null ? List.of() : given.stream().map(String::strip).toList();
+    }
+}
