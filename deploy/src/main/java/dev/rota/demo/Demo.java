@@ -86,7 +86,7 @@ public final class Demo implements Operator.Desk {
                 directory.path(),
                 site -> options.packaged()
                         .<Product>map(setup -> new PackagedEjabberd(site, setup, options.keep()))
-                        .orElseGet(() -> Products.of(options.product(), site)),
+                        .orElseGet(() -> Products.of(options.product(), options.operation(), site)),
                 options.nodes(),
                 damage.map(Damage::recipes),
                 options.coordinators(),

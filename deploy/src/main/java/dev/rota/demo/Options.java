@@ -152,8 +152,7 @@ record Options(
         private Options options() throws Misuse {
             return new Options(
                     product,
-                    operation.orElseGet(
-                            () -> Products.targets(product).isEmpty() ? Operation.RESTART : Operation.UPGRADE),
+                    operation.orElse(Operation.UPGRADE),
                     mode,
                     nodes.orElse(Products.alone(product) ? 1 : NODES),
                     coordinators,
@@ -237,8 +236,8 @@ record Options(
 
     /** What the product has no such thing of is refused here and not by a cluster that was started for nothing. */
     private void checkAgainstProduct() throws Misuse {
-        if (operation == Operation.UPGRADE && Products.targets(product).isEmpty()) {
-            throw new Misuse("--operation: the " + product + " cluster can only be restarted and patched here");
+        if (failure.isPresent() && Products.phases(product).isEmpty()) {
+            throw new Misuse("--fail is not available for " + product);
         }
         if (nodes > 1 && Products.alone(product)) {
             throw new Misuse("--nodes: " + product + " runs on one host");

@@ -2,6 +2,7 @@ package dev.rota.demo;
 
 import dev.rota.demo.appcircle.AppcircleProduct;
 import dev.rota.demo.ejabberd.EjabberdProduct;
+import dev.rota.demo.etcd.EtcdProduct;
 import dev.rota.demo.mattermost.MattermostProduct;
 import dev.rota.demo.nextcloud.NextcloudProduct;
 import dev.rota.demo.rabbitmq.RabbitProduct;
@@ -12,7 +13,7 @@ import java.util.List;
 final class Products {
     /** The one that needs least first. */
     static final List<String> NAMES =
-            List.of("sample", "ejabberd", "seafile", "mattermost", "appcircle", "nextcloud", "rabbitmq");
+            List.of("sample", "ejabberd", "seafile", "mattermost", "appcircle", "nextcloud", "rabbitmq", "etcd");
 
     private Products() {}
 
@@ -20,7 +21,8 @@ final class Products {
         return switch (name) {
             case "appcircle" -> new AppcircleProduct(site);
             case "ejabberd" -> new EjabberdProduct(site);
-            case "rabbitmq" -> new RabbitProduct(site);
+            case "etcd" -> new EtcdProduct(site);
+            case "rabbitmq" -> RabbitProduct.fromTarballs(site);
             case "nextcloud" -> new NextcloudProduct(site);
             case "mattermost" -> new MattermostProduct(site);
             case "sample" -> new SampleProduct(site);
@@ -29,11 +31,19 @@ final class Products {
         };
     }
 
+    /** The product for an operation. RabbitMQ needs conda-forge only for an upgrade. */
+    static Product of(String name, Options.Operation operation, Site site) {
+        return name.equals("rabbitmq") && operation != Options.Operation.UPGRADE
+                ? RabbitProduct.fromDebian(site)
+                : of(name, site);
+    }
+
     /** Versions the cluster can be upgraded to, oldest first. */
     static List<String> targets(String name) {
         return switch (name) {
             case "appcircle" -> AppcircleProduct.targets();
             case "ejabberd" -> EjabberdProduct.targets();
+            case "etcd" -> EtcdProduct.targets();
             case "rabbitmq" -> RabbitProduct.targets();
             case "nextcloud" -> NextcloudProduct.targets();
             case "mattermost" -> MattermostProduct.targets();
@@ -48,6 +58,7 @@ final class Products {
         return switch (name) {
             case "appcircle" -> AppcircleProduct.phases();
             case "ejabberd" -> EjabberdProduct.phases();
+            case "etcd" -> EtcdProduct.phases();
             case "rabbitmq" -> RabbitProduct.phases();
             case "nextcloud" -> NextcloudProduct.phases();
             case "mattermost" -> MattermostProduct.phases();

@@ -115,16 +115,17 @@ class OptionsTest {
     }
 
     @Test
-    void aProductWithOneReleaseIsRestarted() throws Options.Misuse {
-        assertThat(Options.parse(List.of("--product", "rabbitmq")).operation()).isEqualTo(Options.Operation.RESTART);
-        assertThat(Options.parse(List.of("--product", "ejabberd")).operation()).isEqualTo(Options.Operation.UPGRADE);
-        assertThatThrownBy(() -> Options.parse(List.of("--product", "rabbitmq", "--operation", "upgrade")))
+    void rabbitMqIsUpgradedUnlessAnotherOperationIsChosen() throws Options.Misuse {
+        assertThat(Options.parse(List.of("--product", "rabbitmq")).operation()).isEqualTo(Options.Operation.UPGRADE);
+        assertThat(Options.parse(List.of("--product", "rabbitmq", "--operation", "restart")).operation())
+                .isEqualTo(Options.Operation.RESTART);
+        assertThatThrownBy(() -> Options.parse(List.of("--product", "rabbitmq", "--fail", "start@1")))
                 .isInstanceOf(Options.Misuse.class)
-                .hasMessage("--operation: the rabbitmq cluster can only be restarted and patched here");
+                .hasMessage("--fail is not available for rabbitmq");
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"sample", "ejabberd", "nextcloud", "seafile", "mattermost", "appcircle"})
+    @ValueSource(strings = {"sample", "ejabberd", "nextcloud", "seafile", "mattermost", "appcircle", "etcd"})
     void theHelpNamesWhatEachProductHas(String product) throws IOException {
         try (InputStream in = Options.class.getResourceAsStream("usage.txt")) {
             assertThat(in).isNotNull();

@@ -6,10 +6,12 @@ import static org.junit.jupiter.api.Assumptions.abort;
 import com.google.gson.JsonObject;
 import dev.rota.demo.Json;
 import dev.rota.demo.LoadFigures;
+import dev.rota.demo.Network;
 import dev.rota.demo.Processes;
 import dev.rota.demo.Product;
 import dev.rota.demo.Stage;
 import dev.rota.demo.Unavailable;
+import dev.rota.demo.rabbitmq.RabbitProduct;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -28,7 +30,7 @@ class RabbitIT {
     @Test
     void everyNodeIsRestartedInItsTurnAndNoConfirmedMessageIsLost(@TempDir Path directory)
             throws IOException, InterruptedException {
-        try (Stage stage = new Stage(REPOSITORY, directory, "rabbitmq", 3, Optional.empty())) {
+        try (Stage stage = new Stage(REPOSITORY, directory, RabbitProduct::fromDebian, 3, Optional.empty(), 1, Network.LOOPBACK)) {
             bringUp(stage);
             Product product = stage.product();
             Map<String, Long> before = processes(product, directory);

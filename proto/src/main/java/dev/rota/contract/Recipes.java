@@ -24,7 +24,7 @@ public final class Recipes {
     public static final String SYSTEM = "system";
 
     private static final List<String> BUILT_IN =
-            List.of("appcircle", "ejabberd", "mattermost", "nextcloud", "sample", "seafile", SYSTEM);
+            List.of("appcircle", "ejabberd", "etcd", "mattermost", "nextcloud", "rabbitmq", "sample", "seafile", SYSTEM);
 
     /** Resource directories with the built-in recipes of earlier releases, newest first. Their files never change. */
     private static final List<String> RELEASED = List.of("released/1/");

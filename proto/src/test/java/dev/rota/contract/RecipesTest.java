@@ -20,7 +20,7 @@ class RecipesTest {
     void theBuiltInRecipesAreSound() {
         assertThat(Recipes.load(null).all())
                 .extracting(Recipe::name)
-                .containsExactly("appcircle", "ejabberd", "mattermost", "nextcloud", "sample", "seafile", "system");
+                .containsExactly("appcircle", "ejabberd", "etcd", "mattermost", "nextcloud", "rabbitmq", "sample", "seafile", "system");
     }
 
     /** Stored plans and installed agents name these digests. Add rows after a release; never change one. */
@@ -58,7 +58,7 @@ class RecipesTest {
 
     @Test
     void aDirectoryThatDoesNotExistAddsNothing() {
-        assertThat(Recipes.load(directory.resolve("none")).all()).hasSize(7);
+        assertThat(Recipes.load(directory.resolve("none")).all()).hasSize(9);
     }
 
     @Test
@@ -69,7 +69,7 @@ class RecipesTest {
         assertThat(Recipes.load(directory).all())
                 .extracting(Recipe::name)
                 .containsExactly(
-                        "appcircle", "ejabberd", "mattermost", "nextcloud", "sample", "seafile", "shop", "system");
+                        "appcircle", "ejabberd", "etcd", "mattermost", "nextcloud", "rabbitmq", "sample", "seafile", "shop", "system");
     }
 
     @Test

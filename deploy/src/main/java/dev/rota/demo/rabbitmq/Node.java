@@ -18,6 +18,9 @@ record Node(int number, Path home, int amqp, int http, int distribution, int com
     /** How many commands can talk to the node at a time. */
     static final int COMMANDS = 10;
 
+    /** The name of the program that runs a node, and of Debian's unit. */
+    static final String SERVER = "rabbitmq-server";
+
     /** Name of its host in Rota's words. */
     String name() {
         return "n" + number;
@@ -39,6 +42,16 @@ record Node(int number, Path home, int amqp, int http, int distribution, int com
     /** Programs that are about this node, such as {@code rabbitmqctl}. */
     Path bin() {
         return home.resolve("bin");
+    }
+
+    /** The program that runs this node in the foreground. */
+    Path server() {
+        return bin().resolve(SERVER);
+    }
+
+    /** The recipe's directory of releases. */
+    Path root() {
+        return home.resolve("root");
     }
 
     InetSocketAddress clients() {

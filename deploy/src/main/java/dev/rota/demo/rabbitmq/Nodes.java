@@ -1,11 +1,12 @@
 package dev.rota.demo.rabbitmq;
 
+import com.google.gson.JsonElement;
+import com.google.gson.JsonParser;
+import dev.rota.demo.Json;
 import dev.rota.demo.Processes;
 import dev.rota.demo.Site;
-import dev.rota.demo.Unavailable;
 import dev.rota.demo.Until;
 import dev.rota.demo.standin.Tools;
-import dev.rota.demo.standin.Units;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -21,33 +22,28 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.UUID;
-import java.util.stream.Stream;
 
-/** The cluster's nodes, of Debian's packages, on loopback: made, started, asked and ended. */
+/** The cluster's nodes, on loopback: made, started, asked and ended. */
 final class Nodes {
     /** Header for the API: the user that RabbitMQ makes itself, who may only come from this host. */
     static final String AUTHORIZATION = "Basic Z3Vlc3Q6Z3Vlc3Q=";
 
-    /** The unit, as Debian's package names it. */
-    static final String UNIT = "rabbitmq-server";
-
     private static final String EPMD = "epmd";
     private static final String LOOPBACK_ONLY = "-kernel inet_dist_use_interface {127,0,0,1}";
     private static final List<String> COMMANDS =
-            List.of("rabbitmqctl", "rabbitmq-diagnostics", "rabbitmq-queues", "rabbitmq-upgrade", UNIT);
+            List.of("rabbitmqctl", "rabbitmq-diagnostics", "rabbitmq-queues", "rabbitmq-upgrade", Node.SERVER);
     private static final Duration START_WITHIN = Duration.ofMinutes(3);
     private static final Duration ASK_WITHIN = Duration.ofSeconds(5);
 
     private final Site site;
-    private final Tools tools;
+    private final Distribution distribution;
     private final int epmdPort;
     private final List<Node> all = new ArrayList<>();
-    private final List<Units> units = new ArrayList<>();
     private final HttpClient client = HttpClient.newHttpClient();
 
-    Nodes(Site site) {
+    Nodes(Site site, Distribution distribution) {
         this.site = site;
-        this.tools = new Tools(site, "rabbitmq", List.of("rabbitmq-server"));
+        this.distribution = distribution;
         this.epmdPort = site.ports().next();
         for (int i = 1; i <= site.nodeCount(); i++) {
             all.add(new Node(
@@ -72,9 +68,8 @@ final class Nodes {
                 .orElseThrow(() -> new IllegalArgumentException("there is no node " + name));
     }
 
-    /** Fetches the packages and writes every node's directory; starts nothing. */
-    void make() throws IOException, InterruptedException, Unavailable {
-        tools.prepare();
+    /** Writes every node's directory; starts nothing. */
+    void make() throws IOException, InterruptedException {
         String cookie = UUID.randomUUID().toString();
         for (Node node : all) {
             Files.createDirectories(node.data());
@@ -83,10 +78,7 @@ final class Nodes {
             Files.setPosixFilePermissions(cookieFile, PosixFilePermissions.fromString("r--------"));
             Files.writeString(node.home().resolve("enabled_plugins"), "[rabbitmq_management].\n");
             Files.writeString(node.home().resolve("rabbitmq.conf"), configuration(node));
-            programs(node);
-            Units own = new Units(site, node.home());
-            own.define(UNIT, node.bin().resolve(UNIT).toString(), Map.of());
-            units.add(own);
+            programs(node, distribution.install(node));
         }
     }
 
@@ -103,37 +95,13 @@ final class Nodes {
         return text.toString();
     }
 
-    /** The package's own scripts, with where this node is; Erlang thinks that it is installed, so it is told as well. */
-    private void programs(Node node) throws IOException {
-        Path erlang = tools.tree().resolve("usr/lib/erlang");
-        Path runtime;
-        try (Stream<Path> found = Files.list(erlang)) {
-            runtime = found.filter(p -> p.getFileName().toString().startsWith("erts-"))
-                    .findFirst()
-                    .orElseThrow(() -> new IOException("there is no Erlang in " + erlang))
-                    .resolve("bin");
-        }
-        String run = tools.tree().resolve("run").toString();
-        Tools.program(
-                node.bin(),
-                "erl",
-                List.of(
-                        "env",
-                        "ROOTDIR=" + erlang,
-                        "BINDIR=" + runtime,
-                        "EMU=beam",
-                        "PROGNAME=erl",
-                        run,
-                        runtime.resolve("erlexec").toString()));
-        Tools.program(node.bin(), EPMD, List.of(run, runtime.resolve(EPMD).toString()));
+    /** Wraps RabbitMQ's scripts with this node's environment. */
+    private void programs(Node node, Path scripts) throws IOException {
         List<String> environment = new ArrayList<>(List.of("env"));
         environment(node).forEach((name, value) -> environment.add(name + "=" + value));
         for (String command : COMMANDS) {
             List<String> words = new ArrayList<>(environment);
-            words.add(tools.tree()
-                    .resolve("usr/lib/rabbitmq/bin")
-                    .resolve(command)
-                    .toString());
+            words.add(scripts.resolve(command).toString());
             Tools.program(node.bin(), command, words);
         }
     }
@@ -185,8 +153,8 @@ final class Nodes {
                                 String.valueOf(epmdPort)),
                         Map.of(),
                         site.directory());
-        for (Units own : units) {
-            own.systemctl("start", UNIT);
+        for (Node node : all) {
+            distribution.start(node);
         }
         for (Node node : all) {
             Until.holds(node.name() + " sees all members", START_WITHIN, () -> members(node) == all.size());
@@ -199,6 +167,20 @@ final class Nodes {
         return all.stream()
                 .filter(n -> answer.contains("\"" + n.member() + "\",\"running\":true"))
                 .count();
+    }
+
+    /** The stable feature flags that are not enabled, as this node sees them. */
+    List<String> disabledFlags(Node node) throws InterruptedException {
+        String answer = ask(node, "/feature-flags");
+        if (answer.isEmpty()) {
+            return List.of("(no answer)");
+        }
+        return JsonParser.parseString(answer).getAsJsonArray().asList().stream()
+                .map(JsonElement::getAsJsonObject)
+                .filter(flag -> Json.text(flag, "stability").equals("stable")
+                        && !Json.text(flag, "state").equals("enabled"))
+                .map(flag -> Json.text(flag, "name"))
+                .toList();
     }
 
     /** What the node's API answers; empty when it does not. */

@@ -16,30 +16,44 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** A real RabbitMQ cluster, whose recipe is no built-in one but the example of the guide; quorum queues under load. */
+/** A real RabbitMQ cluster with quorum queues under load. */
 public final class RabbitProduct implements Product {
-    private static final String VERSION = "3.10.8";
     private static final int QUEUES = 4;
 
-    private final Path recipes;
+    private final Distribution distribution;
     private final Nodes nodes;
     private final Map<String, Object> extras = new LinkedHashMap<>();
+    private List<ReleaseFile> releases = List.of();
     private Optional<AmqpLoad> load = Optional.empty();
 
-    /** Plans the cluster; nothing is made yet. */
-    public RabbitProduct(Site site) {
-        this.recipes = site.repository().resolve("deploy/doc/examples").toAbsolutePath();
-        this.nodes = new Nodes(site);
+    private RabbitProduct(Site site, Distribution distribution) {
+        this.distribution = distribution;
+        this.nodes = new Nodes(site, distribution);
     }
 
-    /** Versions the cluster can be upgraded to: none, Debian has one. */
+    /** Plans a cluster of 3.12 that the built-in recipe can upgrade to 3.13. */
+    public static RabbitProduct fromTarballs(Site site) {
+        return new RabbitProduct(site, new TarballDistribution(site));
+    }
+
+    /** Plans a cluster of Debian's release, which the guide's recipe can restart. */
+    public static RabbitProduct fromDebian(Site site) {
+        return new RabbitProduct(site, new DebianDistribution(site));
+    }
+
+    /** Versions a cluster {@link #fromTarballs} can be upgraded to. */
     public static List<String> targets() {
-        return List.of();
+        return List.of(TarballDistribution.TARGET);
     }
 
     /** Phases it can be made to fail in: none. */
     public static List<String> phases() {
         return List.of();
+    }
+
+    /** The stable feature flags that are not enabled. */
+    public List<String> disabledFlags() throws InterruptedException {
+        return nodes.disabledFlags(nodes.all().get(0));
     }
 
     @Override
@@ -49,7 +63,7 @@ public final class RabbitProduct implements Product {
 
     @Override
     public Optional<Path> recipes() {
-        return Optional.of(recipes);
+        return distribution.recipes();
     }
 
     @Override
@@ -64,22 +78,23 @@ public final class RabbitProduct implements Product {
 
     @Override
     public String installedVersion() {
-        return VERSION;
+        return distribution.version();
     }
 
     @Override
     public String defaultTarget() {
-        return VERSION;
+        return TarballDistribution.TARGET;
     }
 
     @Override
     public void prepare() throws IOException, InterruptedException, Unavailable {
+        releases = distribution.fetch();
         nodes.make();
     }
 
     @Override
     public List<ReleaseFile> releases() {
-        return List.of();
+        return releases;
     }
 
     @Override
@@ -99,15 +114,7 @@ public final class RabbitProduct implements Product {
 
     @Override
     public Map<String, String> agentParameters(String node) {
-        Node place = nodes.named(node);
-        return Map.of(
-                "api", place.api(),
-                "authorization", Nodes.AUTHORIZATION,
-                "amqp", "127.0.0.1:" + place.amqp(),
-                "erlang_node", place.member(),
-                "data", place.data().toString(),
-                "pid", place.pidFile().toString(),
-                "root", place.home().resolve("root").toString());
+        return distribution.agentParameters(nodes.named(node));
     }
 
     @Override
@@ -131,6 +138,7 @@ public final class RabbitProduct implements Product {
         extras.put("lost", figures.lost());
         extras.put("repeated", figures.repeated());
         extras.put("reconnects", figures.reconnects());
+        extras.put("disabledFeatureFlags", disabledFlags().size());
         return new LoadFigures(
                 figures.confirmed() + figures.refused(), figures.refused(), figures.lost(), figures.maxGapMs());
     }

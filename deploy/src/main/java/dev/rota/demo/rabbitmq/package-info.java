@@ -1,4 +1,4 @@
-/** A real RabbitMQ cluster to be restarted under load. */
+/** A real RabbitMQ cluster to be upgraded or restarted under load. */
 @NullMarked
 package dev.rota.demo.rabbitmq;
 

@@ -27,7 +27,7 @@ class PathLawsTest {
         return Situation.recipe("desk", edit);
     }
 
-    @RepeatedTest(6)
+    @RepeatedTest(8)
     void pathsOfTheBuiltInRecipesKeepTheirRules(RepetitionInfo info) {
         Recipe recipe = Recipes.load(null).all().get(info.getCurrentRepetition() - 1);
         Random random = new Random(info.getCurrentRepetition());

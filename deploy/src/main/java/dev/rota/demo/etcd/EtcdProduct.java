@@ -1,0 +1,223 @@
+package dev.rota.demo.etcd;
+
+import dev.rota.demo.Http;
+import dev.rota.demo.LoadFigures;
+import dev.rota.demo.Product;
+import dev.rota.demo.ReleaseFile;
+import dev.rota.demo.Site;
+import dev.rota.demo.Unavailable;
+import dev.rota.demo.Until;
+import dev.rota.demo.standin.CondaEnvironment;
+import dev.rota.demo.standin.ReleaseTree;
+import dev.rota.demo.standin.Tools;
+import dev.rota.load.Tally;
+import dev.rota.load.etcd.EtcdLoad;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+
+/** A real etcd cluster: conda-forge's 3.3, to be upgraded to Debian's 3.4. */
+public final class EtcdProduct implements Product {
+    private static final String INSTALLED = "3.3.15";
+    private static final String TARGET = "3.4.23";
+    private static final List<String> PROGRAMS = List.of("etcd", "etcdctl");
+    private static final Duration START_WITHIN = Duration.ofMinutes(1);
+
+    private final Site site;
+    private final List<Member> members;
+    private List<ReleaseFile> releases = List.of();
+    private Optional<EtcdLoad> load = Optional.empty();
+    private Optional<MajorityWatch> watch = Optional.empty();
+    private Map<String, Object> extras = Map.of();
+
+    /** Plans the cluster; nothing is made yet. */
+    public EtcdProduct(Site site) {
+        this.site = site;
+        this.members = IntStream.rangeClosed(1, site.nodeCount())
+                .mapToObj(number -> new Member(site, number))
+                .toList();
+    }
+
+    /** Versions the cluster can be upgraded to. */
+    public static List<String> targets() {
+        return List.of(TARGET);
+    }
+
+    /** Phases it can be made to fail in. */
+    public static List<String> phases() {
+        return List.of("start");
+    }
+
+    /** The member of that name. */
+    public Member member(String name) {
+        return members.get(nodes().indexOf(name));
+    }
+
+    @Override
+    public String name() {
+        return "etcd";
+    }
+
+    @Override
+    public String cluster() {
+        return "store";
+    }
+
+    @Override
+    public List<String> nodes() {
+        return members.stream().map(Member::name).toList();
+    }
+
+    @Override
+    public String installedVersion() {
+        return INSTALLED;
+    }
+
+    @Override
+    public String defaultTarget() {
+        return TARGET;
+    }
+
+    @Override
+    public void prepare() throws IOException, InterruptedException, Unavailable {
+        CondaEnvironment conda = new CondaEnvironment(site, "etcd", INSTALLED);
+        conda.prepare();
+        Tools debian = new Tools(site, "etcd", List.of("etcd-server", "etcd-client"));
+        debian.prepare();
+        ReleaseTree installed = new ReleaseTree(INSTALLED, conda.prefix().resolve("bin"), PROGRAMS);
+        for (Member member : members) {
+            installed.install(site, member.root());
+            member.configure(members);
+        }
+        releases = List.of(
+                new ReleaseTree(TARGET, debian.tree().resolve("usr/bin"), PROGRAMS).pack(site, "etcd-v" + TARGET));
+    }
+
+    @Override
+    public List<ReleaseFile> releases() {
+        return releases;
+    }
+
+    @Override
+    public Optional<Path> notes() {
+        return Optional.empty();
+    }
+
+    @Override
+    public Map<String, String> assumptions() {
+        return Map.of();
+    }
+
+    @Override
+    public void startCluster() throws IOException, InterruptedException {
+        for (Member member : members) {
+            member.start();
+        }
+        for (Member member : members) {
+            Until.holds(member.name() + " is healthy", START_WITHIN, () -> healthy(member));
+        }
+    }
+
+    @Override
+    public Map<String, String> agentParameters(String node) {
+        return member(node).agentParameters();
+    }
+
+    @Override
+    public void kill(String node) {
+        member(node).process().ifPresent(process -> {
+            process.destroyForcibly();
+            process.onExit().join();
+        });
+    }
+
+    @Override
+    public void startLoad() throws IOException, InterruptedException {
+        watch = Optional.of(new MajorityWatch(members));
+        load = Optional.of(new EtcdLoad(members.stream().map(Member::gateway).toList()));
+        load.get().start();
+    }
+
+    @Override
+    public LoadFigures stopLoad() throws InterruptedException {
+        try (MajorityWatch majority = watch.orElseThrow();
+                EtcdLoad writes = load.orElseThrow()) {
+            Tally tally = writes.stop();
+            extras = Map.of("fewestMembersUp", majority.fewest());
+            return new LoadFigures(
+                    tally.requests(),
+                    tally.failed(),
+                    writes.lost(),
+                    tally.longestGap().toMillis());
+        }
+    }
+
+    @Override
+    public void injectFault(String phase, String node, String target) throws IOException {
+        if (!phases().contains(phase)) {
+            throw new IllegalArgumentException("etcd cannot be made to fail in " + phase);
+        }
+        Files.writeString(member(node).fault(), target);
+    }
+
+    @Override
+    public void heal() throws IOException {
+        for (Member member : members) {
+            Files.deleteIfExists(member.fault());
+        }
+    }
+
+    @Override
+    public String healCommand() {
+        return members.stream().map(m -> m.fault().toString()).collect(Collectors.joining(" ", "rm -f ", ""));
+    }
+
+    @Override
+    public List<String> describeNodes() throws InterruptedException {
+        List<String> lines = new ArrayList<>();
+        for (Member member : members) {
+            lines.add(member.name() + ": "
+                    + Http.get(member.gateway().url() + "/version").orElse("does not answer"));
+        }
+        return lines;
+    }
+
+    @Override
+    public List<String> verify(Map<String, String> versions) throws InterruptedException {
+        List<String> wrong = new ArrayList<>();
+        for (Member member : members) {
+            String version = member.status("version");
+            if (!version.equals(versions.get(member.name()))) {
+                wrong.add(member.name() + ": expected version " + versions.get(member.name()) + ", found: " + version);
+            } else if (!healthy(member)) {
+                wrong.add(member.name() + " is not healthy");
+            }
+        }
+        return wrong;
+    }
+
+    @Override
+    public Map<String, Object> reportExtras() {
+        return extras;
+    }
+
+    @Override
+    public void close() {
+        load.ifPresent(EtcdLoad::close);
+        watch.ifPresent(MajorityWatch::close);
+        nodes().forEach(this::kill);
+    }
+
+    private static boolean healthy(Member member) throws InterruptedException {
+        return Http.get(member.gateway().url() + "/health")
+                .filter(answer -> answer.contains("\"true\""))
+                .isPresent();
+    }
+}

@@ -1,0 +1,161 @@
+# etcd from a package, a tree of releases, or binaries copied from a release tarball. deploy/doc/products/etcd.md explains each phase.
+format: 1
+recipe: etcd
+about: Key-value store on Raft; a majority of its members must run.
+version:
+  detect: {run: [sh, "${script.member}", version], capture: '^[0-9a-f]+ (?<version>\d\S*) \d+ (true|false)$'}
+path:
+  rule: direct
+  minimum: "3.3"
+  stepping_stones:
+    - {via: "3.4", to: ">=3.5", why: etcd is upgraded one minor version at a time.}
+    - {via: "3.5", to: ">=3.6", why: etcd is upgraded one minor version at a time.}
+    - {via: "3.6", to: ">=3.7", why: etcd is upgraded one minor version at a time.}
+  banned:
+    - {from: ">=3.5 <3.5.26", to: ">=3.6", why: etcd 3.6 needs the membership repairs of 3.5.26 or later.}
+# An older minor version refuses data that a newer cluster has written, so there is neither a downgrade nor a rollback.restore.
+downgrade: false
+quorum: majority
+while_stopped: [check]
+parameters:
+  # Discovered from the running member.
+  layout: {default: tree, about: "How etcd is installed: package, tree or binary."}
+  package: {default: etcd-server, about: The package that contains etcd.}
+  bin: {default: "${root}/current", about: Directory of etcd and etcdctl.}
+  unit: {default: "", about: etcd's systemd unit; empty if it has none.}
+  user: {default: "", about: The system user that etcd runs as.}
+  member: {default: "${node.name}", about: The member's name in the cluster.}
+  url: {default: "http://localhost:2379", about: The member's own client URL.}
+  cacert: {default: "", about: File of the authority that signed the members' certificates.}
+  cert: {default: "", about: File of the client certificate.}
+  key: {default: "", about: File of the client certificate's key.}
+  # Optional.
+  credentials: {default: "", about: "File with the line USER:PASSWORD, if etcd's authentication is enabled."}
+  root: {default: /opt/etcd, about: "Layouts tree and binary: directory of the releases; ${root}/current points to the running one."}
+  command: {default: "", about: "Without a unit: a program that runs etcd in the foreground."}
+  pid: {default: "", about: "Without a unit: the file with etcd's process id."}
+  log: {default: "", about: "Without a unit: the file for the output of the command."}
+environment:
+  ROTA_LAYOUT: "${layout}"
+  ROTA_BIN: "${bin}"
+  ROTA_UNIT: "${unit}"
+  ROTA_USER: "${user}"
+  ROTA_MEMBER: "${member}"
+  ROTA_URL: "${url}"
+  ROTA_CACERT: "${cacert}"
+  ROTA_CERT: "${cert}"
+  ROTA_KEY: "${key}"
+  ROTA_CREDENTIALS: "${credentials}"
+  ROTA_ROOT: "${root}"
+  ROTA_COMMAND: "${command}"
+  ROTA_PID: "${pid}"
+  ROTA_LOG: "${log}"
+  ROTA_COMMON: "${script.common}"
+  ROTA_SERVER: "${script.server}"
+discover: {run: [sh, "${script.discover}"], each: '^(?<name>\w+)=(?<value>.*)$'}
+survey: {run: [sh, "${script.member}", survey], each: '^(?<name>\w+)=(?<value>.*)$'}
+member: "${member}"
+members: {run: [sh, "${script.member}", members], each: '^[0-9a-f]+ (true|false) (?<member>.+)$'}
+voters: {run: [sh, "${script.member}", voters], each: '^[0-9a-f]+ \S+ (?<member>.+)$'}
+master: {run: [sh, "${script.member}", members], capture: '^[0-9a-f]+ true (?<member>.+)$'}
+# A linearizable read, which a member answers only when it has a leader and has caught up.
+health:
+  - run: [sh, "${script.member}", health]
+gate: {stable: 10s, retry: 5m}
+installed: "${root}/current"
+phases:
+  stage:
+    within: 15m
+    estimate: 5s
+    do:
+      - when: {layout: package}
+        package: {do: stage, name: "${package}", to: "${state.dir}/staged"}
+      - when: {layout: tree|binary}
+        fetch: artifact
+      - when: {layout: tree|binary, artifact.file: .+}
+        unpack: {from: "${artifact.file}", to: "${root}/releases/${release.version}"}
+      - title: find the programs in the release
+        when: {layout: tree|binary, artifact.file: .+}
+        run: [sh, "${script.member}", flatten, "${root}/releases/${release.version}"]
+  check:
+    within: 1m
+    estimate: 300ms
+    do:
+      - title: the release runs and accepts the member's flags
+        when: {layout: package, artifact.file: .+}
+        run: [sh, "${script.member}", preflight, "${state.dir}/staged/usr/bin", "${release.version}"]
+        unless: [{run: [test, "${release.previous}", "=", "${release.version}"]}]
+      - title: the release runs and accepts the member's flags
+        when: {layout: tree|binary}
+        run: [sh, "${script.member}", preflight, "${root}/releases/${release.version}", "${release.version}"]
+        unless: [{run: [test, "${release.previous}", "=", "${release.version}"]}]
+  backup:
+    within: 1h
+    estimate: 1s
+    do:
+      - title: save a snapshot and verify its checksum
+        run: [sh, "${script.member}", snapshot, "${backup.dir}/snapshot.db"]
+      - archive: {paths: ["${backup.dir}/snapshot.db"], to: "${backup.dir}/etcd.tar.zst"}
+      - remove: {paths: ["${backup.dir}/snapshot.db"]}
+  drain:
+    within: 1m
+    estimate: 200ms
+    do:
+      - title: transfer the leadership to another member
+        run: [sh, "${script.member}", transfer-leadership, "${state.dir}/term"]
+        until: [{run: [sh, "${script.member}", transferred, "${state.dir}/term"]}]
+  stop:
+    within: 5m
+    estimate: 1s
+    do:
+      - title: stop the member
+        run: [sh, "${script.member}", stop]
+        until: [{run: [sh, "${script.member}", stopped]}]
+  install:
+    within: 15m
+    estimate: 1s
+    do:
+      - when: {layout: package}
+        package: {do: install, name: "${package}"}
+      - when: {layout: binary}
+        copy: {from: "${root}/releases/${release.version}/etcd", to: "${bin}/etcd"}
+      - when: {layout: binary}
+        copy: {from: "${root}/releases/${release.version}/etcdctl", to: "${bin}/etcdctl"}
+      - when: {layout: tree|binary}
+        link: {path: "${root}/current", to: "${root}/releases/${release.version}"}
+  start:
+    within: 10m
+    estimate: 2s
+    do:
+      - title: start the member
+        run: [sh, "${script.member}", start]
+      - title: the expected release runs
+        wait: true
+        until: [{version: "${release.version}"}]
+        every: 500ms
+        within: 30s
+  # The leadership is not returned, which would interrupt the clients once more.
+  undrain:
+    within: 1m
+    estimate: 100ms
+    do:
+      - title: the member serves reads
+        wait: true
+        unless: [{run: [sh, "${script.member}", stopped]}]
+        until: [{run: [sh, "${script.member}", health]}]
+        every: 500ms
+  cleanup:
+    within: 5m
+    estimate: 100ms
+    do:
+      - title: keep the newest releases
+        when: {layout: tree|binary}
+        remove: {paths: ["${root}/releases"], keep: 3}
+      - when: {layout: package}
+        package: {do: clean, name: "${package}", keep: 3}
+      - remove: {paths: ["${state.dir}/staged"]}
+scripts:
+  server: {file: lib/server.sh}
+  common: {file: etcd/common.sh}
+  discover: {file: etcd/discover.sh}
+  member: {file: etcd/member.sh}

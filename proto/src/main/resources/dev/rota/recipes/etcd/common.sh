@@ -1,0 +1,49 @@
+# shellcheck shell=sh disable=SC2153 # the recipe sets the ROTA_* variables
+# Functions that reach the etcd member, for the other scripts.
+product=etcd
+# shellcheck source-path=SCRIPTDIR source=../lib/server.sh
+. "$ROTA_SERVER"
+
+is_server() { grep -qsx etcd "/proc/$1/comm"; }
+
+# ctl_at URL ARGUMENT...: the password goes into the environment, which other users cannot read.
+ctl_at() (
+  endpoint=$1
+  shift
+  export ETCDCTL_API=3
+  if [ -n "$ROTA_CREDENTIALS" ]; then
+    ETCDCTL_USER=$(cat "$ROTA_CREDENTIALS") || exit 1
+    export ETCDCTL_USER
+  fi
+  case $endpoint in
+    https:*) set -- ${ROTA_CACERT:+--cacert "$ROTA_CACERT"} ${ROTA_CERT:+--cert "$ROTA_CERT"} ${ROTA_KEY:+--key "$ROTA_KEY"} "$@" ;;
+  esac
+  exec "$ROTA_BIN/etcdctl" --endpoints "$endpoint" "$@"
+)
+
+ctl() { ctl_at "$ROTA_URL" "$@"; }
+
+# status URL: prints the member's id, its version, the Raft term, and true if it leads.
+status() {
+  answer=$(ctl_at "$1" --dial-timeout 2s --command-timeout 2s endpoint status) || return 1
+  echo "$answer" | awk -F ', ' '{ print $2, $3, ($6 ~ /^[0-9]/ ? $6 : $7), $5 }' # 3.4 added a column before the term
+}
+
+answers() { status "$ROTA_URL"; }
+
+# Prints the id, a client URL and the name of each voting member. One that has never started has no URL, and its id as its name.
+voters() {
+  list=$(ctl member list) || return 1
+  echo "$list" | awk -F ', ' '$6 != "true" { sub(/,.*/, "", $5); print $1, ($5 == "" ? "-" : $5), ($3 == "" ? $1 : $3) }'
+}
+
+# Prints the id, true if it leads, and the name of each voting member that answers at its URL.
+running() {
+  list=$(voters) || return 1
+  echo "$list" | {
+    while read -r id url name; do
+      [ "$url" = - ] || status "$url" 2>/dev/null | awk -v id="$id" -v name="$name" '$1 == id { print id, $4, name }' &
+    done
+    wait
+  } | sort
+}

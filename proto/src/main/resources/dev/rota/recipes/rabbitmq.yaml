@@ -1,0 +1,162 @@
+# RabbitMQ from a package, or a tree of generic Unix releases. deploy/doc/products/rabbitmq.md explains each phase.
+format: 1
+recipe: rabbitmq
+about: Message broker; its quorum queues and its metadata need a majority of the nodes.
+version:
+  detect: {run: [sh, "${script.node}", version], capture: '^(?<version>\d\S*)$'}
+path:
+  rule: direct
+  minimum: "3.10"
+  stepping_stones:
+    - {via: "3.11", to: ">=3.12", why: RabbitMQ 3.12 can only be reached from 3.11.}
+    - {via: "3.12", to: ">=3.13", why: RabbitMQ 3.13 can only be reached from 3.12.}
+    - {via: "3.13", to: ">=4.0", why: RabbitMQ 4 can only be reached from 3.13.}
+    - {via: "4.2", to: ">=4.3", why: RabbitMQ 4.3 can only be reached from 4.2.}
+  banned:
+    - {from: ">=3.11 <3.11.18", to: ">=3.12", why: RabbitMQ 3.12 needs 3.11.18 or later.}
+downgrade: false
+# Quorum queues, Khepri and pause_minority need a majority. After a full stop, nodes also wait for each other, so all must start together.
+quorum: majority
+while_stopped: [check]
+parameters:
+  # Discovered from the running node.
+  layout: {default: tree, about: "How RabbitMQ is installed: package, tree or other."}
+  package: {default: rabbitmq-server, about: The package that contains RabbitMQ.}
+  sbin: {default: "${root}/current/sbin", about: Directory of rabbitmqctl and the other tools.}
+  erl_call: {default: "", about: "Erlang's erl_call, for fast queries; empty to use rabbitmqctl."}
+  unit: {default: "", about: RabbitMQ's systemd unit; empty if it has none.}
+  user: {default: "", about: The system user that RabbitMQ runs as.}
+  erlang_node: {default: "rabbit@${node.name}", about: The node's Erlang name.}
+  # Optional.
+  root: {default: /opt/rabbitmq, about: "Layout tree: directory of the releases; ${root}/current points to the running one."}
+  command: {default: "", about: "Without a unit: a program that runs rabbitmq-server in the foreground."}
+  pid: {default: "", about: "Without a unit: RabbitMQ's own pid file."}
+  log: {default: "", about: "Without a unit: the file for the output of the command."}
+environment:
+  ROTA_STATE: "${state.dir}"
+  ROTA_LAYOUT: "${layout}"
+  ROTA_SBIN: "${sbin}"
+  ROTA_ERL_CALL: "${erl_call}"
+  ROTA_UNIT: "${unit}"
+  ROTA_USER: "${user}"
+  ROTA_NODE: "${erlang_node}"
+  ROTA_ROOT: "${root}"
+  ROTA_COMMAND: "${command}"
+  ROTA_PID: "${pid}"
+  ROTA_LOG: "${log}"
+  ROTA_COMMON: "${script.common}"
+  ROTA_SERVER: "${script.server}"
+  ROTA_RELEASE_ERL: "${script.release-erl}"
+discover: {run: [sh, "${script.discover}"], each: '^(?<name>\w+)=(?<value>.*)$'}
+survey: {run: [sh, "${script.node}", survey], each: '^(?<name>\w+)=(?<value>.*)$'}
+member: "${erlang_node}"
+members: {run: [sh, "${script.node}", members], each: '^(?<member>\S+@\S+)$'}
+voters: {run: [sh, "${script.node}", voters], each: '^(?<member>\S+@\S+)$'}
+health:
+  - run: [sh, "${script.node}", health]
+# A queue may have replicas on only some nodes, so a majority of the cluster is not enough.
+ok_to_stop:
+  - run: [sh, "${script.node}", quorum-safe]
+  - run: [sh, "${script.node}", mirrors-safe]
+installed: "${root}/current"
+phases:
+  stage:
+    within: 15m
+    estimate: 5s
+    do:
+      - when: {layout: package}
+        package: {do: stage, name: "${package}", to: "${state.dir}/staged"}
+      - when: {layout: tree}
+        fetch: artifact
+      - when: {layout: tree, artifact.file: .+}
+        unpack: {from: "${artifact.file}", to: "${root}/releases/${release.version}"}
+      - title: find the programs in the release
+        when: {layout: tree, artifact.file: .+}
+        run: [sh, "${script.node}", flatten, "${root}/releases/${release.version}"]
+  check:
+    within: 2m
+    estimate: 2s
+    do:
+      - title: the feature flags that the release requires are enabled
+        when: {layout: package, artifact.file: .+}
+        run: [sh, "${script.node}", preflight-package, "${state.dir}/staged", "${release.version}", "${release.previous}"]
+        unless: [{run: [test, "${release.previous}", "=", "${release.version}"]}]
+      - title: the release accepts this Erlang, and the feature flags that it requires are enabled
+        when: {layout: tree}
+        run: [sh, "${script.node}", preflight, "${root}/releases/${release.version}/plugins", "${release.version}", "${release.previous}"]
+        unless: [{run: [test, "${release.previous}", "=", "${release.version}"]}]
+  backup:
+    within: 15m
+    estimate: 2s
+    do:
+      - title: export users, permissions, policies, exchanges and queues
+        run: [sh, "${script.node}", definitions, "${backup.dir}/definitions.json"]
+      - archive: {paths: ["${backup.dir}/definitions.json"], to: "${backup.dir}/rabbitmq.tar.zst"}
+      - remove: {paths: ["${backup.dir}/definitions.json"]}
+  drain:
+    within: 15m
+    estimate: 2s
+    do:
+      - title: close listeners and connections, and transfer the queue leaders
+        run: [sh, "${script.node}", drain]
+        until: [{run: [sh, "${script.node}", mode], expect: ['^maintenance$']}]
+  stop:
+    within: 10m
+    estimate: 3s
+    do:
+      - title: stop the node
+        run: [sh, "${script.node}", stop]
+        until: [{run: [sh, "${script.node}", stopped]}]
+        every: 250ms
+  install:
+    within: 15m
+    estimate: 5s
+    do:
+      - when: {layout: package}
+        package: {do: install, name: "${package}"}
+      - when: {layout: tree}
+        link: {path: "${root}/current", to: "${root}/releases/${release.version}"}
+  start:
+    within: 30m
+    estimate: 10s
+    do:
+      - title: start the node
+        run: [sh, "${script.node}", start]
+      - title: the expected release runs
+        wait: true
+        until: [{version: "${release.version}"}]
+        every: 500ms
+        within: 30s
+  # A restart ends maintenance mode, so this acts only on a node that was drained and not stopped.
+  undrain:
+    within: 2m
+    estimate: 100ms
+    do:
+      - title: leave maintenance mode
+        run: [sh, "${script.node}", revive]
+        unless: [{run: [sh, "${script.node}", mode], expect: ['^regular$']}]
+        until: [{run: [sh, "${script.node}", mode], expect: ['^regular$']}]
+  finalize:
+    within: 1h
+    estimate: 5s
+    do:
+      - title: enable all stable feature flags
+        run: [sh, "${script.node}", enable-flags]
+        until: [{run: [sh, "${script.node}", flags-enabled]}]
+        every: 1s
+  cleanup:
+    within: 5m
+    estimate: 100ms
+    do:
+      - title: keep the newest releases
+        when: {layout: tree}
+        remove: {paths: ["${root}/releases"], keep: 3}
+      - when: {layout: package}
+        package: {do: clean, name: "${package}", keep: 3}
+      - remove: {paths: ["${state.dir}/staged"]}
+scripts:
+  server: {file: lib/server.sh}
+  common: {file: rabbitmq/common.sh}
+  discover: {file: rabbitmq/discover.sh}
+  node: {file: rabbitmq/node.sh}
+  release-erl: {file: rabbitmq/release.erl}

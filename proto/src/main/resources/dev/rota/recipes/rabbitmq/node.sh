@@ -1,0 +1,96 @@
+# shellcheck shell=sh disable=SC2153 # the recipe sets the ROTA_* variables
+# sh node COMMAND [ARGUMENT...]: the queries and actions of the RabbitMQ recipe.
+set -eu
+# shellcheck source-path=SCRIPTDIR source=common.sh
+. "$ROTA_COMMON"
+
+in_maintenance='rabbit_maintenance:is_being_drained_local_read(node())'
+
+# flags enabled|disabled [STABILITY]
+flags() { ask "[Name || {Name, Flag} <- maps:to_list(rabbit_feature_flags:list($1)), maps:get(stability, Flag, stable) =/= ${2:-none}]"; }
+
+disabled_stable_flags() { flags disabled experimental; }
+
+# none WHAT COMMAND...: fails unless the command succeeds and prints nothing.
+none() {
+  what=$1
+  shift
+  found=$("$@")
+  [ -z "$found" ] || fail "$what: $(echo "$found" | paste -sd ' ' -)"
+}
+
+problems() {
+  ask "[maintenance_mode || $in_maintenance] ++ [resource_alarm || rabbit_alarm:get_local_alarms() =/= []]
+    ++ [virtual_host_down || rabbit_vhost_sup_sup:check() =/= []] ++ [network_partition || rabbit_node_monitor:partitions() =/= []]"
+}
+
+survey() {
+  survey_service
+  [ "$ROTA_LAYOUT" != other ] ||
+    unsupported "RabbitMQ is neither a package nor in $ROTA_ROOT/releases. Move it there and start it through the link $ROTA_ROOT/current, or set the parameter root"
+  (answers) >/dev/null 2>&1 || return 0
+  # By default a release tarball keeps these inside its own directory, where the next release would not find them.
+  if [ "$ROTA_LAYOUT" = tree ]; then
+    inside=$(ask '[Path || Path <- [rabbit_mnesia:dir(), rabbit_plugins:enabled_plugins_file() | rabbit_config:config_files()], filelib:is_file(Path)]' |
+      while read -r path; do
+        case $path in "$ROTA_ROOT"/current/* | "$(readlink -f "$ROTA_ROOT/current")"/*) echo "$path" ;; esac
+      done | head -n 1)
+    [ -z "$inside" ] || unsupported "$inside is inside the release's directory. Move RabbitMQ's data and configuration out of it"
+  fi
+  disabled=$(disabled_stable_flags | paste -sd ' ' -)
+  [ -z "$disabled" ] || echo "warning=these feature flags are disabled, and an upgrade enables them at its end: $disabled"
+}
+
+# preflight PLUGINS VERSION PREVIOUS: inspects the staged release with the installed Erlang.
+preflight() {
+  [ -d "$1/rabbit-$2" ] || fail "the release does not contain RabbitMQ $2"
+  # A package depends on the Erlang that it needs, and may bring it along.
+  [ "$ROTA_LAYOUT" = package ] || inspect "$1" erlang
+  (answers) >/dev/null 2>&1 || return 0
+  required=$(inspect "$1" required_flags)
+  disabled=$(flags disabled)
+  missing=$(echo "$disabled" | grep -xF -e "$required" | paste -sd ' ' -)
+  [ -z "$missing" ] ||
+    fail "RabbitMQ $2 requires these feature flags, which are disabled: $missing. Run rabbitmqctl enable_feature_flag for each"
+  case $3:$2 in
+    3.13.*:4.*) if flags enabled | grep -qx khepri_db; then fail "RabbitMQ 3.13 with the flag khepri_db cannot be upgraded to $2"; fi ;;
+  esac
+}
+
+inspect() { as_node env ERL_CRASH_DUMP_BYTES=0 erl -noshell -boot no_dot_erlang -eval "$(cat "$ROTA_RELEASE_ERL")" -extra "$@"; }
+
+# definitions FILE: they include password hashes.
+definitions() {
+  umask 077
+  mkdir -p "${1%/*}"
+  cli rabbitmqctl export_definitions - >"$1"
+  if ! grep -q '"vhosts"' "$1" || ! tail -c 4 "$1" | grep -q '}$'; then fail "the exported definitions are incomplete"; fi
+}
+
+# Mirrored classic queues exist only before 4.0.
+mirrors_safe() {
+  version=$(answers)
+  case $version in 3.*) cli rabbitmq-queues check_if_node_is_mirror_sync_critical ;; esac
+}
+
+case $1 in
+  survey) survey ;;
+  version) answers ;;
+  health) none "the node does not serve" problems ;;
+  voters) ask 'try rabbit_nodes:list_members() catch error:undef -> rabbit_nodes:all() end' ;;
+  members) ask 'try rabbit_nodes:list_running() catch error:undef -> rabbit_nodes:all_running() end' ;;
+  quorum-safe) cli rabbitmq-queues check_if_node_is_quorum_critical ;;
+  mirrors-safe) mirrors_safe ;;
+  flatten) flatten "$2" sbin/rabbitmq-server ;;
+  preflight) preflight "$2" "$3" "$4" ;;
+  preflight-package) preflight "$(echo "$2"/usr/lib/rabbitmq/lib/*/plugins)" "$3" "$4" ;;
+  definitions) definitions "$2" ;;
+  mode) ask "case $in_maintenance of true -> [maintenance]; false -> [regular] end" ;;
+  drain | revive) cli rabbitmq-upgrade "$1" ;;
+  stop) stop_server ;;
+  stopped) server_stopped ;;
+  start) start_server ;;
+  enable-flags) cli rabbitmqctl enable_feature_flag all ;;
+  flags-enabled) none "these feature flags are disabled" disabled_stable_flags ;;
+  *) fail "unknown command $1" ;;
+esac
