@@ -53,7 +53,7 @@ public final class HoldAnswers {
         boolean skippable = !stuck.isEmpty()
                 && stuck.entrySet().stream()
                         .allMatch(e ->
-                                SkipRules.obstacle(s, e.getKey(), e.getValue()).isEmpty());
+                                SkipRules.helps(s, e.getKey(), e.getValue()));
         if (skippable) {
             answers.add(new Answer("skip", without(s, stuck), "rota rollouts skip " + id));
         }
@@ -130,6 +130,7 @@ public final class HoldAnswers {
     private static String without(RolloutState s, Map<String, Stuck> stuck) {
         return stuck.entrySet().stream()
                 .map(e -> SkipRules.effect(s, e.getKey(), e.getValue()))
+                .distinct()
                 .collect(Collectors.joining("; "));
     }
 }

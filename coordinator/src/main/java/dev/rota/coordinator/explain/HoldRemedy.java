@@ -41,6 +41,8 @@ final class HoldRemedy {
                 "check which installation the service starts on " + atFault(s, h) + ", then retry";
             case NO_SLOT -> "bring the other nodes back into service, then retry";
             case NO_PEER -> "bring another node back into service, then retry";
+            case QUORUM -> h.faulty().isEmpty() ? "start the members that are down, or remove dead ones from the product, then retry" : "bring " + String.join(", ", h.faulty()) + " back into service, then retry";
+            case NOT_OK_TO_STOP -> "wait until the product can spare " + h.node() + ", or fix what it reports, then retry";
             case PROBE_FAILS -> "check the service and the probe's target, then retry";
             case BLOCKED -> "clear what the blocker reports, then retry";
             case SAFETY_RULE -> "remove the cause, then retry; otherwise roll back or abort";
@@ -59,10 +61,13 @@ final class HoldRemedy {
     }
 
     /**
-     * The subject of a gate's first problem, or else of the hold's sentence. A hold stores the node in its turn; the node at fault is
-     * only in the text, also in that of older versions.
+     * The subject of a gate's first problem, or else of the hold's sentence. Holds of older versions name the node at fault
+     * only in the text.
      */
     private static String atFault(RolloutState s, Held h) {
+        if (!h.faulty().isEmpty()) {
+            return h.faulty().get(0);
+        }
         return Stream.concat(h.evidence().stream().limit(1), Stream.of(h.sentence()))
                 .map(text -> text.replaceFirst("^the agent of ", "").split(" ", 2)[0])
                 .filter(name ->

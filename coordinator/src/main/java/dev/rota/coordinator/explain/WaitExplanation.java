@@ -67,6 +67,11 @@ public record WaitExplanation(
                 .orElse(why);
     }
 
+    /** The same for a rollout whose recipe may have changed. */
+    public static WaitExplanation explain(RolloutState s, Calendar calendar, Predicate<String> connected, Instant now, RecipeStatus recipe) {
+        return recipe.applyTo(s, explain(s, calendar, connected, now));
+    }
+
     private static WaitExplanation mixed(WaitExplanation why, MixedVersions mixed, Instant now) {
         boolean alarm = why.code().isEmpty() && mixed.tooLong(now);
         List<String> evidence = new ArrayList<>(List.of(mixed.sentence(now)));
@@ -180,6 +185,11 @@ public record WaitExplanation(
                 + (upgraded.isEmpty()
                         ? ""
                         : "; still on " + (reload ? "the new modules" : s.hop().to()) + ": " + upgraded);
+    }
+
+    /** The answers that can work with the recipe that the agents have. */
+    public static List<Answer> answers(RolloutState s, RecipeStatus recipe) {
+        return recipe.answers(s, answers(s));
     }
 
     /** What a person may answer now. */

@@ -20,6 +20,9 @@ import java.util.TreeSet;
 /** Records the expected state of nodes and compares observations with it. */
 public final class Drift {
 
+    /** Stands for a node that is down and was never observed, so that any missing member may be this one. */
+    public static final String UNNAMED = "";
+
     private Drift() {}
 
     /**
@@ -57,6 +60,9 @@ public final class Drift {
         TreeSet<String> fewer = new TreeSet<>(recorded);
         listed.forEach(fewer::remove);
         fewer.removeAll(down);
+        if (down.contains(UNNAMED)) {
+            fewer.clear();
+        }
         if (!more.isEmpty()) {
             all.add("lists members that were not recorded: " + NameLists.text(more));
         }
@@ -107,7 +113,9 @@ public final class Drift {
         }
         boolean whole = r.plan().members().stream().allMatch(m -> facts.serving(m.node()));
         if (!whole || !facts.upgraded().isEmpty()) {
-            List<String> members = whole ? members(r.plan()) : List.of();
+            // Gates tolerate members that the plan does not know, so a quorum product's lists are not the plan's.
+            boolean exact = whole && r.plan().safeguards().absent().isEmpty() && !r.plan().safeguards().quorum();
+            List<String> members = exact ? members(r.plan()) : List.of();
             r.plan().members().forEach(m -> recorded.computeIfPresent(m.node(), (n, x) -> x.withMembers(members)));
         }
         return before.withRecorded(recorded);

@@ -1,5 +1,10 @@
 package dev.rota.coordinator.plan;
 
+import dev.rota.coordinator.domain.plan.NodeSelection;
+import java.util.function.Predicate;
+import dev.rota.coordinator.domain.inventory.Quorum;
+import dev.rota.coordinator.domain.plan.Safeguards;
+import dev.rota.coordinator.domain.inventory.Survey;
 import dev.rota.contract.Phase;
 import dev.rota.contract.Recipe;
 import dev.rota.contract.RefusalCode;
@@ -79,6 +84,26 @@ public record PlanInputs(
 
     /** What keeps a cluster from being planned for. */
     public Optional<Refused> notReady() {
+        return notReady(node -> false);
+    }
+
+    /**
+     * The same for an operation that can also work on stopped nodes whose release is known. If no node runs, the parameters are more
+     * likely wrong than the product stopped, so the operator must name the nodes.
+     */
+    public Optional<Refused> notReady(NodeSelection selection) {
+        boolean anyRuns = observations.values().stream().anyMatch(o -> o.version().isPresent());
+        return notReady(node -> anyRuns || selection.only().contains(node)).or(this::cannotRejoin);
+    }
+
+    private Optional<Refused> cannotRejoin() {
+        boolean able = !recipe.phases().containsKey(Phase.JOIN) || (recipe.worksWhileStopped(Phase.BACKUP) && recipe.worksWhileStopped(Phase.LEAVE));
+        return stopped().stream().filter(node -> !able).findFirst().map(node -> new Refused(RefusalCode.VERSION_UNKNOWN,
+                "node " + node + " is stopped, and " + recipe.name() + " must run to be backed up and leave its cluster; start it, or plan with --exclude " + node
+                        + ". 'rota doctor " + cluster.name() + "' lists nodes that an earlier rollout stopped"));
+    }
+
+    private Optional<Refused> notReady(Predicate<String> mayBeStopped) {
         Optional<String> unsupported = survey().unsupportedInstallation();
         if (unsupported.isPresent()) {
             return Optional.of(new Refused(RefusalCode.UNSUPPORTED_INSTALLATION, unsupported.get()));
@@ -88,14 +113,14 @@ public record PlanInputs(
             if (o == null) {
                 return Optional.of(new Refused(
                         RefusalCode.NODE_SILENT,
-                        "the agent of node " + n.name() + " does not answer; start it, then plan again"));
+                        "the agent of node " + n.name() + " does not answer; start it, then plan again" + orExclude(n.name())));
             }
-            if (o.version().isEmpty()) {
+            if (o.version().isEmpty() && !(o.stopped() && mayBeStopped.test(n.name()) && installed(o).isPresent())) {
                 String why = o.problems().isEmpty() ? "" : " (" + String.join("; ", o.problems()) + ")";
                 return Optional.of(new Refused(
                         RefusalCode.VERSION_UNKNOWN,
                         "the product on node " + n.name() + " does not report its version" + why
-                                + "; start or repair it, then plan again. 'rota doctor "
+                                + "; start or repair it, then plan again" + orExclude(n.name()) + ". 'rota doctor "
                                 + cluster.name() + "' lists nodes that an earlier rollout stopped"));
             }
         }
@@ -108,10 +133,51 @@ public record PlanInputs(
                                 + "; rejoin them with the product's own commands, then plan again"));
     }
 
-    /** The version that a node of a ready cluster runs. */
+    private String orExclude(String node) {
+        return cluster.nodes().size() > 1 ? ", or use --exclude " + node : "";
+    }
+
+    /** The nodes whose product is stopped. */
+    public List<String> stopped() {
+        return cluster.nodeNames().stream().filter(n -> Optional.ofNullable(observations.get(n)).filter(NodeObservation::stopped).isPresent()).toList();
+    }
+
+    /** The nodes that an operation applies to. */
+    public List<Inventory.Node> selected(NodeSelection selection) {
+        return cluster.nodes().stream().filter(n -> selection.includes(n.name())).toList();
+    }
+
+    /** The product's voting members; empty if they should be reported and no node does. */
+    public Optional<Quorum> quorum() {
+        SortedMap<String, String> members = new TreeMap<>();
+        cluster.nodeNames().forEach(n -> Optional.ofNullable(observations.get(n)).ifPresent(o -> members.put(n, o.member())));
+        return Quorum.of(members, absent.size(), Safeguards.of(recipe, absent).votersListed(), observations);
+    }
+
+    /** The same without the excluded nodes that are down, which become {@link #absent}. */
+    PlanInputs without(NodeSelection selection) {
+        List<String> down = cluster.nodeNames().stream()
+                .filter(n -> !selection.includes(n) && Optional.ofNullable(observations.get(n)).flatMap(NodeObservation::version).isEmpty())
+                .toList();
+        SortedMap<String, NodeObservation> seen = new TreeMap<>(observations);
+        down.forEach(seen::remove);
+        List<Inventory.Node> present = cluster.nodes().stream().filter(n -> !down.contains(n.name())).toList();
+        Inventory.Cluster rest = new Inventory.Cluster(cluster.name(), cluster.recipe(), present, cluster.assume());
+        return new PlanInputs(rest, recipe, releases, notes, notesDigest, seen, measured, failed, now, by, monitoring, recorded, down);
+    }
+
+    /** The running version; of a stopped node, the release on its disk, or else the one that it last ran. */
+    private Optional<Version> installed(NodeObservation o) {
+        return o.version()
+                .or(() -> o.survey().flatMap(Survey::installed))
+                .or(() -> Release.from(o.artifactSha256(), releases).map(Release::version))
+                .or(() -> Optional.ofNullable(recorded.get(o.node())));
+    }
+
+    /** The version that a node of a ready cluster runs or has installed. */
     public Version version(Inventory.Node n) {
         return spelling(
-                Objects.requireNonNull(observations.get(n.name())).version().orElseThrow());
+                installed(Objects.requireNonNull(observations.get(n.name()))).orElseThrow());
     }
 
     /** A node of a ready cluster, as a plan records it. */

@@ -1,5 +1,7 @@
 package dev.rota.coordinator.runtime;
 
+import dev.rota.coordinator.runtime.planning.Finalizations;
+import dev.rota.coordinator.runtime.planning.RecipeAdoption;
 import dev.rota.contract.Recipes;
 import dev.rota.coordinator.domain.inventory.Inventory;
 import dev.rota.coordinator.ledger.CoordinatorState;
@@ -196,7 +198,7 @@ public final class Coordinator implements AutoCloseable {
         this.clocks = new ClockSkewMonitor(addresses.own(), clock);
         LiveNodes nodes = new LiveNodes(inventory, clock, clocks);
         this.agents = nodes::of;
-        ClusterRecipes revisions = new ClusterRecipes(recipes, agents::node);
+        ClusterRecipes revisions = new ClusterRecipes(recipes, agents::node, cluster -> outside.of(cluster).quorum());
         this.revisions = revisions;
         this.agentQueries = new AgentQueries(links, loop, replica::term);
         Supplier<CoordinatorState> committed = replica::state;
@@ -459,6 +461,16 @@ public final class Coordinator implements AutoCloseable {
     /** Starts and controls rollouts. */
     public RolloutCommands rollouts() {
         return rollouts;
+    }
+
+    /** Runs deferred finalize phases. */
+    public Finalizations finalizations() {
+        return new Finalizations(state, config, revisions, proposer, observer, preconditions, rollouts, clock);
+    }
+
+    /** Moves rollouts to a changed recipe. */
+    public RecipeAdoption recipeAdoption() {
+        return new RecipeAdoption(state, config, revisions, proposer, preconditions, rollouts, clock);
     }
 
     /** Changes windows, freezes and the global hold. */

@@ -27,7 +27,7 @@ public record Freeze(
      */
     public boolean stops(Plan plan) {
         return scope.covers(plan)
-                && plan.operation().kind().schedulable()
+                && Scope.kind(plan).schedulable()
                 && (!scope.operations().isEmpty() || !plan.operation().recovers());
     }
 

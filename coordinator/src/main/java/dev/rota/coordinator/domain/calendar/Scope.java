@@ -1,5 +1,6 @@
 package dev.rota.coordinator.domain.calendar;
 
+import dev.rota.contract.OperationKind;
 import dev.rota.coordinator.domain.Mode;
 import dev.rota.coordinator.domain.plan.Plan;
 import java.util.Collections;
@@ -28,7 +29,13 @@ public record Scope(SortedSet<String> clusters, SortedSet<String> operations, Se
 
     /** Whether it is about that plan. */
     public boolean covers(Plan plan) {
-        return covers(plan.cluster(), plan.operation().label(), plan.mode());
+        return covers(plan.cluster(), kind(plan).label(), plan.mode());
+    }
+
+    /** A finalization is the last part of an upgrade. */
+    static OperationKind kind(Plan plan) {
+        OperationKind kind = plan.operation().kind();
+        return kind == OperationKind.FINALIZE ? OperationKind.UPGRADE : kind;
     }
 
     /** Whether it is about such a plan. */

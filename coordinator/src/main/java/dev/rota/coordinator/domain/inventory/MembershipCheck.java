@@ -13,10 +13,10 @@ public final class MembershipCheck {
     /** One sentence for each node that lists other members than the cluster's nodes; nodes that list none are passed over. */
     public static List<String> disagreements(Inventory.Cluster cluster, Map<String, NodeObservation> view) {
         TreeSet<String> expected = new TreeSet<>();
-        cluster.nodeNames().forEach(n -> observed(view, n).ifPresent(o -> expected.add(o.member())));
+        cluster.nodeNames().forEach(n -> observed(view, n).filter(o -> !o.stopped()).ifPresent(o -> expected.add(o.member())));
         List<String> sentences = new ArrayList<>();
         for (String node : cluster.nodeNames()) {
-            Optional<List<String>> listed = observed(view, node).flatMap(NodeObservation::members);
+            Optional<List<String>> listed = observed(view, node).filter(o -> !o.stopped()).flatMap(NodeObservation::members);
             if (listed.isPresent() && !new TreeSet<>(listed.get()).containsAll(expected)) {
                 sentences.add(
                         "expected members " + expected + " on " + node + ", found " + new TreeSet<>(listed.get()));

@@ -1,5 +1,7 @@
 package dev.rota.coordinator.plan.layout;
 
+import java.util.Comparator;
+import java.util.stream.Stream;
 import dev.rota.contract.OperationKind;
 import dev.rota.contract.Phase;
 import dev.rota.contract.Recipe;
@@ -45,32 +47,40 @@ public final class BatchLayout {
     private final List<String> nodes;
     private final Estimates estimates;
     private final OperationKind kind;
+    private final Scope scope;
     private final List<Batch> batches = new ArrayList<>();
 
-    private BatchLayout(Recipe recipe, List<String> nodes, Estimates estimates, OperationKind kind) {
+    /**
+     * What the batches include.
+     *
+     * @param stopped nodes whose turns omit the phases that need the running product
+     * @param finalizes whether the recipe's finalize phase follows the turns
+     */
+    public record Scope(OperationKind kind, List<String> stopped, boolean finalizes) {}
+
+    private BatchLayout(Recipe recipe, List<String> nodes, Estimates estimates, Scope scope) {
         this.recipe = recipe;
         this.nodes = nodes;
         this.estimates = estimates;
-        this.kind = kind;
+        this.kind = scope.kind();
+        this.scope = scope;
     }
 
     /** One turn after the other; the nodes of a turn side by side. */
-    public static List<Batch> soft(Recipe recipe, List<List<String>> turns, Estimates estimates, OperationKind kind) {
-        BatchLayout l =
-                new BatchLayout(recipe, turns.stream().flatMap(List::stream).toList(), estimates, kind);
+    public static List<Batch> soft(Recipe recipe, List<List<String>> turns, Estimates estimates, Scope scope) {
+        BatchLayout l = new BatchLayout(recipe, turns.stream().flatMap(List::stream).toList(), estimates, scope);
         l.prepare();
         for (List<String> turn : turns) {
-            l.some(kind.label() + " " + String.join(", ", turn), turn, SOFT_TURN, true);
+            l.some(l.kind.label() + " " + String.join(", ", turn), turn, SOFT_TURN, true);
         }
-        l.undo();
-        l.all("clean up", List.of(Phase.CLEANUP), true);
+        l.finish();
         return List.copyOf(l.batches);
     }
 
     /** A full stop by this strategy; who is stopped last is started first. */
     public static List<Batch> fullStop(
-            Recipe recipe, FullStop strategy, List<String> nodes, Estimates estimates, OperationKind kind) {
-        BatchLayout l = new BatchLayout(recipe, nodes, estimates, kind);
+            Recipe recipe, FullStop strategy, List<String> nodes, Estimates estimates, Scope scope) {
+        BatchLayout l = new BatchLayout(recipe, nodes, estimates, scope);
         return strategy == FullStop.SHRINK ? l.shrink() : l.stopAll();
     }
 
@@ -93,14 +103,20 @@ public final class BatchLayout {
         all("install", List.of(Phase.INSTALL), false);
         migrate(firstUp);
         all("catch up", List.of(Phase.RESTORE), false);
-        turn("start " + firstUp, firstUp, List.of(Phase.START, Phase.VERIFY), false);
+        if (recipe.availability().quorum()) {
+            // No member becomes healthy, and some do not finish starting, until a majority runs.
+            List<String> together = Stream.concat(Stream.of(firstUp), others.stream()).toList();
+            some("start all", together, List.of(Phase.START), false);
+            some("verify", together, List.of(Phase.VERIFY), false);
+        } else {
+            turn("start " + firstUp, firstUp, List.of(Phase.START, Phase.VERIFY), false);
         some("start the others", others, List.of(Phase.START), false);
         if (!others.isEmpty()) {
             all("verify", List.of(Phase.VERIFY), false);
         }
+        }
         all("undrain", List.of(Phase.UNDRAIN), false);
-        undo();
-        all("clean up", List.of(Phase.CLEANUP), true);
+        finish();
         return List.copyOf(batches);
     }
 
@@ -121,8 +137,7 @@ public final class BatchLayout {
         for (String node : others) {
             turn("bring back " + node, node, SHRINK_BACK, false);
         }
-        undo();
-        all("clean up", List.of(Phase.CLEANUP), true);
+        finish();
         return List.copyOf(batches);
     }
 
@@ -136,12 +151,20 @@ public final class BatchLayout {
     private void prepare() {
         all("prepare", PREPARE, true);
         if (has(Phase.ANNOUNCE)) {
-            batches.add(new Batch("announce", List.of(lane(nodes.get(0), List.of(Phase.ANNOUNCE))), true));
+            batches.add(new Batch("announce", List.of(lane(runningFirst().get(0), List.of(Phase.ANNOUNCE))), true));
         }
     }
 
-    private void undo() {
-        CompensationBatch.batch(recipe, nodes, estimates).ifPresent(batches::add);
+    private void finish() {
+        CompensationBatch.batch(recipe, runningFirst(), estimates).ifPresent(batches::add);
+        if (scope.finalizes()) {
+            turn("finalize", nodes.get(0), List.of(Phase.FINALIZE), true);
+        }
+        all("clean up", List.of(Phase.CLEANUP), true);
+    }
+
+    private List<String> runningFirst() {
+        return nodes.stream().sorted(Comparator.comparing(scope.stopped()::contains)).toList();
     }
 
     private void migrate(String firstUp) {
@@ -178,6 +201,7 @@ public final class BatchLayout {
                 phases.stream()
                         .filter(p -> has(p) || p == Phase.VERIFY)
                         .filter(p -> p != Phase.MIGRATE || mayMigrate(node))
+ .filter(p -> recipe.worksWhileStopped(p) || !scope.stopped().contains(node))
                         .map(this::step)
                         .toList());
     }

@@ -46,7 +46,8 @@ public final class TurnOrder {
         this.in = in;
         this.request = request;
         this.nodes = nodes;
-        this.atOnce = atOnce;
+        // The product answers ok_to_stop for one node, given that all others stay.
+        this.atOnce = in.recipe().availability().okToStop().isEmpty() ? atOnce : 1;
         this.firstAlone = firstAlone;
         this.masters = masters();
         SortedMap<String, String> zones = new TreeMap<>();

@@ -1,5 +1,6 @@
 package dev.rota.coordinator.plan.maintenance;
 
+import dev.rota.coordinator.domain.plan.NodeSelection;
 import dev.rota.contract.Phase;
 import dev.rota.contract.Recipe;
 import dev.rota.contract.Recipe.PhaseSpec;
@@ -69,13 +70,13 @@ public final class PatchPlanner {
             OperationRequest.Patch choice,
             SortedMap<String, ObservedModules> seen) {
         PatchPlanner planner = new PatchPlanner(in, choice, seen);
-        Optional<Refused> refused = ReloadPlanBuilder.unlisted(in, seen, "packages", "which packages it could update")
+        Optional<Refused> refused = ReloadPlanBuilder.unlisted(in.selected(request.options().selection()), seen, "packages", "which packages it could update")
                 .or(planner::tooMany);
         if (refused.isPresent()) {
             return refused.get();
         }
         Patch patch = new Patch(planner.packages(), choice.reboot(), choice.securityOnly(), system.digest());
-        List<Inventory.Node> nodes = planner.nodes(patch);
+        List<Inventory.Node> nodes = planner.nodes(patch, request.options().selection());
         Optional<Refused> unchecked = planner.unchecked(nodes);
         if (unchecked.isPresent()) {
             return unchecked.get();
@@ -129,8 +130,8 @@ public final class PatchPlanner {
     }
 
     /** Those that have a reason to leave service. */
-    private List<Inventory.Node> nodes(Patch patch) {
-        return in.cluster().nodes().stream()
+    private List<Inventory.Node> nodes(Patch patch, NodeSelection selection) {
+        return in.selected(selection).stream()
                 .filter(n -> patch.packages().containsKey(n.name())
                         || choice.reboot() == Reboot.ALWAYS
                         || (choice.reboot() == Reboot.WHEN_NEEDED && pending(n.name())))

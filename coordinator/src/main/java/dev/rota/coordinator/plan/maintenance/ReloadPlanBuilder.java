@@ -67,13 +67,13 @@ final class ReloadPlanBuilder {
 
     /** What keeps the cluster from being planned for. */
     Optional<Refused> refused() {
-        return staying.refused().or(() -> unlisted(in, seen, "modules", "which modules it has"));
+        return staying.refused(true).or(() -> unlisted(staying.nodes(), seen, "modules", "which modules it has"));
     }
 
     /** Why the plan cannot be made when an agent did not say what it was asked for. */
     static Optional<Refused> unlisted(
-            PlanInputs in, SortedMap<String, ObservedModules> seen, String things, String question) {
-        for (String node : in.cluster().nodeNames()) {
+            List<Inventory.Node> nodes, SortedMap<String, ObservedModules> seen, String things, String question) {
+        for (String node : nodes.stream().map(Inventory.Node::name).toList()) {
             ObservedModules list = seen.get(node);
             if (list == null) {
                 return Optional.of(new Refused(

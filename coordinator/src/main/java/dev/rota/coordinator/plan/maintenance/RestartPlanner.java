@@ -1,5 +1,7 @@
 package dev.rota.coordinator.plan.maintenance;
 
+import dev.rota.coordinator.plan.AvailabilityWarnings;
+import dev.rota.coordinator.plan.PlanBasis;
 import dev.rota.contract.Phase;
 import dev.rota.contract.Recipe;
 import dev.rota.contract.Recipe.FullStop;
@@ -63,7 +65,7 @@ public final class RestartPlanner {
         this.request = request;
         this.patching = patching;
         this.recipe = patching.map(Patching::recipe).orElse(in.recipe());
-        this.nodes = patching.map(Patching::nodes).orElse(in.cluster().nodes());
+        this.nodes = patching.map(Patching::nodes).orElse(in.selected(request.options().selection()));
         this.operation = patching.<Operation>map(Patching::patch).orElseGet(Operation.Restart::new);
         this.staying = new SameVersionPlan(in, request);
         this.bounds =
@@ -95,24 +97,28 @@ public final class RestartPlanner {
     private PlanResult plan() {
         boolean stop = request.options().mode().equals(Optional.of(Mode.FULL_STOP));
         Optional<Refused> refused =
-                staying.refused().or(() -> staying.canaries(nodes)).or(() -> stop ? noCanaries() : outage());
+                staying.refused(false).or(() -> staying.canaries(nodes)).or(() -> stop ? noCanaries() : outage());
         if (refused.isPresent()) {
             return refused.get();
         }
         FullStop strategy = BatchLayout.strategy(recipe, nodes.size());
         List<TurnOrder.Turn> turns = stop
                 ? TurnOrder.fullStop(in, nodes)
-                : TurnOrder.soft(in, request.options().canaries(), nodes, bounds.atOnce(nodes.size()), false);
+                : TurnOrder.soft(in, request.options().canaries(), nodes, bounds.atOnce(in.cluster().nodes().size()), false);
         List<List<String>> order = turns.stream().map(TurnOrder.Turn::nodes).toList();
+        BatchLayout.Scope scope = new BatchLayout.Scope(operation.kind(), in.stopped(), false);
         List<Batch> batches = stop
                 ? BatchLayout.fullStop(
-                        recipe, strategy, order.stream().flatMap(List::stream).toList(), estimates, operation.kind())
-                : BatchLayout.soft(recipe, order, estimates, operation.kind());
+                        recipe, strategy, order.stream().flatMap(List::stream).toList(), estimates, scope)
+                : BatchLayout.soft(recipe, order, estimates, scope);
         TurnsBuilder places = new TurnsBuilder();
         places.add(turns, 0, batches, !stop && request.options().canaries().pauseAfter());
+        List<String> warnings = new ArrayList<>(in.survey().warnings(nodes));
+        warnings.addAll(AvailabilityWarnings.of(in, nodes, false));
         return new Planned(PlanBuilder.of(in, request, in::member)
                 .turns(places.turns())
-                .evidence(Evidence.of(byHand(batches), in.survey().warnings(nodes)))
+                .evidence(Evidence.of(byHand(batches), warnings))
+ .basis(PlanBasis.stopped(in.stopped()))
                 .build(operation, List.of(hop(stop, strategy)), batches));
     }
 
@@ -126,7 +132,7 @@ public final class RestartPlanner {
 
     /** Nobody should learn only from the users that a restart was an outage. */
     private Optional<Refused> outage() {
-        if (!ModeDecision.notClustered(in).decided()) {
+        if (!ModeDecision.notClustered(in, request).decided()) {
             return bounds.refused(in.cluster().nodes().size());
         }
         String why = in.recipe().clustered()
@@ -144,7 +150,7 @@ public final class RestartPlanner {
         List<Reason> reasons = new ArrayList<>();
         reasons.add(ModeDecision.operatorChoice(request));
         if (!stop) {
-            reasons.add(ModeDecision.notClustered(in));
+            reasons.add(ModeDecision.notClustered(in, request));
         }
         String kept = "nodes restart with version " + version;
         reasons.add(new Reason(

@@ -29,13 +29,13 @@ final class SameVersionPlan {
     }
 
     /** What keeps the cluster from being planned for. */
-    Optional<Refused> refused() {
-        return in.notReady().or(() -> MonitoringPlanner.refused(in, request)).or(this::mixed);
+    Optional<Refused> refused(boolean needsProduct) {
+        return (needsProduct ? in.notReady() : in.notReady(request.options().selection())).or(() -> MonitoringPlanner.refused(in, request)).or(this::mixed);
     }
 
     private Optional<Refused> mixed() {
         TreeSet<Version> versions =
-                in.cluster().nodes().stream().map(n -> in.version(n)).collect(Collectors.toCollection(TreeSet::new));
+                nodes().stream().map(n -> in.version(n)).collect(Collectors.toCollection(TreeSet::new));
         return versions.size() > 1
                 ? Optional.of(new Refused(
                         RefusalCode.MIXED_VERSIONS,
@@ -51,14 +51,19 @@ final class SameVersionPlan {
                 .map(why -> new Refused(RefusalCode.CANARY, why));
     }
 
-    /** What all nodes run. */
+    /** The selected nodes. */
+    List<Inventory.Node> nodes() {
+        return in.selected(request.options().selection());
+    }
+
+    /** What the selected nodes run. */
     Version version() {
-        return in.version(in.cluster().nodes().get(0));
+        return in.version(nodes().get(0));
     }
 
     /** What all nodes run from; without a name where that is no release of the catalogue, without a digest where they differ or it is not known. */
     ArtifactRef artifact() {
-        List<String> digests = in.cluster().nodeNames().stream()
+        List<String> digests = nodes().stream().map(Inventory.Node::name)
                 .flatMap(n -> Optional.ofNullable(in.observations().get(n)).stream())
                 .map(NodeObservation::artifactSha256)
                 .distinct()

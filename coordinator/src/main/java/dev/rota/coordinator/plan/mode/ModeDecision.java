@@ -1,5 +1,6 @@
 package dev.rota.coordinator.plan.mode;
 
+import dev.rota.coordinator.domain.inventory.Inventory;
 import dev.rota.contract.PathRule;
 import dev.rota.contract.PathRule.By;
 import dev.rota.contract.Version;
@@ -42,7 +43,7 @@ public record ModeDecision(Mode mode, List<Reason> reasons) {
         List<Reason> looked = new ArrayList<>();
         for (Rule rule : List.<Rule>of(
                 (i, r, h) -> operatorChoice(r),
-                (i, r, h) -> notClustered(i),
+                (i, r, h) -> notClustered(i, r),
                 (i, r, h) -> pathSkips(i, h, target),
                 (i, r, h) -> notesBan(i, h, notes),
                 (i, r, h) -> notesUnclear(i, upgrade, notes),
@@ -99,6 +100,15 @@ public record ModeDecision(Mode mode, List<Reason> reasons) {
                 Code.OPERATOR_CHOICE,
                 asked ? "the operator asked for a full stop" : "the operator did not ask for a full stop",
                 asked);
+    }
+
+    /** Nodes that are already stopped can take their turns while a single node serves. */
+    public static Reason notClustered(PlanInputs in, PlanRequest request) {
+        Reason general = notClustered(in);
+        boolean onlyStopped = in.recipe().clustered()
+                && in.observations().values().stream().anyMatch(NodeObservation::healthy)
+                && in.selected(request.options().selection()).stream().map(Inventory.Node::name).allMatch(in.stopped()::contains);
+        return onlyStopped ? new Reason(Code.NOT_CLUSTERED, "the selected nodes are already stopped", false) : general;
     }
 
     public static Reason notClustered(PlanInputs in) {

@@ -1,5 +1,9 @@
 package dev.rota.coordinator.plan.upgrade;
 
+import dev.rota.coordinator.plan.AvailabilityWarnings;
+import java.util.stream.IntStream;
+import dev.rota.contract.Phase;
+import dev.rota.contract.Recipe;
 import dev.rota.contract.Change;
 import dev.rota.contract.OperationKind;
 import dev.rota.contract.Recipe.FullStop;
@@ -49,6 +53,7 @@ final class HopPlanner {
     private final PlanRequest request;
     private final OperationRequest.Upgrade upgrade;
     private final List<Inventory.Node> todo;
+    private final boolean partial;
     private final ProductNotes notes;
     private final GateSettings gate;
     private final AvailabilityBounds bounds;
@@ -62,9 +67,11 @@ final class HopPlanner {
     /**
      * Creates it.
      *
-     * @param todo the nodes that do not run the target yet; all run the same version
+     * @param todo the selected nodes that do not run the target yet; all run the same version
+     * @param partial some nodes stay behind
      */
-    HopPlanner(PlanInputs in, PlanRequest request, OperationRequest.Upgrade upgrade, List<Inventory.Node> todo) {
+    HopPlanner(PlanInputs in, PlanRequest request, OperationRequest.Upgrade upgrade, List<Inventory.Node> todo, boolean partial) {
+        this.partial = partial;
         this.in = in;
         this.request = request;
         this.upgrade = upgrade;
@@ -99,7 +106,7 @@ final class HopPlanner {
                                 + ", which is not in the catalogue: add it ('rota releases add "
                                 + in.recipe().name() + " " + hop.to() + " --file FILE'), then plan again");
             }
-            Optional<Refused> refused = add(hop, target.get());
+            Optional<Refused> refused = add(hop, target.get(), hop.to().equals(hops.get(hops.size() - 1).to()));
             if (refused.isPresent()) {
                 return refused.get();
             }
@@ -111,10 +118,12 @@ final class HopPlanner {
         }
         Version from = planned.get(0).from();
         Version to = planned.get(planned.size() - 1).to();
+        SortedMap<String, String> basis = PlanBasis.of(in.cluster(), in.releases(), in.notesDigest(), from, to);
+        basis.putAll(PlanBasis.stopped(in.stopped()));
         return new Planned(PlanBuilder.of(in, request, in::member)
                 .turns(places.turns())
                 .evidence(evidence(hops))
-                .basis(PlanBasis.of(in.cluster(), in.releases(), in.notesDigest(), from, to))
+                .basis(basis)
                 .build(new Operation.Upgrade(), planned, batches));
     }
 
@@ -125,7 +134,9 @@ final class HopPlanner {
         detected.forEach(assumed::remove);
         boolean allStop = planned.stream().anyMatch(h -> h.mode() == Mode.FULL_STOP);
         List<String> warnings = new ArrayList<>(survey.conflicts(in.assumptions(upgrade)));
-        warnings.addAll(survey.warnings(allStop ? in.cluster().nodes() : todo));
+        List<Inventory.Node> nodes = allStop ? in.selected(request.options().selection()) : todo;
+        warnings.addAll(survey.warnings(nodes));
+        warnings.addAll(AvailabilityWarnings.of(in, nodes, true));
         return new Evidence(
                 findings.stream().distinct().limit(Evidence.MAX_FINDINGS).toList(),
                 manual,
@@ -170,7 +181,7 @@ final class HopPlanner {
         return failed(hops).isPresent() ? upgrade.again() : "";
     }
 
-    private Optional<Refused> add(Hop hop, Release target) {
+    private Optional<Refused> add(Hop hop, Release target, boolean last) {
         HopNotes read = HopNotes.of(in, upgrade, hop, notes);
         SqlSchedule sql = SqlSchedule.of(in, hop, read, notes);
         ModeDecision decision = ModeDecision.of(in, request, upgrade, hop, target, read, sql);
@@ -180,7 +191,7 @@ final class HopPlanner {
         }
         boolean whole = !planned.isEmpty() || decision.mode() == Mode.FULL_STOP;
         boolean soft = decision.mode() == Mode.SOFT;
-        List<Inventory.Node> nodes = whole ? in.cluster().nodes() : todo;
+        List<Inventory.Node> nodes = whole ? in.selected(request.options().selection()) : todo;
         List<TurnOrder.Turn> turns = soft
                 ? TurnOrder.soft(
                         in,
@@ -194,15 +205,28 @@ final class HopPlanner {
         FullStop strategy =
                 BatchLayout.strategy(in.recipe(), in.cluster().nodes().size());
         Estimates estimates = new Estimates(in.recipe(), in.measured(), gate);
+        boolean finalizes = !partial && hop.change() != Change.DOWNGRADE && !(last && request.options().deferFinalize());
+        BatchLayout.Scope scope = new BatchLayout.Scope(OperationKind.UPGRADE, planned.isEmpty() ? in.stopped() : List.of(), finalizes);
         List<Plan.Batch> work = soft
-                ? BatchLayout.soft(in.recipe(), order, estimates, OperationKind.UPGRADE)
-                : BatchLayout.fullStop(in.recipe(), strategy, oneByOne, estimates, OperationKind.UPGRADE);
+                ? BatchLayout.soft(in.recipe(), order, estimates, scope)
+                : BatchLayout.fullStop(in.recipe(), strategy, oneByOne, estimates, scope);
+        Optional<Refused> unprotected = withoutBackup(work, soft);
+        if (unprotected.isPresent()) {
+            return unprotected;
+        }
         SqlLayout layout = new SqlLayout(in.recipe(), decision.mode(), sql, work);
         List<Plan.Batch> own = layout.batches();
         String obstacle = planned.isEmpty() ? rollbackObstacle() : "";
         int first = batches.size();
 
-        manual.addAll(ManualSteps.of(in.recipe(), hop, read, decision.mode(), manual.size(), first, layout));
+        if (partial && !layout.steps(first).isEmpty()) {
+            return Optional.of(new Refused(RefusalCode.SELECTION, "the upgrade to " + hop.to() + " changes the shared database, so no node may stay behind; plan without --nodes and --exclude"));
+        }
+        // Steps that are due after the last node belong to the plan that upgrades it.
+        int lastTurn = first + IntStream.range(0, own.size()).filter(i -> own.get(i).has(Phase.VERIFY)).max().orElse(0);
+        ManualSteps.of(in.recipe(), hop, read, decision.mode(), manual.size(), first, layout).stream()
+                .filter(step -> !partial || step.beforeBatch() <= lastTurn)
+                .forEach(manual::add);
         findings.addAll(read.citations());
         sqlSteps.addAll(layout.steps(first));
         places.add(turns, first, own, soft && request.options().canaries().pauseAfter());
@@ -220,6 +244,24 @@ final class HopPlanner {
                 RollbackNotes.of(in.recipe(), hop, decision.mode(), read, own, obstacle),
                 RollbackPaths.of(in, hop, decision.mode(), planned, estimates, obstacle)));
         return Optional.empty();
+    }
+
+    /** A stopped node may go without a backup only while other nodes or their backups hold the data that it changes. */
+    private Optional<Refused> withoutBackup(List<Plan.Batch> work, boolean soft) {
+        Recipe recipe = in.recipe();
+        List<String> stopped = todo.stream().map(Inventory.Node::name).filter(in.stopped()::contains).toList();
+        if (stopped.isEmpty() || !planned.isEmpty() || !recipe.phases().containsKey(Phase.BACKUP) || recipe.worksWhileStopped(Phase.BACKUP)) {
+            return Optional.empty();
+        }
+        boolean firstOnTarget = in.cluster().nodes().stream().allMatch(n -> in.version(n).equals(in.version(todo.get(0))));
+        boolean unprotected = soft
+                ? firstOnTarget && (recipe.dataShared() || BatchLayout.migratesOnce(recipe))
+                : !recipe.clustered() || work.stream().noneMatch(b -> b.has(Phase.BACKUP));
+        String names = String.join(",", stopped);
+        return unprotected
+                ? Optional.of(new Refused(RefusalCode.BACKUP_NEEDED, recipe.name() + " cannot be backed up while it is stopped, so the turn of " + names + " would change data that has no backup; start it first"
+                        + (soft ? ", or upgrade the others with --exclude " + names + " and then this one" : "")))
+                : Optional.empty();
     }
 
     private Optional<Refused> refused(ModeDecision decision, Hop hop) {

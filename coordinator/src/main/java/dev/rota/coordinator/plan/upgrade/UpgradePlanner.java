@@ -26,7 +26,7 @@ public final class UpgradePlanner {
 
     /** Makes the plan that takes a cluster to the target release, or says why there can be none. */
     public static PlanResult plan(PlanInputs in, PlanRequest request, OperationRequest.Upgrade upgrade) {
-        Optional<Refused> notReady = in.notReady().or(() -> MonitoringPlanner.refused(in, request));
+        Optional<Refused> notReady = in.notReady(request.options().selection()).or(() -> MonitoringPlanner.refused(in, request));
         if (notReady.isPresent()) {
             return notReady.get();
         }
@@ -47,15 +47,15 @@ public final class UpgradePlanner {
         if (mistyped.isPresent()) {
             return mistyped.get();
         }
-        List<Inventory.Node> todo = in.cluster().nodes().stream()
-                .filter(n -> !in.version(n).equals(to))
-                .toList();
+        List<Inventory.Node> behind = in.cluster().nodes().stream().filter(n -> !in.version(n).equals(to)).toList();
+        List<Inventory.Node> todo = behind.stream().filter(n -> request.options().selection().includes(n.name())).toList();
+        boolean partial = todo.size() < behind.size() || !in.absent().isEmpty();
         if (todo.isEmpty()) {
             return new Refused(
-                    RefusalCode.ALREADY_THERE, "every node of " + in.cluster().name() + " already runs " + to);
+                    RefusalCode.ALREADY_THERE, "every " + (partial ? "selected " : "") + "node of " + in.cluster().name() + " already runs " + to + (in.stopped().isEmpty() ? "" : "; to start the stopped ones, run 'rota restart " + in.cluster().name() + " --nodes " + String.join(",", in.stopped()) + "'"));
         }
         TreeSet<Version> versions = new TreeSet<>();
-        todo.forEach(n -> versions.add(in.version(n)));
+        behind.forEach(n -> versions.add(in.version(n)));
         if (versions.size() > 1) {
             return new Refused(
                     RefusalCode.MIXED_VERSIONS,
@@ -81,6 +81,9 @@ public final class UpgradePlanner {
                             + in.cluster().name() + " --to "
                             + hops.get(MAX_HOPS - 1).to() + "'");
         }
+        if (hops.size() > 1 && partial) {
+            return new Refused(RefusalCode.SELECTION, "the path to " + to + " leads via " + hops.get(0).to() + ", and no node may stay more than one hop behind; plan --to " + hops.get(0).to() + " first");
+        }
         if (hops.size() > 1 && todo.size() < in.cluster().nodes().size()) {
             return new Refused(
                     RefusalCode.MIXED_VERSIONS,
@@ -88,7 +91,7 @@ public final class UpgradePlanner {
                             + hops.get(0).to()
                             + ": a cluster may run at most two versions, so bring the nodes to one version first with the product's own procedure");
         }
-        return new HopPlanner(in, request, upgrade, todo).plan(hops);
+        return new HopPlanner(in, request, upgrade, todo, partial).plan(hops);
     }
 
     /** What is assumed may be any word of the notes, so only what looks like a word of the recipe, and is none, is refused. */

@@ -157,7 +157,8 @@ final class ControlHandler {
                         "rollout " + state.id() + " cannot skip " + stuck.getKey() + ": " + obstacle.get()
                                 + "; see 'rota why " + state.id() + "'");
             }
-            s = SkipRules.skip(s, stuck.getKey(), stuck.getValue(), e.by(), e.at());
+            List<String> faulty = SkipRules.faultyOthers(state, stuck.getKey(), stuck.getValue());
+            s = SkipRules.skip(s, stuck.getKey(), stuck.getValue(), faulty, e.by(), e.at());
         }
         return s.nodes().equals(state.nodes()) ? refuse(state, "skipped: no node is stuck") : new Accepted(s);
     }

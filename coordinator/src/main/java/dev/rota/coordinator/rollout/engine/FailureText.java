@@ -26,6 +26,8 @@ final class FailureText {
             case LEAVE -> " cannot leave the cluster";
             case JOIN -> " cannot join the cluster";
             case VERIFY -> " failed its health check";
+            case STOP -> " cannot be stopped";
+            case FINALIZE -> " cannot finalize the upgrade";
         };
         return node + what + during(rollback) + ": " + problem;
     }

@@ -1,5 +1,7 @@
 package dev.rota.coordinator.rollout.engine;
 
+import dev.rota.coordinator.rollout.state.HoldCode;
+import dev.rota.coordinator.rollout.cluster.LeaderDeferral;
 import dev.rota.contract.Phase;
 import dev.rota.contract.RefusalCode;
 import dev.rota.coordinator.domain.Mode;
@@ -38,6 +40,10 @@ public final class GateHandler {
         if (e.at().isBefore(from)) {
             return new Accepted(s);
         }
+        Optional<RolloutState> deferred = g.purpose() == GatePurpose.TAKE_OUT && !(s.status() instanceof Held) ? LeaderDeferral.of(s, e.node(), e.view(), e.at()) : Optional.empty();
+        if (deferred.isPresent()) {
+            return new Accepted(deferred.get());
+        }
         List<GateProblem> problems = HealthGate.problems(s, g, e);
         boolean stays = s.status() instanceof Held
                 || CalendarGate.takeOutObstacle(s, e.node(), g.step(), e.at()).isPresent();
@@ -56,7 +62,7 @@ public final class GateHandler {
         Gating failing = g.failing(e.at(), problems);
         RolloutState t = s.with(e.node(), failing);
         return new Accepted(
-                failsTooLong(s.plan(), failing, from, e.at()) ? gateHeld(t, e.node(), failing, problems, e.at()) : t);
+                failsTooLong(s.plan(), failing, problems, from, e.at()) ? gateHeld(t, e.node(), failing, problems, e.at()) : t);
     }
 
     private static RolloutState gateHeld(
@@ -64,7 +70,8 @@ public final class GateHandler {
         GateProblem first = problems.get(0);
         boolean rollback = PendingEffects.rollsBack(s, node, g.step());
         String sentence = FailureText.gate(node, g.purpose(), rollback, first.sentence());
-        Held held = new Held(first.code(), node, g.phase(), sentence, g.evidence(), now);
+        List<String> faulty = problems.stream().map(GateProblem::node).filter(n -> !n.isEmpty()).distinct().toList();
+        Held held = new Held(first.code().name(), node, g.phase(), sentence, g.evidence(), now, Optional.empty(), faulty);
         RolloutState recorded = s.with(gateRecord(s, node, g, Map.of(), StepReport.Outcome.FAILED, now));
         return g.purpose() == GatePurpose.VERIFY
                 ? FailureHandler.failed(recorded, node, g.stuck(), held, false, now)
@@ -89,7 +96,7 @@ public final class GateHandler {
                         : r.with(r.facts().takenOut(node));
                 yield StepScheduler.work(out, node, g.step(), step, now);
             }
-            case JOIN -> StepScheduler.work(r, node, g.step(), step, now);
+            case JOIN, STOP, FINALIZE -> StepScheduler.work(r, node, g.step(), step, now);
             case VERIFY -> verified(r, node, g, now);
         };
     }
@@ -143,7 +150,7 @@ public final class GateHandler {
         return switch (purpose) {
             case VERIFY -> plan.gate().stable();
             case TAKE_OUT -> plan.oversight().betweenStable();
-            case LEAVE, JOIN -> Duration.ZERO;
+            case LEAVE, JOIN, STOP, FINALIZE -> Duration.ZERO;
         };
     }
 
@@ -156,19 +163,24 @@ public final class GateHandler {
         boolean asked = purpose == GatePurpose.TAKE_OUT
                 && !plan.oversight().blockers().isEmpty()
                 && blocked.compareTo(Engine.PERMIT_RETRY) > 0;
-        return asked ? blocked : Engine.PERMIT_RETRY;
+        Duration limit = asked ? blocked : Engine.PERMIT_RETRY;
+        return purpose == GatePurpose.TAKE_OUT && plan.safeguards().okToStop() ? longer(limit, plan.gate().retry()) : limit;
+    }
+
+    private static Duration longer(Duration a, Duration b) {
+        return a.compareTo(b) > 0 ? a : b;
     }
 
     /**
-     * Whether a gate that does not hold has failed for too long. What only blockers say may last longer than what the cluster itself
+     * Whether a gate that does not hold has failed for too long. What only blockers or {@code ok_to_stop} say may last longer than what the cluster itself
      * shows.
      *
      * @param from since when its failures count
      */
-    private static boolean failsTooLong(Plan plan, Gating failing, Instant from, Instant now) {
+    private static boolean failsTooLong(Plan plan, Gating failing, List<GateProblem> problems, Instant from, Instant now) {
         Instant since = failing.failingSince().isBefore(from) ? from : failing.failingSince();
         if (failing.purpose() != GatePurpose.TAKE_OUT
-                || plan.oversight().blockers().isEmpty()) {
+                || (plan.oversight().blockers().isEmpty() && !plan.safeguards().okToStop())) {
             return Duration.between(since, now).compareTo(longestFailure(plan, failing.purpose())) >= 0;
         }
         boolean sick = failing.trace()
@@ -176,6 +188,8 @@ public final class GateHandler {
                 .map(t -> t.isBefore(since) ? since : t)
                 .filter(t -> Duration.between(t, now).compareTo(Engine.PERMIT_RETRY) >= 0)
                 .isPresent();
-        return sick || Duration.between(since, now).compareTo(plan.oversight().blockedLimit()) >= 0;
+        boolean objects = problems.stream().anyMatch(p -> p.code() == HoldCode.NOT_OK_TO_STOP);
+        Duration limit = objects || plan.oversight().blockers().isEmpty() ? longer(Engine.PERMIT_RETRY, plan.gate().retry()) : plan.oversight().blockedLimit();
+        return sick || Duration.between(since, now).compareTo(limit) >= 0;
     }
 }

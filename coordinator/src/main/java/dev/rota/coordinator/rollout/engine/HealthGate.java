@@ -1,5 +1,8 @@
 package dev.rota.coordinator.rollout.engine;
 
+import dev.rota.coordinator.rollout.cluster.FinalizeRules;
+import dev.rota.coordinator.rollout.cluster.QuorumRules;
+import dev.rota.coordinator.domain.plan.Safeguards;
 import dev.rota.contract.Phase;
 import dev.rota.contract.Version;
 import dev.rota.coordinator.domain.inventory.NodeObservation;
@@ -70,6 +73,8 @@ final class HealthGate {
             }
             case LEAVE -> h.leave();
             case JOIN -> h.join();
+            case STOP -> h.quorum();
+            case FINALIZE -> h.problems.addAll(FinalizeRules.problems(state, e.view()));
             case VERIFY -> {
                 h.verify();
                 if (!h.cures() && h.reachable()) {
@@ -80,8 +85,25 @@ final class HealthGate {
         return List.copyOf(h.problems);
     }
 
+    private void quorum() {
+        QuorumRules.problem(state, node, view).ifPresent(problems::add);
+    }
+
+    /** A stopped node has nothing to ask, and a broken one must not veto its own rollback. */
+    private void productAgrees() {
+        NodeObservation own = view.get(node);
+        if (!plan.safeguards().okToStop() || plan.operation().keepsNodesInService() || own == null || own.stopped() || (cures() && !own.healthy())) {
+            return;
+        }
+        String objection = own.stopObjection().orElse("its agent did not evaluate the check");
+        if (!objection.isEmpty()) {
+            add(HoldCode.NOT_OK_TO_STOP, node + " is not ok to stop: " + objection, node);
+        }
+    }
+
     private void takeOut() {
-        if (!plan.operation().keepsNodesInService()) {
+        quorum();
+        if (!plan.operation().keepsNodesInService() && Optional.ofNullable(view.get(node)).filter(NodeObservation::stopped).isEmpty()) {
             slots();
         }
         ownAnswers();
@@ -89,6 +111,7 @@ final class HealthGate {
         membersAgree(!healthy(node), elsewhere, membersOf(elsewhere));
         replicasAlike(false);
         versionsKnown();
+        productAgrees();
     }
 
     /**
@@ -98,8 +121,12 @@ final class HealthGate {
     private void leave() {
         boolean gone = back || goneAlready();
         SortedSet<String> unasked = back ? elsewhere : new TreeSet<>();
+        quorum();
         if (!gone) {
             ownAnswers();
+        }
+        if (members.keySet().stream().allMatch(n -> n.equals(node) || (state.passedOver(n) && !healthy(n))) && members.size() > 1) {
+            add(HoldCode.NO_PEER, "no other member serves, so " + node + " holds the only copy of the data");
         }
         othersServe(unasked);
         membersAgree(gone || !healthy(node), unasked, membersOf(unasked));
@@ -128,7 +155,7 @@ final class HealthGate {
     private void verify() {
         NodeObservation own = view.get(node);
         if (own == null) {
-            add(HoldCode.AGENT_SILENT, "the agent of " + node + " is not responding");
+            silent(node);
             return;
         }
         Version expected = back ? state.versionBefore(node) : hop.to();
@@ -143,11 +170,11 @@ final class HealthGate {
             add(HoldCode.ARTIFACT_WRONG, "expected artifact " + shortDigest(artifact) + ", found " + has);
         }
         if (!own.healthy()) {
-            add(HoldCode.NODE_UNHEALTHY, notServing(node, own));
+            add(HoldCode.NODE_UNHEALTHY, notServing(node, own), node);
         }
         members.keySet().stream()
-                .filter(n -> !n.equals(node) && !elsewhere.contains(n) && !view.containsKey(n))
-                .forEach(n -> add(HoldCode.AGENT_SILENT, "the agent of " + n + " is not responding"));
+                .filter(n -> !n.equals(node) && !elsewhere.contains(n) && !view.containsKey(n) && !state.passedOver(n))
+                .forEach(this::silent);
         SortedSet<String> optional = new TreeSet<>(elsewhere);
         if (plan.operation().onlyCompensates()) {
             // A leave that awaits a later repair may have failed, or been undone manually.
@@ -176,25 +203,30 @@ final class HealthGate {
     /** A node that did not serve before the start takes a slot like one that was taken out. */
     private void slots() {
         TreeSet<String> absent = new TreeSet<>(state.facts().outOfService());
-        members.keySet().stream().filter(this::excused).forEach(absent::add);
+        List<String> down = members.keySet().stream().filter(n -> !n.equals(node) && excused(n)).toList();
+        List<String> blocking = down.stream().filter(n -> !state.passedOver(n)).toList();
+        absent.addAll(blocking);
         absent.remove(node);
         int out = absent.size();
         if (out > 0 && out + 1 > plan.maxUnavailable()) {
             add(
                     HoldCode.NO_SLOT,
                     String.join(", ", absent) + (out == 1 ? " is" : " are")
-                            + " already out of service, and --max-unavailable is " + plan.maxUnavailable());
+                            + " already out of service, and --max-unavailable is " + plan.maxUnavailable(),
+ blocking.isEmpty() ? "" : blocking.get(0));
         }
-        if (out == 0) {
+        if (out == 0 && down.isEmpty()) {
             return;
         }
         SortedSet<String> then = new TreeSet<>(absent);
         then.add(node);
-        if (plan.members().size() - then.size() < plan.minServing()) {
+        SortedSet<String> missing = new TreeSet<>(then);
+        missing.addAll(down);
+        if (plan.members().size() - missing.size() < plan.minServing()) {
             add(
                     HoldCode.NO_SLOT,
                     "fewer than " + plan.minServing() + " nodes (--min-serving) would serve without "
-                            + String.join(", ", then));
+ + String.join(", ", missing));
         }
         SortedSet<String> domains = FailureDomains.of(plan).of(then);
         if (domains.size() > 1) {
@@ -205,11 +237,14 @@ final class HealthGate {
         }
     }
 
-    /** Did not serve before the start, has not had its turn since, and does not serve now: no news. */
+    /** Does not serve, and the rollout expects that: it is excluded or skipped, or was down at the start and has not had its turn. */
     private boolean excused(String n) {
         NodeObservation o = view.get(n);
+        if (state.passedOver(n)) {
+            return !healthy(n);
+        }
         return known
-                && o != null
+ && o != null
                 && !o.healthy()
                 && !state.facts().upgraded().contains(n)
                 && state.monitoring().known(n, HoldCode.NODE_UNHEALTHY);
@@ -218,7 +253,7 @@ final class HealthGate {
     /** What the node holds is not known while its agent is silent; it may be the only one that has it. */
     private void ownAnswers() {
         if (!view.containsKey(node)) {
-            add(HoldCode.AGENT_SILENT, "the agent of " + node + " is not responding");
+            silent(node);
         }
     }
 
@@ -229,9 +264,9 @@ final class HealthGate {
             }
             NodeObservation o = view.get(other);
             if (o == null) {
-                add(HoldCode.AGENT_SILENT, "the agent of " + other + " is not responding");
+                silent(other);
             } else if (!o.healthy()) {
-                add(HoldCode.NODE_UNHEALTHY, notServing(other, o));
+                add(HoldCode.NODE_UNHEALTHY, notServing(other, o), other);
             }
         }
     }
@@ -249,6 +284,11 @@ final class HealthGate {
         }
         SortedSet<String> expected = new TreeSet<>(members.values());
         SortedSet<String> either = names(optional);
+        members.forEach((n, member) -> {
+ if (!n.equals(node) && excused(n)) {
+ either.add(member);
+ }
+ });
         if (ownOptional) {
             either.add(plan.member(node).member());
         }
@@ -263,7 +303,7 @@ final class HealthGate {
             }
             if (o == null) {
                 if (n.equals(node)) {
-                    add(HoldCode.AGENT_SILENT, "the agent of " + n + " is not responding");
+                    silent(n);
                 }
                 continue;
             }
@@ -271,12 +311,21 @@ final class HealthGate {
             if (listed.isEmpty()) {
                 add(HoldCode.MEMBERS_DISAGREE, n + " reports no member list");
             } else if (!listed.get().equals(expected)
-                    && !without(listed.get(), either).equals(without(expected, either))) {
+                    && !agrees(without(listed.get(), either), without(expected, either))) {
                 add(HoldCode.MEMBERS_DISAGREE, "expected members " + expected + " on " + n + ", found " + listed.get());
             } else {
                 right = o.members();
             }
         }
+    }
+
+    /** Members that the plan does not have are tolerated where they count against the quorum, or may be its absent nodes. */
+    private boolean agrees(SortedSet<String> listed, SortedSet<String> expected) {
+        SortedSet<String> extra = without(listed, expected);
+        Safeguards safeguards = plan.safeguards();
+        return listed.containsAll(expected)
+                && (safeguards.quorum() || extra.size() <= safeguards.absent().size())
+                && plan.members().stream().noneMatch(m -> extra.contains(m.member()));
     }
 
     private SortedSet<String> names(Collection<String> nodes) {
@@ -315,7 +364,7 @@ final class HealthGate {
             boolean own = n.equals(node);
             boolean mute = o != null && !o.healthy() && o.replicas().isEmpty();
             boolean between = elsewhere.contains(n) && (back || !healthy(n));
-            if (o == null || between || (own && (gone || mute))) {
+            if (o == null || between || (own && (gone || mute)) || (!own && mute && state.passedOver(n))) {
                 continue;
             }
             if (o.replicas().isEmpty()) {
@@ -350,8 +399,9 @@ final class HealthGate {
 
     private void versionsKnown() {
         SortedMap<String, Version> strange = new TreeMap<>();
-        view.values()
-                .forEach(o -> o.version()
+        view.values().stream()
+ .filter(o -> !state.passedOver(o.node()))
+ .forEach(o -> o.version()
                         .filter(v -> !v.equals(hop.from()) && !v.equals(hop.to()))
                         .ifPresent(v -> strange.put(o.node(), v)));
         strange.forEach((n, v) -> add(
@@ -371,6 +421,14 @@ final class HealthGate {
 
     private void add(HoldCode code, String sentence) {
         problems.add(new GateProblem(code, sentence));
+    }
+
+    private void add(HoldCode code, String sentence, String faulty) {
+        problems.add(new GateProblem(code, sentence, faulty));
+    }
+
+    private void silent(String n) {
+        add(HoldCode.AGENT_SILENT, "the agent of " + n + " is not responding", n);
     }
 
     private static String shortDigest(String sha256) {

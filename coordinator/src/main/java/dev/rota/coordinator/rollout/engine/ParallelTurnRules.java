@@ -109,7 +109,7 @@ public final class ParallelTurnRules {
 
     /** Whether the node is about to go out of service, so that nobody should count on its help. */
     static boolean isLeaving(NodeState state) {
-        return state instanceof Gating g && (g.purpose() == GatePurpose.TAKE_OUT || g.purpose() == GatePurpose.LEAVE);
+        return state instanceof Gating g && (g.purpose() == GatePurpose.TAKE_OUT || g.purpose() == GatePurpose.LEAVE || g.purpose() == GatePurpose.STOP);
     }
 
     /**
@@ -175,7 +175,7 @@ public final class ParallelTurnRules {
     }
 
     private static boolean changesMembers(NodeState state) {
-        return (state instanceof Gating g && g.purpose() != GatePurpose.VERIFY)
+        return (state instanceof Gating g && g.purpose() != GatePurpose.VERIFY && g.purpose() != GatePurpose.STOP)
                 || (state instanceof Working w && MEMBERSHIP.contains(w.phase()));
     }
 

@@ -1,5 +1,6 @@
 package dev.rota.coordinator.rollout.engine;
 
+import dev.rota.coordinator.rollout.state.HoldCode;
 import dev.rota.contract.Phase;
 import dev.rota.coordinator.domain.plan.Plan;
 import dev.rota.coordinator.rollout.state.RolloutState;
@@ -43,9 +44,16 @@ final class PeerSelector {
 
     /** One that is about to go out of service is no help. */
     private static Stream<String> serving(RolloutState state, String node) {
-        return state.plan().members().stream()
+        List<String> all = state.plan().members().stream()
                 .map(Plan.Member::node)
-                .filter(n ->
-                        !n.equals(node) && state.facts().serving(n) && !ParallelTurnRules.isLeaving(state.node(n)));
+                .filter(n -> !n.equals(node) && state.facts().serving(n) && !ParallelTurnRules.isLeaving(state.node(n)))
+                .toList();
+        List<String> reliable = all.stream().filter(n -> !mayBeDown(state, n)).toList();
+        return (reliable.isEmpty() ? all : reliable).stream();
+    }
+
+    /** Gates do not require these nodes to serve. */
+    private static boolean mayBeDown(RolloutState state, String node) {
+        return state.leftOut(node) || (state.passedOver(node) && state.monitoring().known(node, HoldCode.NODE_UNHEALTHY));
     }
 }

@@ -1,5 +1,7 @@
 package dev.rota.coordinator.rollout.engine;
 
+import dev.rota.coordinator.rollout.cluster.FinalizeRules;
+import dev.rota.coordinator.rollout.cluster.QuorumRules;
 import dev.rota.contract.Phase;
 import dev.rota.coordinator.domain.Compensation;
 import dev.rota.coordinator.domain.Mode;
@@ -33,6 +35,8 @@ public final class SafetyRules {
             SafetyRules::slots,
             ReloadRules::oneAtATime,
             SafetyRules::lastServing,
+            SafetyRules::quorumKept,
+            SafetyRules::finalizedOnce,
             SafetyRules::leavePermitted,
             SafetyRules::oneLeavesOrJoins,
             SafetyRules::helperStays,
@@ -131,6 +135,21 @@ public final class SafetyRules {
         return soft && out >= after.plan().members().size()
                 ? broken(2, after, "the last serving node would be taken out of service")
                 : Optional.empty();
+    }
+
+    private static Optional<Violation> quorumKept(RolloutState before, RolloutState after) {
+        return QuorumRules.violation(before, after)
+                .flatMap(why -> broken(16, after, why))
+                .or(() -> begun(before, after, Phase.STOP)
+                        .filter(n -> QuorumRules.apply(after) && before.facts().member(n) && !(before.node(n) instanceof Gating))
+                        .map(n -> new Violation(16, n, Phase.STOP, "rule 16: " + n + " would stop without a check of the quorum"))
+                        .findFirst());
+    }
+
+    private static Optional<Violation> finalizedOnce(RolloutState before, RolloutState after) {
+        return begun(before, after, Phase.FINALIZE)
+                .flatMap(n -> FinalizeRules.violation(before, n).map(why -> new Violation(18, n, Phase.FINALIZE, "rule 18: " + n + " would finalize " + why)).stream())
+                .findFirst();
     }
 
     private static Optional<Violation> leavePermitted(RolloutState before, RolloutState after) {
@@ -303,7 +322,8 @@ public final class SafetyRules {
         for (String n : after.nodes().keySet()) {
             boolean turned =
                     after.rollbacks().containsKey(n) && !before.rollbacks().containsKey(n);
-            boolean anew = waited && !before.facts().outOfService().contains(n);
+            boolean traded = after.amendments().size() > before.amendments().size() && before.lane(n).isEmpty();
+            boolean anew = traded || (waited && !before.facts().outOfService().contains(n));
             if (sameBatch
                     && !turned
                     && !anew

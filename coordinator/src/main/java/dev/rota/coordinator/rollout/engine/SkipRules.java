@@ -1,9 +1,13 @@
 package dev.rota.coordinator.rollout.engine;
 
+import dev.rota.coordinator.rollout.state.HoldCode;
+import java.util.List;
+import dev.rota.coordinator.rollout.state.NodeState;
 import dev.rota.contract.Phase;
 import dev.rota.coordinator.domain.Mode;
 import dev.rota.coordinator.rollout.state.NodeState.Stuck;
 import dev.rota.coordinator.rollout.state.RolloutState;
+import dev.rota.coordinator.rollout.state.RolloutStatus.Held;
 import dev.rota.coordinator.rollout.state.Skip;
 import java.time.Instant;
 import java.util.EnumSet;
@@ -12,10 +16,10 @@ import java.util.Set;
 
 /**
  * Decides what an operator may skip: a whole turn that has changed nothing yet, or a step with no bearing on safety. A
- * manual undrain needs only a retry. Skipping a failed SQL step confirms that the operator has run its statements.
+ * gate that fails because of other nodes is answered by skipping those. A manual undrain needs only a retry. Skipping a failed SQL step confirms that the operator has run its statements.
  */
 public final class SkipRules {
-    private static final Set<Phase> WITHOUT_BEARING = EnumSet.of(Phase.ANNOUNCE, Phase.CLEANUP);
+    private static final Set<Phase> WITHOUT_BEARING = EnumSet.of(Phase.ANNOUNCE, Phase.FINALIZE, Phase.CLEANUP);
 
     private SkipRules() {}
 
@@ -27,6 +31,36 @@ public final class SkipRules {
         if (stepOnly(s, node, stuck)) {
             return Optional.empty();
         }
+        List<String> faulty = faultyOthers(s, node, stuck);
+        if (faulty.isEmpty()) {
+            return turnObstacle(s, node, node + " has already been changed, so its turn needs the " + stuck.phase().label() + " step");
+        }
+        if (s.status() instanceof Held h && h.is(HoldCode.QUORUM)) {
+            return Optional.of("the quorum needs " + String.join(", ", faulty));
+        }
+        if (s.plan().members().size() - faulty.size() - 1 < s.plan().minServing()) {
+            return Optional.of("too few nodes would serve without " + String.join(", ", faulty));
+        }
+        return faulty.stream()
+                .flatMap(n -> turnObstacle(s, n, n + " has already been changed; repair it, or abort and plan again with --exclude " + n).stream())
+                .findFirst();
+    }
+
+    /** Whether skipping gets the rollout further. It does not if the next node's gate would fail for the same reason. */
+    public static boolean helps(RolloutState s, String node, Stuck stuck) {
+        boolean clusterWide = stuck.gate().isPresent() && !stepOnly(s, node, stuck) && s.status() instanceof Held h && h.faulty().isEmpty();
+        boolean moreTurns = s.plan().batches().subList(s.batch() + 1, s.plan().batches().size()).stream().anyMatch(b -> b.has(Phase.VERIFY));
+        return obstacle(s, node, stuck).isEmpty() && !(clusterWide && moreTurns);
+    }
+
+    /** The other nodes that fail this node's gate. */
+    static List<String> faultyOthers(RolloutState s, String node, Stuck stuck) {
+        return stuck.gate().isPresent() && s.status() instanceof Held h && !h.faulty().contains(node) && !stepOnly(s, node, stuck)
+                ? h.faulty()
+                : List.of();
+    }
+
+    private static Optional<String> turnObstacle(RolloutState s, String node, String ifChanged) {
         if (s.plan().runsSql(s.hop())) {
             return Optional.of("the hop changes the shared database, so no node may stay behind");
         }
@@ -34,8 +68,7 @@ public final class SkipRules {
             return Optional.of("in a full stop no node may stay behind");
         }
         if (s.changed(node)) {
-            return Optional.of(node + " has already been changed, so its turn needs the "
-                    + stuck.phase().label() + " step");
+            return Optional.of(ifChanged);
         }
         boolean lastHop = s.plan().endOf(s.hop()) == s.plan().batches().size();
         return lastHop
@@ -51,13 +84,29 @@ public final class SkipRules {
     }
 
     /** Goes on without. */
-    static RolloutState skip(RolloutState s, String node, Stuck stuck, String by, Instant now) {
+    static RolloutState skip(RolloutState state, String node, Stuck stuck, List<String> faulty, String by, Instant now) {
+        RolloutState s = state;
+        if (!faulty.isEmpty()) {
+            for (String other : faulty) {
+                s = s.leftOut(other) ? s : s.with(new Skip(other, stuck.phase(), true, by, now)).with(other, new NodeState.Waiting());
+            }
+            return s.with(node, stuck.retry());
+        }
         boolean turn = !stepOnly(s, node, stuck);
         return s.with(new Skip(node, stuck.phase(), turn, by, now)).with(node, turn ? stuck.leaveOut() : stuck.skip());
     }
 
     /** What is left out, for an operator. */
     public static String effect(RolloutState s, String node, Stuck stuck) {
+        List<String> faulty = faultyOthers(s, node, stuck);
+        if (!faulty.isEmpty()) {
+            return "continue without " + String.join(", ", faulty) + (faulty.size() == 1 ? ", which stays" : ", which stay") + " unchanged";
+        }
+        if (stuck.phase() == Phase.FINALIZE) {
+            return s.plan().endOf(s.hop()) == s.plan().batches().size()
+                    ? "continue without finalizing; 'rota rollouts finalize " + s.id() + "' does it later"
+                    : "continue with the next hop; only after you have finalized " + s.hop().to() + " yourself";
+        }
         if (stuck.phase().runsSql()) {
             return "continue; only after you have run the remaining statements of this step yourself";
         }

@@ -1,5 +1,7 @@
 package dev.rota.coordinator.rollout.engine;
 
+import dev.rota.coordinator.rollout.cluster.FinalizeRules;
+import dev.rota.coordinator.rollout.cluster.QuorumRules;
 import dev.rota.contract.Phase;
 import dev.rota.coordinator.domain.Mode;
 import dev.rota.coordinator.domain.plan.ManualStep;
@@ -202,18 +204,18 @@ final class StepScheduler {
         return s;
     }
 
-    /** What has nothing to undo is passed over. */
+    /** Passes over an undo that has nothing to undo, and a finalize step that is withheld. */
     private static RolloutState startNext(RolloutState s, String node, NodeState.Ready ready, Instant now) {
         List<PlannedStep> steps = s.lane(node);
         NodeState.Ready r = ready;
-        while (r.step() < steps.size() && nothingToUndo(s, node, steps.get(r.step()))) {
+        while (r.step() < steps.size() && nothingToDo(s, node, steps.get(r.step()))) {
             r = r.skip();
         }
         return r.step() >= steps.size() ? s.with(node, r.laneDone()) : start(s, node, r, steps.get(r.step()), now);
     }
 
-    private static boolean nothingToUndo(RolloutState s, String node, PlannedStep step) {
-        return step.undo() && !Compensations.open(s, node, step.phase());
+    private static boolean nothingToDo(RolloutState s, String node, PlannedStep step) {
+        return step.undo() ? !Compensations.open(s, node, step.phase()) : step.phase() == Phase.FINALIZE && FinalizeRules.withheld(s);
     }
 
     /** Ends the rollout before its last batch, once what can be undone at any time is undone. */
@@ -268,6 +270,8 @@ final class StepScheduler {
         return switch (step.phase()) {
             case LEAVE -> Optional.of(GatePurpose.LEAVE);
             case JOIN -> Optional.of(GatePurpose.JOIN);
+            case STOP -> QuorumRules.apply(s) && s.facts().member(node) ? Optional.of(GatePurpose.STOP) : Optional.empty();
+            case FINALIZE -> Optional.of(GatePurpose.FINALIZE);
             case VERIFY -> step.acts() ? Optional.empty() : Optional.of(GatePurpose.VERIFY);
             default -> Optional.empty();
         };

@@ -12,7 +12,11 @@ public enum GatePurpose {
     /** Before a node joins: there is a serving peer to join. */
     JOIN("join"),
     /** Before a node is back in service: it runs the right version, and all see it. */
-    VERIFY("verify");
+    VERIFY("verify"),
+    /** Before a drained node is stopped: the quorum still holds without it. */
+    STOP("stop"),
+    /** Before irreversible work: every node runs the target. */
+    FINALIZE("finalize");
 
     private final String label;
 

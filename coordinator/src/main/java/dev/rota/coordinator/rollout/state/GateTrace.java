@@ -12,7 +12,7 @@ import java.util.TreeMap;
  *
  * @param flips the number of changes between passing and failing; a high count indicates flapping
  * @param changes the last results that differed from the one before, oldest first, at most {@value #KEPT}
- * @param sickSince since when something other than a blocker keeps it from holding, without a break
+ * @param sickSince since when something other than a blocker or {@code ok_to_stop} keeps it from holding, without a break
  */
 public record GateTrace(int flips, List<Change> changes, Optional<Instant> sickSince) {
     /** So many changes are kept. */
@@ -52,7 +52,7 @@ public record GateTrace(int flips, List<Change> changes, Optional<Instant> sickS
     GateTrace and(Instant at, List<GateProblem> problems) {
         List<String> lines =
                 problems.stream().limit(PROBLEMS).map(GateProblem::sentence).toList();
-        boolean sick = problems.stream().anyMatch(p -> p.code() != HoldCode.BLOCKED);
+        boolean sick = problems.stream().anyMatch(p -> p.code() != HoldCode.BLOCKED && p.code() != HoldCode.NOT_OK_TO_STOP);
         Optional<Instant> since = sick ? sickSince.or(() -> Optional.of(at)) : Optional.empty();
         if (!changes.isEmpty() && changes.get(changes.size() - 1).problems().equals(lines)) {
             return new GateTrace(flips, changes, since);

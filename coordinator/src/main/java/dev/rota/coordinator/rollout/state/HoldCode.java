@@ -22,6 +22,8 @@ public enum HoldCode {
     ARTIFACT_WRONG,
     NO_SLOT,
     NO_PEER,
+    QUORUM,
+    NOT_OK_TO_STOP,
     PROBE_FAILS,
     BLOCKED,
 

@@ -1,5 +1,7 @@
 package dev.rota.coordinator.runtime.agents;
 
+import java.util.function.Predicate;
+import dev.rota.coordinator.explain.RecipeStatus;
 import dev.rota.contract.Recipe;
 import dev.rota.contract.Recipes;
 import dev.rota.coordinator.domain.inventory.Inventory.Cluster;
@@ -14,16 +16,37 @@ import java.util.stream.Stream;
 public final class ClusterRecipes {
     private final Recipes recipes;
     private final Function<String, LiveNode> nodes;
+    private final Predicate<String> quorum;
 
-    /** {@code nodes} gives what each agent reported when it connected. */
-    public ClusterRecipes(Recipes recipes, Function<String, LiveNode> nodes) {
+    /** {@code nodes} gives what each agent reported when it connected; {@code quorum} tells the clusters configured with one. */
+    public ClusterRecipes(Recipes recipes, Function<String, LiveNode> nodes, Predicate<String> quorum) {
+        this.quorum = quorum;
         this.recipes = recipes;
         this.nodes = nodes;
     }
 
     /** The newest revision of the product's recipe that all connected agents have; the newest of all if they share none. */
     public Recipe product(Cluster cluster) {
-        return newestShared(cluster.recipe(), cluster.nodeNames());
+        return configured(cluster, newestShared(cluster.recipe(), cluster.nodeNames()));
+    }
+
+    private Recipe configured(Cluster cluster, Recipe recipe) {
+        return quorum.test(cluster.name()) ? recipe.withQuorum() : recipe;
+    }
+
+    /** Whether a plan can continue with its revision of the recipe. */
+    public RecipeStatus status(Cluster cluster, Plan plan) {
+        List<String> members = plan.members().stream().map(Plan.Member::node).toList();
+        Optional<String> without = members.stream()
+                .filter(name -> {
+                    LiveNode node = nodes.apply(name);
+                    return node.connected() && !node.recipeDigest().equals(plan.recipeDigest()) && !node.recipeRevisions().contains(plan.recipeDigest());
+                })
+                .findFirst();
+        if (without.isEmpty()) {
+            return RecipeStatus.AVAILABLE;
+        }
+        return lacking(product(cluster), members).map(RecipeStatus::differsOn).orElse(RecipeStatus.REPLACED);
     }
 
     /** The same for the operating system's recipe. */
@@ -41,6 +64,7 @@ public final class ClusterRecipes {
         return cause.flatMap(this::of)
                 .filter(r -> r.name().equals(cluster.recipe())
                         && lacking(r, cluster.nodeNames()).isEmpty())
+                .map(r -> configured(cluster, r))
                 .orElseGet(() -> product(cluster));
     }
 

@@ -65,16 +65,16 @@ public final class ObservationRounds {
 
     /** Asks the nodes what is asked before a plan is made: also which of them leads the others, and how they are installed. */
     void survey(Collection<String> nodes, Consumer<SortedMap<String, NodeObservation>> done) {
-        start(nodes, Observe.newBuilder().setMaster(true).setSurvey(true), done);
+        start(nodes, Observe.newBuilder().setMaster(true).setVoters(true).setSurvey(true), "", done);
     }
 
     /** Asks the nodes; {@code done} gets the answers of those that answered in time, on the loop's thread. */
     public void start(Collection<String> nodes, boolean replicas, Consumer<SortedMap<String, NodeObservation>> done) {
-        start(nodes, Observe.newBuilder().setReplicas(replicas), done);
+        start(nodes, Observe.newBuilder().setReplicas(replicas), "", done);
     }
 
-    private void start(
-            Collection<String> nodes, Observe.Builder what, Consumer<SortedMap<String, NodeObservation>> done) {
+    /** The same with further questions. The node {@code stopping}, unless that is empty, is also asked whether it may be stopped. */
+    public void start(Collection<String> nodes, Observe.Builder what, String stopping, Consumer<SortedMap<String, NodeObservation>> done) {
         long id = ++lastRequest;
         nodes.stream().findFirst().map(revision).ifPresent(what::setRecipeDigest);
         CoordinatorMessage ask = CoordinatorMessage.newBuilder()
@@ -86,7 +86,8 @@ public final class ObservationRounds {
         open.put(id, round);
         boolean last = nodes.isEmpty();
         for (String node : nodes) {
-            last |= !links.send(node, ask) && round.without(node);
+            CoordinatorMessage own = node.equals(stopping) ? ask.toBuilder().setObserve(ask.getObserve().toBuilder().setOkToStop(true)).build() : ask;
+            last |= !links.send(node, own) && round.without(node);
         }
         if (last) {
             finish(id);

@@ -29,6 +29,7 @@ import dev.rota.coordinator.runtime.agents.ObservationRounds;
 import dev.rota.coordinator.runtime.monitoring.BlockerPoller;
 import dev.rota.coordinator.runtime.monitoring.Prober;
 import dev.rota.wire.agent.v1.CoordinatorMessage;
+import dev.rota.wire.agent.v1.Observe;
 import dev.rota.wire.agent.v1.Prefetch;
 import dev.rota.wire.agent.v1.RunStep;
 import java.time.Duration;
@@ -250,7 +251,7 @@ public final class Dispatcher {
                 .setArtifact(StepCodec.artifact(hop.artifact()))
                 .build();
         for (Plan.Member member : plan.members()) {
-            if (!member.version().equals(hop.to())) {
+            if (!member.version().equals(hop.to()) && plan.options().selection().includes(member.node())) {
                 links.send(
                         member.node(),
                         CoordinatorMessage.newBuilder().setPrefetch(prefetch).build());
@@ -377,7 +378,7 @@ public final class Dispatcher {
         } else if (look.purpose() == GatePurpose.TAKE_OUT) {
             blockers.ask(rollout, answers -> takeOut(rollout, look, nodes, answers));
         } else {
-            looks.start(nodes, look.replicas(), view -> {
+            looks.start(nodes, questions(rollout, look), "", view -> {
                 recent.seen(look, now, view);
                 looked(rollout, look, view, List.of());
             });
@@ -388,13 +389,21 @@ public final class Dispatcher {
     private void takeOut(
             RolloutState rollout, Effect.ObserveGate look, List<String> nodes, List<BlockerResult> answers) {
         boolean connected = nodes.stream().allMatch(links::connected);
-        Optional<SortedMap<String, NodeObservation>> seen =
-                connected && gates.containsKey(look) ? recent.forGate(look, clock.now()) : Optional.empty();
+        boolean asksProduct = rollout.plan().safeguards().okToStop();
+        Optional<SortedMap<String, NodeObservation>> seen = connected && !asksProduct && gates.containsKey(look) ? recent.forGate(look, clock.now()) : Optional.empty();
         if (seen.isPresent()) {
             looked(rollout, look, seen.get(), answers);
         } else {
-            looks.start(nodes, look.replicas(), view -> looked(rollout, look, view, answers));
+            looks.start(nodes, questions(rollout, look), asksProduct ? look.node() : "", view -> looked(rollout, look, view, answers));
         }
+    }
+
+    /** A health gate asks what a take-out gate needs, because the next one may reuse its observations. */
+    private static Observe.Builder questions(RolloutState rollout, Effect.ObserveGate look) {
+        return Observe.newBuilder()
+                .setReplicas(look.replicas())
+                .setMaster(look.purpose() == GatePurpose.TAKE_OUT || look.purpose() == GatePurpose.VERIFY)
+                .setVoters(rollout.plan().safeguards().votersListed());
     }
 
     private void looked(

@@ -150,9 +150,8 @@ public final class DriftMonitor {
     private static Set<String> down(Inventory.Cluster cluster, Function<String, LiveNode> live) {
         return cluster.nodeNames().stream()
                 .map(live)
-                .flatMap(n -> n.observation().stream()
-                        .filter(o -> !n.connected() || o.version().isEmpty()))
-                .map(NodeObservation::member)
+                .filter(n -> !n.connected() || n.observation().flatMap(NodeObservation::version).isEmpty())
+                .map(n -> n.observation().map(NodeObservation::member).orElse(Drift.UNNAMED))
                 .collect(Collectors.toUnmodifiableSet());
     }
 

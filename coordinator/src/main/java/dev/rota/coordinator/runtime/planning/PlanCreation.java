@@ -1,5 +1,9 @@
 package dev.rota.coordinator.runtime.planning;
 
+import dev.rota.coordinator.plan.AvailabilityPlanner;
+import java.util.Map;
+import java.util.TreeMap;
+import dev.rota.contract.Version;
 import dev.rota.contract.Recipe;
 import dev.rota.coordinator.codec.domain.PlanCodec;
 import dev.rota.coordinator.domain.inventory.Inventory;
@@ -102,7 +106,7 @@ public final class PlanCreation {
     private CompletableFuture<PlannerFactory.Prepared> prepare(Inventory.Cluster cluster, PlanRequest request) {
         try {
             return planners.apply(revisions.system(cluster.nodeNames()))
-                    .prepare(state.get(), cluster, revisions.product(cluster), request.operation());
+                    .prepare(state.get(), cluster, revisions.product(cluster), request.operation(), request.options().selection());
         } catch (Refusal e) {
             return CompletableFuture.failedFuture(e);
         }
@@ -121,7 +125,9 @@ public final class PlanCreation {
         preconditions.recipesMatch(cluster, recipe.digest());
         ClusterChecks checks = config.checks(cluster.name());
         Instant now = clock.now();
-        PlanResult result = kind.planner(s)
+        Map<String, Version> recorded = new TreeMap<>();
+        cluster.nodeNames().forEach(n -> Optional.ofNullable(s.clusterFacts().recorded().get(n)).ifPresent(r -> recorded.put(n, r.version())));
+        PlanResult result = new AvailabilityPlanner(kind.planner(s))
                 .plan(
                         new PlanInputs(
                                 cluster,
@@ -134,7 +140,9 @@ public final class PlanCreation {
                                 FailedVersions.of(s, cluster.name(), cluster.recipe()),
                                 now,
                                 by,
-                                new MonitoringInputs(checks.probePlan(), checks.blockerPlans(), seen.probeFailure())),
+                                new MonitoringInputs(checks.probePlan(), checks.blockerPlans(), seen.probeFailure()),
+ recorded,
+ List.of()),
                         request);
         if (result instanceof PlanResult.Refused no) {
             throw Refusal.of(no);

@@ -1,5 +1,6 @@
 package dev.rota.coordinator.runtime.planning;
 
+import dev.rota.coordinator.explain.RecipeStatus;
 import dev.rota.contract.Recipe;
 import dev.rota.contract.Recipes;
 import dev.rota.contract.RefusalCode;
@@ -161,6 +162,9 @@ public final class PlanPreconditions {
                 .basis(plan, view, modules)
                 .or(() -> staleness.configured(plan))
                 .or(() -> staleness.nodes(plan, view));
+        if (changed.isEmpty() && !plan.safeguards().quorum() && config.checks(plan.cluster()).quorum()) {
+            changed = Optional.of("cluster " + plan.cluster() + " now has a quorum");
+        }
         if (changed.isPresent()) {
             throw stale(plan, changed.get());
         }
@@ -191,6 +195,11 @@ public final class PlanPreconditions {
                             + " and the coordinator; install the same file on both"
                             + (Recipes.isBuiltIn(revision.get()) ? ", or the same release of Rota" : ""));
         }
+    }
+
+    /** Whether the agents can still run a rollout's revision of the recipe. */
+    RecipeStatus recipeStatus(RolloutState rollout) {
+        return config.inventory().cluster(rollout.plan().cluster()).filter(cluster -> !rollout.status().ended()).map(cluster -> revisions.status(cluster, rollout.plan())).orElse(RecipeStatus.AVAILABLE);
     }
 
     /** The release may be planned for. */

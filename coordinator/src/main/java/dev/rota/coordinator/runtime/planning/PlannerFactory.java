@@ -1,5 +1,6 @@
 package dev.rota.coordinator.runtime.planning;
 
+import dev.rota.coordinator.domain.plan.NodeSelection;
 import dev.rota.contract.OperationKind;
 import dev.rota.contract.Recipe;
 import dev.rota.contract.RefusalCode;
@@ -91,8 +92,8 @@ public final class PlannerFactory {
      * @throws Refusal if the request names a release, rollout, backup or archive that cannot be used
      */
     public CompletableFuture<Prepared> prepare(
-            CoordinatorState state, Inventory.Cluster cluster, Recipe recipe, OperationRequest request) throws Refusal {
-        return request.accept(new Preparation(state, cluster, recipe));
+            CoordinatorState state, Inventory.Cluster cluster, Recipe recipe, OperationRequest request, NodeSelection selection) throws Refusal {
+        return request.accept(new Preparation(state, cluster, recipe, selection));
     }
 
     private static CompletableFuture<Prepared> ready(OperationRequest request, PlannerSource source) {
@@ -116,8 +117,10 @@ public final class PlannerFactory {
         private final CoordinatorState state;
         private final Inventory.Cluster cluster;
         private final Recipe recipe;
+        private final List<String> selected;
 
-        Preparation(CoordinatorState state, Inventory.Cluster cluster, Recipe recipe) {
+        Preparation(CoordinatorState state, Inventory.Cluster cluster, Recipe recipe, NodeSelection selection) {
+            this.selected = cluster.nodeNames().stream().filter(selection::includes).toList();
             this.state = state;
             this.cluster = cluster;
             this.recipe = recipe;
@@ -188,7 +191,7 @@ public final class PlannerFactory {
 
         @Override
         public CompletableFuture<Prepared> patch(OperationRequest.Patch patch) {
-            return agentQueries.packages(cluster.nodeNames(), system).thenApply(lists -> {
+            return agentQueries.packages(selected, system).thenApply(lists -> {
                 Planner planner =
                         (in, request) -> PatchPlanner.plan(in, request, system, patch, ReloadCodec.fromWire(lists));
                 return new Prepared(patch.kind(), now -> planner);
@@ -261,7 +264,7 @@ public final class PlannerFactory {
         private CompletableFuture<SortedMap<String, ObservedModules>> modules(
                 List<String> names, Optional<ArtifactRef> offered) {
             return agentQueries
-                    .modules(cluster.nodeNames(), names, offered.map(StepCodec::artifact))
+                    .modules(selected, names, offered.map(StepCodec::artifact))
                     .thenApply(ReloadCodec::fromWire);
         }
     }

@@ -1,5 +1,7 @@
 package dev.rota.coordinator.runtime.planning;
 
+import dev.rota.coordinator.explain.RecipeStatus;
+import dev.rota.contract.RefusalCode;
 import dev.rota.coordinator.codec.domain.ReloadCodec;
 import dev.rota.coordinator.codec.domain.StepCodec;
 import dev.rota.coordinator.domain.inventory.Inventory;
@@ -135,11 +137,20 @@ public final class RolloutCommands {
             String requestId, String rolloutRef, Function<Instant, Event> event) {
         return proposer.submit(() -> repeated(requestId), () -> {
             String id = state.rollout(rolloutRef).id();
+            requireRecipe(state.rollout(id), event.apply(clock.now()));
             prober.flush(id);
             proposer.propose(
                     new Entry.RolloutChanged(requestId, id, state.rollout(id).revision(), event.apply(clock.now())));
             return state.rollout(id);
         });
+    }
+
+    /** Refuses an answer whose step every agent would refuse. */
+    private void requireRecipe(RolloutState rollout, Event event) throws Refusal {
+        boolean runsSteps = event instanceof Event.Controlled c && c.control() != Event.Control.ABORT && c.control() != Event.Control.PAUSE;
+        if (runsSteps && preconditions.recipeStatus(rollout).equals(RecipeStatus.REPLACED)) {
+            throw new Refusal(Refusal.Kind.REFUSED, RefusalCode.RECIPE_DIFFERS, "recipe " + rollout.plan().product() + " has changed since rollout " + rollout.id() + " was planned; an admin can continue with 'rota rollouts adopt-recipe " + rollout.id() + " --reason TEXT'");
+        }
     }
 
     public Optional<RolloutState> repeated(String requestId) {

@@ -1,0 +1,105 @@
+package dev.rota.coordinator.plan;
+
+import java.util.EnumSet;
+import java.util.List;
+import dev.rota.coordinator.domain.Mode;
+import dev.rota.coordinator.domain.plan.NodeSelection;
+import java.util.Optional;
+import dev.rota.contract.Phase;
+import dev.rota.coordinator.domain.plan.Plan;
+import dev.rota.coordinator.domain.inventory.Quorum;
+import dev.rota.coordinator.domain.plan.Reason;
+import dev.rota.contract.RefusalCode;
+import java.util.Set;
+import java.util.stream.Stream;
+import dev.rota.coordinator.plan.PlanResult.Refused;
+
+/** Applies a request's node selection before another planner runs, and refuses its plan if that would break the quorum. */
+public final class AvailabilityPlanner implements Planner {
+    private static final Set<Phase> TAKES_OUT = EnumSet.of(Phase.DRAIN, Phase.LEAVE, Phase.STOP);
+
+    private final Planner planner;
+
+    /** Wraps the planner of an operation. */
+    public AvailabilityPlanner(Planner planner) {
+        this.planner = planner;
+    }
+
+    @Override
+    public PlanResult plan(PlanInputs whole, PlanRequest request) {
+        NodeSelection selection = request.options().selection();
+        Optional<Refused> invalid = invalid(whole, selection);
+        if (invalid.isPresent()) {
+            return invalid.get();
+        }
+        PlanInputs in = whole.without(selection);
+        PlanResult result = planner.plan(in, request);
+        if (!(result instanceof PlanResult.Planned planned)) {
+            return result;
+        }
+        Optional<Refused> refused = stopsExcluded(in, planned.plan()).or(() -> breaksQuorum(in, planned.plan()));
+        return refused.isPresent() ? refused.get() : result;
+    }
+
+    private static Optional<Refused> invalid(PlanInputs in, NodeSelection selection) {
+        List<String> known = in.cluster().nodeNames();
+        return Stream.concat(selection.only().stream(), selection.excluded().stream())
+                .filter(node -> !known.contains(node))
+                .map(node -> "'" + node + "' is not a node of " + in.cluster().name() + "; see 'rota nodes'")
+                .findFirst()
+                .or(() -> in.selected(selection).isEmpty() ? Optional.of("--nodes and --exclude leave no node of " + in.cluster().name()) : Optional.empty())
+                .map(why -> new Refused(RefusalCode.SELECTION, why));
+    }
+
+    /** Nodes that neither form a cluster nor share data can be stopped separately. */
+    private static Optional<Refused> stopsExcluded(PlanInputs in, Plan plan) {
+        boolean together = plan.mode() == Mode.FULL_STOP && (in.recipe().clustered() || in.recipe().dataShared());
+        return in.cluster().nodeNames().stream()
+                .filter(node -> together && !plan.options().selection().includes(node))
+                .findFirst()
+                .map(node -> new Refused(RefusalCode.SELECTION, "a full stop needs every running node, and " + node + " is excluded; plan without --nodes and --exclude. The mode is a full stop because "
+                        + plan.deciding().reasons().stream().filter(Reason::decided).map(Reason::sentence).findFirst().orElse("of the plan")));
+    }
+
+    private static Optional<Refused> breaksQuorum(PlanInputs in, Plan plan) {
+        if (!plan.safeguards().quorum() || plan.operation().keepsNodesInService()) {
+            return Optional.empty();
+        }
+        Optional<Quorum> quorum = in.quorum();
+        if (plan.hops().stream().noneMatch(hop -> hop.mode() == Mode.SOFT)) {
+            int size = quorum.map(Quorum::size).orElse(plan.members().size() + in.absent().size());
+            int started = quorum.map(q -> q.voting().size()).orElse(plan.members().size());
+            return started > size / 2
+                    ? Optional.empty()
+                    : Optional.of(new Refused(RefusalCode.QUORUM, "a full stop would start only " + started + " of " + size + " members, too few for a quorum; start the others, or remove dead members from the product"));
+        }
+        return quorum.map(q -> tooManyAtOnce(q, plan).or(() -> lostInTurn(in, q, plan)))
+                .orElseGet(() -> Optional.of("no node reports the voting members, so the quorum cannot be checked; see 'rota-agent observe'"))
+                .map(why -> new Refused(RefusalCode.QUORUM, why + ", or accept an outage with --mode full-stop"));
+    }
+
+    private static Optional<String> tooManyAtOnce(Quorum quorum, Plan plan) {
+        int spare = quorum.size() - quorum.majority();
+        return spare >= 1 && plan.maxUnavailable() > spare
+                ? Optional.of("--max-unavailable " + plan.maxUnavailable() + " would break the quorum, which needs " + quorum.majority() + " of " + quorum.size() + " members; use at most " + spare)
+                : Optional.empty();
+    }
+
+    /** A node counts as up after its turn; its health gate checks that. */
+    private static Optional<String> lostInTurn(PlanInputs in, Quorum now, Plan plan) {
+        Quorum quorum = now;
+        for (int i = 0; i < plan.batches().size(); i++) {
+            List<String> turn = plan.batches().get(i).lanes().stream()
+                    .filter(lane -> lane.steps().stream().anyMatch(step -> !step.undo() && TAKES_OUT.contains(step.phase())))
+                    .map(Plan.Lane::node)
+                    .toList();
+            boolean alreadyDown = plan.hopOf(i).firstBatch() == 0 && in.stopped().containsAll(turn);
+            Optional<String> lost = turn.isEmpty() || alreadyDown || plan.hopOf(i).mode() != Mode.SOFT ? Optional.empty() : quorum.lostWithout(turn);
+            if (lost.isPresent()) {
+                return Optional.of(lost.get() + (quorum.up().size() < quorum.size() ? ". Start or remove the members that are down" : ". Add a member"));
+            }
+            quorum = quorum.with(turn);
+        }
+        return Optional.empty();
+    }
+}
