@@ -4,6 +4,7 @@ import dev.rota.wire.operator.v1.AcceptNodesRequest;
 import dev.rota.wire.operator.v1.AddFreezeRequest;
 import dev.rota.wire.operator.v1.AddReleaseRequest;
 import dev.rota.wire.operator.v1.AddWindowRequest;
+import dev.rota.wire.operator.v1.AdoptRecipeRequest;
 import dev.rota.wire.operator.v1.ApplyPlanRequest;
 import dev.rota.wire.operator.v1.BackupList;
 import dev.rota.wire.operator.v1.Calendar;
@@ -17,6 +18,7 @@ import dev.rota.wire.operator.v1.DiagnoseRequest;
 import dev.rota.wire.operator.v1.Diagnosis;
 import dev.rota.wire.operator.v1.ExplainRequest;
 import dev.rota.wire.operator.v1.Explanation;
+import dev.rota.wire.operator.v1.FinalizeRolloutRequest;
 import dev.rota.wire.operator.v1.Freeze;
 import dev.rota.wire.operator.v1.GetCalendarRequest;
 import dev.rota.wire.operator.v1.GetPlanRequest;
@@ -348,6 +350,16 @@ public final class FakeOperator extends RecordingOperator {
 
     @Override
     public void controlRollout(ControlRolloutRequest request, StreamObserver<Rollout> observer) {
+        answer(request, rollout, observer);
+    }
+
+    @Override
+    public void finalizeRollout(FinalizeRolloutRequest request, StreamObserver<Rollout> observer) {
+        answer(request, Samples.started().toBuilder().setId("chat-8").build(), observer);
+    }
+
+    @Override
+    public void adoptRecipe(AdoptRecipeRequest request, StreamObserver<Rollout> observer) {
         answer(request, rollout, observer);
     }
 

@@ -4,6 +4,7 @@ import dev.rota.wire.operator.v1.AcceptNodesRequest;
 import dev.rota.wire.operator.v1.AddFreezeRequest;
 import dev.rota.wire.operator.v1.AddReleaseRequest;
 import dev.rota.wire.operator.v1.AddWindowRequest;
+import dev.rota.wire.operator.v1.AdoptRecipeRequest;
 import dev.rota.wire.operator.v1.ApplyPlanRequest;
 import dev.rota.wire.operator.v1.BackupList;
 import dev.rota.wire.operator.v1.Calendar;
@@ -17,6 +18,7 @@ import dev.rota.wire.operator.v1.DiagnoseRequest;
 import dev.rota.wire.operator.v1.Diagnosis;
 import dev.rota.wire.operator.v1.ExplainRequest;
 import dev.rota.wire.operator.v1.Explanation;
+import dev.rota.wire.operator.v1.FinalizeRolloutRequest;
 import dev.rota.wire.operator.v1.Freeze;
 import dev.rota.wire.operator.v1.GetCalendarRequest;
 import dev.rota.wire.operator.v1.GetPlanRequest;
@@ -194,6 +196,16 @@ final class GrpcOperatorClient implements OperatorClient {
     @Override
     public Rollout control(ControlRolloutRequest request) {
         return call(stub -> stub.controlRollout(request));
+    }
+
+    @Override
+    public Rollout finalizeRollout(FinalizeRolloutRequest request) {
+        return call(timeout.plus(AGENTS_ASKED), stub -> stub.finalizeRollout(request));
+    }
+
+    @Override
+    public Rollout adoptRecipe(AdoptRecipeRequest request) {
+        return call(stub -> stub.adoptRecipe(request));
     }
 
     @Override

@@ -3,6 +3,7 @@ package dev.rota.cli.client;
 import dev.rota.wire.operator.v1.AcceptNodesRequest;
 import dev.rota.wire.operator.v1.AddFreezeRequest;
 import dev.rota.wire.operator.v1.AddWindowRequest;
+import dev.rota.wire.operator.v1.AdoptRecipeRequest;
 import dev.rota.wire.operator.v1.ApplyPlanRequest;
 import dev.rota.wire.operator.v1.BackupList;
 import dev.rota.wire.operator.v1.Calendar;
@@ -16,6 +17,7 @@ import dev.rota.wire.operator.v1.DiagnoseRequest;
 import dev.rota.wire.operator.v1.Diagnosis;
 import dev.rota.wire.operator.v1.ExplainRequest;
 import dev.rota.wire.operator.v1.Explanation;
+import dev.rota.wire.operator.v1.FinalizeRolloutRequest;
 import dev.rota.wire.operator.v1.Freeze;
 import dev.rota.wire.operator.v1.GetCalendarRequest;
 import dev.rota.wire.operator.v1.GetPlanRequest;
@@ -111,6 +113,11 @@ public interface OperatorClient extends AutoCloseable {
     Rollout rollout(GetRolloutRequest request);
 
     Rollout control(ControlRolloutRequest request);
+
+    /** Starts the finalize phase that an upgrade left pending; returns the new rollout. */
+    Rollout finalizeRollout(FinalizeRolloutRequest request);
+
+    Rollout adoptRecipe(AdoptRecipeRequest request);
 
     Explanation explain(ExplainRequest request);
 

@@ -32,6 +32,7 @@ import dev.rota.cli.command.plan.RestartCommand;
 import dev.rota.cli.command.plan.RestoreCommand;
 import dev.rota.cli.command.plan.UpgradeCommand;
 import dev.rota.cli.command.rollout.ControlCommands;
+import dev.rota.cli.command.rollout.FinalizeCommand;
 import dev.rota.cli.command.rollout.LogsCommand;
 import dev.rota.cli.command.rollout.RolloutsCommand;
 import dev.rota.cli.command.rollout.WhyCommand;
@@ -90,6 +91,8 @@ public final class Rota {
                         .addSubcommand(new ControlCommands.Rollback(context))
                         .addSubcommand(new ControlCommands.Skip(context))
                         .addSubcommand(new ControlCommands.AcceptMigration(context))
+                        .addSubcommand(new ControlCommands.AdoptRecipe(context))
+                        .addSubcommand(new FinalizeCommand(context))
                         .addSubcommand(new ControlCommands.Confirm(context)))
                 .addSubcommand(new CommandLine(new WindowsCommand(context))
                         .addSubcommand(new WindowsCommand.List(context))

@@ -59,11 +59,18 @@ class RequestTest {
                 .setRequestId("request-1")
                 .setCluster("chat")
                 .setTo("24.02")
-                .setMaxUnavailable(1)
-                .setMinServing(1)
                 .build();
         return Stream.of(
                 Arguments.of("status", GetStatusRequest.getDefaultInstance()),
+                Arguments.of(
+                        "plan chat --to 24.02 --max-unavailable 1 --retries 0 --no-canary --no-defer-finalize",
+                        plan.toBuilder()
+                                .setMaxUnavailable(1)
+                                .setFailure(FailurePolicy.getDefaultInstance())
+                                .setNoRetries(true)
+                                .setNoCanary(true)
+                                .setDeferFinalize(false)
+                                .build()),
                 Arguments.of("coordinators list", ListCoordinatorsRequest.getDefaultInstance()),
                 Arguments.of(
                         "nodes accept n2 --reason restored",
@@ -154,8 +161,8 @@ class RequestTest {
                 Arguments.of(
                         "plan chat --to 24.02 --max-unavailable 30% --min-serving 50% --canary 2 --pause-after canary",
                         plan.toBuilder()
-                                .setMaxUnavailablePercent(30)
-                                .setMinServingPercent(50)
+                                .setMaxUnavailable(1).setMaxUnavailablePercent(30)
+                                .setMinServing(1).setMinServingPercent(50)
                                 .setCanaryCount(2)
                                 .setPauseAfterCanary(true)
                                 .build()),
@@ -197,8 +204,6 @@ class RequestTest {
                                 .setRequestId("request-1")
                                 .setCluster("chat")
                                 .setRestart(true)
-                                .setMaxUnavailable(1)
-                                .setMinServing(1)
                                 .setInWindow("any")
                                 .setAtClose("finish")
                                 .build()),
@@ -207,8 +212,6 @@ class RequestTest {
                         CreatePlanRequest.newBuilder()
                                 .setRequestId("request-1")
                                 .setCluster("chat")
-                                .setMaxUnavailable(1)
-                                .setMinServing(1)
                                 .setPatch(PatchChoice.newBuilder()
                                         .setReboot("never")
                                         .setSecurityOnly(true))
@@ -258,8 +261,6 @@ class RequestTest {
                                 .setCluster("chat")
                                 .setRestart(true)
                                 .setMode("full-stop")
-                                .setMaxUnavailable(1)
-                                .setMinServing(1)
                                 .setDryRun(true)
                                 .build()),
                 Arguments.of(

@@ -9,6 +9,7 @@ import dev.rota.contract.yaml.YamlNode;
 import dev.rota.coordinator.domain.inventory.Inventory;
 import dev.rota.coordinator.domain.inventory.Inventory.Cluster;
 import dev.rota.coordinator.domain.inventory.Inventory.Node;
+import dev.rota.coordinator.plan.defaults.PlanDefaults;
 import dev.rota.coordinator.port.check.ClusterChecks;
 import dev.rota.coordinator.security.Names;
 import java.util.ArrayList;
@@ -54,7 +55,7 @@ final class InventoryReader {
 
     private Cluster cluster(String name, YamlNode node) {
         YamlMap map = node.map();
-        map.allowOnly("recipe", "nodes", "assume", "probe", "blockers");
+        map.allowOnly("recipe", "nodes", "assume", "probe", "blockers", "quorum", "defaults");
         YamlNode recipe = map.require("recipe");
         YamlNode nodes = map.require("nodes");
         List<Node> members = nodes.list(this::node);
@@ -65,7 +66,14 @@ final class InventoryReader {
             nodes.problem("cluster '" + name + "' has " + members.size() + " nodes, and the limit is "
                     + ClusterLimits.MAX_NODES + "; split it into several clusters");
         }
-        checks.put(name, ChecksReader.read(map));
+        ClusterChecks external = ChecksReader.read(map);
+        checks.put(
+                name,
+                new ClusterChecks(
+                        external.probe(),
+                        external.blockers(),
+                        map.get("quorum").map(rule -> rule.oneOf("majority")).isPresent(),
+                        map.get("defaults").map(d -> DefaultsReader.read(d, members.size())).orElse(PlanDefaults.NONE)));
         return new Cluster(name, recipe(recipe), members, assume(map.get("assume")));
     }
 

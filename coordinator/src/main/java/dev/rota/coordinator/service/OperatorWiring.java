@@ -66,7 +66,7 @@ public final class OperatorWiring {
                 new RolloutStreamService(gate, state, c.agents(), c.logs(), c.forecasts(), streams, clock),
                 new BackupService(gate, config, c.agentQueries()),
                 modules,
-                new ScriptService(gate, state, c.newScripts(operations), runs, streams, executor),
+                new ScriptService(gate, state, config, c.newScripts(operations), runs, streams, executor),
                 new MembershipService(gate, c.memberChanges(), coordinators),
                 new CalendarService(gate, state, config, c.calendar(), new WindowPreviews(state, c.forecasts()), clock),
                 new CalendarImportService(gate, config, c.newCalendarImports(executor), clock),

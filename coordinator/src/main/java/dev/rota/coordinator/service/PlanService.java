@@ -10,15 +10,19 @@ import dev.rota.coordinator.domain.plan.Plan;
 import dev.rota.coordinator.history.MeasuredDurations;
 import dev.rota.coordinator.history.MeasuredDurations.Took;
 import dev.rota.coordinator.plan.PlanRequest;
+import dev.rota.coordinator.plan.defaults.PlanDefaults;
 import dev.rota.coordinator.runtime.agents.ClusterRecipes;
 import dev.rota.coordinator.runtime.calendar.Forecasts;
+import dev.rota.coordinator.runtime.defaults.DefaultsPlanner;
 import dev.rota.coordinator.runtime.loop.ClusterConfig;
 import dev.rota.coordinator.runtime.loop.Refusal;
 import dev.rota.coordinator.runtime.loop.StateReader;
 import dev.rota.coordinator.runtime.planning.PlanCreation;
 import dev.rota.coordinator.security.Identity;
 import dev.rota.coordinator.security.Role;
+import dev.rota.coordinator.service.request.InheritedDefaults;
 import dev.rota.coordinator.service.request.PlanRequests;
+import dev.rota.coordinator.service.view.DefaultsViews;
 import dev.rota.coordinator.service.view.LimitViews;
 import dev.rota.coordinator.service.view.PlanViews;
 import dev.rota.coordinator.service.view.ScheduleViews;
@@ -66,9 +70,15 @@ public final class PlanService {
             if (!q.getOverrideNotes().isEmpty() && !q.getDryRun()) {
                 RequestGate.authorize(caller, Role.ADMIN);
             }
-            PlanRequest request = PlanRequests.read(q);
+            PlanRequest given = PlanRequests.read(q);
+            PlanDefaults inherited = InheritedDefaults.of(q, config.checks(q.getCluster()).defaults());
+            PlanRequest request = given.with(inherited.applyTo(given.options()));
             gate.requireFeatureLevel(request.options());
-            return gate.respond(operations.plan(q.getRequestId(), request, by), plan -> view(plan, q.getDryRun()));
+            return gate.respond(
+                    new DefaultsPlanner(operations, inherited).plan(q.getRequestId(), request, by),
+                    plan -> view(plan, q.getDryRun()).toBuilder()
+                            .addAllFromDefaults(DefaultsViews.used(inherited, plan))
+                            .build());
         });
     }
 

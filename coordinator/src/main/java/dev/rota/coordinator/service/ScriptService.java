@@ -8,6 +8,7 @@ import dev.rota.coordinator.codec.domain.TimeCodec;
 import dev.rota.coordinator.domain.calendar.CalendarAdmission;
 import dev.rota.coordinator.ledger.CoordinatorState;
 import dev.rota.coordinator.rollout.state.RolloutState;
+import dev.rota.coordinator.runtime.loop.ClusterConfig;
 import dev.rota.coordinator.runtime.loop.Refusal;
 import dev.rota.coordinator.runtime.loop.StateReader;
 import dev.rota.coordinator.runtime.script.ScriptControl;
@@ -67,6 +68,7 @@ public final class ScriptService {
     private static final int MAX_ONCE = 100;
     private final RequestGate gate;
     private final StateReader state;
+    private final ClusterConfig config;
     private final ScriptControl scripts;
     private final RunViews views;
     private final StateStreams streams;
@@ -75,12 +77,14 @@ public final class ScriptService {
     ScriptService(
             RequestGate gate,
             StateReader state,
+            ClusterConfig config,
             ScriptControl scripts,
             RunViews views,
             StateStreams streams,
             Executor executor) {
         this.gate = gate;
         this.state = state;
+        this.config = config;
         this.scripts = scripts;
         this.views = views;
         this.streams = streams;
@@ -95,19 +99,37 @@ public final class ScriptService {
             if (q.getOnce().length() > MAX_ONCE) {
                 throw usage("the --once value must be at most " + MAX_ONCE + " characters, such as a date");
             }
-            ScriptRequests read = ScriptRequests.read(q.getScript());
+            ScriptRequests written = ScriptRequests.read(q.getScript());
+            ScriptRequests read = written.withDefaults(cluster -> config.checks(cluster).defaults());
             for (Script.Step step : read.steps().values()) {
                 if (step.task() instanceof Task.Operation o) {
                     gate.requireFeatureLevel(o.request().options());
                 }
             }
-            Script script = ScriptCodec.address(read.script()).once(q.getOnce());
+            // The digest covers the script as written, so that a change of the defaults does not make it another script.
+            String digest = ScriptCodec.address(written.script()).digest();
+            Script script = keepingFinishedSteps(read.script().withDigest(digest).once(q.getOnce()));
             Optional<Run> repeated = scripts.repeated(q.getRequestId(), script);
             if (repeated.isPresent() && !q.getCheck()) {
                 return CompletableFuture.completedFuture(begun(repeated.get()));
             }
             return run(q, read, script, by);
         });
+    }
+
+    /** A run can only resume if its finished steps are unchanged, so they keep the defaults they had. */
+    private Script keepingFinishedSteps(Script script) {
+        List<Script.Step> steps = new ArrayList<>(script.steps());
+        state.get()
+                .runs()
+                .unfinished(script.name())
+                .filter(run -> run.script().digest().equals(script.digest()))
+                .ifPresent(run -> {
+                    for (int i = 0; i < run.ends().size(); i++) {
+                        steps.set(i, run.script().steps().get(i));
+                    }
+                });
+        return new Script(script.name(), script.digest(), script.once(), script.window(), steps);
     }
 
     private CompletableFuture<ScriptAnswer> run(RunScriptRequest q, ScriptRequests read, Script script, String by) {

@@ -10,6 +10,7 @@ import dev.rota.coordinator.domain.inventory.Inventory;
 import dev.rota.coordinator.fixture.Reloads;
 import dev.rota.coordinator.ledger.CoordinatorStateMachine;
 import dev.rota.coordinator.port.ArtifactReplication;
+import dev.rota.coordinator.port.check.ClusterChecks;
 import dev.rota.coordinator.port.check.ExternalMonitoring;
 import dev.rota.coordinator.runtime.catalogue.Catalogue;
 import dev.rota.coordinator.runtime.loop.CoordinatorAddresses;
@@ -21,9 +22,11 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.ScheduledExecutorService;
+import java.util.function.UnaryOperator;
 
 /**
  * A coordinator whose clock is set by the test, and the cluster {@code chat} of three nodes with agents that answer at once. By the
@@ -65,8 +68,17 @@ public final class Shop implements AutoCloseable {
         this(directory, EventLoops.engine());
     }
 
+    /** With an edited recipe, and these settings for the cluster. */
+    public Shop(Path directory, UnaryOperator<String> edit, ClusterChecks settings) throws Exception {
+        this(directory, EventLoops.engine(), edit.apply(RECIPE), new ExternalMonitoring(ExternalMonitoring.none().checks(), Map.of("chat", settings)));
+    }
+
     Shop(Path directory, ScheduledExecutorService loop) throws Exception {
-        Files.writeString(directory.resolve("shop.yaml"), RECIPE);
+        this(directory, loop, RECIPE, ExternalMonitoring.none());
+    }
+
+    private Shop(Path directory, ScheduledExecutorService loop, String recipe, ExternalMonitoring settings) throws Exception {
+        Files.writeString(directory.resolve("shop.yaml"), recipe);
         CoordinatorTest.Relay relay = new CoordinatorTest.Relay();
         coordinator = new Coordinator(
                 journal,
@@ -83,11 +95,11 @@ public final class Shop implements AutoCloseable {
                 failure -> {
                     throw new AssertionError(failure);
                 },
-                ExternalMonitoring.none(),
+                settings,
                 loop,
                 CoordinatorStateMachine::apply);
         coordinator.start();
-        agents = new FakeAgents(ARTIFACT, RecipeLoader.load(RECIPE, "shop").digest(), coordinator, "1.0", NODES);
+        agents = new FakeAgents(ARTIFACT, RecipeLoader.load(recipe, "shop").digest(), coordinator, "1.0", NODES);
         relay.to(agents);
         operations = coordinator.newOperations(store, product -> List.of(), Runnable::run);
         agents.connectAll(coordinator);

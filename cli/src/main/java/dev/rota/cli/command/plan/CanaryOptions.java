@@ -26,8 +26,14 @@ final class CanaryOptions {
                     + " exits with code 7.")
     Choices.@Nullable Pause pauseAfter;
 
+    @Option(names = "--no-canary", description = "Plan without the cluster's default canaries.")
+    boolean none;
+
     /** What is wrong with the options; empty when nothing is. */
     String problem() {
+        if (none && !canary.isEmpty()) {
+            return "use either --canary or --no-canary, not both";
+        }
         if (counted() && (count() < 1 || count() > MAX_CANARIES)) {
             return "--canary must be node names or a number from 1 to " + MAX_CANARIES + ", found " + canary.get(0);
         }
@@ -40,7 +46,7 @@ final class CanaryOptions {
     }
 
     void into(CreatePlanRequest.Builder request) {
-        request.setPauseAfterCanary(pauseAfter != null);
+        request.setPauseAfterCanary(pauseAfter != null).setNoCanary(none);
         if (counted()) {
             request.setCanaryCount(count());
         } else {

@@ -2,9 +2,9 @@ package dev.rota.cli.command.plan;
 
 import dev.rota.cli.command.option.Choices;
 import dev.rota.cli.view.layout.Units;
+import dev.rota.wire.operator.v1.CreatePlanRequest;
 import dev.rota.wire.operator.v1.FailurePolicy;
 import java.time.Duration;
-import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
@@ -45,12 +45,12 @@ final class FailureOptions {
                 : "";
     }
 
-    /** Nothing unless something was said. */
-    Optional<FailurePolicy> policy() {
+    void into(CreatePlanRequest.Builder request) {
         if (then == null && retries == null && backoff == null) {
-            return Optional.empty();
+            return;
         }
-        return Optional.of(FailurePolicy.newBuilder()
+        request.setNoRetries(retries != null && retries == 0);
+        request.setFailure(FailurePolicy.newBuilder()
                 .setThen(then == null ? "" : Choices.word(then))
                 .setRetries(retries == null ? 0 : retries)
                 .setBackoffMs(backoff == null ? 0 : Math.toIntExact(backoff.toMillis()))

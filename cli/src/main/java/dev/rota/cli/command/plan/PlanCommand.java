@@ -23,7 +23,8 @@ import picocli.CommandLine.Parameters;
         },
         description = "Plan how a cluster reaches a version, without changing any node. The output is a summary;"
                 + " --explain shows all rules, batches, digests, rollback details and time-outs. 'rota apply'"
-                + " runs exactly this plan, and refuses it if its inputs have changed.",
+                + " runs exactly this plan, and refuses it if its inputs have changed. Options that you omit take the"
+                + " cluster's defaults from the coordinator's configuration, if it has any.",
         footerHeading = "%nExamples:%n",
         footer = {
             "  rota plan chat --to 24.02",

@@ -70,7 +70,7 @@ abstract class SameVersionCommand extends RemoteCommand implements PlanRequestSo
                 CreatePlanRequest.newBuilder().setCluster(cluster).setMode(mode == null ? "" : Choices.word(mode));
         selection.into(request);
         turns.into(request);
-        failure.policy().ifPresent(request::setFailure);
+        failure.into(request);
         gate.into(request);
         oversight.into(request);
         binding.into(request);

@@ -2,6 +2,7 @@ package dev.rota.cli.command.plan;
 
 import dev.rota.cli.command.option.NodeCount;
 import dev.rota.wire.operator.v1.CreatePlanRequest;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
@@ -11,40 +12,40 @@ final class TurnOptions {
             names = "--max-unavailable",
             paramLabel = "N|N%",
             converter = NodeCount.Converter.class,
-            defaultValue = "1",
             description = "Maximum nodes out of service at once: a count, or a percentage of the cluster (rounded down,"
                     + " at least 1). Above 1, nodes of one zone take their turns in parallel (default:"
-                    + " ${DEFAULT-VALUE}).")
-    NodeCount maxUnavailable = new NodeCount(1, 0);
+                    + " the cluster's, or 1).")
+    @Nullable NodeCount maxUnavailable;
 
     @Option(
             names = "--min-serving",
             paramLabel = "N|N%",
             converter = NodeCount.Converter.class,
-            defaultValue = "1",
             description = "Minimum nodes in service at all times: a count, or a percentage, rounded up (default:"
-                    + " ${DEFAULT-VALUE}).")
-    NodeCount minServing = new NodeCount(1, 0);
+                    + " the cluster's, or 1).")
+    @Nullable NodeCount minServing;
 
     @Mixin
     CanaryOptions canaries = new CanaryOptions();
 
     /** What is wrong with the options; empty when nothing is. */
     String problem() {
-        if (maxUnavailable.count() < 1) {
+        if (maxUnavailable != null && maxUnavailable.count() < 1) {
             return "--max-unavailable must be at least 1";
         }
-        if (minServing.count() < 1) {
+        if (minServing != null && minServing.count() < 1) {
             return "--min-serving must be at least 1";
         }
         return canaries.problem();
     }
 
     void into(CreatePlanRequest.Builder request) {
-        request.setMaxUnavailable(maxUnavailable.count())
-                .setMaxUnavailablePercent(maxUnavailable.percent())
-                .setMinServing(minServing.count())
-                .setMinServingPercent(minServing.percent());
+        if (maxUnavailable != null) {
+            request.setMaxUnavailable(maxUnavailable.count()).setMaxUnavailablePercent(maxUnavailable.percent());
+        }
+        if (minServing != null) {
+            request.setMinServing(minServing.count()).setMinServingPercent(minServing.percent());
+        }
         canaries.into(request);
     }
 }

@@ -111,7 +111,7 @@ final class UpgradeOptions {
             request.setDeferFinalize(deferFinalize);
         }
         turns.into(request);
-        failure.policy().ifPresent(request::setFailure);
+        failure.into(request);
         gate.into(request);
         GateOptions.ifGiven(mixed.limit, request::setMixedLimitMs);
         oversight.into(request);

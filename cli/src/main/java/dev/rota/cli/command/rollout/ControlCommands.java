@@ -5,6 +5,7 @@ import dev.rota.cli.command.base.CommandContext;
 import dev.rota.cli.exit.CommandFailure;
 import dev.rota.cli.exit.ExitCode;
 import dev.rota.cli.view.rollout.RolloutView;
+import dev.rota.wire.operator.v1.AdoptRecipeRequest;
 import dev.rota.wire.operator.v1.ControlRolloutRequest;
 import dev.rota.wire.operator.v1.RolloutControl;
 import java.util.ArrayList;
@@ -13,7 +14,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** The commands that control a rollout: pause, resume, abort, retry, rollback, skip, confirm and accept-migration. */
+/** The commands that control a rollout: pause, resume, abort, retry, rollback, skip, confirm, accept-migration and adopt-recipe. */
 public final class ControlCommands {
     private ControlCommands() {}
 
@@ -169,6 +170,40 @@ public final class ControlCommands {
                     .setReason(reason)
                     .build();
             return context().show(client, client.control(request), RolloutView::acknowledged);
+        }
+    }
+
+    @Command(
+            name = "adopt-recipe",
+            header = "Switch a held rollout to the current recipe.",
+            description = "A rollout keeps the recipe revision it was planned with. After you have installed a corrected"
+                    + " recipe on the coordinators and the agents, this switches the rollout to it, and records your"
+                    + " name and reason. Admins only. 'rota why' then shows how to continue.",
+            footerHeading = "%nExamples:%n",
+            footer = "  rota rollouts adopt-recipe chat --reason 'corrected the start command'")
+    public static final class AdoptRecipe extends RolloutsCommand.OneRollout {
+        @Option(names = "--reason", required = true, paramLabel = "TEXT", description = "What changed in the recipe, and why.")
+        String reason = "";
+
+        public AdoptRecipe(CommandContext context) {
+            super(context);
+        }
+
+        @Override
+        public void validate() {
+            if (reason.isBlank()) {
+                throw CommandFailure.of(ExitCode.USAGE, "--reason must not be empty", "see rota help rollouts adopt-recipe");
+            }
+        }
+
+        @Override
+        protected ExitCode run(OperatorClient client) {
+            AdoptRecipeRequest request = AdoptRecipeRequest.newBuilder()
+                    .setRequestId(context().requestId())
+                    .setRollout(name())
+                    .setReason(reason)
+                    .build();
+            return context().show(client, client.adoptRecipe(request), RolloutView::adopted);
         }
     }
 

@@ -118,6 +118,15 @@ public final class StatusView {
                                     + Units.setting(cluster.getMixedLimitMs()),
                             Tone.WARN);
         }
+        if (!cluster.getFinalizePending().isEmpty()) {
+            text.line("")
+                    .field(
+                            cluster.getName(),
+                            "the last upgrade is not finalized"
+                                    + (cluster.getVersionsCount() > 1 ? "; once every node runs it: " : ": ")
+                                    + "rota rollouts finalize " + IdFormat.shown(cluster.getFinalizePending()),
+                            Tone.WARN);
+        }
         if (cluster.getDrifting() > 0) {
             text.line("")
                     .field(

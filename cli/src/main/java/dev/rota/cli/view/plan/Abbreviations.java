@@ -4,7 +4,7 @@ import dev.rota.cli.view.layout.Text;
 import java.util.List;
 
 /** Shortens the lists of a plan's summary. */
-final class Abbreviations {
+public final class Abbreviations {
     private static final int NAMES = 8;
 
     private Abbreviations() {}
@@ -21,7 +21,7 @@ final class Abbreviations {
     }
 
     /** {@code n1, n2, n3}, or the first few and a count. */
-    static String names(List<String> names, boolean complete) {
+    public static String names(List<String> names, boolean complete) {
         int shown = shown(names.size(), NAMES, complete);
         return String.join(", ", names.subList(0, shown))
                 + (shown == names.size() ? "" : " and " + (names.size() - shown) + " more");

@@ -55,9 +55,12 @@ public final class PlanView {
                 .field("change", change(plan))
                 .field("migrations", String.join(" ", plan.getMigrationsList()))
                 .field("nodes", TurnsView.order(plan, complete))
+                .field("left out", SafeguardsView.leftOut(plan.getScope(), complete))
                 .field("pauses", TurnsView.pauses(plan));
         modes(plan, text);
-        text.field("assumed", PlanDetailsView.facts(plan.getAssumedMap()))
+        text.field("quorum", SafeguardsView.quorum(plan))
+                .field("defaults", String.join(", ", plan.getFromDefaultsList()))
+                .field("assumed", PlanDetailsView.facts(plan.getAssumedMap()))
                 .field("override", plan.getOverride())
                 .field("again", plan.getAgain());
         if (plan.getBatchesCount() > 0) {
@@ -65,6 +68,7 @@ public final class PlanView {
                     .field("downtime", DowntimeForecast.of(plan))
                     .field("on failure", failure(plan));
             RollbackStatement.add(plan, text);
+            SafeguardsView.addFinalize(plan, text);
         }
         ScheduleView.add(plan, text);
         PackagesView.add(plan, text, complete);

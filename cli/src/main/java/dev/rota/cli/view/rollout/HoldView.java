@@ -5,6 +5,7 @@ import dev.rota.cli.view.layout.Page;
 import dev.rota.cli.view.layout.Text;
 import dev.rota.cli.view.layout.TextWidth;
 import dev.rota.cli.view.layout.Tone;
+import dev.rota.cli.view.plan.Abbreviations;
 import dev.rota.wire.operator.v1.Answer;
 import dev.rota.wire.operator.v1.Hold;
 import java.util.List;
@@ -54,6 +55,7 @@ public final class HoldView {
                 text);
         text.field("since", hold.hasSince() ? TimeFormat.withAge(hold.getSince(), page) : "")
                 .field("node", hold.getNode())
+                .field("at fault", Abbreviations.names(hold.getFaultyList(), false))
                 .field("phase", hold.getPhase());
         addEvidence(evidence, text);
         addOptions(hold.getAnswersList(), hold.getAnswersCount() > 0, text);

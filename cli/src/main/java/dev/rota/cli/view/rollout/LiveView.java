@@ -32,11 +32,15 @@ public final class LiveView {
         lines.add(title(rollout, page));
         lines.add(progress(rollout, page));
         lines.add("");
-        List<NodeProgress> shown = busiest(rollout, Math.max(FEWEST_NODES, rows - (rollout.hasBarred() ? 10 : 8)));
+        List<NodeProgress> shown = busiest(rollout, Math.max(FEWEST_NODES, rows - (rollout.hasBarred() ? 10 : 8) - Math.min(1, rollout.getAmendmentsCount())));
         lines.addAll(nodes(shown, page).lines(page));
         int hidden = rollout.getNodesCount() - shown.size();
         if (hidden > 0) {
             lines.add("and " + hidden + " more, waiting or done");
+        }
+        if (rollout.getAmendmentsCount() > 0) {
+            String newest = RolloutView.amendment(rollout.getAmendments(rollout.getAmendmentsCount() - 1));
+            lines.add(clipped("amended: " + newest, Tone.WARN, page));
         }
         if (rollout.hasHold()) {
             lines.add(clipped(
@@ -93,7 +97,7 @@ public final class LiveView {
     }
 
     private static boolean idle(NodeProgress node) {
-        return List.of("waiting", "done", "skipped").contains(node.getState());
+        return List.of("waiting", "done", "skipped", "left out").contains(node.getState());
     }
 
     private static Table nodes(List<NodeProgress> nodes, Page page) {

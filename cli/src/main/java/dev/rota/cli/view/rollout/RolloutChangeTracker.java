@@ -40,6 +40,7 @@ public final class RolloutChangeTracker {
     private String barred = "";
     private boolean stalled;
     private boolean neverFits;
+    private int amendments;
     private long revision;
 
     /** A phase may come again in a later batch, then with another start. */
@@ -66,6 +67,11 @@ public final class RolloutChangeTracker {
                             .ifPresent(changes::add));
             takeNode(node, TimeFormat.instant(rollout.getStartedAt()), changes);
         }
+        rollout.getAmendmentsList().stream()
+                .skip(amendments)
+                .forEach(a -> changes.add(new RolloutChange(
+                        TimeFormat.instant(a.getAt()), "-", "plan", "amended", TextWidth.printable(RolloutView.amendment(a)))));
+        amendments = rollout.getAmendmentsCount();
         changes.sort(ENDS_BEFORE_BEGINNINGS);
         if (!rollout.getState().equals(state)) {
             RolloutChange change = stateChange(rollout);

@@ -15,7 +15,9 @@ import dev.rota.cli.view.plan.ModulesView;
 import dev.rota.cli.view.plan.MonitoringView;
 import dev.rota.cli.view.plan.PlanView;
 import dev.rota.cli.view.plan.ReasonView;
+import dev.rota.cli.view.plan.SafeguardsView;
 import dev.rota.contract.MigrationFacts;
+import dev.rota.wire.operator.v1.Amendment;
 import dev.rota.wire.operator.v1.NodeProgress;
 import dev.rota.wire.operator.v1.Rollback;
 import dev.rota.wire.operator.v1.Rollout;
@@ -40,6 +42,7 @@ public final class RolloutView {
             text.line("");
             HoldView.add(rollout.getHold(), text);
         }
+        OutcomeView.add(rollout, text);
         return text.toString();
     }
 
@@ -51,7 +54,28 @@ public final class RolloutView {
         MonitoringView.broken(rollout.getAlreadyBrokenList(), text);
         addProbe(rollout, text);
         addPhases(rollout, text);
+        OutcomeView.add(rollout, text);
         return text.toString();
+    }
+
+    /** The state after a recipe was adopted, and how to continue if the rollout is still held. */
+    public static String adopted(Rollout rollout, Page page) {
+        Text text = new Text(page);
+        addAmendments(rollout, text);
+        if (rollout.hasHold()) {
+            HoldView.add(rollout.getHold(), text);
+        }
+        return acknowledged(rollout, page) + text;
+    }
+
+    private static void addAmendments(Rollout rollout, Text text) {
+        rollout.getAmendmentsList()
+                .forEach(a -> text.field("amended", TimeFormat.full(a.getAt()) + ": " + amendment(a), Tone.WARN));
+    }
+
+    /** In one line, with the admin who asked for it. */
+    static String amendment(Amendment amendment) {
+        return amendment.getSentence() + (amendment.getBy().isEmpty() ? "" : " (by " + amendment.getBy() + ")");
     }
 
     /** The state after a command, and how to follow the rollout. */
@@ -85,7 +109,10 @@ public final class RolloutView {
                 .field("held", rollout.getHeldMs() == 0 ? "" : share(rollout.getHeldMs()))
                 .field("overhead", share(rollout.getOverheadMs()))
                 .field("steps", rollout.getStepsDone() + " of " + rollout.getStepsTotal())
-                .field("rollback", rollout.getGoingBack());
+                .field("left out", SafeguardsView.leftOut(rollout.getScope(), false))
+                .field("rollback", rollout.getGoingBack())
+                .field("finalize", rollout.getFinalization());
+        addAmendments(rollout, text);
         addAcceptedMigrations(rollout, text);
         ScheduleView.add(rollout, text);
         if (rollout.hasRollback()) {

@@ -2,11 +2,13 @@ package dev.rota.cli.view.plan;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.rota.cli.PlanSamples;
 import dev.rota.cli.view.layout.Page;
 import dev.rota.wire.operator.v1.Batch;
 import dev.rota.wire.operator.v1.Hop;
 import dev.rota.wire.operator.v1.Lane;
 import dev.rota.wire.operator.v1.ManualStep;
+import dev.rota.wire.operator.v1.NodeScope;
 import dev.rota.wire.operator.v1.Plan;
 import dev.rota.wire.operator.v1.PlannedModule;
 import dev.rota.wire.operator.v1.SqlStep;
@@ -80,6 +82,30 @@ class PlanViewTest {
         plan.getBatchesBuilder(1).getLanesBuilder(0).clearEstimateMs();
         assertThat(summary(plan).lines())
                 .contains("  downtime     one outage of unknown length, plus the manual step m1");
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '"', textBlock = """
+            planned  | the point of no return: runs once, when every node runs 3.4
+            deferred | deferred: 'rota rollouts finalize' will be the point of no return
+            waiting  | not in this plan: it waits until the nodes left out run 3.4
+            """)
+    void theSafeguardsFitInAShortSummary(String finalization, String statement) {
+        Plan.Builder plan = PlanSamples.softPlan().toBuilder()
+                .setTo("3.4")
+                .setQuorum(true)
+                .setOkToStop(true)
+                .setFinalization(finalization)
+                .addFromDefaults("canary: 1")
+                .setScope(NodeScope.newBuilder().addLeftOut("n4").addLeftOut("n5").addAbsent("n5"));
+
+        assertThat(summary(plan).lines())
+                .contains(
+                        "  left out     n4, n5 (down: n5): not changed, stay on their version",
+                        "  quorum       before each turn: a majority of the members must stay up, and the product must agree to the stop",
+                        "  defaults     canary: 1",
+                        "  finalize     " + statement)
+                .hasSizeLessThanOrEqualTo(16);
     }
 
     @Test

@@ -2,21 +2,27 @@ package dev.rota.coordinator.port.check;
 
 import dev.rota.coordinator.domain.monitoring.BlockerPlan;
 import dev.rota.coordinator.domain.monitoring.ProbePlan;
+import dev.rota.coordinator.plan.defaults.PlanDefaults;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 
 /**
- * The external probe, blockers and quorum rule configured for a cluster.
+ * The external probe, blockers, quorum rule and default plan options configured for a cluster.
  *
  * @param probe of the service; empty: it is not probed
  * @param blockers each with a name of its own
  * @param quorum a majority of the members must stay up, whatever the recipe says
  */
-public record ClusterChecks(Optional<Probe> probe, List<Blocker> blockers, boolean quorum) {
+public record ClusterChecks(Optional<Probe> probe, List<Blocker> blockers, boolean quorum, PlanDefaults defaults) {
     /** Copies the list. */
     public ClusterChecks {
         blockers = List.copyOf(blockers);
+    }
+
+    /** Without default plan options. */
+    public ClusterChecks(Optional<Probe> probe, List<Blocker> blockers, boolean quorum) {
+        this(probe, blockers, quorum, PlanDefaults.NONE);
     }
 
     /** Without a quorum rule of its own. */

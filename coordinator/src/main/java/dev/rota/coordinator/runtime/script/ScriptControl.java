@@ -14,6 +14,7 @@ import dev.rota.coordinator.runtime.agents.ClusterRecipes;
 import dev.rota.coordinator.runtime.calendar.AdmissionScheduler;
 import dev.rota.coordinator.runtime.calendar.WindowBindings;
 import dev.rota.coordinator.runtime.catalogue.Catalogue;
+import dev.rota.coordinator.runtime.defaults.DefaultsPlanner;
 import dev.rota.coordinator.runtime.loop.ClusterConfig;
 import dev.rota.coordinator.runtime.loop.Proposer;
 import dev.rota.coordinator.runtime.loop.Refusal;
@@ -118,7 +119,7 @@ public final class ScriptControl {
             }
             if (step.task() instanceof Task.Operation o && possible(number, o, changed.isEmpty(), found)) {
                 if (changed.add(o.cluster())) {
-                    planned.put(number, plans.plan("", o.request().dry(), by));
+                    planned.put(number, new DefaultsPlanner(plans, config.checks(o.cluster()).defaults()).plan("", o.request().dry(), by));
                 } else {
                     found.remarks()
                             .put(

@@ -11,6 +11,8 @@ import dev.rota.coordinator.rollout.state.Event;
 import dev.rota.coordinator.rollout.state.RolloutState;
 import dev.rota.coordinator.rollout.state.RolloutStatus;
 import dev.rota.coordinator.runtime.agents.ClockSkewMonitor;
+import dev.rota.coordinator.runtime.defaults.DefaultsPlanner;
+import dev.rota.coordinator.runtime.loop.ClusterConfig;
 import dev.rota.coordinator.runtime.loop.Futures;
 import dev.rota.coordinator.runtime.loop.Proposer;
 import dev.rota.coordinator.runtime.loop.Refusal;
@@ -71,6 +73,7 @@ public final class ScriptRunner {
     private record Rest(long revision, Instant first, Instant until) {}
 
     private final StateReader state;
+    private final ClusterConfig config;
     private final Proposer proposer;
     private final Executor loop;
     private final RolloutCommands rollouts;
@@ -82,6 +85,7 @@ public final class ScriptRunner {
 
     public ScriptRunner(
             StateReader state,
+            ClusterConfig config,
             Proposer proposer,
             Executor loop,
             RolloutCommands rollouts,
@@ -91,6 +95,7 @@ public final class ScriptRunner {
             Clock clock,
             ClockSkewMonitor clocks) {
         this.state = state;
+        this.config = config;
         this.proposer = proposer;
         this.loop = loop;
         this.rollouts = rollouts;
@@ -217,7 +222,8 @@ public final class ScriptRunner {
                     run, ended(ScriptStepResult.Outcome.FAILED, DiagnosticCode.ABORTED.name(), "aborted by " + a.by()));
         } else {
             // The plan needs no request id: only applying it must not happen twice.
-            var unused = plans.plan("", what.request(), run.by())
+            var unused = new DefaultsPlanner(plans, config.checks(what.cluster()).defaults())
+                    .plan("", what.request(), run.by())
                     .thenCompose(plan -> unlessChanged(run, () -> rollouts.apply(id(run), plan.id(), run.by())))
                     .whenComplete((rollout, failure) -> loop.execute(() -> {
                         busy.remove(run.id());

@@ -5,6 +5,7 @@ import static dev.rota.coordinator.service.request.Requests.usage;
 import dev.rota.contract.OperationKind;
 import dev.rota.contract.yaml.Units;
 import dev.rota.coordinator.plan.PlanRequest;
+import dev.rota.coordinator.plan.defaults.PlanDefaults;
 import dev.rota.coordinator.port.check.Check;
 import dev.rota.coordinator.runtime.loop.Refusal;
 import dev.rota.coordinator.runtime.script.ScriptControl.Problem;
@@ -23,6 +24,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.Function;
 
 /**
  * Validates a submitted script and converts it to domain values.
@@ -75,6 +77,17 @@ public record ScriptRequests(
     /** What could be read of it. */
     public Script script() {
         return new Script(sent.getName(), "", "", sent.getInWindow(), List.copyOf(steps.values()));
+    }
+
+    /** The same with the defaults of each step's cluster filled in. */
+    public ScriptRequests withDefaults(Function<String, PlanDefaults> byCluster) {
+        SortedMap<Integer, Script.Step> filled = new TreeMap<>(steps);
+        steps.forEach((number, step) -> step.operation().ifPresent(o -> {
+            PlanDefaults inherited = InheritedDefaults.of(sent.getSteps(number - 1).getOperation(), byCluster.apply(o.cluster()));
+            Task task = new Task.Operation(o.request().with(inherited.applyTo(o.request().options())));
+            filled.put(number, new Script.Step(step.title(), task, step.goesOn(), step.onlyIf()));
+        }));
+        return new ScriptRequests(sent, filled, problems);
     }
 
     private interface Part {
