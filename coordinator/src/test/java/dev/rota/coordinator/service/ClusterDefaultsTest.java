@@ -21,6 +21,7 @@ import dev.rota.wire.operator.v1.FailurePolicy;
 import dev.rota.wire.operator.v1.GetRunRequest;
 import dev.rota.wire.operator.v1.ModuleChoice;
 import dev.rota.wire.operator.v1.Plan;
+import dev.rota.wire.operator.v1.Run;
 import dev.rota.wire.operator.v1.RunScriptRequest;
 import dev.rota.wire.operator.v1.Script;
 import dev.rota.wire.operator.v1.ScriptAnswer;
@@ -163,7 +164,11 @@ final class ClusterDefaultsTest {
 
         assertThat(answer.getProblemsList()).isEmpty();
         GetRunRequest run = GetRunRequest.newBuilder().setRun("nightly").build();
-        await().untilAsserted(() -> assertThat(api.scripts().get(OPERATOR, run).join().getState()).isEqualTo("succeeded"));
+        await().untilAsserted(() -> {
+            shop.at(shop.now().plusMillis(100));
+            Run now = api.scripts().get(OPERATOR, run).join();
+            assertThat(now.getState()).as(() -> now.getRollout().getNodesList().stream().map(n -> n.getNode() + " " + n.getState() + " " + n.getDetail()).toList().toString()).isEqualTo("succeeded");
+        });
         assertThat(shop.coordinator().state().inOrder())
                 .extracting(r -> r.plan().options().failure().retries() + " " + r.plan().maxUnavailable())
                 .containsExactly("3 2", "3 1");

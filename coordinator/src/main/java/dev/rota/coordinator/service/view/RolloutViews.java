@@ -4,6 +4,7 @@ import dev.rota.contract.Phase;
 import dev.rota.coordinator.codec.domain.TimeCodec;
 import dev.rota.coordinator.domain.DiagnosticCode;
 import dev.rota.coordinator.domain.StepReport;
+import dev.rota.coordinator.domain.plan.Operation;
 import dev.rota.coordinator.domain.plan.Plan;
 import dev.rota.coordinator.explain.Stall;
 import dev.rota.coordinator.explain.WaitExplanation;
@@ -31,6 +32,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** Builds the responses that describe rollouts. */
 public final class RolloutViews {
@@ -62,6 +64,7 @@ public final class RolloutViews {
                 .setRollbackOf(PlanViews.rollbackOf(p))
                 .setRestores(PlanViews.restores(p))
                 .setScope(PlanViews.scope(p))
+                .addAllRemaining(remaining(s))
                 .setReversibility(RolloutHistory.fromHere(s).label())
                 .setGoingBack(RolloutHistory.sentence(s));
         p.path().forEach(v -> b.addPath(v.text()));
@@ -130,6 +133,16 @@ public final class RolloutViews {
         return b.build();
     }
 
+    private static List<String> remaining(RolloutState s) {
+        Plan p = s.plan();
+        boolean upgrade = p.operation() instanceof Operation.Upgrade;
+        Stream<String> members = p.members().stream()
+                .filter(m -> !upgrade || !m.version().equals(p.to()))
+                .map(Plan.Member::node)
+                .filter(node -> s.leftOut(node) || !p.options().selection().includes(node));
+        return Stream.concat(members, p.safeguards().absent().stream()).sorted().toList();
+    }
+
     private static dev.rota.wire.operator.v1.Stall stalled(Stall stall, String cause) {
         return dev.rota.wire.operator.v1.Stall.newBuilder()
                 .setSince(TimeCodec.timestamp(stall.since()))
@@ -158,6 +171,9 @@ public final class RolloutViews {
         }
         if (s.leftOut(node)) {
             return "skipped";
+        }
+        if (!s.plan().options().selection().includes(node)) {
+            return "left out";
         }
         boolean last = s.hop().equals(s.plan().hopOf(s.plan().batches().size()));
         boolean done = (last && s.facts().upgraded().contains(node))
