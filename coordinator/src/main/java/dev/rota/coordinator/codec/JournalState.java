@@ -140,16 +140,27 @@ public final class JournalState {
     }
 
     private Decision decideLegacy(Entry entry) {
-        byte[] bytes = EntryCodec.encode(entry);
-        boolean tooNew = entry instanceof Entry.PlanMade && parse(bytes).getFormat() > featureLevel;
-        if (tooNew || !effective(EntryCodec.decode(bytes)).equals(effective(entry))) {
+        Optional<byte[]> bytes = legacyRecord(entry);
+        if (bytes.isEmpty()) {
             return rejected(
                     RefusalCode.FEATURE_LEVEL,
                     "this request needs feature level " + FeatureLevel.SUPPORTED
                             + ", and the coordinators are at level " + featureLevel
                             + "; upgrade and start every coordinator, or remove those that are gone ('rota coordinators list')");
         }
-        return translate(bytes);
+        return translate(bytes.get());
+    }
+
+    /** The entry in an older format; empty if that cannot express it. */
+    private Optional<byte[]> legacyRecord(Entry entry) {
+        byte[] bytes;
+        try {
+            bytes = EntryCodec.encode(entry);
+        } catch (IllegalArgumentException unknownPhaseOrEvent) {
+            return Optional.empty();
+        }
+        boolean tooNew = entry instanceof Entry.PlanMade && parse(bytes).getFormat() > featureLevel;
+        return tooNew || !effective(EntryCodec.decode(bytes)).equals(effective(entry)) ? Optional.empty() : Optional.of(bytes);
     }
 
     /** An entry without the options that were only input to the planner: the older formats may drop those. */

@@ -13,6 +13,7 @@ import dev.rota.wire.agent.v1.Hello;
 import dev.rota.wire.agent.v1.ListModules;
 import dev.rota.wire.agent.v1.Module;
 import dev.rota.wire.agent.v1.ModuleList;
+import dev.rota.wire.agent.v1.Observation;
 import dev.rota.wire.agent.v1.Observe;
 import dev.rota.wire.agent.v1.RunStep;
 import dev.rota.wire.agent.v1.StepHistory;
@@ -140,12 +141,14 @@ final class Agent {
             if (up) {
                 toCoordinator(c -> c.host.coordinator()
                         .agentEvents()
-                        .observation(
-                                node,
-                                Observations.toWire(
-                                        ask.getRequestId(), world.product().observe(node))));
+                        .observation(node, observation(ask)));
             }
         });
+    }
+
+    private Observation observation(Observe ask) {
+        Observation plain = Observations.toWire(ask.getRequestId(), world.product().observe(node));
+        return world.consensus().map(c -> c.observe(node, ask, plain)).orElse(plain);
     }
 
     private void list(ListModules ask) {
@@ -250,6 +253,7 @@ final class Agent {
 
     private String perform(Job job) {
         Optional<String> peer = Optional.ofNullable(job.order.getValuesMap().get(Values.PEER_NAME));
+        world.consensus().ifPresent(c -> c.performs(job.key));
         String error = world.product().perform(job.key, node, peer, job.order.getUndo());
         world.trace(() -> node + " performs " + job.key + " " + error);
         return error;

@@ -64,6 +64,7 @@ final class World {
     private Optional<RolloutState> rollout = Optional.empty();
     private String rolloutId = ROLLOUT;
     private Optional<NightShift> night = Optional.empty();
+    private Optional<Consensus> consensus = Optional.empty();
     private boolean restored;
     private long rolloutStartedMs;
     private int committedIndex;
@@ -95,6 +96,16 @@ final class World {
         rolloutId = plan.cluster() + "-1";
         night = Optional.of(new NightShift(this, when, habits, calm));
         return this;
+    }
+
+    /** From now on the product needs a quorum, and up to so many members die for a while. */
+    World withQuorum(int deaths, List<String> strangers) {
+        consensus = Optional.of(new Consensus(this, deaths, strangers));
+        return this;
+    }
+
+    Optional<Consensus> consensus() {
+        return consensus;
     }
 
     /** Something happens as soon as the rollout looks like this, once. */

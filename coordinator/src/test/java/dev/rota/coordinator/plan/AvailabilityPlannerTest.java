@@ -1,0 +1,206 @@
+package dev.rota.coordinator.plan;
+
+import dev.rota.coordinator.ledger.CoordinatorStateMachine;
+import dev.rota.coordinator.ledger.Entry;
+import java.util.stream.IntStream;
+import dev.rota.coordinator.codec.JournalState;
+import java.util.List;
+import java.util.Map;
+import dev.rota.coordinator.domain.Mode;
+import dev.rota.contract.Phase;
+import dev.rota.coordinator.domain.plan.Plan;
+import dev.rota.contract.RefusalCode;
+import dev.rota.coordinator.plan.maintenance.RestartPlanner;
+import dev.rota.coordinator.fixture.Situation;
+import java.util.stream.Stream;
+import dev.rota.coordinator.domain.inventory.Survey;
+import org.junit.jupiter.api.Test;
+import dev.rota.coordinator.fixture.Vault;
+import dev.rota.contract.Version;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+
+class AvailabilityPlannerTest {
+    private static List<String> titles(Plan plan) {
+        return plan.batches().stream().map(Plan.Batch::title).toList();
+    }
+
+    private static List<Phase> turn(Plan plan, String node) {
+        return plan.batches().stream().flatMap(b -> b.lane(node).stream()).flatMap(l -> l.steps().stream()).map(Plan.PlannedStep::phase).toList();
+    }
+
+    private static Situation withVoters(Situation s, String... voters) {
+        s.recipeText(Vault::listingVoters);
+        Map.copyOf(s.inputs().observations()).forEach((node, o) -> s.see(node, Vault.answering(o, "n1", "", voters)));
+        return s;
+    }
+
+    private static void assertRefused(Situation s, RefusalCode code, String text) {
+        assertThat(s.refused().code()).isEqualTo(code.name());
+        assertThat(s.refused().sentence()).contains(text);
+    }
+
+    @Test
+    void aSoftPlanIsAcceptedExactlyWhenAMajorityStaysUp() {
+        for (int size = 2; size <= 7; size++) {
+            for (int down = 0; down <= size - 2; down++) {
+                for (int atOnce = 1; atOnce < size - down; atOnce++) {
+                    String[] excluded = IntStream.rangeClosed(1, down).mapToObj(i -> "n" + i).toArray(String[]::new);
+                    Situation s = Vault.of(size).bounds(atOnce, 1).ask(Vault.excluding(excluded));
+                    Stream.of(excluded).forEach(s::silent);
+
+                    boolean safe = size - down - atOnce > size / 2;
+                    assertThat(s.result() instanceof PlanResult.Refused no ? no.code() : "planned")
+                            .as("%d members, %d down, %d at once", size, down, atOnce)
+                            .isEqualTo(safe ? "planned" : "QUORUM");
+                }
+            }
+        }
+    }
+
+    @Test
+    void aLimitAboveTheSpareMembersIsRefusedEvenIfNodesWouldGoOneAtATime() {
+        assertRefused(Vault.of(3).recipeText(Vault::asking).bounds(2, 1), RefusalCode.QUORUM, "use at most 1");
+    }
+
+    @Test
+    void aProductThatIsAskedTakesItsNodesOutOneAtATime() {
+        assertThat(titles(Vault.of(5).recipeText(Vault::asking).bounds(2, 1).plan())).hasSize(5);
+    }
+
+    @Test
+    void aDeadMemberThatIsNotInTheInventoryCountsAgainstTheQuorum() {
+        assertRefused(withVoters(Vault.of(3), "n1", "n2", "n3", "old"), RefusalCode.QUORUM, "needs 3 of 4 members");
+        assertThat(withVoters(Vault.of(4), "n1", "n2", "n3", "n4", "old").plan().evidence().warnings()).anyMatch(w -> w.contains("vault@old"));
+    }
+
+    @Test
+    void aNodeThatDoesNotVoteDoesNotCount() {
+        assertRefused(withVoters(Vault.of(3), "n1", "n2"), RefusalCode.QUORUM, "needs 2 of 2 members");
+    }
+
+    @Test
+    void votersThatNoNodeReportsAreNotGuessed() {
+        assertRefused(Vault.of(3).recipeText(Vault::listingVoters), RefusalCode.QUORUM, "cannot be checked");
+    }
+
+    @Test
+    void aFullStopStartsAllMembersBeforeItVerifiesAny() {
+        Plan plan = Vault.of(3).mode(Mode.FULL_STOP).plan();
+
+        assertThat(titles(plan)).containsSubsequence("stop n3", "install", "start all", "verify", "undrain");
+        assertThat(plan.batches().get(titles(plan).indexOf("start all")).lanes()).hasSize(3).allMatch(lane -> lane.steps().size() == 1);
+    }
+
+    @Test
+    void aFullStopThatCouldNotRegainItsQuorumIsRefused() {
+        Situation s = Vault.of(4).mode(Mode.FULL_STOP).silent("n3").silent("n4").ask(Vault.excluding("n3", "n4"));
+
+        assertRefused(s, RefusalCode.QUORUM, "only 2 of 4");
+    }
+
+    @Test
+    void aFullStopCannotSpareARunningNode() {
+        assertRefused(Vault.of(3).mode(Mode.FULL_STOP).ask(Vault.excluding("n2")), RefusalCode.SELECTION, "n2 is excluded");
+    }
+
+    @Test
+    void aSelectionNamesNodesOfTheClusterAndLeavesSome() {
+        assertRefused(Vault.of(3).ask(Vault.excluding("n9")), RefusalCode.SELECTION, "'n9' is not a node");
+        assertRefused(Vault.of(3).ask(Vault.excluding("n1", "n2", "n3")), RefusalCode.SELECTION, "leave no node");
+    }
+
+    @Test
+    void onlyTheSelectedNodesHaveSteps() {
+        Plan plan = Vault.of(3).recipeText(Vault::finalizing).ask(Vault.only("n2")).plan();
+
+        assertThat(titles(plan)).containsExactly("upgrade n2");
+        assertThat(plan.members()).hasSize(3);
+    }
+
+    @Test
+    void aRestartTakesTheSelectionToo() {
+        Situation s = Vault.of(5).silent("n5").ask(Vault.only("n1", "n3"));
+
+        PlanResult result = new AvailabilityPlanner(RestartPlanner::plan).plan(s.inputs(), s.request());
+
+        Plan plan = ((PlanResult.Planned) result).plan();
+        assertThat(titles(plan)).containsExactly("restart n1", "restart n3");
+        assertThat(plan.safeguards().absent()).containsExactly("n5");
+    }
+
+    @Test
+    void noNodeStaysTwoHopsBehind() {
+        Situation s = Situation.of("vault", "1.0", "2.0", "n1", "n2", "n3")
+                .recipeText(t -> t.replace("{rule: direct}", "{rule: direct, stepping_stones: [{via: '1.1'}]}"))
+                .catalogue("1.1")
+                .ask(Vault.excluding("n3"));
+
+        assertRefused(s, RefusalCode.SELECTION, "plan --to 1.1 first");
+    }
+
+    @Test
+    void aStoppedNodeGoesFirstWithoutThePhasesThatNeedItsProduct() {
+        Plan plan = stopped(Vault.of(3), "n3").plan();
+
+        assertThat(titles(plan)).containsExactly("upgrade n3", "upgrade n1", "upgrade n2");
+        assertThat(turn(plan, "n3")).containsExactly(Phase.STOP, Phase.INSTALL, Phase.START, Phase.VERIFY, Phase.UNDRAIN);
+        assertThat(plan.evidence().warnings()).contains("n3 is stopped at 1.0 and will be started; its turn omits backup, drain");
+    }
+
+    @Test
+    void aRecipeCanKeepPhasesForStoppedNodes() {
+        Situation s = stopped(Vault.of(3), "n3").recipeText(t -> t + "while_stopped: [backup]\n");
+
+        assertThat(turn(s.plan(), "n3")).contains(Phase.BACKUP).doesNotContain(Phase.DRAIN);
+    }
+
+    @Test
+    void aStoppedNodeDoesNotChangeSharedDataThatHasNoBackup() {
+        assertRefused(stopped(Vault.of(3), "n3").recipeText(t -> t + "shared_data: true\n"), RefusalCode.BACKUP_NEEDED, "--exclude n3");
+    }
+
+    @Test
+    void aClusterInWhichNothingAnswersIsNotTakenForStopped() {
+        Situation s = stopped(Vault.of(3), "n1", "n2", "n3").recipeText(t -> t + "while_stopped: [backup]\n");
+
+        assertRefused(s, RefusalCode.VERSION_UNKNOWN, "does not report its version");
+        assertThat(titles(s.ask(Vault.only("n1", "n2", "n3")).plan())).contains("start all");
+    }
+
+    @Test
+    void aStoppedNodeOfUnknownReleaseIsRefused() {
+        assertRefused(Vault.of(3).stopped("n3"), RefusalCode.VERSION_UNKNOWN, "--exclude n3");
+    }
+
+    private static Situation stopped(Situation s, String... nodes) {
+        Survey onDisk = new Survey(Map.of(), List.of(), "", "", List.of(), Version.tryParse("1.0"));
+        Stream.of(nodes).forEach(node -> s.stopped(node).surveyed(node, onDisk));
+        return s;
+    }
+
+    @Test
+    void finalizeFollowsTheLastTurnUnlessItIsDeferred() {
+        Situation s = Vault.of(3).recipeText(Vault::finalizing);
+
+        assertThat(titles(s.plan())).endsWith("upgrade n3", "finalize");
+        assertThat(titles(s.ask(r -> r.with(r.options().withDeferFinalize(true))).plan())).endsWith("upgrade n3");
+    }
+
+    @Test
+    void coordinatorsBelowTheFeatureLevelRefuseWhatAnOlderOneWouldIgnore() {
+        Situation plain = Situation.of("desk", "1.0", "1.1", "n1", "n2", "n3");
+        List<Situation> situations = List.of(
+                Vault.of(3),
+                Situation.of("desk", "1.0", "1.1", "n1", "n2").recipeText(Vault::finalizing),
+                Situation.of("desk", "1.0", "1.1", "n1", "n2").recipeText(Vault::asking),
+                plain.ask(Vault.only("n1")));
+
+        assertThat(situations).allSatisfy(s -> {
+            JournalState old = JournalState.empty().decide(new Entry.InventoryDeclared(s.inventory()), CoordinatorStateMachine::apply).next();
+            assertThat(old.decide(new Entry.PlanMade("", s.plan()), CoordinatorStateMachine::apply).outcome())
+                    .isInstanceOfSatisfying(CoordinatorStateMachine.Outcome.Rejected.class, r -> assertThat(r.code()).isEqualTo(RefusalCode.FEATURE_LEVEL));
+        });
+    }
+}

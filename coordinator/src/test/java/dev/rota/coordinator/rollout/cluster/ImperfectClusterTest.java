@@ -1,0 +1,243 @@
+package dev.rota.coordinator.rollout.cluster;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.rota.coordinator.rollout.state.Amendment;
+import dev.rota.coordinator.domain.plan.Canaries;
+import dev.rota.coordinator.ledger.CoordinatorStateMachine;
+import dev.rota.coordinator.fixture.Drive;
+import java.time.Duration;
+import dev.rota.coordinator.rollout.state.Effect;
+import dev.rota.coordinator.rollout.engine.Engine;
+import dev.rota.coordinator.ledger.Entry;
+import dev.rota.coordinator.rollout.state.Event;
+import dev.rota.coordinator.ledger.Finalization;
+import dev.rota.coordinator.plan.maintenance.FinalizePlanner;
+import dev.rota.coordinator.codec.JournalState;
+import java.util.List;
+import dev.rota.coordinator.domain.inventory.NodeObservation;
+import dev.rota.coordinator.rollout.state.NodeState;
+import dev.rota.coordinator.rollout.engine.PendingEffects;
+import dev.rota.contract.Phase;
+import dev.rota.coordinator.domain.plan.Plan;
+import dev.rota.coordinator.codec.domain.PlanCodec;
+import dev.rota.coordinator.plan.PlanResult;
+import dev.rota.contract.Recipe;
+import dev.rota.coordinator.plan.RecipeChange;
+import dev.rota.coordinator.explain.RecipeStatus;
+import dev.rota.coordinator.rollout.state.RolloutState;
+import dev.rota.coordinator.rollout.state.RolloutStatus;
+import dev.rota.coordinator.fixture.Situation;
+import java.util.SortedMap;
+import dev.rota.coordinator.rollout.state.StepRecord;
+import org.junit.jupiter.api.Test;
+import java.util.function.UnaryOperator;
+import dev.rota.coordinator.fixture.Vault;
+import dev.rota.coordinator.explain.WaitExplanation;
+import dev.rota.coordinator.domain.StepReport.Outcome;
+import dev.rota.coordinator.rollout.state.Event.Control;
+
+/** Rollouts in which members die, the leader moves, or the recipe is corrected. */
+class ImperfectClusterTest {
+    private static UnaryOperator<SortedMap<String, NodeObservation>> dead(String node) {
+        return view -> {
+            view.computeIfPresent(node, (n, o) -> Vault.dead(o));
+            return view;
+        };
+    }
+
+    private static UnaryOperator<SortedMap<String, NodeObservation>> saying(String leader, String objection) {
+        return view -> {
+            view.replaceAll((n, o) -> Vault.answering(o, leader, objection));
+            return view;
+        };
+    }
+
+    private static Drive fails(Drive d, String node, UnaryOperator<SortedMap<String, NodeObservation>> view) {
+        return d.look(node, view).wait(Engine.PERMIT_RETRY).look(node, view);
+    }
+
+    private static List<String> answers(Drive d) {
+        return WaitExplanation.answers(d.rollout()).stream().map(WaitExplanation.Answer::name).toList();
+    }
+
+    /** Runs to the end, with every view edited. */
+    private static Drive finish(Drive d, UnaryOperator<SortedMap<String, NodeObservation>> view) {
+        for (int i = 0; i < 500 && d.rollout().status() instanceof RolloutStatus.Running; i++) {
+            d.wait(Duration.ofSeconds(1));
+            String busy = d.rollout().nodes().keySet().stream().filter(n -> !(d.rollout().node(n) instanceof NodeState.Waiting)).findFirst().orElseThrow();
+            if (d.rollout().node(busy) instanceof NodeState.Gating) {
+                d.look(busy, view);
+            } else {
+                d.answer(busy, Outcome.DONE);
+            }
+        }
+        return d;
+    }
+
+    private static List<String> nodesOf(Drive d, Phase phase) {
+        return d.rollout().history().stream().filter(r -> r.phase() == phase && r.gate().isEmpty()).map(StepRecord::node).toList();
+    }
+
+    @Test
+    void aMemberThatDiesDuringTheDrainKeepsTheNodeFromStopping() {
+        Drive d = Drive.of(Vault.of(3)).untilWorking("n1", Phase.DRAIN).answer("n1", Outcome.DONE);
+
+        fails(d, "n1", dead("n3"));
+
+        assertThat(d.held().code()).isEqualTo("QUORUM");
+        assertThat(d.held().sentence()).isEqualTo("n1 cannot be stopped: the quorum needs 2 of 3 members, and only 1 would be up without n1; down: n3");
+        assertThat(nodesOf(d, Phase.STOP)).isEmpty();
+        assertThat(answers(d)).containsExactly("retry", "rollback", "abort");
+    }
+
+    @Test
+    void skipIsNotOfferedWhenTheQuorumNeedsTheDeadMember() {
+        Drive d = fails(Drive.of(Vault.of(3)).untilGating("n1", Phase.DRAIN), "n1", dead("n3"));
+
+        assertThat(d.held().code()).isEqualTo("QUORUM");
+        assertThat(answers(d)).doesNotContain("skip");
+        assertThat(d.control(Control.SKIP).rejection()).isEqualTo("NOT_SAFE_TO_SKIP");
+    }
+
+    @Test
+    void skipPassesOverTheDeadMemberAndWithholdsFinalize() {
+        Drive d = fails(Drive.of(Vault.of(5).recipeText(Vault::finalizing)).untilGating("n1", Phase.DRAIN), "n1", dead("n4"));
+        assertThat(WaitExplanation.answers(d.rollout())).anyMatch(a -> a.name().equals("skip") && a.effect().contains("without n4"));
+
+        finish(d.control(Control.SKIP), dead("n4"));
+
+        assertThat(d.rollout().status()).isInstanceOf(RolloutStatus.Succeeded.class);
+        assertThat(nodesOf(d, Phase.INSTALL)).containsExactly("n1", "n2", "n3", "n5");
+        assertThat(nodesOf(d, Phase.FINALIZE)).isEmpty();
+        assertThat(Finalization.of(d.state(), d.rollout())).isEqualTo(Finalization.PENDING);
+    }
+
+    @Test
+    void anExcludedNodeThatDiesStillCountsAgainstTheQuorumAndTheMinimum() {
+        Drive quorum = Drive.of(Vault.of(3).ask(Vault.excluding("n3"))).untilGating("n1", Phase.DRAIN);
+        Drive minimum = Drive.of(Situation.of("desk", "1.0", "1.1", "n1", "n2").ask(Vault.excluding("n2"))).untilGating("n1", Phase.STOP);
+
+        assertThat(fails(quorum, "n1", dead("n3")).held().code()).isEqualTo("QUORUM");
+        assertThat(fails(minimum, "n1", dead("n2")).held().code()).isEqualTo("NO_SLOT");
+    }
+
+    @Test
+    void aNodeThatHasBecomeTheLeaderGoesLastWithAFreshBackup() {
+        Drive d = finish(Drive.of(Vault.of(3).leads("n3")), saying("n1", ""));
+
+        assertThat(nodesOf(d, Phase.STOP)).containsExactly("n3", "n2", "n1");
+        assertThat(nodesOf(d, Phase.BACKUP)).containsExactly("n1", "n3", "n2", "n1");
+        assertThat(d.rollout().plan().batches()).extracting(Plan.Batch::title).containsExactly("upgrade n3", "upgrade n2", "upgrade n1");
+        assertThat(d.rollout().amendments()).extracting(Amendment::sentence).containsExactly("n1 is now the leader, so it trades turns with n3");
+    }
+
+    @Test
+    void aLeaderThatIsAlwaysTheNextNodeDoesNotStallTheRollout() {
+        Drive d = Drive.of(Vault.of(3));
+
+        finish(d, view -> saying(d.rollout().currentBatch().orElseThrow().lanes().get(0).node(), "").apply(view));
+
+        assertThat(nodesOf(d, Phase.STOP)).containsExactlyInAnyOrder("n1", "n2", "n3");
+    }
+
+    @Test
+    void aNamedCanaryGoesFirstEvenIfItLeads() {
+        Drive d = finish(Drive.of(Vault.of(3).canaries(new Canaries(0, List.of("n1"), false))), saying("n1", ""));
+
+        assertThat(nodesOf(d, Phase.STOP)).startsWith("n1");
+    }
+
+    @Test
+    void anAmendedPlanSurvivesReplayAndSnapshots() {
+        Drive d = finish(Drive.of(Vault.of(3).leads("n3")), saying("n1", ""));
+        JournalState leader = JournalState.empty().apply(JournalState.activation()).next();
+        JournalState follower = leader;
+
+        for (Entry entry : d.entries()) {
+            JournalState.Decision decision = leader.decide(entry, CoordinatorStateMachine::apply);
+            leader = decision.next();
+            follower = follower.apply(decision.bytes().toByteArray()).next();
+        }
+
+        assertThat(follower.state()).isEqualTo(d.state());
+        assertThat(JournalState.restore(follower.snapshot()).state()).isEqualTo(d.state());
+    }
+
+    @Test
+    void theProductsObjectionIsAwaitedForTheGatesRetryTime() {
+        Drive d = Drive.of(Vault.of(3).recipeText(Vault::asking)).untilGating("n1", Phase.DRAIN);
+
+        fails(d, "n1", saying("n3", "queue q has no spare replica"));
+        assertThat(d.rollout().status()).isInstanceOf(RolloutStatus.Running.class);
+        d.wait(Duration.ofMinutes(2)).look("n1", saying("n3", "queue q has no spare replica"));
+
+        assertThat(d.held().code()).isEqualTo("NOT_OK_TO_STOP");
+        assertThat(d.held().sentence()).endsWith("queue q has no spare replica");
+        assertThat(finish(d.control(Control.RETRY), saying("n3", "")).rollout().status()).isInstanceOf(RolloutStatus.Succeeded.class);
+    }
+
+    @Test
+    void aCheckThatWasNotEvaluatedIsNoPermission() {
+        Drive d = Drive.of(Vault.of(3).recipeText(Vault::asking)).untilGating("n1", Phase.DRAIN);
+
+        assertThat(d.look("n1").wait(Duration.ofMinutes(2)).look("n1").held().code()).isEqualTo("NOT_OK_TO_STOP");
+    }
+
+    @Test
+    void finalizeRunsOnceAfterEveryNodeIsSeenOnTheTarget() {
+        Drive d = Drive.of(Vault.of(3).recipeText(Vault::finalizing)).untilGating("n1", Phase.FINALIZE);
+
+        fails(d, "n1", dead("n2"));
+        assertThat(d.held().sentence()).isEqualTo("n1 cannot finalize the upgrade: n2 is not serving");
+        finish(d.control(Control.RETRY), view -> view);
+
+        assertThat(nodesOf(d, Phase.FINALIZE)).containsExactly("n1");
+        assertThat(Finalization.of(d.state(), d.rollout())).isEqualTo(Finalization.DONE);
+    }
+
+    @Test
+    void aDeferredFinalizeRunsAsItsOwnRolloutWithTheVersionsOfTheUpgrade() {
+        Situation s = Vault.of(3).recipeText(Vault::finalizing).ask(r -> r.with(r.options().withDeferFinalize(true)));
+        Drive d = finish(Drive.of(s), view -> view);
+        RolloutState upgrade = d.rollout();
+        assertThat(Finalization.pending(d.state(), "chat")).contains(upgrade);
+        s.runs("n1", "1.1").runs("n2", "1.1");
+        assertThat(FinalizePlanner.plan(s.inputs(), upgrade.id(), upgrade.hop())).isInstanceOfSatisfying(PlanResult.Refused.class, no -> assertThat(no.sentence()).contains("n3 runs 1.0"));
+
+        Plan plan = ((PlanResult.Planned) FinalizePlanner.plan(s.runs("n3", "1.1").inputs(), upgrade.id(), upgrade.hop())).plan();
+        finish(d.next("r2", PlanCodec.address(plan)), view -> view);
+
+        assertThat(plan.path()).isEqualTo(upgrade.plan().path());
+        assertThat(nodesOf(d, Phase.FINALIZE)).hasSize(1);
+        assertThat(Finalization.of(d.state(), upgrade)).isEqualTo(Finalization.DONE);
+        assertThat(Finalization.pending(d.state(), "chat")).isEmpty();
+    }
+
+    @Test
+    void anAdoptedRecipeIsRecordedAndRetriesTheFailedStep() {
+        Drive d = Drive.of(Vault.of(3)).untilWorking("n1", Phase.START).answer("n1", Outcome.FAILED);
+        assertThat(WaitExplanation.answers(d.rollout(), RecipeStatus.REPLACED)).extracting(WaitExplanation.Answer::name).containsExactly("adopt-recipe", "abort");
+        Recipe fixed = Situation.recipe("vault", t -> t.replace("within: 30s", "within: 90s"));
+
+        d.send(new Event.RecipeAdopted(new RecipeChange(d.rollout().plan(), fixed).plan(), "root", "slow start", d.now()));
+
+        assertThat(d.rollout().plan().recipeDigest()).isEqualTo(fixed.digest());
+        assertThat(d.rollout().amendments()).extracting(Amendment::by).containsExactly("root");
+        assertThat(PendingEffects.of(d.rollout())).singleElement().isInstanceOfSatisfying(Effect.RunStep.class, step -> {
+            assertThat(step.key().attempt()).isEqualTo(2);
+            assertThat(step.within()).isEqualTo(Duration.ofSeconds(90));
+        });
+    }
+
+    @Test
+    void aRecipeIsNotAdoptedWhileAStepRunsOrIfItLacksAPlannedPhase() {
+        Drive d = Drive.of(Vault.of(3)).untilWorking("n1", Phase.START);
+        Recipe shorter = Situation.recipe("vault", t -> t.replaceAll("(?s)  backup:.*?  drain:", "  drain:"));
+
+        d.send(new Event.RecipeAdopted(d.rollout().plan(), "root", "why", d.now()));
+
+        assertThat(d.rejection()).isEqualTo("NOT_NOW");
+        assertThat(new RecipeChange(d.rollout().plan(), shorter).obstacle(d.rollout().batch())).hasValueSatisfying(why -> assertThat(why).contains("'backup'"));
+    }
+}
