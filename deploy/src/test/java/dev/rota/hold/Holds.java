@@ -28,6 +28,7 @@ import java.time.Instant;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
@@ -86,6 +87,22 @@ final class Holds {
                         Phase.LEAVE,
                         "n3",
                         o -> Observations.members(o, List.of("ejabberd@n1", "ejabberd@n3"))));
+        all.put(
+                "quorum",
+                gate(
+                        Drive.of(chat().recipeText(text -> text + "\nquorum: majority\n")),
+                        "n1",
+                        Phase.DRAIN,
+                        "n3",
+                        Observations::unhealthy));
+        all.put(
+                "not-ok-to-stop",
+                gate(
+                        Drive.of(chat().recipeText(text -> text + "\nok_to_stop: [{tcp: \"127.0.0.1:5222\"}]\n")),
+                        "n1",
+                        Phase.DRAIN,
+                        "n1",
+                        o -> objecting(o, "queue orders would lose its quorum")));
         all.put("replicas-differ", gate(soft(), "n2", Phase.LEAVE, "n3", o -> Observations.replicas(o, "carts", "6")));
         all.put(
                 "step-timed-out",
@@ -203,6 +220,12 @@ final class Holds {
 
     private static Drive policy(FailurePolicy policy) {
         return Drive.of(chat(), Plans.withOptions(chat().plan(), RolloutOptions.DEFAULT.with(policy)));
+    }
+
+    private static NodeObservation objecting(NodeObservation o, String objection) {
+        return new NodeObservation(
+                o.node(), o.at(), o.member(), o.version(), o.artifactSha256(), o.healthy(), o.unhealthyReason(), o.members(), o.replicas(),
+                o.diskFreeBytes(), o.problems(), o.productMs(), o.master(), o.survey(), o.voters(), Optional.of(objection));
     }
 
     private static String unfit(String code, String message) {

@@ -10,6 +10,7 @@ import dev.rota.coordinator.runtime.planning.PlanCreation;
 import dev.rota.coordinator.service.stream.StateStreams;
 import dev.rota.coordinator.service.view.CoordinatorViews;
 import dev.rota.coordinator.service.view.ExplanationViews;
+import dev.rota.coordinator.service.view.LiveRolloutViews;
 import dev.rota.coordinator.service.view.RunViews;
 import dev.rota.coordinator.service.view.StatusViews;
 import dev.rota.coordinator.service.view.WindowPreviews;
@@ -36,7 +37,8 @@ public final class OperatorWiring {
 
         StateStreams streams = new StateStreams(state, c.reads(), c.members(), c.watchers(), c.handover(), executor);
         CoordinatorViews coordinators = new CoordinatorViews(c.members(), c.journal());
-        RunViews runs = new RunViews(state, c.agents(), clock);
+        LiveRolloutViews rollouts = new LiveRolloutViews(state, c.agents(), c.recipeAdoption(), clock);
+        RunViews runs = new RunViews(state, c.agents(), rollouts, clock);
         StatusViews status = new StatusViews(
                 state,
                 config,
@@ -47,6 +49,7 @@ public final class OperatorWiring {
                 c.silentAgents(),
                 c.moduleWatch(),
                 coordinators,
+                rollouts,
                 runs,
                 c.forecasts(),
                 clock,
@@ -54,7 +57,7 @@ public final class OperatorWiring {
                 c.members().own(),
                 version);
         ExplanationViews explanations = new ExplanationViews(
-                state, config, c.agents(), c.moduleWatch(), c.preconditions(), status, runs, c.forecasts(), clock);
+                state, config, c.agents(), c.moduleWatch(), c.preconditions(), status, rollouts, runs, c.forecasts());
         ModuleService modules =
                 new ModuleService(gate, config, c.revisions(), c.agentQueries(), c.moduleWatch(), catalogue, artifacts);
         NotificationService notifications = new NotificationService(gate, c.notifications(), clock);
@@ -62,8 +65,8 @@ public final class OperatorWiring {
                 new StatusService(gate, config, status, explanations),
                 new CatalogueService(gate, catalogue, artifacts, config.recipes(), clock),
                 new PlanService(gate, state, config, c.revisions(), operations, c.forecasts(), heartbeat),
-                new RolloutService(gate, state, config, c.agents(), c.rollouts(), c.forecasts(), clock),
-                new RolloutStreamService(gate, state, c.agents(), c.logs(), c.forecasts(), streams, clock),
+                new RolloutService(gate, state, config, rollouts, c.rollouts(), c.finalizations(), c.recipeAdoption(), c.forecasts()),
+                new RolloutStreamService(gate, state, c.agents(), rollouts, c.logs(), c.forecasts(), streams, clock),
                 new BackupService(gate, config, c.agentQueries()),
                 modules,
                 new ScriptService(gate, state, config, c.newScripts(operations), runs, streams, executor),

@@ -75,7 +75,9 @@ public final class PlanService {
             PlanRequest request = given.with(inherited.applyTo(given.options()));
             gate.requireFeatureLevel(request.options());
             return gate.respond(
-                    new DefaultsPlanner(operations, inherited).plan(q.getRequestId(), request, by),
+                    new DefaultsPlanner(operations, inherited)
+                            .plan(q.getRequestId(), request, by)
+                            .exceptionallyCompose(failure -> CompletableFuture.failedFuture(DefaultsViews.named(failure, inherited))),
                     plan -> view(plan, q.getDryRun()).toBuilder()
                             .addAllFromDefaults(DefaultsViews.used(inherited, plan))
                             .build());

@@ -4,21 +4,23 @@ import static dev.rota.coordinator.service.request.Requests.requestId;
 import static dev.rota.coordinator.service.request.Requests.usage;
 
 import dev.rota.coordinator.history.RolloutHistory;
-import dev.rota.coordinator.port.Clock;
 import dev.rota.coordinator.rollout.state.Event;
 import dev.rota.coordinator.rollout.state.RolloutState;
-import dev.rota.coordinator.runtime.agents.AgentRegistry;
 import dev.rota.coordinator.runtime.calendar.Forecasts;
 import dev.rota.coordinator.runtime.loop.ClusterConfig;
 import dev.rota.coordinator.runtime.loop.Refusal;
 import dev.rota.coordinator.runtime.loop.StateReader;
+import dev.rota.coordinator.runtime.planning.Finalizations;
+import dev.rota.coordinator.runtime.planning.RecipeAdoption;
 import dev.rota.coordinator.runtime.planning.RolloutCommands;
 import dev.rota.coordinator.security.Identity;
 import dev.rota.coordinator.security.Role;
-import dev.rota.coordinator.service.view.RolloutViews;
+import dev.rota.coordinator.service.view.LiveRolloutViews;
 import dev.rota.coordinator.service.view.ScheduleViews;
+import dev.rota.wire.operator.v1.AdoptRecipeRequest;
 import dev.rota.wire.operator.v1.ApplyPlanRequest;
 import dev.rota.wire.operator.v1.ControlRolloutRequest;
+import dev.rota.wire.operator.v1.FinalizeRolloutRequest;
 import dev.rota.wire.operator.v1.GetRolloutRequest;
 import dev.rota.wire.operator.v1.ListRolloutsRequest;
 import dev.rota.wire.operator.v1.Rollout;
@@ -34,26 +36,29 @@ public final class RolloutService {
     private final RequestGate gate;
     private final StateReader state;
     private final ClusterConfig config;
-    private final AgentRegistry agents;
+    private final LiveRolloutViews views;
     private final RolloutCommands rollouts;
+    private final Finalizations finalizations;
+    private final RecipeAdoption adoption;
     private final Forecasts forecasts;
-    private final Clock clock;
 
     RolloutService(
             RequestGate gate,
             StateReader state,
             ClusterConfig config,
-            AgentRegistry agents,
+            LiveRolloutViews views,
             RolloutCommands rollouts,
-            Forecasts forecasts,
-            Clock clock) {
+            Finalizations finalizations,
+            RecipeAdoption adoption,
+            Forecasts forecasts) {
         this.gate = gate;
         this.state = state;
         this.config = config;
-        this.agents = agents;
+        this.views = views;
         this.rollouts = rollouts;
         this.forecasts = forecasts;
-        this.clock = clock;
+        this.finalizations = finalizations;
+        this.adoption = adoption;
     }
 
     /** Starts the rollout of a plan that is not stale. */
@@ -93,10 +98,7 @@ public final class RolloutService {
                 return gate.respond(rollouts.confirm(q.getRequestId(), q.getRollout(), steps, by), this::view);
             }
             if (q.getControl() == RolloutControl.ROLLOUT_CONTROL_ACCEPT_MIGRATION) {
-                String reason = q.getReason().strip();
-                if (reason.isEmpty() || reason.length() > MAX_REASON) {
-                    throw usage("accepting a migration needs a reason of 1 to " + MAX_REASON + " characters");
-                }
+                String reason = reason(q.getReason(), "accepting a migration");
                 return gate.respond(rollouts.acceptMigration(q.getRequestId(), q.getRollout(), reason, by), this::view);
             }
             Event.Control control = switch (q.getControl()) {
@@ -114,8 +116,33 @@ public final class RolloutService {
         });
     }
 
+    /** Starts the rollout that runs an upgrade's pending finalize phase. */
+    public CompletableFuture<Rollout> finalizeUpgrade(Identity caller, FinalizeRolloutRequest q) {
+        return gate.call(caller, Role.OPERATOR, by -> {
+            requestId(q.getRequestId());
+            return gate.respond(finalizations.start(q.getRequestId(), q.getRollout(), by), this::view);
+        });
+    }
+
+    /** Switches a rollout to the current revision of its recipe; only an admin may. */
+    public CompletableFuture<Rollout> adoptRecipe(Identity caller, AdoptRecipeRequest q) {
+        return gate.call(caller, Role.ADMIN, by -> {
+            requestId(q.getRequestId());
+            String reason = reason(q.getReason(), "adopting a recipe");
+            return gate.respond(adoption.adopt(q.getRequestId(), q.getRollout(), reason, by), this::view);
+        });
+    }
+
+    private static String reason(String given, String action) throws Refusal {
+        String reason = given.strip();
+        if (reason.isEmpty() || reason.length() > MAX_REASON) {
+            throw usage(action + " needs a reason of 1 to " + MAX_REASON + " characters");
+        }
+        return reason;
+    }
+
     private Rollout view(RolloutState s) {
-        Rollout r = RolloutViews.rollout(s, clock.now(), agents).toBuilder()
+        Rollout r = views.rollout(s).toBuilder()
                 .setGoingBack(RolloutHistory.sentence(state.get(), s))
                 .build();
         return r.hasBinding() && !s.status().ended()

@@ -17,7 +17,7 @@ import dev.rota.coordinator.service.request.Requests;
 import dev.rota.coordinator.service.stream.StateStreams;
 import dev.rota.coordinator.service.stream.Subscriber;
 import dev.rota.coordinator.service.stream.Subscription;
-import dev.rota.coordinator.service.view.RolloutViews;
+import dev.rota.coordinator.service.view.LiveRolloutViews;
 import dev.rota.coordinator.service.view.ScheduleViews;
 import dev.rota.coordinator.service.view.TransferViews;
 import dev.rota.wire.operator.v1.GetRolloutRequest;
@@ -39,6 +39,7 @@ public final class RolloutStreamService {
     private final RequestGate gate;
     private final StateReader state;
     private final AgentRegistry agents;
+    private final LiveRolloutViews views;
     private final StepLogs logs;
     private final Forecasts forecasts;
     private final StateStreams streams;
@@ -48,6 +49,7 @@ public final class RolloutStreamService {
             RequestGate gate,
             StateReader state,
             AgentRegistry agents,
+            LiveRolloutViews views,
             StepLogs logs,
             Forecasts forecasts,
             StateStreams streams,
@@ -55,6 +57,7 @@ public final class RolloutStreamService {
         this.gate = gate;
         this.state = state;
         this.agents = agents;
+        this.views = views;
         this.logs = logs;
         this.forecasts = forecasts;
         this.streams = streams;
@@ -77,7 +80,7 @@ public final class RolloutStreamService {
                     Optional<Seen> seen =
                             Optional.of(new Seen(s, Stall.of(s, now).isPresent(), alarm, TransferViews.of(s, agents)));
                     if (!last.getAndSet(seen).equals(seen)) {
-                        Rollout r = RolloutViews.rollout(s, now, agents);
+                        Rollout r = views.rollout(s);
                         to.send(ScheduleViews.alarmed(r, alarm));
                     }
                     return true;

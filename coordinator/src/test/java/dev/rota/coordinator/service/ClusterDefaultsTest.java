@@ -21,7 +21,6 @@ import dev.rota.wire.operator.v1.FailurePolicy;
 import dev.rota.wire.operator.v1.GetRunRequest;
 import dev.rota.wire.operator.v1.ModuleChoice;
 import dev.rota.wire.operator.v1.Plan;
-import dev.rota.wire.operator.v1.Run;
 import dev.rota.wire.operator.v1.RunScriptRequest;
 import dev.rota.wire.operator.v1.Script;
 import dev.rota.wire.operator.v1.ScriptAnswer;
@@ -118,6 +117,12 @@ final class ClusterDefaultsTest {
     }
 
     @Test
+    void aRefusalNamesTheDefaultsThatMayHaveCausedIt() {
+        assertThatThrownBy(() -> plan(chat().setRestart(true).setMinServing(3)))
+                .hasMessageEndingWith("(from the cluster's defaults: max-unavailable: 2)");
+    }
+
+    @Test
     void theLastNodeToUpgradeNeedsNoCanary() {
         shop.version("n1", "2.0");
         shop.version("n2", "2.0");
@@ -154,7 +159,7 @@ final class ClusterDefaultsTest {
         shop.coordinator().startScripts(shop.operations());
         Script script = Script.newBuilder()
                 .setName("nightly")
-                .addSteps(ScriptStep.newBuilder().setOperation(chat().setRestart(true).setMode("full-stop")))
+                .addSteps(ScriptStep.newBuilder().setOperation(chat().setRestart(true).addNodes("n2")))
                 .addSteps(ScriptStep.newBuilder().setOperation(chat().setRestart(true).setNoCanary(true).setMaxUnavailable(1)))
                 .build();
 
@@ -164,11 +169,7 @@ final class ClusterDefaultsTest {
 
         assertThat(answer.getProblemsList()).isEmpty();
         GetRunRequest run = GetRunRequest.newBuilder().setRun("nightly").build();
-        await().untilAsserted(() -> {
-            shop.at(shop.now().plusMillis(100));
-            Run now = api.scripts().get(OPERATOR, run).join();
-            assertThat(now.getState()).as(() -> now.getRollout().getNodesList().stream().map(n -> n.getNode() + " " + n.getState() + " " + n.getDetail()).toList().toString()).isEqualTo("succeeded");
-        });
+        await().untilAsserted(() -> assertThat(api.scripts().get(OPERATOR, run).join().getState()).isEqualTo("succeeded"));
         assertThat(shop.coordinator().state().inOrder())
                 .extracting(r -> r.plan().options().failure().retries() + " " + r.plan().maxUnavailable())
                 .containsExactly("3 2", "3 1");

@@ -10,16 +10,21 @@ import dev.rota.coordinator.domain.StepKey;
 import dev.rota.coordinator.domain.StepReport;
 import dev.rota.coordinator.domain.plan.Plan;
 import dev.rota.coordinator.fixture.Drive;
+import dev.rota.coordinator.fixture.Observations;
 import dev.rota.coordinator.fixture.Situation;
 import dev.rota.coordinator.grpc.operator.OperatorHarness;
 import dev.rota.coordinator.ledger.Entry;
 import dev.rota.coordinator.rollout.state.Event;
+import dev.rota.coordinator.rollout.state.NodeState;
 import dev.rota.wire.agent.v1.Hello;
 import dev.rota.wire.operator.v1.Answer;
 import dev.rota.wire.operator.v1.ExplainRequest;
 import dev.rota.wire.operator.v1.Explanation;
 import dev.rota.wire.operator.v1.GetRolloutRequest;
+import dev.rota.wire.operator.v1.ListNodesRequest;
+import dev.rota.wire.operator.v1.Node;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -112,6 +117,28 @@ class ExplainTest {
         var shown = harness.stub()
                 .getRollout(GetRolloutRequest.newBuilder().setRollout("r1").build());
         assertThat(shown.getHold().getAnswersList()).extracting(Answer::getName).containsExactly("abort");
+    }
+
+    @Test
+    void aGatesHoldBelongsToTheNodeThatFailsIt(@TempDir Path other) throws Exception {
+        harness.close();
+        harness = new OperatorHarness(other, shop.inventory());
+        Drive drive = Drive.of(shop).until(r -> r.node("n2") instanceof NodeState.Gating);
+        for (int look = 0; look < 2; look++) {
+            drive.wait(Duration.ofMinutes(30L * look)).look("n2", view -> {
+                view.computeIfPresent("n3", (node, seen) -> Observations.unhealthy(seen));
+                return view;
+            });
+        }
+        drive.entries().forEach(this::receive);
+
+        assertThat(why("n3").getEvidence(0)).isEqualTo("n3 holds up rollout r1");
+        assertThat(why("n2").getEvidence(0)).isEqualTo("rollout r1 is held because of n3, not n2");
+        assertThat(why("n2").getNode()).isEqualTo("n3");
+        assertThat(harness.stub().listNodes(ListNodesRequest.getDefaultInstance()).getNodesList())
+                .filteredOn(node -> node.getProblemsList().contains("it holds up rollout r1: rota why " + node.getName()))
+                .extracting(Node::getName)
+                .containsExactly("n3");
     }
 
     @Test

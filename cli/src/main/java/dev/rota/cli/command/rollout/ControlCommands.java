@@ -175,10 +175,10 @@ public final class ControlCommands {
 
     @Command(
             name = "adopt-recipe",
-            header = "Switch a held rollout to the current recipe.",
+            header = "Switch a held or paused rollout to the current recipe.",
             description = "A rollout keeps the recipe revision it was planned with. After you have installed a corrected"
                     + " recipe on the coordinators and the agents, this switches the rollout to it, and records your"
-                    + " name and reason. Admins only. 'rota why' then shows how to continue.",
+                    + " name and reason. A failed step is retried with the new recipe. Admins only.",
             footerHeading = "%nExamples:%n",
             footer = "  rota rollouts adopt-recipe chat --reason 'corrected the start command'")
     public static final class AdoptRecipe extends RolloutsCommand.OneRollout {

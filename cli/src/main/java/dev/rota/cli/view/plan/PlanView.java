@@ -105,6 +105,9 @@ public final class PlanView {
         if (!plan.getRestores().isEmpty()) {
             return "restore backup " + plan.getRestores() + "; the version stays " + plan.getFrom();
         }
+        if (plan.getOperation().equals("finalize")) {
+            return "finalize the upgrade from " + plan.getFrom() + " to " + plan.getTo();
+        }
         String reverted = plan.getRollbackOf().isEmpty() ? "" : "roll back " + plan.getRollbackOf();
         if (keepsReleaseAndData(plan.getOperation())) {
             return plan.getOperation() + (reverted.isEmpty() ? "" : " to " + reverted) + "; the version stays "

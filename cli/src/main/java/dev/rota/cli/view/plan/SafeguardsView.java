@@ -27,7 +27,7 @@ public final class SafeguardsView {
     /** The checks that precede each turn of a soft hop; empty if there are none. */
     static String quorum(Plan plan) {
         if (PlanView.hops(plan).stream().noneMatch(hop -> hop.getMode().equals("soft"))
-                || plan.getOperation().equals("reload")) {
+                || List.of("reload", "finalize").contains(plan.getOperation())) {
             return "";
         }
         List<String> rules = new ArrayList<>();

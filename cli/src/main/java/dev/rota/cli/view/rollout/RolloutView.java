@@ -160,7 +160,7 @@ public final class RolloutView {
 
     private static String path(Rollout rollout) {
         if (PlanView.keepsReleaseAndData(rollout.getOperation())) {
-            return rollout.getFrom() + " (unchanged)";
+            return (rollout.getOperation().equals("finalize") ? rollout.getTo() : rollout.getFrom()) + " (unchanged)";
         }
         return rollout.getPathCount() <= 2
                 ? rollout.getFrom() + " -> " + rollout.getTo()

@@ -6,6 +6,7 @@ import dev.rota.wire.operator.v1.AcceptNodesRequest;
 import dev.rota.wire.operator.v1.AddFreezeRequest;
 import dev.rota.wire.operator.v1.AddReleaseRequest;
 import dev.rota.wire.operator.v1.AddWindowRequest;
+import dev.rota.wire.operator.v1.AdoptRecipeRequest;
 import dev.rota.wire.operator.v1.ApplyPlanRequest;
 import dev.rota.wire.operator.v1.BackupList;
 import dev.rota.wire.operator.v1.Calendar;
@@ -19,6 +20,7 @@ import dev.rota.wire.operator.v1.DiagnoseRequest;
 import dev.rota.wire.operator.v1.Diagnosis;
 import dev.rota.wire.operator.v1.ExplainRequest;
 import dev.rota.wire.operator.v1.Explanation;
+import dev.rota.wire.operator.v1.FinalizeRolloutRequest;
 import dev.rota.wire.operator.v1.Freeze;
 import dev.rota.wire.operator.v1.GetCalendarRequest;
 import dev.rota.wire.operator.v1.GetPlanRequest;
@@ -153,6 +155,16 @@ public final class OperatorEndpoint extends OperatorGrpc.OperatorImplBase {
     @Override
     public void controlRollout(ControlRolloutRequest q, StreamObserver<Rollout> to) {
         GrpcCalls.unary(q, to, api.rollouts()::control);
+    }
+
+    @Override
+    public void finalizeRollout(FinalizeRolloutRequest q, StreamObserver<Rollout> to) {
+        GrpcCalls.unary(q, to, api.rollouts()::finalizeUpgrade);
+    }
+
+    @Override
+    public void adoptRecipe(AdoptRecipeRequest q, StreamObserver<Rollout> to) {
+        GrpcCalls.unary(q, to, api.rollouts()::adoptRecipe);
     }
 
     @Override

@@ -8,12 +8,11 @@ import dev.rota.coordinator.domain.calendar.CalendarAdmission;
 import dev.rota.coordinator.domain.inventory.Inventory;
 import dev.rota.coordinator.domain.plan.Plan;
 import dev.rota.coordinator.explain.WaitExplanation;
-import dev.rota.coordinator.port.Clock;
+import dev.rota.coordinator.ledger.Finalization;
 import dev.rota.coordinator.rollout.state.HoldCode;
 import dev.rota.coordinator.rollout.state.RolloutState;
 import dev.rota.coordinator.runtime.agents.AgentRegistry;
 import dev.rota.coordinator.runtime.calendar.Forecasts;
-import dev.rota.coordinator.runtime.dispatch.RestoreCheck;
 import dev.rota.coordinator.runtime.drift.ModuleMonitor;
 import dev.rota.coordinator.runtime.loop.ClusterConfig;
 import dev.rota.coordinator.runtime.loop.Refusal;
@@ -36,9 +35,9 @@ public final class ExplanationViews {
     private final ModuleMonitor moduleWatch;
     private final PlanPreconditions preconditions;
     private final StatusViews views;
+    private final LiveRolloutViews rollouts;
     private final RunViews runs;
     private final Forecasts forecasts;
-    private final Clock clock;
 
     public ExplanationViews(
             StateReader state,
@@ -47,25 +46,25 @@ public final class ExplanationViews {
             ModuleMonitor moduleWatch,
             PlanPreconditions preconditions,
             StatusViews views,
+            LiveRolloutViews rollouts,
             RunViews runs,
-            Forecasts forecasts,
-            Clock clock) {
+            Forecasts forecasts) {
         this.state = state;
         this.config = config;
         this.agents = agents;
         this.moduleWatch = moduleWatch;
         this.preconditions = preconditions;
         this.views = views;
+        this.rollouts = rollouts;
         this.runs = runs;
         this.forecasts = forecasts;
-        this.clock = clock;
     }
 
     /** Explains whatever has that name or id: a node, a cluster, a rollout, the run of a script, or else a plan. */
     public Explanation of(String subject) throws Refusal {
         Optional<Inventory.Cluster> node = config.inventory().clusterOf(subject);
         if (node.isPresent()) {
-            return views.explainNode(node.get(), subject, clock.now());
+            return views.explainNode(node.get(), subject);
         }
         Optional<Inventory.Cluster> cluster = config.inventory().cluster(subject);
         if (cluster.isPresent() && state.get().active(subject).isEmpty()) {
@@ -80,7 +79,7 @@ public final class ExplanationViews {
     }
 
     private Explanation rollout(RolloutState s) {
-        Explanation.Builder b = RolloutViews.explanation(s.id(), why(s)).toBuilder();
+        Explanation.Builder b = RolloutViews.explanation(s.id(), rollouts.why(s)).toBuilder();
         TransferViews.of(s, agents).forEach((node, t) -> b.addEvidence(node + ": " + TransferViews.text(t)));
         ends(forecasts.of(s)).ifPresent(b::addEvidence);
         return s.status().ended() ? left(s, b.build()) : b.build();
@@ -101,10 +100,6 @@ public final class ExplanationViews {
                 .cluster(s.plan().cluster())
                 .map(c -> new ModuleWarnings(state, moduleWatch, c).explain(s.id(), why))
                 .orElse(why);
-    }
-
-    private WaitExplanation why(RolloutState s) {
-        return RestoreCheck.explain(s, state.get().calendar(), agents::node, clock.now());
     }
 
     private Explanation planned(String subject, Refusal noRollout) throws Refusal {
@@ -154,6 +149,7 @@ public final class ExplanationViews {
         }
         standstill(b);
         modules.explain(b, bad == 0);
+        Finalization.pending(state.get(), c.name()).ifPresent(r -> b.addEvidence("the upgrade " + r.id() + " is not finalized; see 'rota rollouts show " + r.id() + "'"));
         lastRollout(c, b);
         newestPlan(c, b);
         return b.build();
@@ -186,7 +182,7 @@ public final class ExplanationViews {
                 .filter(r -> r.plan().cluster().equals(c.name()))
                 .reduce((first, second) -> second)
                 .ifPresent(r -> {
-                    WaitExplanation why = why(r);
+                    WaitExplanation why = rollouts.why(r);
                     b.addEvidence("the last rollout " + r.id() + " to "
                             + r.plan().to() + ": " + r.status().label()
                             + (why.waitingFor().equals("nothing") ? "" : "; it waits for " + why.waitingFor()));

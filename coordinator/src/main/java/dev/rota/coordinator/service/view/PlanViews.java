@@ -24,6 +24,7 @@ import dev.rota.wire.operator.v1.PlannedModule;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /** Builds the responses that describe plans. */
@@ -103,13 +104,23 @@ public final class PlanViews {
     static NodeScope scope(Plan p) {
         NodeSelection selection = p.options().selection();
         List<String> absent = p.safeguards().absent();
-        Stream<String> unselected = p.members().stream().map(m -> m.node()).filter(n -> !selection.includes(n));
+        Stream<String> unselected = p.members().stream().map(Plan.Member::node).filter(n -> !selection.includes(n));
         return NodeScope.newBuilder()
                 .addAllNodes(selection.only())
                 .addAllExclude(selection.excluded())
                 .addAllLeftOut(Stream.concat(unselected, absent.stream()).sorted().toList())
                 .addAllAbsent(absent)
                 .build();
+    }
+
+    /** The nodes that are left out or skipped, except those that already run the target of an upgrade. */
+    static List<String> remaining(Plan p, Predicate<String> skipped) {
+        boolean upgrade = p.operation() instanceof Operation.Upgrade;
+        Stream<String> members = p.members().stream()
+                .filter(m -> !upgrade || !m.version().equals(p.to()))
+                .map(Plan.Member::node)
+                .filter(node -> skipped.test(node) || !p.options().selection().includes(node));
+        return Stream.concat(members, p.safeguards().absent().stream()).sorted().toList();
     }
 
     private static String finalization(Plan p) {
@@ -120,10 +131,10 @@ public final class PlanViews {
         if (p.batches().stream().skip(lastHop).anyMatch(b -> b.has(Phase.FINALIZE))) {
             return "planned";
         }
-        if (!(p.operation() instanceof Operation.Upgrade)) {
+        if (!(p.operation() instanceof Operation.Upgrade) || p.hops().get(0).downgrade()) {
             return "";
         }
-        return p.options().deferFinalize() ? "deferred" : "waiting";
+        return remaining(p, node -> false).isEmpty() ? "deferred" : "waiting";
     }
 
     private static PlannedModule.Builder module(String node, Reload.Change c) {

@@ -4,7 +4,6 @@ import dev.rota.contract.Phase;
 import dev.rota.coordinator.codec.domain.TimeCodec;
 import dev.rota.coordinator.domain.DiagnosticCode;
 import dev.rota.coordinator.domain.StepReport;
-import dev.rota.coordinator.domain.plan.Operation;
 import dev.rota.coordinator.domain.plan.Plan;
 import dev.rota.coordinator.explain.Stall;
 import dev.rota.coordinator.explain.WaitExplanation;
@@ -32,7 +31,6 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.stream.Stream;
 
 /** Builds the responses that describe rollouts. */
 public final class RolloutViews {
@@ -64,7 +62,7 @@ public final class RolloutViews {
                 .setRollbackOf(PlanViews.rollbackOf(p))
                 .setRestores(PlanViews.restores(p))
                 .setScope(PlanViews.scope(p))
-                .addAllRemaining(remaining(s))
+                .addAllRemaining(PlanViews.remaining(p, s::leftOut))
                 .setReversibility(RolloutHistory.fromHere(s).label())
                 .setGoingBack(RolloutHistory.sentence(s));
         p.path().forEach(v -> b.addPath(v.text()));
@@ -131,16 +129,6 @@ public final class RolloutViews {
         b.addAllReloads(ReloadViews.of(s));
         ScheduleViews.add(b, s);
         return b.build();
-    }
-
-    private static List<String> remaining(RolloutState s) {
-        Plan p = s.plan();
-        boolean upgrade = p.operation() instanceof Operation.Upgrade;
-        Stream<String> members = p.members().stream()
-                .filter(m -> !upgrade || !m.version().equals(p.to()))
-                .map(Plan.Member::node)
-                .filter(node -> s.leftOut(node) || !p.options().selection().includes(node));
-        return Stream.concat(members, p.safeguards().absent().stream()).sorted().toList();
     }
 
     private static dev.rota.wire.operator.v1.Stall stalled(Stall stall, String cause) {

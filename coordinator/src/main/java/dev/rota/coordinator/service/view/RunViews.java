@@ -37,11 +37,13 @@ public final class RunViews {
 
     private final StateReader state;
     private final AgentRegistry agents;
+    private final LiveRolloutViews rollouts;
     private final Clock clock;
 
-    public RunViews(StateReader state, AgentRegistry agents, Clock clock) {
+    public RunViews(StateReader state, AgentRegistry agents, LiveRolloutViews rollouts, Clock clock) {
         this.state = state;
         this.agents = agents;
+        this.rollouts = rollouts;
         this.clock = clock;
     }
 
@@ -114,7 +116,7 @@ public final class RunViews {
     private Optional<Rollout> rollout(Run r) {
         return r.work()
                 .flatMap(w -> state.get().rollout(w.rollout()))
-                .map(s -> RolloutViews.rollout(s, clock.now(), agents));
+                .map(rollouts::rollout);
     }
 
     private static String state(Run r, Optional<Rollout> rollout, boolean held, boolean barred) {

@@ -13,6 +13,7 @@ import dev.rota.coordinator.explain.Stall;
 import dev.rota.coordinator.explain.WaitExplanation;
 import dev.rota.coordinator.history.RolloutHistory;
 import dev.rota.coordinator.ledger.ClusterFacts;
+import dev.rota.coordinator.ledger.Finalization;
 import dev.rota.coordinator.ledger.MixedVersions;
 import dev.rota.coordinator.port.Clock;
 import dev.rota.coordinator.port.Journal;
@@ -24,7 +25,6 @@ import dev.rota.coordinator.runtime.agents.ClockSkewMonitor;
 import dev.rota.coordinator.runtime.agents.ClusterRecipes;
 import dev.rota.coordinator.runtime.agents.LiveNode;
 import dev.rota.coordinator.runtime.calendar.Forecasts;
-import dev.rota.coordinator.runtime.dispatch.RestoreCheck;
 import dev.rota.coordinator.runtime.dispatch.SilentAgentMonitor;
 import dev.rota.coordinator.runtime.drift.ModuleMonitor;
 import dev.rota.coordinator.runtime.loop.ClusterConfig;
@@ -35,7 +35,6 @@ import dev.rota.wire.operator.v1.Explanation;
 import dev.rota.wire.operator.v1.Node;
 import dev.rota.wire.operator.v1.NodeList;
 import dev.rota.wire.operator.v1.Status;
-import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
@@ -55,6 +54,7 @@ public final class StatusViews {
     private final SilentAgentMonitor silentAgents;
     private final ModuleMonitor moduleWatch;
     private final CoordinatorViews coordinators;
+    private final LiveRolloutViews rollouts;
     private final RunViews runs;
     private final Forecasts forecasts;
     private final Clock clock;
@@ -72,6 +72,7 @@ public final class StatusViews {
             SilentAgentMonitor silentAgents,
             ModuleMonitor moduleWatch,
             CoordinatorViews coordinators,
+            LiveRolloutViews rollouts,
             RunViews runs,
             Forecasts forecasts,
             Clock clock,
@@ -87,6 +88,7 @@ public final class StatusViews {
         this.silentAgents = silentAgents;
         this.moduleWatch = moduleWatch;
         this.coordinators = coordinators;
+        this.rollouts = rollouts;
         this.runs = runs;
         this.forecasts = forecasts;
         this.clock = clock;
@@ -148,6 +150,9 @@ public final class StatusViews {
                     .addAllAlarms(alarms(r));
             ScheduleViews.barred(r).ifPresent(b::setBarred);
         });
+        if (b.getActiveRollout().isEmpty()) {
+            Finalization.pending(state.get(), c.name()).ifPresent(r -> b.setFinalizePending(r.id()));
+        }
         b.addAllAlarms(modules.alarms());
         mixed(c, versions.size()).ifPresent(m -> {
             b.setMixedSince(TimeCodec.timestamp(m.since()))
@@ -175,7 +180,7 @@ public final class StatusViews {
                 .map(alarm -> RefusalCode.NEVER_FITS.name() + ": " + alarm);
         Stream<String> silent =
                 silentAgents.of(r.id()).stream().map(sentence -> WaitExplanation.AGENT_SILENT + ": " + sentence);
-        return Stream.of(silent, stall, calendar, MonitoringViews.alarms(r).stream())
+        return Stream.of(rollouts.recipeAlarm(r).stream(), silent, stall, calendar, MonitoringViews.alarms(r).stream())
                 .flatMap(alarms -> alarms)
                 .toList();
     }
@@ -234,7 +239,10 @@ public final class StatusViews {
         if (state.get().active(c.name()).isEmpty()) {
             alone(c, n.name()).ifPresent(b::addProblems);
         }
-        state.get().active(c.name()).ifPresent(r -> b.setPhase(phase(r, n.name())));
+        state.get().active(c.name()).ifPresent(r -> {
+            b.setPhase(phase(r, n.name()));
+            LiveRolloutViews.warning(r, n.name()).ifPresent(b::addProblems);
+        });
         return b.build();
     }
 
@@ -303,11 +311,10 @@ public final class StatusViews {
     }
 
     /** Why a node is as it is, outside of what a rollout does with it. */
-    Explanation explainNode(Inventory.Cluster c, String node, Instant now) {
+    Explanation explainNode(Inventory.Cluster c, String node) {
         Optional<RolloutState> active = state.get().active(c.name());
         if (active.isPresent()) {
-            return RolloutViews.explanation(
-                    node, RestoreCheck.explain(active.get(), state.get().calendar(), agents::node, now));
+            return rollouts.why(active.get(), node);
         }
         LiveNode live = agents.node(node);
         Explanation.Builder b = Explanation.newBuilder().setSubject(node).setNode(node);

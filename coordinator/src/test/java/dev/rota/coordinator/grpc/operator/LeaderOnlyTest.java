@@ -9,6 +9,7 @@ import dev.rota.coordinator.port.JournalException;
 import dev.rota.wire.operator.v1.ApplyPlanRequest;
 import dev.rota.wire.operator.v1.ControlRolloutRequest;
 import dev.rota.wire.operator.v1.CreatePlanRequest;
+import dev.rota.wire.operator.v1.FinalizeRolloutRequest;
 import dev.rota.wire.operator.v1.GetPlanRequest;
 import dev.rota.wire.operator.v1.GetRolloutRequest;
 import dev.rota.wire.operator.v1.GetStatusRequest;
@@ -72,6 +73,8 @@ class LeaderOnlyTest {
                             .setRequestId("q")
                             .setControl(RolloutControl.ROLLOUT_CONTROL_CONFIRM)
                             .build()),
+            "finalize",
+            s -> s.finalizeRollout(FinalizeRolloutRequest.newBuilder().setRequestId("q").build()),
             "withdraw",
                     s -> s.withdrawRelease(WithdrawReleaseRequest.newBuilder()
                             .setRequestId("q")

@@ -1,0 +1,99 @@
+package dev.rota.coordinator.service.view;
+
+import dev.rota.contract.StepCode;
+import dev.rota.coordinator.explain.RecipeStatus;
+import dev.rota.coordinator.explain.WaitExplanation;
+import dev.rota.coordinator.ledger.Finalization;
+import dev.rota.coordinator.port.Clock;
+import dev.rota.coordinator.rollout.state.RolloutState;
+import dev.rota.coordinator.rollout.state.RolloutStatus;
+import dev.rota.coordinator.runtime.agents.AgentRegistry;
+import dev.rota.coordinator.runtime.dispatch.RestoreCheck;
+import dev.rota.coordinator.runtime.loop.StateReader;
+import dev.rota.coordinator.runtime.planning.RecipeAdoption;
+import dev.rota.wire.operator.v1.Explanation;
+import dev.rota.wire.operator.v1.Rollout;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+
+/** Describes a rollout together with what lies outside it: the agents' recipes and the cluster's later rollouts. Thread-safe. */
+public final class LiveRolloutViews {
+    private final StateReader state;
+    private final AgentRegistry agents;
+    private final RecipeAdoption recipes;
+    private final Clock clock;
+
+    public LiveRolloutViews(StateReader state, AgentRegistry agents, RecipeAdoption recipes, Clock clock) {
+        this.state = state;
+        this.agents = agents;
+        this.recipes = recipes;
+        this.clock = clock;
+    }
+
+    /** The rollout, with only those answers to a hold that can work now. */
+    public Rollout rollout(RolloutState s) {
+        Finalization finalization = Finalization.of(state.get(), s);
+        Rollout.Builder b = RolloutViews.rollout(s, clock.now(), agents).toBuilder()
+                .setFinalization(finalization == Finalization.NONE ? "" : finalization.name().toLowerCase(Locale.ROOT));
+        if (b.hasHold() && !recipes.status(s).available()) {
+            WaitExplanation why = why(s);
+            b.getHoldBuilder()
+                    .clearEvidence()
+                    .addAllEvidence(why.evidence())
+                    .clearAnswers()
+                    .addAllAnswers(RolloutViews.answers(why.answers()));
+        }
+        return b.build();
+    }
+
+    WaitExplanation why(RolloutState s) {
+        WaitExplanation why = WaitExplanation.explain(
+                s, state.get().calendar(), n -> agents.node(n).connected(), clock.now(), recipes.status(s));
+        return RestoreCheck.explain(why, s, agents::node);
+    }
+
+    /** The same for one of the cluster's nodes. A gate's hold belongs to the nodes that fail it, not to the one that waits. */
+    Explanation why(RolloutState s, String node) {
+        Explanation why = RolloutViews.explanation(node, why(s));
+        List<String> faulty = faulty(s);
+        if (faulty.isEmpty()) {
+            return why;
+        }
+        boolean atFault = faulty.contains(node);
+        return why.toBuilder()
+                .setNode(atFault ? node : faulty.get(0))
+                .clearEvidence()
+                .addEvidence(
+                        atFault
+                                ? node + " holds up rollout " + s.id()
+                                : "rollout " + s.id() + " is held because of " + String.join(", ", faulty) + ", not " + node)
+                .addAllEvidence(why.getEvidenceList())
+                .build();
+    }
+
+    /** The warning for a node that fails the gate at which the rollout is held. */
+    static Optional<String> warning(RolloutState s, String node) {
+        return faulty(s).contains(node)
+                ? Optional.of("it holds up rollout " + s.id() + ": rota why " + node)
+                : Optional.empty();
+    }
+
+    private static List<String> faulty(RolloutState s) {
+        return s.status() instanceof RolloutStatus.Held held ? held.faulty() : List.of();
+    }
+
+    /** The alarm for a rollout whose recipe the agents no longer have. */
+    Optional<String> recipeAlarm(RolloutState s) {
+        RecipeStatus status = recipes.status(s);
+        if (status.available()) {
+            return Optional.empty();
+        }
+        String next = WaitExplanation.answers(s, status).stream()
+                .filter(answer -> answer.name().equals("adopt-recipe"))
+                .map(answer -> answer.effect() + ": " + answer.command())
+                .findFirst()
+                .orElse("see: rota why " + s.id());
+        return Optional.of(StepCode.RECIPE_MISMATCH.name() + ": recipe " + s.plan().product() + " has changed since planning; " + next);
+    }
+}
