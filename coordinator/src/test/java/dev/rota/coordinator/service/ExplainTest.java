@@ -97,7 +97,7 @@ class ExplainTest {
     @Test
     void aRolloutFromABackupNamesTheConflictAndOffersOnlyAbort(@TempDir Path other) throws Exception {
         harness.close();
-        harness = new OperatorHarness(other, shop.inventory());
+        harness = new OperatorHarness(other, shop);
         harness.settle();
         Drive.of(shop)
                 .untilWorking("n1", Phase.STOP)
@@ -122,8 +122,9 @@ class ExplainTest {
     @Test
     void aGatesHoldBelongsToTheNodeThatFailsIt(@TempDir Path other) throws Exception {
         harness.close();
-        harness = new OperatorHarness(other, shop.inventory());
-        Drive drive = Drive.of(shop).until(r -> r.node("n2") instanceof NodeState.Gating);
+        Situation three = Situation.of("shop", "23.01", "23.04", "n1", "n2", "n3");
+        harness = new OperatorHarness(other, three);
+        Drive drive = Drive.of(three).until(r -> r.node("n2") instanceof NodeState.Gating);
         for (int look = 0; look < 2; look++) {
             drive.wait(Duration.ofMinutes(30L * look)).look("n2", view -> {
                 view.computeIfPresent("n3", (node, seen) -> Observations.unhealthy(seen));

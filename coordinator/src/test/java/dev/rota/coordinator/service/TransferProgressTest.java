@@ -35,7 +35,7 @@ class TransferProgressTest {
                         .setTotal(4L << 30)
                         .setSecondsLeft(90))
                 .build();
-        try (OperatorHarness harness = new OperatorHarness(directory, shop.inventory())) {
+        try (OperatorHarness harness = new OperatorHarness(directory, shop)) {
             harness.settle();
             drive.entries().forEach(harness.journal()::receive);
             var agents = harness.coordinator().agentEvents();

@@ -7,6 +7,7 @@ import dev.rota.contract.Digest;
 import dev.rota.contract.Recipes;
 import dev.rota.coordinator.artifact.DirectoryArtifactStore;
 import dev.rota.coordinator.domain.inventory.Inventory;
+import dev.rota.coordinator.fixture.Situation;
 import dev.rota.coordinator.grpc.agent.AgentConnections;
 import dev.rota.coordinator.grpc.transport.Callers;
 import dev.rota.coordinator.logs.DirectoryStepLogs;
@@ -69,20 +70,20 @@ public final class OperatorHarness implements AutoCloseable {
     private volatile Identity caller = new Identity.Operator("ada", Role.OPERATOR);
 
     public OperatorHarness(Path directory) throws Exception {
-        this(directory, new Inventory(List.of()), coordinator -> {});
+        this(directory, new Inventory(List.of()), Recipes.load(null), coordinator -> {});
     }
 
     /** {@code first} is done to the coordinator before it starts. */
     public OperatorHarness(Path directory, Consumer<Coordinator> first) throws Exception {
-        this(directory, new Inventory(List.of()), first);
+        this(directory, new Inventory(List.of()), Recipes.load(null), first);
     }
 
-    /** With these clusters in its configuration; their agents never connect. */
-    public OperatorHarness(Path directory, Inventory inventory) throws Exception {
-        this(directory, inventory, coordinator -> {});
+    /** With this cluster and its recipe in the configuration; its agents never connect. */
+    public OperatorHarness(Path directory, Situation cluster) throws Exception {
+        this(directory, cluster.inventory(), cluster.recipes(), coordinator -> {});
     }
 
-    private OperatorHarness(Path directory, Inventory inventory, Consumer<Coordinator> first) throws Exception {
+    private OperatorHarness(Path directory, Inventory inventory, Recipes recipes, Consumer<Coordinator> first) throws Exception {
         artifacts = directory.resolve("artifacts");
         DirectoryArtifactStore store = DirectoryArtifactStore.open(artifacts);
         coordinator = new Coordinator(
@@ -91,7 +92,7 @@ public final class OperatorHarness implements AutoCloseable {
                 inventory,
                 new CoordinatorAddresses(
                         "c1", new TreeMap<>(Map.of("c1", "c1.example.org:7443", "c2", "c2.example.org:7443"))),
-                Recipes.load(null),
+                recipes,
                 new DirectoryStepLogs(directory.resolve("logs")),
                 () -> Instant.EPOCH,
                 failure -> {

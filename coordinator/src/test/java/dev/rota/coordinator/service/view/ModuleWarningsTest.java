@@ -44,7 +44,7 @@ class ModuleWarningsTest {
             r.module(n, new ObservedModule("carts", "aaaa", "aaaa", "bbbb", Change.CODE, "", false, ""));
         }
         drive = Drive.of(r.situation(), r.plan());
-        harness = new OperatorHarness(directory, r.situation().inventory());
+        harness = new OperatorHarness(directory, r.situation());
     }
 
     @AfterEach
