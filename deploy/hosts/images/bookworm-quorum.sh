@@ -1,0 +1,10 @@
+# shellcheck shell=bash
+# Debian 12 with its unmodified etcd and RabbitMQ, not yet enabled. apt offers their packages.
+# shellcheck source=deploy/hosts/images/mirror.sh
+. ./mirror.sh
+
+use_debian bookworm
+mirror bookworm etcd-server etcd-client rabbitmq-server openssl
+use_mirror bookworm
+apt-get -y --no-install-recommends install etcd-server etcd-client rabbitmq-server openssl
+systemctl disable etcd rabbitmq-server

@@ -1,0 +1,227 @@
+package dev.rota.e2e;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.abort;
+
+import com.google.gson.JsonObject;
+import dev.rota.demo.Json;
+import dev.rota.demo.LoadFigures;
+import dev.rota.demo.Ports;
+import dev.rota.demo.Processes.Outcome;
+import dev.rota.demo.Stage;
+import dev.rota.demo.Unavailable;
+import dev.rota.demo.Until;
+import dev.rota.demo.etcd.EtcdProduct;
+import dev.rota.demo.etcd.Member;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicReference;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.MethodOrderer;
+import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.TestMethodOrder;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Rota keeps the majority of a real etcd cluster that is not perfect. The tests share a cluster, which they take from 3.3 to 3.4. */
+@Tag("soak")
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@TestMethodOrder(MethodOrderer.OrderAnnotation.class)
+class EtcdIT {
+    private static final String CLUSTER = "store";
+    private static final String OLD = "3.3.15";
+    private static final String NEW = "3.4.23";
+
+    private Stage stage;
+    private EtcdProduct etcd;
+
+    @BeforeAll
+    void start(@TempDir Path directory) throws IOException, InterruptedException {
+        stage = new Stage(Path.of(System.getProperty("rota.repository")), directory, "etcd", 3, Optional.empty());
+        etcd = (EtcdProduct) stage.product();
+        try {
+            stage.bringUp();
+        } catch (Unavailable e) {
+            abort(String.valueOf(e.getMessage()));
+        }
+        stage.rota().addReleases();
+    }
+
+    @AfterAll
+    void stop() {
+        stage.close();
+    }
+
+    @Test
+    @Order(1)
+    void twoMembersAtATimeAreRefused() throws IOException, InterruptedException {
+        assertThat(rota(Scene.REFUSED, "plan", CLUSTER, "--to", NEW, "--max-unavailable", "2"))
+                .contains("[QUORUM]");
+    }
+
+    @Test
+    @Order(2)
+    void aLeaderThatMovesAfterPlanningStillGoesLast() throws IOException, InterruptedException {
+        JsonObject plan = plan("restart", CLUSTER);
+        String first = Json.text(Json.list(plan, "order").get(0).getAsJsonObject(), "node");
+        etcd.startLoad();
+        moveLeaderTo(etcd.member(first));
+
+        apply(Scene.DONE, plan);
+
+        assertMajorityServed();
+        assertThat(etcd.nodes().stream().sorted(Comparator.comparing(node -> etcd.member(node)
+                        .process()
+                        .flatMap(process -> process.info().startInstant())
+                        .orElseThrow())))
+                .last()
+                .isEqualTo(first);
+    }
+
+    @Test
+    @Order(3)
+    void aDeadMemberThatIsMissingFromTheInventoryCounts() throws IOException, InterruptedException {
+        JsonObject earlier = plan("restart", CLUSTER);
+        List<Long> before = processes();
+        String fourth = Json.text(
+                Json.object(call("cluster/member/add", Map.of("peerURLs", List.of("http://127.0.0.1:" + new Ports().next()))), "member"), "ID");
+
+        assertThat(rota(Scene.REFUSED, "plan", CLUSTER, "--to", NEW)).contains("[QUORUM]");
+        assertStoppedByQuorum(earlier);
+
+        assertThat(processes()).isEqualTo(before);
+        call("cluster/member/remove", Map.of("ID", fourth));
+    }
+
+    @Test
+    @Order(4)
+    void aDeadMemberCountsAlthoughItIsExcluded() throws IOException, InterruptedException {
+        JsonObject earlier = plan("restart", CLUSTER, "--exclude", "n3");
+        moveLeaderTo(etcd.member("n1"));
+        etcd.startLoad();
+        etcd.kill("n3");
+
+        assertThat(rota(Scene.REFUSED, "plan", CLUSTER, "--to", NEW, "--exclude", "n3"))
+                .contains("[QUORUM]");
+        assertStoppedByQuorum(earlier);
+
+        assertMajorityServed();
+    }
+
+    @Test
+    @Order(5)
+    void theStoppedMemberCanBeUpgraded() throws IOException, InterruptedException {
+        assertThat(etcd.member("n3").process()).isEmpty();
+        etcd.startLoad();
+
+        apply(Scene.DONE, plan("plan", CLUSTER, "--to", NEW, "--nodes", "n3"));
+
+        assertMajorityServed();
+        assertThat(etcd.verify(Map.of("n1", OLD, "n2", OLD, "n3", NEW))).isEmpty();
+    }
+
+    @Test
+    @Order(6)
+    void aReleaseThatCannotStartTakesDownOneMemberUntilItIsFixed() throws IOException, InterruptedException {
+        etcd.injectFault("start", "n2", NEW);
+        etcd.startLoad();
+
+        apply(Scene.HELD, plan("plan", CLUSTER, "--to", NEW, "--nodes", "n2"));
+
+        assertThat(rota(Scene.HELD, "why", CLUSTER)).contains("etcd exited during startup");
+        assertThat(etcd.member("n2").process()).isEmpty();
+        etcd.heal();
+        rota(Scene.DONE, "rollouts", "retry", CLUSTER);
+        rota(Scene.DONE, "rollouts", "watch", CLUSTER);
+        assertMajorityServed();
+        assertThat(etcd.verify(Map.of("n1", OLD, "n2", NEW, "n3", NEW))).isEmpty();
+    }
+
+    @Test
+    @Order(7)
+    void aFullStopUpgradeComesBack() throws IOException, InterruptedException {
+        assertFullStopComesBack(plan("plan", CLUSTER, "--to", NEW, "--mode", "full-stop"));
+    }
+
+    @Test
+    @Order(8)
+    void aFullStopRestartComesBack() throws IOException, InterruptedException {
+        assertFullStopComesBack(plan("restart", CLUSTER, "--mode", "full-stop"));
+    }
+
+    private void assertFullStopComesBack(JsonObject plan) throws IOException, InterruptedException {
+        etcd.startLoad();
+
+        apply(Scene.DONE, plan);
+
+        assertThat(etcd.stopLoad().lostWrites()).isZero();
+        assertThat(etcd.reportExtras()).containsEntry("fewestMembersUp", 0L);
+        assertThat(etcd.verify(NEW)).isEmpty();
+    }
+
+    /** A plan from before the cluster lost a member holds before it stops another. */
+    private void assertStoppedByQuorum(JsonObject plan) throws IOException, InterruptedException {
+        apply(Scene.HELD, plan);
+        assertThat(Json.text(Json.object(stage.rota().rollout(), "hold"), "code")).isEqualTo("QUORUM");
+        rota(Scene.DONE, "rollouts", "abort", CLUSTER);
+    }
+
+    private void assertMajorityServed() throws InterruptedException {
+        LoadFigures load = etcd.stopLoad();
+        assertThat(etcd.reportExtras()).containsEntry("fewestMembersUp", 2L);
+        assertThat(load.requests()).isPositive();
+        assertThat(load.failedRequests()).isZero();
+        assertThat(load.lostWrites()).isZero();
+    }
+
+    private JsonObject plan(String... command) throws IOException, InterruptedException {
+        List<String> words = new ArrayList<>(List.of(command));
+        words.addAll(List.of("--stable", "0s", "--gate-every", "200ms", "--output", "json"));
+        return Json.parse(rota(Scene.DONE, words.toArray(String[]::new)));
+    }
+
+    private void apply(int exit, JsonObject plan) throws IOException, InterruptedException {
+        rota(exit, "apply", Json.text(plan, "id"), "--wait");
+    }
+
+    private String rota(int exit, String... words) throws IOException, InterruptedException {
+        Outcome outcome = stage.rota().rota(words);
+        assertThat(outcome.exit()).as(outcome.output()).isEqualTo(exit);
+        return outcome.output();
+    }
+
+    private List<Long> processes() {
+        return etcd.nodes().stream()
+                .map(node -> etcd.member(node).process().orElseThrow().pid())
+                .toList();
+    }
+
+    private void moveLeaderTo(Member member) throws IOException, InterruptedException {
+        String id = member.id();
+        call("maintenance/transfer-leadership", Map.of("targetID", id));
+        assertThat(member.status("leader")).isEqualTo(id);
+    }
+
+    /** Only the leader transfers its role, and etcd changes its members only after they have been connected for some seconds. */
+    private JsonObject call(String method, Map<String, ?> arguments) throws IOException, InterruptedException {
+        AtomicReference<Optional<JsonObject>> answer = new AtomicReference<>(Optional.empty());
+        Until.holds("a member accepts " + method, Scene.LONG, () -> {
+            for (String node : etcd.nodes()) {
+                answer.set(etcd.member(node).gateway().call(method, arguments));
+                if (answer.get().isPresent()) {
+                    return true;
+                }
+            }
+            return false;
+        });
+        return answer.get().orElseThrow();
+    }
+}

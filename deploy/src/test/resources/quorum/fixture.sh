@@ -1,0 +1,104 @@
+# shellcheck shell=bash
+# Installations of etcd and RabbitMQ on one host of the image bookworm-quorum. /shared/old holds the programs of etcd 3.3.15.
+export ROTA_COORDINATOR=127.0.0.1:7443 ROTA_IDENTITY=/etc/rota/admin ETCDCTL_API=3
+
+# start_rota RECIPE NODE...: the cluster is named after the recipe. A node's parameters are in /etc/rota/NODE.parameters, if any.
+start_rota() {
+    local recipe=$1 node nodes=
+    shift
+    rota-coordinator init --data /var/lib/rota --name c1 --address 127.0.0.1
+    rota-coordinator issue operator admin --role admin --data /var/lib/rota --out "$ROTA_IDENTITY"
+    for node in "$@"; do
+        nodes+="${nodes:+, }{name: $node}"
+        rota-coordinator issue agent "$node" --data /var/lib/rota --out "/etc/rota/$node"
+        {
+            echo "{node: $node, coordinators: ['$ROTA_COORDINATOR'], data: /var/lib/rota-$node, recipe: $recipe,"
+            [ ! -f "/etc/rota/$node.parameters" ] || echo "parameters: {$(cat "/etc/rota/$node.parameters")},"
+            echo "tls: {ca: $node/ca.pem, cert: $node/cert.pem, key: $node/key.pem}}"
+        } > "/etc/rota/$node.yaml"
+    done
+    echo "{name: c1, data: /var/lib/rota, listen: '$ROTA_COORDINATOR', clusters: {$recipe: {recipe: $recipe, nodes: [$nodes]}}}" \
+        > /etc/rota/coordinator.yaml
+    systemd-run --unit rota-coordinator "$(command -v rota-coordinator)" serve --config /etc/rota/coordinator.yaml
+    for node in "$@"; do
+        systemd-run --unit "rota-$node" --property KillMode=process "$(command -v rota-agent)" run --config "/etc/rota/$node.yaml"
+    done
+}
+
+serving() { rota nodes "$1" --output json | grep -c '"serving": true' || true; }
+
+# roll WORD...: applies the plan that this rota command makes.
+roll() {
+    rota "$@" --stable 0s --gate-every 200ms --output json > /tmp/plan.json
+    rota apply "$(grep -om 1 '[0-9a-f]\{64\}' /tmp/plan.json)" --wait
+}
+
+# build_package TREE VERSION: builds /tmp/TREE.deb.
+build_package() {
+    sed -i "s/^Version: .*/Version: $2/" "/tmp/$1/DEBIAN/control"
+    rm "/tmp/$1/DEBIAN/md5sums"
+    dpkg-deb -Znone --build "/tmp/$1"
+}
+
+# Debian's package with the server of 3.3.15 in it.
+packaged_etcd() {
+    dpkg-deb --raw-extract /srv/mirror/bookworm/etcd-server_*.deb /tmp/old
+    cp /shared/old/etcd /tmp/old/usr/bin/etcd
+    build_package old 3.3.15-1
+    dpkg --install /tmp/old.deb
+    systemctl start etcd
+}
+
+secure_etcdctl() { etcdctl --endpoints https://127.0.0.1:23791 --cacert /srv/tls/ca.pem --cert /srv/tls/cert.pem --key /srv/tls/key.pem "$@"; }
+
+# Three members from copied binaries, with client certificates and a password. Also packs Debian's 3.4.23 as /tmp/etcd.tar.
+secure_etcd() {
+    local n cluster=n1=http://127.0.0.1:23801,n2=http://127.0.0.1:23802,n3=http://127.0.0.1:23803
+    mkdir -p /srv/tls /etc/rota
+    openssl req -x509 -newkey rsa:2048 -nodes -subj /CN=ca -keyout /srv/tls/ca.key -out /srv/tls/ca.pem
+    openssl req -x509 -newkey rsa:2048 -nodes -subj /CN=member -CA /srv/tls/ca.pem -CAkey /srv/tls/ca.key \
+        -addext subjectAltName=IP:127.0.0.1 -keyout /srv/tls/key.pem -out /srv/tls/cert.pem
+    chown etcd /srv/tls/key.pem
+    echo root:secret > /etc/rota/etcd-user
+    for n in 1 2 3; do
+        install -D -t "/srv/n$n/bin" /shared/old/etcd /shared/old/etcdctl
+        cat > "/srv/n$n/etcd.yaml" << END
+name: n$n
+data-dir: /var/lib/etcd/n$n
+listen-client-urls: https://127.0.0.1:2379$n
+advertise-client-urls: "https://127.0.0.1:2379$n" # for clients
+listen-peer-urls: http://127.0.0.1:2380$n
+initial-advertise-peer-urls: http://127.0.0.1:2380$n
+initial-cluster: $cluster
+peer-transport-security:
+  cert-file:
+client-transport-security:
+  client-cert-auth: true
+  trusted-ca-file: /srv/tls/ca.pem
+  cert-file: /srv/tls/cert.pem
+  key-file: /srv/tls/key.pem
+END
+        printf '[Service]\nType=notify\nUser=etcd\nExecStart=/srv/n%s/bin/etcd --config-file=/srv/n%s/etcd.yaml\n' "$n" "$n" \
+            > "/etc/systemd/system/etcd-n$n.service"
+        echo "unit: etcd-n$n, root: /srv/n$n, credentials: /etc/rota/etcd-user" > "/etc/rota/n$n.parameters"
+    done
+    systemctl start etcd-n1 etcd-n2 etcd-n3
+    secure_etcdctl user add root:secret
+    secure_etcdctl user grant-role root root
+    secure_etcdctl auth enable
+    tar -cf /tmp/etcd.tar -C /usr bin/etcd bin/etcdctl
+}
+
+# Starts Debian's 3.10.8, and builds it again as 3.10.9 in /tmp/new.deb.
+packaged_rabbitmq() {
+    local library=/tmp/new/usr/lib/rabbitmq link
+    systemctl start rabbitmq-server
+    dpkg-deb --raw-extract /srv/mirror/bookworm/rabbitmq-server_*.deb /tmp/new
+    mv "$library"/lib/rabbitmq_server-3.10.{8,9}
+    mv "$library"/lib/rabbitmq_server-3.10.9/plugins/rabbit-3.10.{8,9}
+    sed -i 's/"3\.10\.8"/"3.10.9"/' "$library"/lib/*/plugins/rabbit-3.10.9/ebin/rabbit.app
+    for link in "$library"/bin/*; do
+        [ ! -L "$link" ] || ln -sfn "$(readlink "$link" | sed 's/3\.10\.8/3.10.9/')" "$link"
+    done
+    build_package new 3.10.9-1
+}
