@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.util.List;
 import java.util.UUID;
 
@@ -36,6 +37,18 @@ final class Restoration {
             store.apply(entries);
         }
         Files.write(cluster, UUID.randomUUID().toString().getBytes(StandardCharsets.UTF_8));
+        return entries.size();
+    }
+
+    /** Writes the entries of a stopped node to a backup, and returns their number. It reads a copy, because opening a log rewrites it. */
+    static int dump(Settings settings, Path backup) throws IOException {
+        Path copy = Files.copy(settings.data().resolve("store.log"), backup.resolveSibling(backup.getFileName() + ".new"), StandardCopyOption.REPLACE_EXISTING);
+        List<Entry> entries;
+        try (Store store = new Store(copy)) {
+            entries = store.snapshot();
+        }
+        Files.write(copy, Entry.encode(entries));
+        Files.move(copy, backup, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
         return entries.size();
     }
 

@@ -1,5 +1,6 @@
 package dev.rota.contract;
 
+import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.List;
 import java.util.Set;
@@ -9,6 +10,8 @@ import dev.rota.contract.yaml.YamlNode;
 
 /** Reads the keys {@code quorum}, {@code voters}, {@code ok_to_stop} and {@code while_stopped} of a recipe. */
 final class AvailabilityReader {
+    private static final String REFUSE = "refuse";
+
     private AvailabilityReader() {}
 
     static Recipe.Availability read(YamlMap root, TemplateCheck templates, boolean clustered, boolean membersKnown) {
@@ -16,11 +19,13 @@ final class AvailabilityReader {
             Stream.of("quorum", "voters").filter(root::has).forEach(key -> root.problems()
                     .add(root.at(key), "a product with 'clustered: false' has no '" + key + "'; remove one of the two"));
         }
+        Optional<YamlNode> whileStopped = root.get("while_stopped");
         return new Recipe.Availability(
                 root.get("quorum").map(n -> n.oneOf("majority", "none").equals("majority")).orElse(false),
                 root.get("voters").map(n -> new QueryReader(templates).each(n, "member")),
                 root.get("ok_to_stop").map(new ConditionReader(templates, membersKnown)::list).orElse(List.of()),
-                root.get("while_stopped").map(AvailabilityReader::phases).orElse(Set.of()));
+                whileStopped.filter(n -> n.is(REFUSE)).isEmpty(),
+ whileStopped.filter(n -> !n.is(REFUSE)).map(AvailabilityReader::phases).orElse(Set.of()));
     }
 
     private static Set<Phase> phases(YamlNode node) {

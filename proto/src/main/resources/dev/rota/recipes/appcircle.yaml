@@ -60,6 +60,7 @@ health:
   # That check ignores the vault, which holds the secrets.
   - {run: [sh, -c, 'engine=$0; [ -n "$engine" ] || engine=$(command -v docker || command -v podman); exec "$engine" ps --format "$1"', "${engine}", "{{.Names}} {{.Status}}"], expect: ['^${project}[-_]vault[-_]\d+ .*\(healthy\)']}
 installed: "${root}"
+while_stopped: refuse
 phases:
   stage:
     within: 1h

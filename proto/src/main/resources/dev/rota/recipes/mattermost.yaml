@@ -100,6 +100,7 @@ survey:
 health:
   - {http: {get: "${url}/api/v4/system/ping", expect: ['"status": ?"OK"']}}
 installed: "${root}"
+while_stopped: [drain]
 phases:
   stage:
     within: 30m

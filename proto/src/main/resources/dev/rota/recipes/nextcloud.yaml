@@ -51,6 +51,7 @@ survey:
   run: [sh, "${script.survey}", "${php}", "${root}", "${url}", "${script.login-probe}", "${script.web-config}",
         "${script.installation}", survey, Nextcloud, "${root}", config/config.php, "apache2|httpd|php-fpm", /usr/src/nextcloud/version.php]
   each: '^(?<name>\w+)=(?<value>.*)$'
+while_stopped: refuse                   # later phases rely on what check and drain record
 phases:
   stage:
     within: 30m

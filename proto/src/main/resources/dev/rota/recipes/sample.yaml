@@ -20,6 +20,7 @@ replicas:  {http: {get: "${url}/replicas"}, each: '^(?<name>\S+) (?<value>\d+)$'
 health:
   - http: {get: "${url}/ready"}
 installed: "${root}/current"
+while_stopped: [backup, drain]
 phases:
   stage:
     do:

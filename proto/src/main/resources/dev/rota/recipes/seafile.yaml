@@ -119,6 +119,7 @@ health:
   - {process: {command: 'gunicorn.*seahub|background_tasks'}}
   - {run: [sh, -c, '[ -z "$0" ] || exec curl -fsS --max-time 10 -o /dev/null "$0/api2/ping/"', "${url}"]}
 installed: "${top}/seafile-server-latest"
+while_stopped: refuse                   # the upgrade SQL must be checked before it runs
 phases:
   stage:
     within: 30m

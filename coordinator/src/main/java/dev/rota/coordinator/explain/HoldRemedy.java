@@ -28,7 +28,7 @@ final class HoldRemedy {
             case STEP_FAILED -> "fix the cause on " + executor(s, h) + logs + ", then retry the step";
             case STEP_TIMED_OUT -> "find what is slow or hanging on " + executor(s, h) + logs + ", then retry the step";
             case STEP_REFUSED -> "fix what the agent of " + executor(s, h) + " reports, then retry the step";
-            case BACKUP_UNVERIFIED -> "check that the recipe's backup uses 'archive', then retry; abort to change it";
+            case BACKUP_UNVERIFIED -> "check that the recipe's backup uses 'archive', then retry or adopt a corrected recipe";
             case BACKUP_UNREADABLE -> "check the disk and the backup's permissions on " + h.node() + ", then retry";
             case BACKUP_MISSING -> "copy the backup to " + h.node() + ", then retry";
             case BACKUP_CHANGED -> "replace the backup on " + h.node() + " with an intact copy, then retry";

@@ -269,7 +269,7 @@ public final class CoordinatorStateMachine {
                 .toList();
         return s.inventory()
                 .cluster(plan.cluster())
-                .filter(c -> c.recipe().equals(plan.product()) && c.nodes().equals(planned))
+                .filter(c -> c.recipe().equals(plan.product()) && c.nodes().stream().filter(n -> !plan.safeguards().absent().contains(n.name())).toList().equals(planned))
                 .isPresent();
     }
 

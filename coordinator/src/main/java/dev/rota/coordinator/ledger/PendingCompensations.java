@@ -1,5 +1,6 @@
 package dev.rota.coordinator.ledger;
 
+import dev.rota.coordinator.plan.PlanBasis;
 import dev.rota.contract.Phase;
 import dev.rota.coordinator.domain.Compensation;
 import dev.rota.coordinator.domain.Mode;
@@ -25,7 +26,7 @@ public final class PendingCompensations {
                 .toList();
         boolean takesNoneOut =
                 plan.operation().onlyCompensates() || plan.operation().keepsNodesInService();
-        if (out.isEmpty() || takesNoneOut || plan.mode() != Mode.SOFT || takesBack(plan, out)) {
+        if (out.isEmpty() || takesNoneOut || plan.mode() != Mode.SOFT || restarts(plan, out)) {
             return Optional.empty();
         }
         String what = out.stream().map(Compensation::sentence).collect(Collectors.joining("; "));
@@ -33,10 +34,11 @@ public final class PendingCompensations {
                 + plan.cluster() + "' lists them, and --fix undoes those it can");
     }
 
-    private static boolean takesBack(Plan plan, List<Compensation> out) {
+    /** A rollback recovers such nodes; any other plan does so only for members that are stopped, which take its first turns. */
+    private static boolean restarts(Plan plan, List<Compensation> out) {
         List<String> nodes = out.stream().map(Compensation::node).distinct().toList();
-        return plan.rollbackOf().isPresent()
-                && nodes.size() <= plan.maxUnavailable()
+        boolean stoppedMembers = out.stream().allMatch(c -> c.phase() != Phase.LEAVE && plan.basis().containsKey(PlanBasis.stopped(c.node())));
+        return (plan.rollbackOf().isPresent() ? nodes.size() <= plan.maxUnavailable() : stoppedMembers)
                 && nodes.stream()
                         .allMatch(n -> plan.batches().stream()
                                 .flatMap(b -> b.lane(n).stream())

@@ -93,13 +93,14 @@ public record PlanInputs(
      */
     public Optional<Refused> notReady(NodeSelection selection) {
         boolean anyRuns = observations.values().stream().anyMatch(o -> o.version().isPresent());
-        return notReady(node -> anyRuns || selection.only().contains(node)).or(this::cannotRejoin);
+        return notReady(node -> anyRuns || selection.only().contains(node)).or(this::mustRun);
     }
 
-    private Optional<Refused> cannotRejoin() {
-        boolean able = !recipe.phases().containsKey(Phase.JOIN) || (recipe.worksWhileStopped(Phase.BACKUP) && recipe.worksWhileStopped(Phase.LEAVE));
+    /** Joining can wipe a node, so its turn cannot do without the backup and the leave. */
+    private Optional<Refused> mustRun() {
+        boolean able = recipe.availability().stoppedNodes() && (!recipe.phases().containsKey(Phase.JOIN) || (recipe.worksWhileStopped(Phase.BACKUP) && recipe.worksWhileStopped(Phase.LEAVE)));
         return stopped().stream().filter(node -> !able).findFirst().map(node -> new Refused(RefusalCode.VERSION_UNKNOWN,
-                "node " + node + " is stopped, and " + recipe.name() + " must run to be backed up and leave its cluster; start it, or plan with --exclude " + node
+                "node " + node + " is stopped, and the recipe " + recipe.name() + " needs it running; start it, then plan again" + orExclude(node)
                         + ". 'rota doctor " + cluster.name() + "' lists nodes that an earlier rollout stopped"));
     }
 

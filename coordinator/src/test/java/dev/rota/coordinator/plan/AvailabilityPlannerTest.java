@@ -170,6 +170,12 @@ class AvailabilityPlannerTest {
     }
 
     @Test
+    void aStoppedNodeIsRefusedIfTheRecipeSaysSoOrItsTurnCouldWipeIt() {
+        assertRefused(stopped(Vault.of(3), "n3").recipeText(t -> t + "while_stopped: refuse\n"), RefusalCode.VERSION_UNKNOWN, "needs it running");
+        assertRefused(stopped(Situation.of("shop", "1.0", "1.1", "n1", "n2", "n3"), "n3"), RefusalCode.VERSION_UNKNOWN, "needs it running");
+    }
+
+    @Test
     void aStoppedNodeOfUnknownReleaseIsRefused() {
         assertRefused(Vault.of(3).stopped("n3"), RefusalCode.VERSION_UNKNOWN, "--exclude n3");
     }

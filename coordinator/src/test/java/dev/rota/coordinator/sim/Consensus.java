@@ -26,6 +26,8 @@ final class Consensus {
     private final Schedule schedule;
     private final List<String> strangers;
     private final SortedSet<String> dead = new TreeSet<>();
+    private final SortedSet<String> reportedDown = new TreeSet<>();
+    private long observedMs;
     private int deaths;
     private String leader = "";
     private long syncingUntilMs;
@@ -75,7 +77,8 @@ final class Consensus {
             }
             default -> {}
         }
-        if (soft && quiet()) {
+        // A take-out gate may reuse observations that are up to a second old.
+        if (soft && quiet() && (key.phase() != Phase.BACKUP || schedule.nowMs() - observedMs > 1_000)) {
             disturb(key);
         }
     }
@@ -94,7 +97,7 @@ final class Consensus {
 
     private void stops(Product.Node n, boolean soft) {
         long up = product.nodes().stream().filter(this::up).count();
-        if (soft && up(n) && majority(up) && !majority(up - 1)) {
+        if (soft && up(n) && !reportedDown.contains(n.name) && majority(up) && !majority(up - 1)) {
             throw new Breach("16 the quorum is kept", n.name + " stops while " + dead + " are dead");
         }
     }
@@ -121,7 +124,10 @@ final class Consensus {
     /** The agent's answer, given what it would say of a product without a quorum. */
     Observation observe(String node, Observe ask, Observation plain) {
         Observation.Builder b = plain.toBuilder().clearMembers();
+        observedMs = schedule.nowMs();
+        reportedDown.remove(node);
         if (!up(product.node(node))) {
+            reportedDown.add(node);
             return b.clearRunningVersion().setHealthy(false).setMembersKnown(false).build();
         }
         List<String> running = product.nodes().stream().filter(this::up).map(n -> n.member).toList();

@@ -2,6 +2,10 @@ package dev.rota.coordinator.rollout.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.Map;
+import dev.rota.coordinator.ledger.PendingCompensations;
+import dev.rota.coordinator.domain.inventory.Survey;
+import dev.rota.contract.Version;
 import dev.rota.coordinator.rollout.state.Amendment;
 import dev.rota.coordinator.domain.plan.Canaries;
 import dev.rota.coordinator.ledger.CoordinatorStateMachine;
@@ -120,6 +124,26 @@ class ImperfectClusterTest {
 
         assertThat(fails(quorum, "n1", dead("n3")).held().code()).isEqualTo("QUORUM");
         assertThat(fails(minimum, "n1", dead("n2")).held().code()).isEqualTo("NO_SLOT");
+    }
+
+    @Test
+    void anExcludedNodeWhoseAgentIsGoneDoesNotBlockTheOthers() {
+        Drive d = finish(Drive.of(Vault.of(5).recipeText(Vault::finalizing).silent("n2").ask(Vault.excluding("n2"))), view -> view);
+
+        assertThat(d.rollout().status()).isInstanceOf(RolloutStatus.Succeeded.class);
+        assertThat(nodesOf(d, Phase.INSTALL)).containsExactly("n1", "n3", "n4", "n5");
+        assertThat(nodesOf(d, Phase.FINALIZE)).isEmpty();
+    }
+
+    @Test
+    void aNodeThatAnAbortLeftStoppedCanBeUpgradedWithoutARepair() {
+        Drive d = Drive.of(Vault.of(3)).untilWorking("n1", Phase.INSTALL).answer("n1", Outcome.FAILED).control(Control.ABORT);
+        Situation stopped = Vault.of(3).stopped("n1").surveyed("n1", new Survey(Map.of(), List.of(), "", "", List.of(), Version.tryParse("1.0")));
+
+        assertThat(PendingCompensations.refusal(d.state(), Vault.of(3).plan())).isPresent();
+        assertThat(PendingCompensations.refusal(d.state(), stopped.plan())).isEmpty();
+        finish(d.next("r2", stopped.plan()), view -> view);
+        assertThat(d.state().clusterFacts().leftOver("chat")).isEmpty();
     }
 
     @Test
