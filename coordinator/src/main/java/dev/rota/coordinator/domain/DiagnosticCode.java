@@ -20,6 +20,8 @@ public enum DiagnosticCode {
     NOT_TAKEN_BACK,
     OUTSIDE,
     PAUSED_AFTER_CANARY,
+    QUORUM_AT_RISK,
+    QUORUM_LOST,
     RETRYING,
     ROLLOUT_FAILED,
     RUN_STOPPED,

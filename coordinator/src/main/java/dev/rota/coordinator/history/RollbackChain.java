@@ -33,12 +33,22 @@ final class RollbackChain {
         this.after = ofCluster.stream().skip(before.size() + 1L).toList();
     }
 
-    /** Later rollouts, oldest first, without {@link #attempts} and {@link #completedRestore completed restores}. */
+    /** Later rollouts, oldest first, without {@link #attempts} and {@link #completedRestore completed restores}, and without those that were rolled back. */
     List<RolloutState> later() {
         Set<String> attempts = attempts().stream().map(RolloutState::id).collect(Collectors.toSet());
-        return after.stream()
-                .filter(r -> !attempts.contains(r.id()) && !completedRestore(r))
-                .toList();
+        List<RolloutState> later = new ArrayList<>();
+        for (RolloutState r : after) {
+            Optional<RolloutState> reverted = later.stream()
+                    .filter(earlier -> takesBack(r, earlier) && r.status() instanceof RolloutStatus.Succeeded)
+                    .filter(earlier -> state.plan().reload().isEmpty() && earlier.plan().operation() instanceof Operation.Upgrade)
+                    .findFirst();
+            if (reverted.isPresent()) {
+                later.removeIf(other -> other.id().equals(reverted.get().id()) || takesBack(other, reverted.get()));
+            } else if (!attempts.contains(r.id()) && !completedRestore(r)) {
+                later.add(r);
+            }
+        }
+        return later;
     }
 
     /**

@@ -1,10 +1,12 @@
 package dev.rota.coordinator.history;
 
 import dev.rota.contract.Phase;
+import dev.rota.contract.Recipe.FullStop;
 import dev.rota.contract.Version;
 import dev.rota.coordinator.domain.Compensation;
 import dev.rota.coordinator.domain.Mode;
 import dev.rota.coordinator.domain.StepReport;
+import dev.rota.coordinator.domain.catalogue.Release;
 import dev.rota.coordinator.domain.plan.ManualStep;
 import dev.rota.coordinator.domain.plan.Operation;
 import dev.rota.coordinator.domain.plan.PlannedHop;
@@ -15,11 +17,13 @@ import dev.rota.coordinator.ledger.CoordinatorState;
 import dev.rota.coordinator.plan.maintenance.ReloadRollbackPlanner;
 import dev.rota.coordinator.plan.rollback.RolloutSummary;
 import dev.rota.coordinator.plan.rollback.SavedBackup;
-import dev.rota.coordinator.plan.upgrade.RollbackFeasibility;
+import dev.rota.coordinator.plan.upgrade.HopProgress;
+import dev.rota.coordinator.plan.upgrade.RollbackFeasibility.Verdict;
 import dev.rota.coordinator.rollout.engine.ReloadRules;
 import dev.rota.coordinator.rollout.state.NodeState;
 import dev.rota.coordinator.rollout.state.RolloutState;
 import dev.rota.coordinator.rollout.state.RolloutStatus;
+import dev.rota.coordinator.rollout.state.Skip;
 import dev.rota.coordinator.rollout.state.StepRecord;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -50,8 +54,9 @@ public final class RolloutHistory {
         RollbackChain succession = new RollbackChain(all, state);
         Set<String> takenBack = succession.hopsRolledBack();
         Optional<String> later = succession.later().stream()
-                .filter(r ->
-                        r.plan().operation().keepsReleaseAndData() ? loadsTheSame(all, r, state) : !leftAllAsItWas(r))
+                .filter(r -> r.plan().operation().keepsReleaseAndData()
+                        ? loadsTheSame(all, r, state) || (finalizes(r, state.plan().to()) && state.plan().reload().isEmpty())
+                        : !leftAllAsItWas(r))
                 .map(RolloutState::id)
                 .reduce((a, b) -> b);
         return new RolloutSummary(
@@ -64,13 +69,38 @@ public final class RolloutHistory {
                 new RolloutHistory(state)
                         .hops().stream()
                                 .takeWhile(done -> !takenBack.contains(done.id()))
+                                .map(done -> withLaterFinalization(done, succession.later()))
                                 .toList(),
                 left(succession.attempts().stream().reduce(state, (a, b) -> b)),
                 succession.halfChangedBy(),
                 all.clusterFacts().leftOver(state.plan().cluster()).stream()
                         .filter(c -> c.phase() == Phase.LEAVE)
                         .map(Compensation::node)
-                        .collect(Collectors.toSet()));
+                        .collect(Collectors.toSet()),
+                bypassed(state));
+    }
+
+    private static Set<String> bypassed(RolloutState state) {
+        return Stream.concat(
+                        state.plan().safeguards().absent().stream(),
+                        state.skipped().stream().filter(Skip::turn).map(Skip::node))
+                .filter(node -> HopProgress.CHANGES.stream().allMatch(phase -> state.attempts(node, phase) == 0))
+                .collect(Collectors.toSet());
+    }
+
+    private static boolean finalizes(RolloutState r, Version release) {
+        return r.plan().hops().stream()
+                .anyMatch(hop -> hop.to().equals(release) && new RolloutHistory(r).phases(hop).contains(Phase.FINALIZE));
+    }
+
+    private static RolloutSummary.Done withLaterFinalization(RolloutSummary.Done done, List<RolloutState> later) {
+        if (later.stream().noneMatch(r -> finalizes(r, done.hop().to()))) {
+            return done;
+        }
+        Set<Phase> phases = EnumSet.of(Phase.FINALIZE);
+        phases.addAll(done.phases());
+        return new RolloutSummary.Done(
+                done.id(), done.hop(), phases, done.started(), done.backups(), done.byHand(), done.changed());
     }
 
     /** Whether it has begun to migrate or restore in the hop it has got to. */
@@ -120,6 +150,28 @@ public final class RolloutHistory {
                             untouched.put(c.node(), r.plan().member(c.node()).version()));
         }
         return untouched;
+    }
+
+    /**
+     * The stopped nodes that are safe to start, by their release: the {@link #untouched} ones, and those of a full stop that had finished
+     * all its changes and begun to start the nodes.
+     */
+    public static SortedMap<String, Version> startable(
+            CoordinatorState all, String cluster, Collection<Compensation> leftOver) {
+        SortedMap<String, Version> startable = untouched(all, leftOver);
+        all.inOrder().stream()
+                .filter(r -> r.plan().cluster().equals(cluster) && !leftAllAsItWas(r))
+                .reduce((a, b) -> b)
+                .filter(r -> r.hop().mode() == Mode.FULL_STOP
+                        && r.hop().strategy() == FullStop.STOP_ALL
+                        && new RolloutHistory(r).phases(r.hop()).contains(Phase.START))
+                .ifPresent(r -> {
+                    SortedMap<String, Version> installed = left(r);
+                    leftOver.stream()
+                            .filter(c -> c.phase() == Phase.STOP && r.hop().to().equals(installed.get(c.node())))
+                            .forEach(c -> startable.putIfAbsent(c.node(), r.hop().to()));
+                });
+        return startable;
     }
 
     /** It has ended with every node on the release and with the data it had before; whether all serve is seen when a plan is made. */
@@ -209,47 +261,87 @@ public final class RolloutHistory {
                     ? Reversibility.REVERSIBLE
                     : Reversibility.IRREVERSIBLE;
         }
-        if (state.plan().operation().keepsReleaseAndData()) {
-            return Reversibility.REVERSIBLE;
+        if (state.plan().operation() instanceof Operation.Finalize) {
+            return Reversibility.IRREVERSIBLE;
         }
-        return new RolloutHistory(state)
-                .hops().stream()
-                        .map(done -> RollbackFeasibility.after(state.plan(), done.hop(), done.phases()))
-                        .reduce(Reversibility.REVERSIBLE, Reversibility::and);
+        return state.plan().operation().keepsReleaseAndData()
+                ? Reversibility.REVERSIBLE
+                : RolloutSummary.verdict(state.plan(), new RolloutHistory(state).hops()).reversibility();
     }
 
-    /** The {@link #sentence(RolloutState)}, unless later rollouts have rolled it back or are in the way. */
-    public static String sentence(CoordinatorState all, RolloutState state) {
+    /** A rollout's {@link Reversibility}, and the sentence that explains it to an operator. */
+    public record Outlook(Reversibility reversibility, String sentence) {
+        private static Outlook impossible(String sentence) {
+            return new Outlook(Reversibility.IRREVERSIBLE, sentence);
+        }
+    }
+
+    /** What a plan to roll it back would find, given later rollouts and the catalogue. */
+    public static Outlook outlook(CoordinatorState all, RolloutState state) {
         if (!state.status().ended()
                 || state.plan().operation().keepsReleaseAndData()
                 || state.plan().operation() instanceof Operation.Restore) {
-            return sentence(state);
+            return new Outlook(fromHere(state), sentence(state));
         }
-        return new RollbackChain(all, state)
-                .rolledBackBy()
-                .map(by -> "done by rollout " + by)
-                .or(() -> of(all, state).later().map(later -> "not possible now: rollout " + later + " ran after it"))
-                .orElseGet(() -> sentence(state));
+        Optional<String> rolledBackBy = new RollbackChain(all, state).rolledBackBy();
+        if (rolledBackBy.isPresent()) {
+            return new Outlook(fromHere(state), "done by rollout " + rolledBackBy.get());
+        }
+        RolloutSummary past = of(all, state);
+        if (past.later().isPresent() && !past.finalized()) {
+            return new Outlook(fromHere(state), "not possible now: rollout " + past.later().get() + " ran after it");
+        }
+        if (past.halfChangedBy().isPresent()) {
+            return Outlook.impossible(
+                    "not possible: it started with data that " + past.halfChangedBy().get() + " had left partly changed");
+        }
+        Version from = state.plan().from();
+        Optional<Release> release = all.release(state.plan().product(), from);
+        Verdict verdict = release.isPresent() ? past.verdict() : RolloutSummary.verdict(state.plan(), past.hops());
+        if (!verdict.possible()) {
+            return Outlook.impossible("not possible: " + verdict.why());
+        }
+        boolean unchanged = verdict.reversibility() == Reversibility.REVERSIBLE
+                && past.hops().stream().allMatch(done -> done.changed().isEmpty());
+        if (unchanged && past.departed().isEmpty()) {
+            return new Outlook(Reversibility.REVERSIBLE, "not needed: no node has a release that it installed");
+        }
+        if (release.flatMap(Release::withdrawn).isPresent()) {
+            return new Outlook(verdict.reversibility(), "not possible now: " + from + " was withdrawn");
+        }
+        Optional<String> holder = state.plan().sharedBackupNode(state.hop()).filter(node -> past.departed().contains(node) && state.facts().left().contains(node));
+        if (verdict.reversibility() == Reversibility.WITH_RESTORE && holder.isPresent()) {
+            return new Outlook(
+                    verdict.reversibility(),
+                    "not possible while " + holder.get() + ", which has the backup to restore, is outside the cluster");
+        }
+        String conditions = (release.isEmpty() ? "; it needs " + from + " on the nodes' disks or added to the catalogue" : "")
+                + (state.hop().mode() == Mode.SOFT && !past.departed().isEmpty()
+                        ? "; it needs --mode full-stop while a node is outside the cluster"
+                        : "");
+        String statement = unchanged
+                ? "possible, but only needed if a node is still outside the cluster"
+                : describe(state, past.hops(), verdict);
+        return new Outlook(verdict.reversibility(), statement + conditions);
     }
 
-    /** The same as a sentence for an operator. */
+    /** The sentence of the {@link #outlook}. */
+    public static String sentence(CoordinatorState all, RolloutState state) {
+        return outlook(all, state).sentence();
+    }
+
+    /** Whether it can be rolled back, judging by the rollout alone. */
     public static String sentence(RolloutState state) {
         return switch (state.plan().operation().kind()) {
             case UPGRADE, ROLLBACK, RESTORE -> releaseAndData(state);
             case RELOAD -> reload(state);
             case PATCH -> "not possible: updated packages are not downgraded; the product's release is unchanged";
             case RESTART, REPAIR -> "not needed: the rollout installs nothing";
-            case FINALIZE -> "impossible: finalization cannot be undone";
+            case FINALIZE -> "not possible: finalization cannot be undone";
         };
     }
 
     private static String releaseAndData(RolloutState state) {
-        RolloutHistory rolloutHistory = new RolloutHistory(state);
-        String from = state.plan().from().text();
-        if (!state.plan().rollbackObstacle().isEmpty() && fromHere(state) == Reversibility.IRREVERSIBLE) {
-            return "not possible: " + from + " cannot be reinstalled ("
-                    + state.plan().rollbackObstacle() + ")";
-        }
         if (state.plan().operation() instanceof Operation.Restore restore) {
             String node = restore.node();
             return switch (fromHere(state)) {
@@ -260,23 +352,26 @@ public final class RolloutHistory {
                 case IRREVERSIBLE -> "not possible: the previous data was not backed up";
             };
         }
-        return switch (fromHere(state)) {
+        List<RolloutSummary.Done> hops = new RolloutHistory(state).hops();
+        return describe(state, hops, RolloutSummary.verdict(state.plan(), hops));
+    }
+
+    private static String describe(RolloutState state, List<RolloutSummary.Done> hops, Verdict verdict) {
+        return switch (verdict.reversibility()) {
             case REVERSIBLE ->
-                rolloutHistory.hops().stream().noneMatch(d -> d.phases().contains(Phase.START))
+                hops.stream().noneMatch(d -> d.phases().contains(Phase.START))
                         ? "possible: no node has started with another release yet"
-                        : "possible: " + from + " can run on the current data";
+                        : "possible: " + state.plan().from() + " can run on the current data";
             case WITH_RESTORE ->
                 "possible if the backups are intact"
-                        + rolloutHistory.hops().stream()
+                        + hops.stream()
                                 .flatMap(d -> d.backups().values().stream())
                                 .map(RollbackSource.Backup::at)
                                 .min(Comparator.naturalOrder())
                                 .map(at -> " (the oldest is from " + at + "; see 'rota nodes backups')")
                                 .orElse("")
                         + ": restoring them loses the data written since";
-            case IRREVERSIBLE ->
-                "not possible with Rota: " + from + " cannot run on the current data, and"
-                        + " the recipe does not define how to restore a backup";
+            case IRREVERSIBLE -> "not possible: " + verdict.why();
         };
     }
 
@@ -303,7 +398,7 @@ public final class RolloutHistory {
             number++;
             if (hop.firstBatch() <= state.batch()) {
                 all.add(new RolloutSummary.Done(
-                        state.id() + "." + number, hop, phases(hop), started(hop), backups(hop), byHand(hop)));
+                        state.id() + "." + number, hop, phases(hop), started(hop), backups(hop), byHand(hop), changed(hop)));
             }
         }
         return all;
@@ -329,6 +424,23 @@ public final class RolloutHistory {
             });
         }
         return phases;
+    }
+
+    private Set<String> changed(PlannedHop hop) {
+        Set<String> changed = new TreeSet<>();
+        ended(hop)
+                .filter(r -> r.outcome() != StepReport.Outcome.REFUSED && !r.back() && HopProgress.CHANGES.contains(r.phase()))
+                .forEach(r -> changed.add(r.node()));
+        if (state.hop().equals(hop)) {
+            state.nodes().forEach((node, n) -> {
+                if ((n instanceof NodeState.Working w && HopProgress.CHANGES.contains(w.phase()))
+                        || (n instanceof NodeState.Stuck s && s.gate().isEmpty() && HopProgress.CHANGES.contains(s.phase()))) {
+                    changed.add(node);
+                }
+            });
+            changed.removeIf(node -> state.rollbacks().containsKey(node) && state.facts().verified().contains(node));
+        }
+        return changed;
     }
 
     private List<String> started(PlannedHop hop) {

@@ -16,6 +16,7 @@ import dev.rota.coordinator.runtime.doctor.ManualRepairs;
 import dev.rota.coordinator.runtime.doctor.Repairs;
 import dev.rota.coordinator.runtime.doctor.RunDoctor;
 import dev.rota.coordinator.runtime.loop.ClusterConfig;
+import dev.rota.coordinator.runtime.loop.Futures;
 import dev.rota.coordinator.runtime.loop.Refusal;
 import dev.rota.coordinator.runtime.loop.StateReader;
 import dev.rota.coordinator.security.Identity;
@@ -30,6 +31,7 @@ import dev.rota.wire.operator.v1.NodeList;
 import dev.rota.wire.operator.v1.Problem;
 import dev.rota.wire.operator.v1.RepairRequest;
 import dev.rota.wire.operator.v1.RepairResult;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -160,6 +162,15 @@ public final class DoctorService {
         done.rollout().ifPresent(r -> b.setRollout(RolloutViews.rollout(r, clock.now(), agents)));
         for (RepairPlanner.Kept k : done.kept()) {
             b.addLeft(problem(Doctor.finding(cluster, k.compensation(), Optional.of(k.why()))));
+        }
+        List<Problem> others = new ArrayList<>(Futures.unchecked(() -> diagnose(cluster)).getProblemsList());
+        done.rollout().ifPresent(r -> doctor.beyond(r).forEach(f -> others.add(problem(f))));
+        for (Problem p : others) {
+            boolean listed = b.getLeftList().stream()
+                    .anyMatch(l -> p.getId().isEmpty() ? l.equals(p) : l.getId().equals(p.getId()));
+            if (!listed) {
+                b.addLeft(p);
+            }
         }
         return b.build();
     }

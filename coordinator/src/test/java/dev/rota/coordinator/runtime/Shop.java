@@ -43,6 +43,7 @@ public final class Shop implements AutoCloseable {
             recipe: shop
             version: {detect: {run: ["/bin/version"], capture: '(?<version>[0-9.]+)'}}
             path: {rule: direct}
+            downgrade: true
             members: {run: ["/bin/members"], each: '(?<member>\\S+)'}
             member: "${node.name}"
             health: [{tcp: "127.0.0.1:1"}]

@@ -12,6 +12,8 @@ import dev.rota.wire.operator.v1.DiagnoseRequest;
 import dev.rota.wire.operator.v1.GetStatusRequest;
 import dev.rota.wire.operator.v1.Plan;
 import dev.rota.wire.operator.v1.Problem;
+import dev.rota.wire.operator.v1.RepairRequest;
+import dev.rota.wire.operator.v1.RepairResult;
 import dev.rota.wire.operator.v1.Rollout;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -103,6 +105,16 @@ class DoctorServiceTest {
                 .startsWith(
                         "AGENT_SILENT: the upgrade of chat to 2.0 is waiting for the agent of n1, which is not responding")
                 .contains("fails if there is no result by ");
+    }
+
+    @Test
+    void aRepairReportsTheProblemsThatItCannotFix() {
+        calls.shop().disconnect("n2");
+
+        RepairResult result = calls.stub()
+                .repair(RepairRequest.newBuilder().setRequestId(calls.id()).setCluster("chat").build());
+
+        assertThat(result.getLeftList()).extracting(Problem::getNode).containsExactly("n2");
     }
 
     @Test

@@ -103,7 +103,20 @@ public final class DoctorCommand extends RemoteCommand {
                 .setByHand(byHand == null ? "" : byHand)
                 .build());
         context().show(result, byHand == null ? DoctorView::repaired : DoctorView::undone);
-        ExitCode done = wait && result.hasRollout() ? context().follow(client, result.getRollout()) : ExitCode.DONE;
-        return done == ExitCode.DONE && !result.getLeftList().isEmpty() ? ExitCode.HELD : done;
+        if (!wait || !result.hasRollout()) {
+            return result.getLeftList().isEmpty() ? ExitCode.DONE : ExitCode.HELD;
+        }
+        ExitCode done = context().follow(client, result.getRollout());
+        if (done != ExitCode.DONE) {
+            return done;
+        }
+        Diagnosis remaining = client.diagnose(DiagnoseRequest.newBuilder().setCluster(cluster).build());
+        if (remaining.getProblemsList().isEmpty()) {
+            return ExitCode.DONE;
+        }
+        if (!context().json()) {
+            context().show(remaining, DoctorView::text);
+        }
+        return ExitCode.HELD;
     }
 }

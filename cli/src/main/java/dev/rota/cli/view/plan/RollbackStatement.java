@@ -2,6 +2,7 @@ package dev.rota.cli.view.plan;
 
 import dev.rota.cli.view.layout.Text;
 import dev.rota.contract.OperationKind;
+import dev.rota.contract.Phase;
 import dev.rota.wire.operator.v1.Batch;
 import dev.rota.wire.operator.v1.Plan;
 import dev.rota.wire.operator.v1.Undo;
@@ -45,7 +46,10 @@ final class RollbackStatement {
             return "not possible once " + plan.getTo() + " is installed: " + plan.getRollbackObstacle();
         }
         Optional<Batch> irreversible = first(plan, "irreversible");
-        if (irreversible.isPresent()) {
+        boolean finalizes = irreversible.stream()
+                .flatMap(batch -> batch.getLanesList().stream())
+                .anyMatch(lane -> lane.getPhasesList().contains(Phase.FINALIZE.label()));
+        if (irreversible.isPresent() && !finalizes) {
             return "not possible with Rota once the batch '"
                     + irreversible.get().getTitle() + "' starts";
         }
@@ -55,6 +59,9 @@ final class RollbackStatement {
         String statement = first(plan, "with-restore").isPresent()
                 ? "possible only from the backup, which loses the data written since"
                 : "possible, and keeps the data";
+        if (finalizes || !plan.getFinalization().isEmpty()) {
+            statement += ", until finalize begins";
+        }
         return plan.getFromInCatalogue()
                 ? statement
                 : statement + "; it needs " + plan.getFrom() + " on the nodes' disks or added to the catalogue";

@@ -4,6 +4,7 @@ import dev.rota.contract.Version;
 import dev.rota.coordinator.domain.catalogue.Release;
 import dev.rota.coordinator.domain.inventory.Inventory;
 import dev.rota.coordinator.domain.inventory.NodeObservation;
+import dev.rota.coordinator.domain.inventory.Survey;
 import dev.rota.coordinator.domain.plan.Plan;
 import dev.rota.coordinator.plan.PlanInputs;
 import dev.rota.coordinator.plan.PlanResult.Refused;
@@ -15,7 +16,7 @@ import java.util.Optional;
 
 /**
  * Determines each node's release for a rollback or restore: the running version, else that of the installed artifact,
- * else the one left by the last rollout. Products whose nodes join each other need all nodes running. Running nodes are
+ * else the one the agent finds on disk, else the one left by the last rollout. Products whose nodes join each other need all nodes running. Running nodes are
  * not expected to list a stopped one.
  */
 final class InstalledVersions {
@@ -72,6 +73,7 @@ final class InstalledVersions {
         NodeObservation seen = seen(n.name());
         return seen.version()
                 .or(() -> Release.from(seen.artifactSha256(), in.releases()).map(Release::version))
+                .or(() -> seen.survey().flatMap(Survey::installed))
                 .or(() -> Optional.ofNullable(left.get(n.name())));
     }
 

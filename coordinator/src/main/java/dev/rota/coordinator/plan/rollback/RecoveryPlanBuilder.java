@@ -129,7 +129,7 @@ final class RecoveryPlanBuilder {
         restored.forEach((node, b) -> all.add(new RollbackNote(
                 false,
                 "data written since " + b.at() + " is lost: "
-                        + (canShrink()
+                        + (canShrink() && restored.size() == 1
                                 ? "all nodes are restored from the backup of " + node
                                 : node + " is restored from its backup"),
                 Optional.empty())));

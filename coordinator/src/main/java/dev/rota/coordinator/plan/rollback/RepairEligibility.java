@@ -37,10 +37,32 @@ final class RepairEligibility {
                     "rule 4: " + node
                             + " is outside the cluster, and joining can wipe it: join it through a serving node with the product's own commands, then try again");
         }
-        return o.healthy()
+        return o.healthy() || awaitsQuorum(in)
                 ? Optional.empty()
                 : Optional.of(
                         "rule 5: " + node + " does not serve (" + o.unhealthyReason() + "): repair it, then try again");
+    }
+
+    /** Whether no node serves because stopped nodes are missing from the quorum; the running ones recover with them. */
+    static boolean awaitsQuorum(Inputs in) {
+        return in.recipe().availability().quorum()
+                && in.observations().values().stream().noneMatch(NodeObservation::healthy)
+                && running(in) < majority(in);
+    }
+
+    static long running(Inputs in) {
+        return in.observations().values().stream().filter(o -> o.version().isPresent()).count();
+    }
+
+    static int majority(Inputs in) {
+        return in.cluster().nodes().size() / 2 + 1;
+    }
+
+    /** A quorum product has no start order. Any other must start the node that stopped last, so all must be accounted for. */
+    private static boolean startsUnaided(Inputs in, String node) {
+        return in.recipe().availability().quorum()
+                ? in.untouched().containsKey(node) || running(in) > 0
+                : in.untouched().keySet().containsAll(in.cluster().nodeNames());
     }
 
     /** The recipe may have kept the product from starting, so its own phases are the reliable way. */
@@ -88,9 +110,10 @@ final class RepairEligibility {
                     + "', or start the product with its own commands, then try again");
         } else if (installed.isEmpty()) {
             return Optional.of(node + " is not running, and its installed release is not in the catalogue" + byHand);
-        } else if (!others && !in.untouched().keySet().containsAll(in.cluster().nodeNames())) {
+        } else if (!others && !startsUnaided(in, node)) {
             return Optional.of("no node of " + in.cluster().name() + " serves" + first(in)
-                    + " with the product's own commands, then try again");
+                    + " with the product's own commands, then try again; or roll back with 'rota plan "
+                    + in.cluster().name() + " --rollback-of " + out.get(0).rollout() + "'");
         }
         TreeSet<Version> versions = new TreeSet<>(List.of(installed.get()));
         in.observations().values().forEach(x -> x.version().ifPresent(versions::add));
@@ -106,7 +129,9 @@ final class RepairEligibility {
                 .toList();
         return members.size() == 1
                 ? ", and only " + members.get(0) + " is still in the cluster: start it first and join the others to it"
-                : ", and the start order is unknown: start the one that was stopped last";
+                : in.recipe().availability().quorum()
+                        ? ", and the rollout's changes are incomplete: finish them and start all nodes"
+                        : ", and Rota cannot start all nodes in order: start the one that was stopped last";
     }
 
     /** The release that is installed on a node whose product does not run. */

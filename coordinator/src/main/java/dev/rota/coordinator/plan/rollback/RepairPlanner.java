@@ -42,6 +42,7 @@ public final class RepairPlanner {
     private final Inputs in;
     private final List<Kept> kept = new ArrayList<>();
     private final List<Batch> batches = new ArrayList<>();
+    private final List<Lane> returning = new ArrayList<>();
     private Optional<Found> found = Optional.empty();
 
     private RepairPlanner(Inputs in) {
@@ -52,7 +53,7 @@ public final class RepairPlanner {
      * What a repair is made from.
      *
      * @param leftOver what is to be undone
-     * @param untouched nodes that were only stopped, by the release they have: nothing of their cluster was installed or migrated since
+     * @param untouched stopped nodes whose release and data are known to fit together, by that release
      * @param installed the release that rollouts have left on each node, where that is certain
      * @param observations by node; a node without one is not connected
      */
@@ -92,6 +93,11 @@ public final class RepairPlanner {
 
     private Result plan() {
         lastStoppedFirst().forEach(this::bringBack);
+        if (in.recipe().availability().quorum()) {
+            startAllThenVerify();
+        } else {
+            returning.forEach(lane -> batches.add(new Batch("bring back " + lane.node(), List.of(lane), true)));
+        }
         undo();
         if (batches.isEmpty()) {
             return new Result(Optional.empty(), kept);
@@ -104,6 +110,36 @@ public final class RepairPlanner {
             return new Result(Optional.empty(), kept);
         }
         return new Result(Optional.of(plan(proven.get())), kept);
+    }
+
+    /** A member may not finish starting until a majority runs. */
+    private void startAllThenVerify() {
+        List<Lane> starts = lanes(true);
+        long running = RepairEligibility.running(in) + starts.size();
+        if (running < RepairEligibility.majority(in)) {
+            String why = "only " + running + " of " + in.cluster().nodes().size() + " nodes would run, and the quorum needs "
+                    + RepairEligibility.majority(in) + ": repair the others too, or roll back the rollout";
+            in.leftOver().stream()
+                    .filter(c -> Compensation.TAKES_OUT.contains(c.phase()))
+                    .filter(c -> returning.stream().anyMatch(lane -> lane.node().equals(c.node())))
+                    .forEach(c -> keep(c, why));
+            return;
+        }
+        if (!starts.isEmpty()) {
+            batches.add(new Batch("start all", starts, true));
+        }
+        if (!returning.isEmpty()) {
+            batches.add(new Batch("verify", lanes(false), starts.isEmpty()));
+        }
+    }
+
+    private List<Lane> lanes(boolean start) {
+        return returning.stream()
+                .map(lane -> new Lane(
+                        lane.node(),
+                        lane.steps().stream().filter(s -> (s.phase() == Phase.START) == start).toList()))
+                .filter(lane -> !lane.steps().isEmpty())
+                .toList();
     }
 
     /** Where nobody serves, the one that was stopped last has the newest data, and the others can join only it. */
@@ -144,7 +180,7 @@ public final class RepairPlanner {
         }
         NodeObservation o = Objects.requireNonNull(in.observations().get(node));
         Found runs = has(node, o).orElseThrow();
-        if (found.isPresent() && !found.get().equals(runs)) {
+        if (found.isPresent() && !found.get().version().equals(runs.version())) {
             String why = node + " has " + runs.version() + ", but the nodes in this repair have "
                     + found.get().version() + ": try again when they serve";
             out.forEach(c -> keep(c, why));
@@ -160,7 +196,7 @@ public final class RepairPlanner {
         if (drained && in.recipe().phases().containsKey(Phase.UNDRAIN)) {
             steps.add(step(Phase.UNDRAIN));
         }
-        batches.add(new Batch("bring back " + node, List.of(new Lane(node, steps)), true));
+        returning.add(new Lane(node, steps));
     }
 
     /** What can be undone whatever the node's product does. */

@@ -34,7 +34,7 @@ final class RollbackLayout {
             Phase.JOIN,
             Phase.VERIFY,
             Phase.UNDRAIN);
-    private static final List<Phase> OUT = List.of(Phase.DRAIN, Phase.LEAVE, Phase.STOP, Phase.INSTALL);
+    private static final List<Phase> OUT = List.of(Phase.DRAIN, Phase.LEAVE, Phase.STOP, Phase.INSTALL, Phase.RESTORE);
     private static final List<Phase> LAST =
             List.of(Phase.MIGRATE, Phase.INSTALL, Phase.RESTORE, Phase.START, Phase.VERIFY, Phase.UNDRAIN);
     private static final List<Phase> IN = List.of(Phase.START, Phase.JOIN, Phase.VERIFY, Phase.UNDRAIN);
@@ -112,7 +112,7 @@ final class RollbackLayout {
         return List.copyOf(batches);
     }
 
-    /** Stop all, take all back, start the last stopped first. */
+    /** Stop all, take all back, start the last stopped first; a quorum product starts all nodes together. */
     List<Batch> stopAll() {
         String firstUp = nodes.get(nodes.size() - 1);
         List<String> others = nodes.subList(0, nodes.size() - 1);
@@ -132,10 +132,15 @@ final class RollbackLayout {
         turn("migrate", firstUp, List.of(Phase.MIGRATE), false);
         all("install", List.of(Phase.INSTALL), false);
         all("restore", List.of(Phase.RESTORE), false);
-        turn("start " + firstUp, firstUp, List.of(Phase.START, Phase.VERIFY), false);
-        some("start the others", others, List.of(Phase.START), false);
-        if (!others.isEmpty()) {
+        if (recipe.availability().quorum()) {
+            all("start all", List.of(Phase.START), false);
             all("verify", List.of(Phase.VERIFY), false);
+        } else {
+            turn("start " + firstUp, firstUp, List.of(Phase.START, Phase.VERIFY), false);
+            some("start the others", others, List.of(Phase.START), false);
+            if (!others.isEmpty()) {
+                all("verify", List.of(Phase.VERIFY), false);
+            }
         }
         all("undrain", List.of(Phase.UNDRAIN), false);
         undo();

@@ -1,7 +1,10 @@
 package dev.rota.coordinator.plan.rollback;
 
+import dev.rota.contract.Phase;
+import dev.rota.coordinator.domain.Mode;
 import dev.rota.coordinator.domain.inventory.Inventory;
 import dev.rota.coordinator.domain.inventory.NodeObservation;
+import dev.rota.coordinator.domain.plan.Plan;
 import dev.rota.coordinator.domain.plan.Turns.Why;
 import dev.rota.coordinator.plan.PlanInputs;
 import dev.rota.coordinator.plan.layout.TurnOrder;
@@ -15,14 +18,20 @@ import java.util.TreeSet;
 
 /**
  * Orders nodes for a rollback: unready nodes first, then the most recently upgraded. In soft mode the product's leader
- * goes last.
+ * goes last. Nodes that a full stop left down keep its stop order, because the last one has the newest data.
  */
 final class RollbackOrder {
     private final PlanInputs in;
     private final RolloutSummary.Done done;
+    private final List<String> stopOrder;
     private final Set<String> masters = new TreeSet<>();
 
-    RollbackOrder(PlanInputs in, RolloutSummary.Done done) {
+    RollbackOrder(PlanInputs in, Plan plan, RolloutSummary.Done done) {
+        this.stopOrder = plan.batches().subList(done.hop().firstBatch(), plan.endOf(done.hop())).stream()
+                .filter(batch -> done.hop().mode() == Mode.FULL_STOP && batch.has(Phase.STOP))
+                .flatMap(batch -> batch.lanes().stream())
+                .map(Plan.Lane::node)
+                .toList();
         this.in = in;
         this.done = done;
         in.observations().values().forEach(o -> o.master().ifPresent(masters::add));
@@ -34,6 +43,7 @@ final class RollbackOrder {
                 .map(Inventory.Node::name)
                 .sorted(Comparator.comparing(this::healthy)
                         .thenComparing(n -> soft && leads(n))
+                        .thenComparingInt(n -> soft || healthy(n) ? 0 : stopOrder.indexOf(n))
                         .thenComparing(
                                 Comparator.<String>comparingInt(this::upgraded).reversed()))
                 .toList();

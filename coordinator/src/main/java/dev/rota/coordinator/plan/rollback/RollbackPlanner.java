@@ -1,11 +1,13 @@
 package dev.rota.coordinator.plan.rollback;
 
 import dev.rota.contract.Phase;
+import dev.rota.contract.Recipe.FullStop;
 import dev.rota.contract.RefusalCode;
 import dev.rota.contract.Version;
 import dev.rota.coordinator.domain.Mode;
 import dev.rota.coordinator.domain.catalogue.Release;
 import dev.rota.coordinator.domain.inventory.Inventory;
+import dev.rota.coordinator.domain.inventory.MembershipCheck;
 import dev.rota.coordinator.domain.inventory.NodeObservation;
 import dev.rota.coordinator.domain.plan.ManualStep;
 import dev.rota.coordinator.domain.plan.Operation;
@@ -14,7 +16,6 @@ import dev.rota.coordinator.domain.plan.PlannedHop;
 import dev.rota.coordinator.domain.plan.Reason;
 import dev.rota.coordinator.domain.plan.Reason.Code;
 import dev.rota.coordinator.domain.plan.Reversibility;
-import dev.rota.coordinator.domain.plan.RollbackNote;
 import dev.rota.coordinator.domain.plan.RollbackPath;
 import dev.rota.coordinator.domain.plan.RollbackSource;
 import dev.rota.coordinator.plan.ClusterSurvey;
@@ -25,9 +26,12 @@ import dev.rota.coordinator.plan.PlanResult;
 import dev.rota.coordinator.plan.PlanResult.Planned;
 import dev.rota.coordinator.plan.PlanResult.Refused;
 import dev.rota.coordinator.plan.layout.AvailabilityBounds;
+import dev.rota.coordinator.plan.layout.BatchLayout;
 import dev.rota.coordinator.plan.layout.TurnsBuilder;
 import dev.rota.coordinator.plan.upgrade.ManualSteps;
 import dev.rota.coordinator.plan.upgrade.RollbackFeasibility;
+import dev.rota.coordinator.plan.upgrade.RollbackFeasibility.Scope;
+import dev.rota.coordinator.plan.upgrade.RollbackFeasibility.Verdict;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -36,6 +40,7 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 
 /**
  * Plans the rollback of a whole rollout, last hop first. Hops that each restore a backup are merged, because only the
@@ -46,6 +51,7 @@ public final class RollbackPlanner {
     private final PlanRequest request;
     private final RolloutSummary past;
     private final Optional<ShrunkCluster> shrunk;
+    private final boolean interrupted;
     private final InstalledVersions standing;
     private final RecoveryPlanBuilder putBack;
     private final AvailabilityBounds bounds;
@@ -63,13 +69,12 @@ public final class RollbackPlanner {
         this.shrunk = last.filter(h ->
                         h.mode() == Mode.FULL_STOP || request.options().mode().equals(Optional.of(Mode.FULL_STOP)))
                 .flatMap(h -> ShrunkCluster.of(in, past.departed()));
+        this.interrupted = shrunk.isEmpty() && last.filter(this::leftMembersDown).isPresent();
         Map<String, Version> installed = new TreeMap<>(past.left());
-        if (shrunk.isPresent()) {
-            // A node whose installation failed may have either release, so it gets the old one like an upgraded node.
-            in.cluster()
-                    .nodeNames()
-                    .forEach(n -> installed.putIfAbsent(n, last.orElseThrow().to()));
-        }
+        // A node whose installation failed may have either release, so it gets the old one like an upgraded node.
+        past.hops().stream().reduce((a, b) -> b).ifPresent(done -> in.cluster().nodeNames().stream()
+                .filter(n -> shrunk.isPresent() || interrupted || done.changed().contains(n))
+                .forEach(n -> installed.putIfAbsent(n, done.hop().to())));
         this.standing = new InstalledVersions(in, installed);
         this.putBack = new RecoveryPlanBuilder(in, request, standing, loss);
         this.bounds =
@@ -82,13 +87,58 @@ public final class RollbackPlanner {
      * @param loss where data is put back and nothing of it may be lost, only a dry run shows the plan
      */
     public static PlanResult plan(PlanInputs in, PlanRequest request, RolloutSummary past, DataLossPolicy loss) {
-        return new RollbackPlanner(in, request, past, loss).plan();
+        return new RollbackPlanner(withoutAbsent(in, past), request, past, loss).plan();
+    }
+
+    /** Nodes that the rollout left out need not be up for its rollback either. */
+    private static PlanInputs withoutAbsent(PlanInputs in, RolloutSummary past) {
+        List<String> down = in.cluster().nodeNames().stream()
+                .filter(past.bypassed()::contains)
+                .filter(n -> Optional.ofNullable(in.observations().get(n))
+                        .map(NodeObservation::stopped)
+                        .orElse(true))
+                .toList();
+        if (down.isEmpty() || down.size() == in.cluster().nodes().size()) {
+            return in;
+        }
+        Map<String, NodeObservation> observations = new TreeMap<>(in.observations());
+        down.forEach(observations::remove);
+        return new PlanInputs(
+                new Inventory.Cluster(
+                        in.cluster().name(),
+                        in.cluster().recipe(),
+                        in.cluster().nodes().stream().filter(n -> !down.contains(n.name())).toList(),
+                        in.cluster().assume()),
+                in.recipe(),
+                in.releases(),
+                in.notes(),
+                in.notesDigest(),
+                observations,
+                in.measured(),
+                in.failed(),
+                in.now(),
+                in.by(),
+                in.monitoring(),
+                in.recorded(),
+                Stream.concat(in.absent().stream(), down.stream()).toList());
+    }
+
+    /** Whether nodes that join each other were all stopped as members, and have not formed the cluster again. */
+    private boolean leftMembersDown(PlannedHop hop) {
+        return BatchLayout.joins(in.recipe())
+                && hop.mode() == Mode.FULL_STOP
+                && hop.strategy() == FullStop.STOP_ALL
+                && past.departed().isEmpty()
+                && in.observations().keySet().containsAll(in.cluster().nodeNames())
+                && (in.observations().values().stream().anyMatch(o -> o.version().isEmpty())
+                        || (past.verdict().reversibility() == Reversibility.WITH_RESTORE
+                                && !MembershipCheck.disagreements(in.cluster(), in.observations()).isEmpty()));
     }
 
     private PlanResult plan() {
         Optional<Refused> refused = inOrder()
                 .or(this::noCanaries)
-                .or(() -> shrunk.isPresent() ? Optional.empty() : standing.notReady())
+                .or(() -> shrunk.isPresent() || interrupted ? Optional.empty() : standing.notReady())
                 .or(putBack::unwatched)
                 .or(putBack::backupNeeded);
         if (refused.isPresent()) {
@@ -98,7 +148,7 @@ public final class RollbackPlanner {
         for (Leg leg : legs()) {
             if (!begun) {
                 refused = versionsOf(leg);
-                boolean untouched = running(leg.done().hop().to()).isEmpty()
+                boolean untouched = changed(leg.newest()).isEmpty()
                         && !leftStopped(leg.done())
                         && detached().isEmpty();
                 if (refused.isEmpty() && untouched && leg.way() == Reversibility.REVERSIBLE) {
@@ -115,7 +165,10 @@ public final class RollbackPlanner {
                 ? new Refused(
                         RefusalCode.NOTHING_TO_TAKE_BACK,
                         "no node runs a release that rollout " + past.id()
-                                + " installed; there is nothing to roll back")
+                                + " installed; there is nothing to roll back"
+                                + (standing.stopped().isEmpty()
+                                        ? ""
+                                        : ". 'rota doctor " + in.cluster().name() + " --fix' starts the nodes it stopped"))
                 : putBack.refused(planned, "rolling back rollout " + past.id())
                         .<PlanResult>map(r -> r)
                         .orElseGet(() -> new Planned(putBack.whole(
@@ -136,7 +189,7 @@ public final class RollbackPlanner {
         List<Leg> legs = new ArrayList<>();
         for (int i = past.hops().size() - 1; i >= 0; i--) {
             RolloutSummary.Done done = past.hops().get(i);
-            Reversibility way = RollbackFeasibility.ofData(past.plan(), done.hop(), done.phases());
+            Reversibility way = past.verdict(done, Scope.CHANGED_NODES).reversibility();
             Leg before = legs.isEmpty() ? null : legs.get(legs.size() - 1);
             if (before != null && before.way() == Reversibility.WITH_RESTORE && way == Reversibility.WITH_RESTORE) {
                 legs.set(legs.size() - 1, new Leg(joined(done, before.done()), way, before.newest()));
@@ -151,7 +204,7 @@ public final class RollbackPlanner {
         List<ManualStep> byHand = new ArrayList<>(last.byHand());
         byHand.addAll(first.byHand());
         return new RolloutSummary.Done(
-                first.id(), first.hop().upTo(last.hop()), first.phases(), last.started(), first.backups(), byHand);
+                first.id(), first.hop().upTo(last.hop()), first.phases(), last.started(), first.backups(), byHand, first.changed());
     }
 
     private Optional<Refused> noCanaries() {
@@ -186,7 +239,10 @@ public final class RollbackPlanner {
             return notEnded;
         }
         return switch (past.plan().operation().kind()) {
-            case UPGRADE, ROLLBACK -> halfChanged().or(() -> tooOld(past, in.cluster()));
+            case UPGRADE, ROLLBACK ->
+                past.finalized()
+                        ? refusal(past.verdict())
+                        : halfChanged().or(() -> tooOld(past, in.cluster())).or(() -> refusal(past.verdict()));
             case RESTORE ->
                 Optional.of(new Refused(
                         RefusalCode.RESTORED,
@@ -246,6 +302,23 @@ public final class RollbackPlanner {
                 .toList();
     }
 
+    /** The nodes that the hop changed and that are not back on the old release. */
+    private List<Inventory.Node> changed(RolloutSummary.Done done) {
+        List<String> stopped = standing.stopped();
+        return in.cluster().nodes().stream()
+                .filter(n -> done.changed().contains(n.name()))
+                .filter(n -> standing.version(n).equals(done.hop().to()) || stopped.contains(n.name()))
+                .toList();
+    }
+
+    /** A release that Rota did not install is taken from the nodes' disks, because an artifact of that version may differ from it. */
+    private boolean adopted(Version version) {
+        ClusterSurvey survey = in.survey();
+        return past.plan().members().stream()
+                        .anyMatch(m -> m.version().equals(version) && m.artifactSha256().isEmpty())
+                && in.cluster().nodeNames().stream().allMatch(n -> survey.keeps(n, version));
+    }
+
     private Optional<Refused> add(RolloutSummary.Done done, Reversibility way) {
         PlannedHop hop = done.hop();
         Optional<Release> target = in.release(hop.from());
@@ -262,10 +335,17 @@ public final class RollbackPlanner {
                             + " ('rota releases add " + in.recipe().name() + " " + hop.from()
                             + " --file FILE'), then plan again"));
         }
-        if (way == Reversibility.IRREVERSIBLE) {
-            return Optional.of(new Refused(RefusalCode.NO_WAY_BACK, noWay(hop)));
-        }
+        target = target.filter(release -> !adopted(hop.from()));
         Decided decided = decide(hop, way);
+        if (decided.mode() == Mode.FULL_STOP && way == Reversibility.REVERSIBLE) {
+            Verdict ofAll = past.verdict(done, Scope.ALL_NODES);
+            if (ofAll.reversibility() != Reversibility.REVERSIBLE) {
+                return Optional.of(new Refused(
+                        RefusalCode.NO_WAY_BACK,
+                        "a full stop would also roll back nodes that ran " + hop.to() + " before rollout " + past.id()
+                                + ", and " + hop.from() + " cannot run on their data"));
+            }
+        }
         if (decided.mode() == Mode.FULL_STOP && request.options().mode().equals(Optional.of(Mode.SOFT))) {
             return Optional.of(new Refused(
                     RefusalCode.SOFT_FORBIDDEN,
@@ -275,22 +355,21 @@ public final class RollbackPlanner {
                                     .sentence()));
         }
         boolean first = planned.isEmpty();
-        RollbackOrder turns = new RollbackOrder(in, done);
-        List<String> order = turns.of(
-                first && decided.mode() == Mode.SOFT
-                        ? running(hop.to())
-                        : in.cluster().nodes(),
-                decided.mode() == Mode.SOFT);
+        RollbackOrder turns = new RollbackOrder(in, past.plan(), done);
+        List<Inventory.Node> nodes = in.cluster().nodes();
+        if (decided.mode() == Mode.SOFT) {
+            nodes = first
+                    ? changed(done)
+                    : nodes.stream().filter(n -> done.changed().contains(n.name())).toList();
+        }
+        List<String> order = turns.of(nodes, decided.mode() == Mode.SOFT);
         List<String> detached = detached();
         order = order.stream()
                 .sorted(Comparator.comparing(n -> !detached.contains(n)))
                 .toList();
         SortedMap<String, RollbackSource.Backup> restored = new TreeMap<>();
         if (way == Reversibility.WITH_RESTORE) {
-            Optional<Refused> missing = choose(done, order, restored);
-            if (missing.isPresent()) {
-                return missing;
-            }
+            choose(done, order, restored);
             if (putBack.canShrink()) {
                 order = lastOf(order, restored.firstKey());
             } else if (in.recipe().installation().sql().isPresent()) {
@@ -303,13 +382,19 @@ public final class RollbackPlanner {
                     "the backup to restore is on " + order.get(order.size() - 1)
                             + ", which is outside the cluster; start it and join it to the others, then plan again"));
         }
+        List<String> outside = detached;
+        if (first && interrupted && way == Reversibility.WITH_RESTORE && putBack.canShrink()) {
+            // No member serves that the others could leave through. Restoring a node's own backup also takes it out of the cluster.
+            outside = order.subList(0, order.size() - 1);
+            restored.putAll(done.backups());
+        }
         Optional<Refused> tight = decided.mode() == Mode.SOFT ? tooTight() : Optional.empty();
         if (tight.isPresent()) {
             return tight;
         }
         List<String> arrived =
                 first ? running(hop.from()).stream().map(Inventory.Node::name).toList() : List.of();
-        RollbackSource takenBack = new RollbackSource(past.id(), done.id(), restored, detached);
+        RollbackSource takenBack = new RollbackSource(past.id(), done.id(), restored, outside);
         List<Plan.Batch> own = putBack.layout(
                 decided.mode(),
                 order,
@@ -394,15 +479,13 @@ public final class RollbackPlanner {
         return new Decided(soft ? Mode.SOFT : Mode.FULL_STOP, looked);
     }
 
-    private String noWay(PlannedHop hop) {
-        List<String> why = new ArrayList<>();
-        hop.undo().stream()
-                .filter(u -> !u.possible())
-                .map(RollbackNote::sentence)
-                .forEach(why::add);
-        return "the hop from " + hop.from() + " to " + hop.to() + " cannot be rolled back by Rota: "
-                + (why.isEmpty() ? "its plan has no rollback path" : String.join("; ", why))
-                + ". Roll back with the product's own procedure";
+    private Optional<Refused> refusal(Verdict verdict) {
+        return verdict.possible()
+                ? Optional.empty()
+                : Optional.of(new Refused(
+                        verdict.code(),
+                        "rollout " + past.id() + " from " + past.plan().from() + " to " + past.plan().to() + " cannot be rolled back by Rota: " + verdict.why()
+                                + ". Continue with the new release, or roll back with the product's own procedure"));
     }
 
     private static List<String> lastOf(List<String> order, String node) {
@@ -432,9 +515,9 @@ public final class RollbackPlanner {
     /**
      * The backups to put back. Where nodes join, one is enough: the one with the shared data. Failing that,
      * of a full stop that of the node that comes up first, else the oldest,
-     * from before any node had changed. Otherwise each node needs its own.
+     * from before any node had changed. Otherwise each node whose data has changed needs its own.
      */
-    private Optional<Refused> choose(
+    private void choose(
             RolloutSummary.Done done, List<String> order, SortedMap<String, RollbackSource.Backup> restored) {
         SortedMap<String, RollbackSource.Backup> there = done.backups();
         if (putBack.canShrink()) {
@@ -451,17 +534,9 @@ public final class RollbackPlanner {
                     .ifPresent(e -> restored.put(e.getKey(), e.getValue()));
         } else {
             restored.putAll(there);
+            restored.keySet()
+                    .retainAll(RollbackFeasibility.of(past.plan(), done.hop()).restoredNodes(done.progress()));
         }
-        List<String> without = putBack.canShrink()
-                ? restored.isEmpty() ? order : List.of()
-                : order.stream().filter(n -> !there.containsKey(n)).toList();
-        return without.isEmpty()
-                ? Optional.empty()
-                : Optional.of(new Refused(
-                        RefusalCode.NO_BACKUP,
-                        "rollout " + past.id() + " made no verified backup of " + String.join(", ", without)
-                                + " on the hop to " + done.hop().to()
-                                + ", so the data cannot be restored"));
     }
 
     private void byHand(RolloutSummary.Done done, int before) {

@@ -1,16 +1,24 @@
 package dev.rota.coordinator.plan.rollback;
 
 import dev.rota.contract.Phase;
+import dev.rota.contract.RefusalCode;
 import dev.rota.contract.Version;
 import dev.rota.coordinator.domain.plan.ManualStep;
 import dev.rota.coordinator.domain.plan.Plan;
 import dev.rota.coordinator.domain.plan.PlannedHop;
+import dev.rota.coordinator.domain.plan.Reversibility;
 import dev.rota.coordinator.domain.plan.RollbackSource;
+import dev.rota.coordinator.plan.upgrade.HopProgress;
+import dev.rota.coordinator.plan.upgrade.RollbackFeasibility;
+import dev.rota.coordinator.plan.upgrade.RollbackFeasibility.Scope;
+import dev.rota.coordinator.plan.upgrade.RollbackFeasibility.Verdict;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
+import java.util.function.Function;
+import java.util.stream.Collectors;
 
 /**
  * The effects of a past rollout that are needed to plan its rollback.
@@ -22,6 +30,7 @@ import java.util.SortedMap;
  * @param left the release it has left on each node, as far as that is certain
  * @param halfChangedBy the rollout in whose unfinished migration or restore it has found the data
  * @param departed nodes that started to leave the cluster and were not verified to have rejoined
+ * @param bypassed nodes that it left out or skipped, and did not change
  */
 public record RolloutSummary(
         String id,
@@ -31,12 +40,14 @@ public record RolloutSummary(
         List<Done> hops,
         Map<String, Version> left,
         Optional<String> halfChangedBy,
-        Set<String> departed) {
+        Set<String> departed,
+        Set<String> bypassed) {
     /** Copies the collections. */
     public RolloutSummary {
         hops = List.copyOf(hops);
         left = Map.copyOf(left);
         departed = Set.copyOf(departed);
+        bypassed = Set.copyOf(bypassed);
     }
 
     /** In a cluster that has all its members. */
@@ -48,7 +59,7 @@ public record RolloutSummary(
             List<Done> hops,
             Map<String, Version> left,
             Optional<String> halfChangedBy) {
-        this(id, plan, state, later, hops, left, halfChangedBy, Set.of());
+        this(id, plan, state, later, hops, left, halfChangedBy, Set.of(), Set.of());
     }
 
     /**
@@ -59,6 +70,7 @@ public record RolloutSummary(
      * @param started nodes that came up with the hop's release, in the order they did
      * @param backups verified backups that were taken, by node
      * @param byHand manual steps that a person confirmed once nodes had been changed
+     * @param changed see {@link HopProgress#changed}
      */
     public record Done(
             String id,
@@ -66,5 +78,55 @@ public record RolloutSummary(
             Set<Phase> phases,
             List<String> started,
             SortedMap<String, RollbackSource.Backup> backups,
-            List<ManualStep> byHand) {}
+            List<ManualStep> byHand,
+            Set<String> changed) {
+        /** Of a hop that changed the nodes it started, and was not finalized. */
+        public Done(
+                String id,
+                PlannedHop hop,
+                Set<Phase> phases,
+                List<String> started,
+                SortedMap<String, RollbackSource.Backup> backups,
+                List<ManualStep> byHand) {
+            this(id, hop, phases.stream().filter(p -> p != Phase.FINALIZE).collect(Collectors.toSet()), started, backups, byHand, Set.copyOf(started));
+        }
+
+        /** The input of {@link RollbackFeasibility#decide}. */
+        public HopProgress progress() {
+            return new HopProgress(phases, changed, backups.keySet());
+        }
+    }
+
+    /** Whether finalization has begun, in this rollout or a later one. */
+    public boolean finalized() {
+        return hops.stream().anyMatch(done -> done.phases().contains(Phase.FINALIZE));
+    }
+
+    /** Whether a hop can be rolled back, provided that its old release is available. */
+    public Verdict verdict(Done done, Scope scope) {
+        return verdict(hops, done, scope, hop -> RollbackFeasibility.of(plan, hop).withOldRelease());
+    }
+
+    /** The backups of a hop are not needed if the hop before it restores older ones. */
+    private static Verdict verdict(List<Done> hops, Done done, Scope scope, Function<PlannedHop, RollbackFeasibility> rules) {
+        Verdict own = rules.apply(done.hop()).decide(done.progress(), scope);
+        int index = hops.indexOf(done);
+        if (own.code() == RefusalCode.NO_BACKUP && index > 0) {
+            Verdict earlier = verdict(hops, hops.get(index - 1), scope, rules);
+            return earlier.reversibility() == Reversibility.WITH_RESTORE ? earlier : own;
+        }
+        return own;
+    }
+
+    /** The verdict on all hops if the old releases are only as available as the plan found them. */
+    public static Verdict verdict(Plan plan, List<Done> hops) {
+        return hops.stream()
+                .map(done -> verdict(hops, done, Scope.CHANGED_NODES, hop -> RollbackFeasibility.of(plan, hop)))
+                .reduce(Verdict.KEEPS_DATA, Verdict::and);
+    }
+
+    /** The verdict on all hops, provided that the old releases are available. */
+    public Verdict verdict() {
+        return hops.stream().map(done -> verdict(done, Scope.CHANGED_NODES)).reduce(Verdict.KEEPS_DATA, Verdict::and);
+    }
 }

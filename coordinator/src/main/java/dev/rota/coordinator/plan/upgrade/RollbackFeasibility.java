@@ -1,69 +1,191 @@
 package dev.rota.coordinator.plan.upgrade;
 
 import dev.rota.contract.Phase;
+import dev.rota.contract.RefusalCode;
+import dev.rota.contract.Version;
 import dev.rota.coordinator.domain.Mode;
+import dev.rota.coordinator.domain.plan.Operation;
 import dev.rota.coordinator.domain.plan.Plan;
 import dev.rota.coordinator.domain.plan.PlannedHop;
 import dev.rota.coordinator.domain.plan.Reversibility;
+import dev.rota.coordinator.domain.plan.RollbackPath;
+import java.util.ArrayList;
 import java.util.Collection;
-import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;
+import java.util.TreeSet;
 
-/** Determines whether a hop can still be rolled back, given its rollback path and progress. */
-public final class RollbackFeasibility {
-    private RollbackFeasibility() {}
+/**
+ * Decides whether a hop can be rolled back. Plans, status reports, rollback plans and the engine all ask {@link #decide}.
+ *
+ * @param planned all that the hop does if it succeeds
+ * @param oneWay the release notes describe an irreversible change
+ * @param runsSql Rota runs SQL statements in the hop
+ * @param holders the nodes whose backups a restore of the whole cluster needs
+ * @param upgradedBefore nodes that already ran the new release when the hop began
+ */
+public record RollbackFeasibility(
+        Version from,
+        Version to,
+        Mode mode,
+        RollbackPath path,
+        HopProgress planned,
+        boolean oneWay,
+        boolean runsSql,
+        List<String> holders,
+        List<String> upgradedBefore) {
+
+    /** What is rolled back. */
+    public enum Scope {
+        /** One node during the rollout; the others keep serving. */
+        NODE,
+        /** The nodes that the hop changed. */
+        CHANGED_NODES,
+        /** Every node, as a full stop requires. */
+        ALL_NODES
+    }
 
     /**
-     * After these phases of the hop.
+     * The decision.
      *
-     * @param done phases that were done, or at least begun, on any node
+     * @param code and {@code why} explain {@link Reversibility#IRREVERSIBLE}
      */
-    public static Reversibility after(Plan plan, PlannedHop hop, Collection<Phase> done) {
-        return !hop.rollbackPath().obstacle().isEmpty() && done.contains(Phase.INSTALL)
-                ? Reversibility.IRREVERSIBLE
-                : ofData(plan, hop, done);
-    }
+    public record Verdict(Reversibility reversibility, RefusalCode code, String why) {
+        /** The old release continues with the current data. */
+        public static final Verdict KEEPS_DATA = new Verdict(Reversibility.REVERSIBLE, RefusalCode.NO_WAY_BACK, "");
 
-    /** The same, provided that the old release can be installed. */
-    public static Reversibility ofData(Plan plan, PlannedHop hop, Collection<Phase> done) {
-        boolean contracted = done.contains(Phase.CONTRACT) && plan.runsSql(hop);
-        boolean touched = done.contains(Phase.START) || done.contains(Phase.MIGRATE) || done.contains(Phase.RESTORE);
-        if (!contracted && (!touched || !dataOutgrown(hop, done))) {
-            return Reversibility.REVERSIBLE;
+        private static final Verdict RESTORES = new Verdict(Reversibility.WITH_RESTORE, RefusalCode.NO_WAY_BACK, "");
+
+        private static Verdict impossible(RefusalCode code, String why) {
+            return new Verdict(Reversibility.IRREVERSIBLE, code, why);
         }
-        return backsUp(plan, hop) && back(hop, Phase.RESTORE) ? Reversibility.WITH_RESTORE : Reversibility.IRREVERSIBLE;
+
+        /** Whether Rota can roll back, with or without a restore. */
+        public boolean possible() {
+            return reversibility != Reversibility.IRREVERSIBLE;
+        }
+
+        /** The worse of the two. */
+        public Verdict and(Verdict other) {
+            return reversibility.and(other.reversibility) == reversibility ? this : other;
+        }
     }
 
-    /** After each batch of the plan, going back to where its hop began. */
+    /** For a hop of a plan. */
+    public static RollbackFeasibility of(Plan plan, PlannedHop hop) {
+        boolean mixedAtStart = hop.firstBatch() == 0 && plan.operation() instanceof Operation.Upgrade;
+        return new RollbackFeasibility(
+                hop.from(),
+                hop.to(),
+                hop.mode(),
+                hop.rollbackPath(),
+                HopProgress.after(plan.batches().subList(hop.firstBatch(), plan.endOf(hop))),
+                hop.undo().stream().anyMatch(u -> !u.possible() && u.cited().isPresent()),
+                plan.runsSql(hop),
+                plan.operation() instanceof Operation.Restore restore
+                        ? List.of(restore.node())
+                        : plan.members().stream().map(Plan.Member::node).toList(),
+                plan.members().stream()
+                        .filter(m -> mixedAtStart && m.version().equals(hop.to()))
+                        .map(Plan.Member::node)
+                        .toList());
+    }
+
+    /** The same once the old release can be installed after all, from the catalogue or the nodes' disks. */
+    public RollbackFeasibility withOldRelease() {
+        RollbackPath open = new RollbackPath(path.steps(), path.artifact(), path.readsNewerData());
+        return new RollbackFeasibility(from, to, mode, open, planned, oneWay, runsSql, holders, upgradedBefore);
+    }
+
+    /** Whether and how a rollback is possible at this point. */
+    public Verdict decide(HopProgress progress, Scope scope) {
+        if (progress.phases().contains(Phase.FINALIZE)) {
+            return Verdict.impossible(
+                    RefusalCode.NO_WAY_BACK, "finalization of " + to + " has begun, and it cannot be undone");
+        }
+        if (!path.obstacle().isEmpty() && progress.phases().contains(Phase.INSTALL)) {
+            return Verdict.impossible(
+                    RefusalCode.NO_WAY_BACK, from + " cannot be reinstalled (" + path.obstacle() + ")");
+        }
+        boolean allNodes = scope == Scope.ALL_NODES
+                || (mode == Mode.FULL_STOP && progress.phases().contains(Phase.INSTALL));
+        boolean includesEarlier = scope != Scope.NODE && allNodes && !upgradedBefore.isEmpty();
+        boolean outgrown =
+                scope == Scope.NODE ? nodeDataOutgrown(progress) : clusterDataOutgrown(progress, includesEarlier);
+        if (!outgrown) {
+            return Verdict.KEEPS_DATA;
+        }
+        if (!reverts(Phase.RESTORE) || planned.backedUp().isEmpty()) {
+            return Verdict.impossible(
+                    RefusalCode.NO_WAY_BACK,
+                    "the new release may have changed the data" + (scope == Scope.NODE ? " of " + String.join(", ", progress.changed()) : "") + ", " + from + " cannot run on that data, and "
+                            + (reverts(Phase.RESTORE)
+                                    ? "there is no verified backup to restore"
+                                    : "the recipe does not define how to restore the backup (rollback: restore)"));
+        }
+        if (scope != Scope.NODE && !rejoins() && !upgradedBefore.isEmpty()) {
+            return Verdict.impossible(
+                    RefusalCode.NO_BACKUP,
+                    String.join(", ", upgradedBefore) + " already ran " + to
+                            + " before this rollout, so it has no backup of their data that " + from + " can use");
+        }
+        Set<String> missing = new TreeSet<>(scope == Scope.NODE ? progress.changed() : restoredNodes(progress));
+        missing.removeAll(progress.backedUp());
+        boolean peerHasOne = scope != Scope.NODE && rejoins() && !progress.backedUp().isEmpty();
+        return missing.isEmpty() || peerHasOne
+                ? Verdict.RESTORES
+                : Verdict.impossible(
+                        RefusalCode.NO_BACKUP,
+                        "there is no verified backup of " + String.join(", ", missing) + " to restore");
+    }
+
+    /** The nodes that need their own backup restored, unless they get their data by joining. */
+    public Collection<String> restoredNodes(HopProgress progress) {
+        boolean ownData = mode == Mode.SOFT && !path.readsNewerData() && !contracted(progress);
+        return ownData ? progress.changed() : holders;
+    }
+
+    /** A node that leaves and joins again gets its data from its peers. */
+    private boolean nodeDataOutgrown(HopProgress progress) {
+        boolean fromPeers = rejoins() && progress.phases().contains(Phase.LEAVE);
+        return progress.touchedData() && !fromPeers && !path.readsNewerData();
+    }
+
+    private boolean clusterDataOutgrown(HopProgress progress, boolean includesEarlier) {
+        if (contracted(progress)) {
+            return true;
+        }
+        if (!progress.touchedData() && !includesEarlier) {
+            return false;
+        }
+        boolean migrated = progress.phases().contains(Phase.MIGRATE) && !reverts(Phase.MIGRATE);
+        boolean ranOnOwnData = !rejoins() && (includesEarlier || !progress.changed().isEmpty());
+        return oneWay || (!path.readsNewerData() && (migrated || mode == Mode.FULL_STOP || ranOnOwnData));
+    }
+
+    private boolean contracted(HopProgress progress) {
+        return runsSql && progress.phases().contains(Phase.CONTRACT);
+    }
+
+    private boolean rejoins() {
+        return planned.phases().contains(Phase.JOIN);
+    }
+
+    private boolean reverts(Phase phase) {
+        return path.steps().stream().anyMatch(s -> s.phase() == phase);
+    }
+
+    /** The verdict after each batch of a plan, for a rollback to where the batch's hop began. */
     public static List<Reversibility> afterEachBatch(Plan plan) {
-        Reversibility[] all = new Reversibility[plan.batches().size()];
+        List<Reversibility> all = new ArrayList<>();
         for (PlannedHop hop : plan.hops()) {
-            Set<Phase> done = EnumSet.noneOf(Phase.class);
-            for (int b = hop.firstBatch(); b < plan.endOf(hop); b++) {
-                plan.batches().get(b).lanes().forEach(l -> l.steps().forEach(s -> done.add(s.phase())));
-                all[b] = after(plan, hop, done);
+            RollbackFeasibility feasibility = of(plan, hop);
+            HopProgress progress = HopProgress.after(List.of());
+            for (Plan.Batch batch : plan.batches().subList(hop.firstBatch(), plan.endOf(hop))) {
+                progress.include(batch);
+                all.add(feasibility.decide(progress, Scope.CHANGED_NODES).reversibility());
             }
         }
-        return List.of(all);
-    }
-
-    /** Whether the old release may not be able to go on with the data. Where nodes took turns, it ran beside the new one. */
-    private static boolean dataOutgrown(PlannedHop hop, Collection<Phase> done) {
-        boolean finals =
-                hop.undo().stream().anyMatch(u -> !u.possible() && u.cited().isPresent());
-        boolean migrated = done.contains(Phase.MIGRATE) && !back(hop, Phase.MIGRATE);
-        return finals || (!hop.rollbackPath().readsNewerData() && (migrated || hop.mode() == Mode.FULL_STOP));
-    }
-
-    private static boolean back(PlannedHop hop, Phase phase) {
-        return hop.rollbackPath().steps().stream().anyMatch(s -> s.phase() == phase);
-    }
-
-    private static boolean backsUp(Plan plan, PlannedHop hop) {
-        return plan.batches().subList(hop.firstBatch(), plan.endOf(hop)).stream()
-                .flatMap(b -> b.lanes().stream())
-                .flatMap(l -> l.steps().stream())
-                .anyMatch(s -> s.phase() == Phase.BACKUP);
+        return List.copyOf(all);
     }
 }

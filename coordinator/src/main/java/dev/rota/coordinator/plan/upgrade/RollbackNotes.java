@@ -2,15 +2,21 @@ package dev.rota.coordinator.plan.upgrade;
 
 import dev.rota.contract.Phase;
 import dev.rota.contract.Recipe;
+import dev.rota.coordinator.domain.Citation;
 import dev.rota.coordinator.domain.Mode;
 import dev.rota.coordinator.domain.plan.Plan.Batch;
+import dev.rota.coordinator.domain.plan.Reversibility;
 import dev.rota.coordinator.domain.plan.RollbackNote;
 import dev.rota.coordinator.notes.Finding;
 import dev.rota.coordinator.plan.layout.BatchLayout;
+import dev.rota.coordinator.plan.layout.Estimates;
 import dev.rota.coordinator.plan.mode.HopNotes;
 import dev.rota.coordinator.plan.path.Hop;
+import dev.rota.coordinator.plan.upgrade.RollbackFeasibility.Scope;
+import dev.rota.coordinator.plan.upgrade.RollbackFeasibility.Verdict;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /** Lists the effects of a hop that can and cannot be rolled back, according to the recipe and notes. */
@@ -36,25 +42,34 @@ final class RollbackNotes {
                     + ")");
             return List.copyOf(u.found);
         }
-        u.turn(recipe, hop, mode, kept);
+        List<Citation> oneWay = notes.findings().stream()
+                .filter(f -> f.kind() == Finding.Kind.ONE_WAY && !f.optional())
+                .map(HopNotes::citation)
+                .distinct()
+                .limit(MAX_CITED)
+                .toList();
+        HopProgress planned =
+                HopProgress.after(batches.stream().filter(b -> !b.has(Phase.FINALIZE)).toList());
+        RollbackFeasibility feasibility = new RollbackFeasibility(
+                hop.from(),
+                hop.to(),
+                mode,
+                RollbackPaths.of(recipe, hop, mode, Optional.empty(), new Estimates(recipe, Map.of(), recipe.gate()), ""),
+                planned,
+                !oneWay.isEmpty(),
+                planned.phases().contains(Phase.CONTRACT),
+                List.copyOf(planned.changed()),
+                List.of());
+        u.turn(hop, mode, feasibility.decide(planned, Scope.NODE));
         if (recipe.phases().containsKey(Phase.BACKUP)) {
             u.can("each agent keeps a verified backup of its node's data and configuration from before the change; "
                     + (kept ? "a rollback does not need it" : putBack(recipe)));
         } else {
             u.cannot("nothing is backed up: the recipe of " + recipe.name() + " has no backup phase");
         }
-        if (batches.stream().anyMatch(b -> b.has(Phase.CONTRACT))) {
-            u.cannot(
-                    "after the contract SQL, " + hop.from()
-                            + " may not run on the database: a rollback needs a full stop and loses data written since the backup");
-        } else if (recipe.downgradeAllowed()) {
-            u.can(recipe.name() + " can be downgraded to " + hop.from() + " with --allow-downgrade");
-        } else if (kept) {
-            u.can("a plan with --rollback-of returns to " + hop.from() + " and keeps the data");
-        } else {
-            u.cannot(
-                    recipe.name() + " " + hop.from()
-                            + " cannot run on newer data: after a full stop, a rollback needs the backup and loses data written since");
+        u.wholeHop(recipe, hop, planned, feasibility.decide(planned, Scope.CHANGED_NODES));
+        if (recipe.phases().containsKey(Phase.FINALIZE)) {
+            u.cannot("finalize is the point of no return: once it has begun, " + hop.from() + " cannot run again");
         }
         if (!kept
                 && (recipe.phases().containsKey(Phase.MIGRATE)
@@ -63,32 +78,35 @@ final class RollbackNotes {
                     + (hop.migrations().isEmpty() ? "" : " (" + String.join(", ", hop.scripts()) + ")")
                     + " cannot be undone without a backup");
         }
-        notes.findings().stream()
-                .filter(f -> f.kind() == Finding.Kind.ONE_WAY && !f.optional())
-                .map(HopNotes::citation)
-                .distinct()
-                .limit(MAX_CITED)
-                .forEach(c -> u.found.add(
-                        new RollbackNote(false, "the release notes describe an irreversible change", Optional.of(c))));
+        oneWay.forEach(c -> u.found.add(
+                new RollbackNote(false, "the release notes describe an irreversible change", Optional.of(c))));
         return List.copyOf(u.found);
     }
 
-    /** Whether a node whose turn fails goes back to the release before; the engine asks the same when it comes to that. */
-    private void turn(Recipe recipe, Hop hop, Mode mode, boolean kept) {
-        boolean rejoins =
-                recipe.phases().containsKey(Phase.LEAVE) && recipe.phases().containsKey(Phase.JOIN);
+    private void wholeHop(Recipe recipe, Hop hop, HopProgress planned, Verdict verdict) {
+        if (!verdict.possible()) {
+            cannot("a plan with --rollback-of is refused once the data has changed: " + verdict.why());
+        } else if (verdict.reversibility() == Reversibility.REVERSIBLE) {
+            can(recipe.downgradeAllowed()
+                    ? recipe.name() + " can be downgraded to " + hop.from() + " with --allow-downgrade"
+                    : "a plan with --rollback-of returns to " + hop.from() + " and keeps the data");
+        } else if (planned.phases().contains(Phase.CONTRACT)) {
+            cannot("after the contract SQL, " + hop.from()
+                    + " may not run on the database: a rollback needs a full stop and loses data written since the backup");
+        } else {
+            cannot(recipe.name() + " " + hop.from()
+                    + " cannot run on newer data: a rollback needs a full stop and the backup, and loses data written since");
+        }
+    }
+
+    private void turn(Hop hop, Mode mode, Verdict verdict) {
         if (mode != Mode.SOFT) {
             cannot("a full stop cannot be rolled back node by node");
-        } else if (rejoins
-                || kept
-                || recipe.downgradeAllowed()
-                || recipe.dataShared()
-                || recipe.rollback().containsKey(Phase.RESTORE)) {
+        } else if (verdict.possible()) {
             can("a node whose turn fails can be rolled back to " + hop.from()
                     + " with 'rota rollouts rollback', or automatically with --on-failure rollback-node");
         } else {
-            cannot("a node cannot be rolled back once " + hop.to() + " has started on it: the recipe of "
-                    + recipe.name() + " does not define how to restore a backup");
+            cannot("a node cannot be rolled back once " + hop.to() + " has started on it: " + verdict.why());
         }
     }
 

@@ -25,6 +25,16 @@ public final class RollbackPaths {
         Optional<Release.ArtifactRef> artifact = before.isEmpty()
                 ? in.release(hop.from()).map(Release::artifact)
                 : Optional.of(before.get(before.size() - 1).artifact());
+        return of(recipe, hop, mode, artifact, estimates, obstacle);
+    }
+
+    static RollbackPath of(
+            Recipe recipe,
+            Hop hop,
+            Mode mode,
+            Optional<Release.ArtifactRef> artifact,
+            Estimates estimates,
+            String obstacle) {
         boolean kept = keepsData(recipe, hop);
         return new RollbackPath(
                 steps(recipe, estimates).stream()

@@ -3,9 +3,15 @@ package dev.rota.coordinator.rollout.engine;
 import dev.rota.contract.Phase;
 import dev.rota.coordinator.domain.Mode;
 import dev.rota.coordinator.domain.StepReport;
+import dev.rota.coordinator.domain.plan.Operation;
 import dev.rota.coordinator.domain.plan.Plan;
 import dev.rota.coordinator.domain.plan.Plan.PlannedStep;
 import dev.rota.coordinator.domain.plan.PlannedHop;
+import dev.rota.coordinator.domain.plan.Reversibility;
+import dev.rota.coordinator.plan.upgrade.HopProgress;
+import dev.rota.coordinator.plan.upgrade.RollbackFeasibility;
+import dev.rota.coordinator.plan.upgrade.RollbackFeasibility.Scope;
+import dev.rota.coordinator.plan.upgrade.RollbackFeasibility.Verdict;
 import dev.rota.coordinator.rollout.state.GatePurpose;
 import dev.rota.coordinator.rollout.state.NodeFacts;
 import dev.rota.coordinator.rollout.state.NodeRollback;
@@ -24,8 +30,6 @@ import java.util.stream.Stream;
  * is undone, and no step requires a healthy node.
  */
 public final class NodeRollbackSteps {
-    /** Phases in which the new release may change the node's data. */
-    private static final Set<Phase> CHANGES_DATA = EnumSet.of(Phase.MIGRATE, Phase.RESTORE, Phase.START);
     /** Phases the node does not run through: it must be started anew to be what it was. */
     private static final Set<Phase> RESTARTS =
             EnumSet.of(Phase.LEAVE, Phase.STOP, Phase.INSTALL, Phase.MIGRATE, Phase.RESTORE, Phase.START);
@@ -73,15 +77,14 @@ public final class NodeRollbackSteps {
         if (state.plan().operation().onlyCompensates()) {
             return Optional.of("a repair installs nothing that could be rolled back");
         }
+        if (state.plan().operation() instanceof Operation.Finalize) {
+            return Optional.of("finalization cannot be undone");
+        }
         if (undoesSomething()) {
             return Optional.of(node + " has finished its turn; this step undoes a change from before the turn");
         }
         if (!state.plan().evidence().statements(state.batch()).isEmpty()) {
             return Optional.of("SQL statements are not undone by rolling back a node");
-        }
-        if (!hop.rollbackPath().obstacle().isEmpty() && begun(Phase.INSTALL)) {
-            return Optional.of(
-                    hop.from() + " cannot be reinstalled (" + hop.rollbackPath().obstacle() + ")");
         }
         if (hop.mode() != Mode.SOFT) {
             return Optional.of("a single node cannot be rolled back in a full stop");
@@ -94,22 +97,33 @@ public final class NodeRollbackSteps {
             return Optional.of(
                     "the recipe does not define how " + node + " reloads its previous modules (modules: rollback)");
         }
-        if (facts.upgraded().contains(node) && !facts.outOfService().contains(node)) {
-            return state.rollbacks().values().stream().anyMatch(NodeRollback::all)
-                    ? obstacleInService()
-                    : Optional.of(node + " is already upgraded and back in service");
+        boolean inService = facts.upgraded().contains(node) && !facts.outOfService().contains(node);
+        if (inService && !finalizing() && state.rollbacks().values().stream().noneMatch(NodeRollback::all)) {
+            return Optional.of(node + " is already upgraded and back in service");
         }
-        if (!begun(CHANGES_DATA) || rejoins() || hop.rollbackPath().readsNewerData()) {
-            return Optional.empty();
+        Verdict verdict = verdict();
+        if (!verdict.possible()) {
+            return Optional.of(verdict.why());
         }
-        if (own(Phase.RESTORE).isEmpty()) {
-            return Optional.of("the new release may have changed the data of " + node + ", " + hop.from()
-                    + " cannot run on that data, and the recipe does not define how to restore the backup"
-                    + " (rollback: restore)");
+        return inService && verdict.reversibility() == Reversibility.WITH_RESTORE
+                ? Optional.of("restoring the backup of " + node + " would lose the data written since its upgrade, and "
+                        + hop.from() + " cannot run on its current data")
+                : Optional.empty();
+    }
+
+    private Verdict verdict() {
+        Set<Phase> phases = EnumSet.noneOf(Phase.class);
+        Stream.of(Phase.values()).filter(this::begun).forEach(phases::add);
+        if (finalizing()) {
+            phases.add(Phase.FINALIZE);
         }
-        return facts.backedUp().contains(node)
-                ? Optional.empty()
-                : Optional.of("there is no verified backup of " + node + " to restore");
+        return RollbackFeasibility.of(state.plan(), hop)
+                .decide(new HopProgress(phases, Set.of(node), facts.backedUp()), Scope.NODE);
+    }
+
+    private boolean finalizing() {
+        return state.plan().first(hop, Phase.FINALIZE).stream().anyMatch(batch -> batch <= state.batch())
+                && state.plan().members().stream().anyMatch(m -> state.begun(m.node(), Phase.FINALIZE));
     }
 
     /** What puts the new files in place does not put the old ones back. */
@@ -124,19 +138,6 @@ public final class NodeRollbackSteps {
         NodeState now = state.node(node);
         return (now instanceof NodeState.Working w && PendingEffects.undoes(state, node, w.step()))
                 || (now instanceof NodeState.Stuck st && PendingEffects.undoes(state, node, st.step()));
-    }
-
-    /** A node that serves with the new release has taken writes that its backup does not have. */
-    private Optional<String> obstacleInService() {
-        return !begun(CHANGES_DATA) || rejoins() || hop.rollbackPath().readsNewerData()
-                ? Optional.empty()
-                : Optional.of("restoring the backup of " + node + " would lose the data written since its upgrade, and "
-                        + hop.from() + " cannot run on its current data");
-    }
-
-    /** What it leaves behind when it leaves again, its peers give it back. */
-    private boolean rejoins() {
-        return begun(Phase.LEAVE) && step(Phase.JOIN).isPresent();
     }
 
     private List<PlannedStep> steps() {
@@ -157,7 +158,7 @@ public final class NodeRollbackSteps {
         add(way, begun(Phase.MIGRATE), own(Phase.MIGRATE));
         // packages of the operating system stay as they are
         add(way, begun(Phase.INSTALL) && !state.plan().operation().installsPermanently(), step(Phase.INSTALL));
-        add(way, begun(CHANGES_DATA) && !rejoins() && !hop.rollbackPath().readsNewerData(), own(Phase.RESTORE));
+        add(way, verdict().reversibility() == Reversibility.WITH_RESTORE, own(Phase.RESTORE));
         add(way, restarts, step(Phase.START));
         add(way, begun(Phase.LEAVE), step(Phase.JOIN));
         add(way, true, step(Phase.VERIFY));

@@ -1,11 +1,13 @@
 package dev.rota.coordinator.runtime.doctor;
 
+import dev.rota.contract.Phase;
 import dev.rota.contract.RefusalCode;
 import dev.rota.coordinator.domain.Compensation;
 import dev.rota.coordinator.domain.DiagnosticCode;
 import dev.rota.coordinator.domain.calendar.Calendar;
 import dev.rota.coordinator.domain.inventory.Inventory;
 import dev.rota.coordinator.domain.inventory.NodeObservation;
+import dev.rota.coordinator.domain.plan.Plan;
 import dev.rota.coordinator.explain.ReloadAnswers;
 import dev.rota.coordinator.explain.WaitExplanation;
 import dev.rota.coordinator.plan.rollback.RepairPlanner;
@@ -25,8 +27,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 
 /** Diagnoses problems that need an operator, from the committed state and the latest agent reports. */
 public final class Doctor {
@@ -104,7 +108,34 @@ public final class Doctor {
                     .flatMap(n -> down(cluster.name(), n).or(() -> unobserved(cluster.name(), n)).stream())
                     .forEach(all::add);
         }
+        if (repairs.hasQuorum(cluster) && active.filter(r -> r.status().waitsSince().isEmpty()).isEmpty()) {
+            QuorumDoctor.finding(cluster, view(cluster)).ifPresent(all::add);
+        }
         return List.copyOf(all);
+    }
+
+    /** The problems of the nodes that a repair in progress does not bring back. */
+    public List<Finding> beyond(RolloutState repair) {
+        Plan plan = repair.plan();
+        Set<String> repaired = plan.batches().stream()
+                .filter(b -> b.has(Phase.VERIFY))
+                .flatMap(b -> b.lanes().stream())
+                .map(Plan.Lane::node)
+                .collect(Collectors.toSet());
+        List<Finding> all = new ArrayList<>();
+        repair.compensations().stream()
+                .filter(c -> Compensation.TAKES_OUT.contains(c.phase()) && !repaired.contains(c.node()))
+                .forEach(c -> all.add(finding(plan.cluster(), c, Optional.of("wait until rollout " + repair.id() + " has ended"))));
+        boolean restoresQuorum = plan.safeguards().quorum() && plan.batches().stream().anyMatch(b -> b.has(Phase.START));
+        for (Plan.Member member : plan.members()) {
+            String node = member.node();
+            LiveNode live = agents.node(node);
+            boolean recovers = restoresQuorum && live.connected() && live.observation().flatMap(NodeObservation::version).isPresent();
+            if (!repaired.contains(node) && !recovers && all.stream().noneMatch(f -> f.node().equals(node))) {
+                down(plan.cluster(), node).ifPresent(all::add);
+            }
+        }
+        return all;
     }
 
     /** A rollout that goes on only when somebody does something. What the calendar has to do with it is found with that. */

@@ -127,11 +127,15 @@ public final class Repairs {
                 recipe,
                 state.get().releasesOf(cluster.recipe()),
                 chosen,
-                RolloutHistory.untouched(state.get(), chosen),
+                RolloutHistory.startable(state.get(), cluster.name(), chosen),
                 RolloutHistory.installed(state.get(), cluster.name()),
                 view,
                 clock.now(),
                 by));
+    }
+
+    boolean hasQuorum(Inventory.Cluster cluster) {
+        return config.recipes().find(cluster.recipe()).isPresent() && revisions.product(cluster).availability().quorum();
     }
 
     /** All compensations of a node go together: it is not put back while it is outside the cluster. */

@@ -27,7 +27,6 @@ import dev.rota.coordinator.plan.PlanInputs;
 import dev.rota.coordinator.plan.PlanRequest;
 import dev.rota.coordinator.plan.PlanResult;
 import dev.rota.coordinator.plan.rollback.RestorePlanner.Restoring;
-import dev.rota.coordinator.plan.upgrade.RollbackFeasibility;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -194,7 +193,7 @@ class RestorePlannerTest {
         Plan plan = plan(joining(), "n2", "", NEWER);
         PlannedHop hop = plan.hops().get(0);
         assertThat(Stream.of(Set.of(Phase.STOP), Set.of(Phase.STOP, Phase.RESTORE))
-                        .map(done -> RollbackFeasibility.after(plan, hop, done)))
+                        .map(done -> Verdicts.after(plan, hop, done)))
                 .containsExactly(Reversibility.REVERSIBLE, Reversibility.WITH_RESTORE);
     }
 

@@ -501,9 +501,9 @@ class RollbackPlannerTest {
         assertThat(RollbackFeasibility.afterEachBatch(soft)).containsOnly(Reversibility.REVERSIBLE);
         Plan stop = fullStop().before().plan();
         PlannedHop hop = stop.hops().get(0);
-        assertThat(RollbackFeasibility.after(stop, hop, Set.of(Phase.STOP, Phase.INSTALL)))
+        assertThat(Verdicts.after(stop, hop, Set.of(Phase.STOP, Phase.INSTALL)))
                 .isEqualTo(Reversibility.REVERSIBLE);
-        assertThat(RollbackFeasibility.after(stop, hop, Set.of(Phase.STOP, Phase.START)))
+        assertThat(Verdicts.after(stop, hop, Set.of(Phase.STOP, Phase.START)))
                 .isEqualTo(Reversibility.WITH_RESTORE);
         assertThat(RollbackFeasibility.afterEachBatch(stop))
                 .startsWith(Reversibility.REVERSIBLE)

@@ -1,0 +1,45 @@
+package dev.rota.coordinator.plan.upgrade;
+
+import dev.rota.contract.Phase;
+import dev.rota.coordinator.domain.plan.Plan;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
+
+/**
+ * How far a hop has come, on all nodes or on one.
+ *
+ * @param phases those that have begun; a failed step may have had its effect
+ * @param changed nodes whose release or data it may have changed, and that were not rolled back
+ * @param backedUp nodes with a verified backup
+ */
+public record HopProgress(Set<Phase> phases, Set<String> changed, Set<String> backedUp) {
+    /** The phases that change a node's release or data. */
+    public static final List<Phase> CHANGES = List.of(Phase.INSTALL, Phase.MIGRATE, Phase.RESTORE, Phase.START);
+
+    /** The progress once these batches have succeeded. */
+    public static HopProgress after(List<Plan.Batch> batches) {
+        HopProgress progress = new HopProgress(EnumSet.noneOf(Phase.class), new TreeSet<>(), new TreeSet<>());
+        batches.forEach(progress::include);
+        return progress;
+    }
+
+    void include(Plan.Batch batch) {
+        for (Plan.Lane lane : batch.lanes()) {
+            for (Plan.PlannedStep step : lane.steps()) {
+                phases.add(step.phase());
+                if (step.phase() == Phase.BACKUP) {
+                    backedUp.add(lane.node());
+                } else if (CHANGES.contains(step.phase())) {
+                    changed.add(lane.node());
+                }
+            }
+        }
+    }
+
+    /** Whether the new release may have written to the data. */
+    boolean touchedData() {
+        return phases.contains(Phase.START) || phases.contains(Phase.MIGRATE) || phases.contains(Phase.RESTORE);
+    }
+}

@@ -1,0 +1,26 @@
+package dev.rota.coordinator.runtime.doctor;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.rota.coordinator.fixture.Situation;
+import dev.rota.coordinator.plan.PlanInputs;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class QuorumDoctorTest {
+    @ParameterizedTest
+    @CsvSource({"0,0,''", "1,0,''", "2,0,QUORUM_AT_RISK", "3,0,QUORUM_LOST", "2,1,QUORUM_AT_RISK", "3,1,QUORUM_LOST"})
+    void onlyNodesKnownToBeDownProveALoss(int stopped, int silent, String code) {
+        Situation s = Situation.of("desk", "1.0", "1.1", "n1", "n2", "n3", "n4", "n5");
+        for (int i = 1; i <= stopped; i++) {
+            s.stopped("n" + i);
+        }
+        for (int i = 1; i <= silent; i++) {
+            s.silent("n" + (stopped + i));
+        }
+        PlanInputs in = s.inputs();
+
+        assertThat(QuorumDoctor.finding(in.cluster(), in.observations()).map(Doctor.Finding::code).orElse(""))
+                .isEqualTo(code);
+    }
+}
