@@ -225,6 +225,24 @@ if check "demo: appcircle, full stop" 0 "$demo" --product appcircle --report "$w
   figure "$work/appcircle.json" lostWrites 0
 fi
 
+if check "demo: etcd, soft" 0 "$demo" --product etcd --report "$work/etcd-soft.json"; then
+  figure "$work/etcd-soft.json" mode '"soft"'
+  figure "$work/etcd-soft.json" fewestMembersUp 2
+  figure "$work/etcd-soft.json" failedRequests 0
+  figure "$work/etcd-soft.json" lostWrites 0
+fi
+if check_all "demo: etcd, full stop" 0 "$demo" --product etcd --mode full-stop --report "$work/etcd-full-stop.json"; then
+  figure "$work/etcd-full-stop.json" mode '"full-stop"'
+  figure "$work/etcd-full-stop.json" lostWrites 0
+fi
+for mode in soft full-stop; do
+  report=$work/rabbitmq-$mode.json
+  if check_all "demo: rabbitmq, $mode" 0 "$demo" --product rabbitmq --mode "$mode" --report "$report"; then
+    figure "$report" lostWrites 0
+    figure "$report" disabledFeatureFlags 0
+  fi
+done
+
 if check_all "demo: sample, modules are reloaded" 0 "$demo" --operation reload --report "$work/sample-reload.json"; then
   figure "$work/sample-reload.json" failedRequests 0
 fi

@@ -27,6 +27,10 @@ member: "${erlang_node}"
 members:
   http: {get: "${api}/nodes?columns=name,running", headers: {Authorization: "${authorization}"}}
   each: '"name":"(?<member>[^"]+)","running":true'
+quorum: majority
+voters:
+  http: {get: "${api}/nodes?columns=name", headers: {Authorization: "${authorization}"}}
+  each: '"name":"(?<member>[^"]+)"'
 health:
   - {tcp: "${amqp}"}
   - {http: {get: "${api}/health/checks/local-alarms", headers: {Authorization: "${authorization}"}}}
@@ -90,9 +94,12 @@ phases:
         run: [rabbitmq-upgrade, --quiet, revive]
         unless: [{tcp: "${amqp}"}]
         until: [{tcp: "${amqp}"}]
-  cleanup:
+  finalize:
     within: 5m
     do:
       - title: enable what all nodes can do now
         run: [rabbitmqctl, --quiet, enable_feature_flag, all]
+  cleanup:
+    within: 5m
+    do:
       - remove: {paths: ["${root}/releases"], keep: 3}

@@ -95,7 +95,9 @@ class EtcdIT {
                 Json.object(call("cluster/member/add", Map.of("peerURLs", List.of("http://127.0.0.1:" + new Ports().next()))), "member"), "ID");
 
         assertThat(rota(Scene.REFUSED, "plan", CLUSTER, "--to", NEW)).contains("[QUORUM]");
-        assertStoppedByQuorum(earlier);
+        apply(Scene.HELD, earlier);
+        assertThat(Json.text(Json.object(stage.rota().rollout(), "hold"), "code")).isEqualTo("QUORUM");
+        rota(Scene.DONE, "rollouts", "abort", CLUSTER);
 
         assertThat(processes()).isEqualTo(before);
         call("cluster/member/remove", Map.of("ID", fourth));
@@ -111,7 +113,7 @@ class EtcdIT {
 
         assertThat(rota(Scene.REFUSED, "plan", CLUSTER, "--to", NEW, "--exclude", "n3"))
                 .contains("[QUORUM]");
-        assertStoppedByQuorum(earlier);
+        apply(Scene.REFUSED, earlier);
 
         assertMajorityServed();
     }
@@ -136,7 +138,7 @@ class EtcdIT {
 
         apply(Scene.HELD, plan("plan", CLUSTER, "--to", NEW, "--nodes", "n2"));
 
-        assertThat(rota(Scene.HELD, "why", CLUSTER)).contains("etcd exited during startup");
+        assertThat(rota(Scene.DONE, "why", CLUSTER)).contains("etcd exited during startup", "missing.yaml");
         assertThat(etcd.member("n2").process()).isEmpty();
         etcd.heal();
         rota(Scene.DONE, "rollouts", "retry", CLUSTER);
@@ -165,13 +167,6 @@ class EtcdIT {
         assertThat(etcd.stopLoad().lostWrites()).isZero();
         assertThat(etcd.reportExtras()).containsEntry("fewestMembersUp", 0L);
         assertThat(etcd.verify(NEW)).isEmpty();
-    }
-
-    /** A plan from before the cluster lost a member holds before it stops another. */
-    private void assertStoppedByQuorum(JsonObject plan) throws IOException, InterruptedException {
-        apply(Scene.HELD, plan);
-        assertThat(Json.text(Json.object(stage.rota().rollout(), "hold"), "code")).isEqualTo("QUORUM");
-        rota(Scene.DONE, "rollouts", "abort", CLUSTER);
     }
 
     private void assertMajorityServed() throws InterruptedException {

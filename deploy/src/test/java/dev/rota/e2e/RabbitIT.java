@@ -7,12 +7,16 @@ import com.google.gson.JsonObject;
 import dev.rota.demo.Json;
 import dev.rota.demo.LoadFigures;
 import dev.rota.demo.Network;
+import dev.rota.demo.Ports;
 import dev.rota.demo.Processes;
 import dev.rota.demo.Product;
+import dev.rota.demo.Site;
 import dev.rota.demo.Stage;
 import dev.rota.demo.Unavailable;
 import dev.rota.demo.rabbitmq.RabbitProduct;
+import dev.rota.demo.standin.CondaEnvironment;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -22,10 +26,11 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A product that Rota does not know: real RabbitMQ nodes, with the recipe that the guide writes. */
+/** Real RabbitMQ nodes, with the recipe that the guide writes and with the built-in one. */
 @Tag("extended")
 class RabbitIT {
     private static final Path REPOSITORY = Path.of(System.getProperty("rota.repository", ".."));
+    private static final String NEXT_SERIES = "4.1.3";
 
     @Test
     void everyNodeIsRestartedInItsTurnAndNoConfirmedMessageIsLost(@TempDir Path directory)
@@ -52,6 +57,72 @@ class RabbitIT {
             assertThat(Json.text(rollout, "mode")).isEqualTo("soft");
             assertThat(Json.text(rollout, "state")).isEqualTo("succeeded");
         }
+    }
+
+    @Test
+    void anUpgradeWaitsForCriticalQueuesAndEnablesFeatureFlagsOnlyInFinalize(@TempDir Path directory)
+            throws IOException, InterruptedException {
+        try (Stage stage = new Stage(REPOSITORY, directory, "rabbitmq", 3, Optional.empty())) {
+            bringUp(stage);
+            stage.rota().addReleases();
+            RabbitProduct product = (RabbitProduct) stage.product();
+            Site site = new Site(REPOSITORY, directory, 3, new Ports(), new Processes(directory));
+            String target = product.defaultTarget();
+            Map<String, Long> before = processes(product, directory);
+            product.startLoad();
+            String queues = directory.resolve("n1/bin/rabbitmq-queues").toString();
+            run(site, queues, "delete_member", "rota-1", "rabbit3@localhost").orThrow("delete_member");
+
+            JsonObject plan = stage.rota().plan(target, "--stable", "0s", "--gate-retry", "15s", "--defer-finalize");
+            Processes.Outcome held = stage.rota().rota("apply", Json.text(plan, "id"), "--wait");
+
+            assertThat(held.output()).contains("NOT_OK_TO_STOP", "rota-1");
+            assertThat(processes(product, directory)).isEqualTo(before);
+
+            run(site, queues, "add_member", "rota-1", "rabbit3@localhost").orThrow("add_member");
+            stage.rota().rota("rollouts", "retry", product.cluster()).orThrow("retry");
+            stage.rota().rota("rollouts", "watch", product.cluster()).orThrow("watch");
+
+            assertThat(product.verify(target)).isEmpty();
+            assertThat(product.disabledFlags()).contains("message_containers");
+            assertThat(checkNextSeries(stage, site).output()).contains("requires these feature flags", "message_containers");
+
+            stage.rota().rota("rollouts", "finalize", product.cluster()).orThrow("finalize");
+            stage.rota().rota("rollouts", "watch", product.cluster()).orThrow("watch");
+
+            assertThat(product.disabledFlags()).isEmpty();
+            checkNextSeries(stage, site).orThrow("the check of " + NEXT_SERIES);
+            LoadFigures load = product.stopLoad();
+            assertThat(load.lostWrites()).isZero();
+            assertThat(load.failedRequests()).isZero();
+        }
+    }
+
+    /** Runs the phase check on n1 as an upgrade to the next series would. */
+    private static Processes.Outcome checkNextSeries(Stage stage, Site site) throws IOException, InterruptedException {
+        Path release = site.directory().resolve("n1/root/releases/" + NEXT_SERIES);
+        if (!Files.exists(release)) {
+            CondaEnvironment next = new CondaEnvironment(site, "rabbitmq-server", NEXT_SERIES);
+            try {
+                next.prepare();
+            } catch (Unavailable e) {
+                abort(String.valueOf(e.getMessage()));
+            }
+            Files.createSymbolicLink(release, next.prefix().resolve("lib/rabbitmq"));
+        }
+        return run(
+                site,
+                stage.rota().program("rota-agent"),
+                "try",
+                "rabbitmq",
+                "--phase=check",
+                "--yes",
+                "--set=release.version=" + NEXT_SERIES,
+                "--config=" + site.directory().resolve("rota/n1.yaml"));
+    }
+
+    private static Processes.Outcome run(Site site, String... command) throws IOException, InterruptedException {
+        return site.processes().run(List.of(command), Map.of(), site.directory(), Scene.LONG, line -> {});
     }
 
     private static void bringUp(Stage stage) throws IOException, InterruptedException {

@@ -68,7 +68,7 @@ public final class Member {
         return site.directory().resolve(name());
     }
 
-    /** While this file exists, the release that it names is started with a flag that etcd rejects. */
+    /** While this file exists, the release that it names is started with a configuration file that does not exist. */
     Path fault() {
         return root().resolve("start-fails");
     }
@@ -118,8 +118,8 @@ public final class Member {
         StringBuilder script = new StringBuilder("#!/bin/sh\ncd '" + root() + "' || exit\n");
         variables.forEach((name, value) -> script.append("export " + name + "='" + value + "'\n"));
         script.append("if [ -e start-fails ] && [ current -ef \"releases/$(cat start-fails)\" ]; then\n")
-                .append("  set -- --initial-cluster-state=broken\nfi\n")
-                .append("exec current/etcd \"$@\"" + flags + "\n");
+                .append("  set -- --config-file missing.yaml\nfi\n")
+                .append("exec current/etcd" + flags + " \"$@\"\n");
         Files.writeString(command(), script);
         Files.setPosixFilePermissions(command(), PosixFilePermissions.fromString("rwxr-xr-x"));
     }
