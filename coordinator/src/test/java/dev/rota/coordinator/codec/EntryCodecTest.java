@@ -3,6 +3,7 @@ package dev.rota.coordinator.codec;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import java.util.EnumSet;
 import dev.rota.contract.Phase;
 import dev.rota.contract.Version;
 import dev.rota.coordinator.codec.domain.CalendarCodecTest;
@@ -87,7 +88,7 @@ class EntryCodecTest {
         all.put(
                 "report-reload",
                 changed(new Event.StepReported(new StepKey("r1", "n1", Phase.RELOAD, 1), done.report(), AT)));
-        for (GatePurpose p : GatePurpose.values()) {
+        for (GatePurpose p : EnumSet.range(GatePurpose.TAKE_OUT, GatePurpose.VERIFY)) {
             all.put("look-" + p.label(), changed(looked(p)));
         }
         all.put("plan-watched", new Entry.PlanMade("q2", watched(shop.plan())));

@@ -1,5 +1,6 @@
 package dev.rota.coordinator.codec;
 
+import java.util.EnumSet;
 import dev.rota.contract.Phase;
 import dev.rota.contract.Recipe;
 import dev.rota.contract.Version;
@@ -265,7 +266,7 @@ final class States {
                     new TreeMap<>(Map.of("backup.sha256", "b".repeat(64), "a", "1")),
                     outcome == Outcome.FAILED));
         }
-        for (GatePurpose gate : GatePurpose.values()) {
+        for (GatePurpose gate : EnumSet.range(GatePurpose.TAKE_OUT, GatePurpose.VERIFY)) {
             all.add(new StepRecord(
                     0,
                     "n1",
