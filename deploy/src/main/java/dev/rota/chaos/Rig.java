@@ -116,7 +116,11 @@ final class Rig implements AutoCloseable {
         nodes().form();
         rota().awaitServing();
         String cluster = product().cluster();
-        rota().rota("doctor", cluster, "--fix", "--wait").orThrow("rota doctor --fix");
+        // The manual restore is drift, for which the doctor exits with 7 until it is accepted.
+        Outcome repaired = rota().rota("doctor", cluster, "--fix", "--wait");
+        if (!repaired.output().contains("DRIFT")) {
+            repaired.orThrow("rota doctor --fix");
+        }
         rota().rota("nodes", "accept", cluster, "--reason", "restored manually").orThrow("rota nodes accept");
     }
 

@@ -2,6 +2,7 @@ package dev.rota.cli.command.admin;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.rota.cli.Samples;
 import dev.rota.cli.command.Harness;
 import dev.rota.cli.command.Harness.Result;
 import dev.rota.wire.operator.v1.DiagnoseRequest;
@@ -39,6 +40,16 @@ class DoctorTest {
                         .setCluster("chat")
                         .addIds("chat-7/n2/drain")
                         .build());
+    }
+
+    @Test
+    void aRepairThatWasWaitedForIsFollowedByADiagnosis() {
+        rota.operator.watchEnds(Samples.started(), Samples.succeeded());
+
+        Result result = rota.line("doctor chat --fix --wait");
+
+        assertThat(result.exitCode()).isEqualTo(7);
+        assertThat(rota.operator.request(DiagnoseRequest.class).getCluster()).isEqualTo("chat");
     }
 
     @Test

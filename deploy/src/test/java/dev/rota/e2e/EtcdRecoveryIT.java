@@ -1,0 +1,66 @@
+package dev.rota.e2e;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+import static org.junit.jupiter.api.Assumptions.abort;
+
+import dev.rota.demo.Json;
+import dev.rota.demo.Processes.Outcome;
+import dev.rota.demo.Stage;
+import dev.rota.demo.Unavailable;
+import dev.rota.demo.etcd.EtcdProduct;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.Optional;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The doctor ends the outage that an aborted full stop leaves in a real etcd cluster. */
+@Tag("soak")
+class EtcdRecoveryIT {
+    private static final String CLUSTER = "store";
+    private static final String NEW = "3.4.23";
+
+    @Test
+    void allMembersStartTogether(@TempDir Path directory) throws IOException, InterruptedException {
+        try (Stage stage = new Stage(Path.of(System.getProperty("rota.repository")), directory, "etcd", 3, Optional.empty())) {
+            EtcdProduct etcd = (EtcdProduct) stage.product();
+            try {
+                stage.bringUp();
+            } catch (Unavailable e) {
+                abort(String.valueOf(e.getMessage()));
+            }
+            stage.rota().addReleases();
+            for (String node : etcd.nodes()) {
+                etcd.injectFault("start", node, NEW);
+            }
+            String plan = Json.text(stage.rota().plan(NEW, "--mode", "full-stop"), "id");
+            rota(stage, Scene.HELD, "apply", plan, "--wait");
+            rota(stage, Scene.DONE, "rollouts", "abort", CLUSTER);
+            await().atMost(Scene.LONG).until(() -> Json.text(stage.rota().rollout(), "state").equals("aborted"));
+            etcd.heal();
+
+            assertThat(Json.text(stage.rota().rollout(), "reversibility")).isEqualTo("irreversible");
+            assertThat(rota(stage, Scene.REFUSED, "plan", CLUSTER, "--rollback-of", CLUSTER)).contains("NO_WAY_BACK");
+            awaitFinding(stage, "QUORUM_LOST");
+            rota(stage, Scene.DONE, "doctor", CLUSTER, "--fix", "--wait");
+            assertThat(etcd.verify(NEW)).isEmpty();
+
+            etcd.kill("n3");
+            awaitFinding(stage, "QUORUM_AT_RISK");
+            assertThat(rota(stage, Scene.HELD, "doctor", CLUSTER, "--fix")).contains("n3 is not serving");
+        }
+    }
+
+    private static void awaitFinding(Stage stage, String code) {
+        await().atMost(Scene.LONG)
+                .untilAsserted(() -> assertThat(stage.rota().rota("doctor", CLUSTER).output()).contains(code));
+    }
+
+    private static String rota(Stage stage, int exit, String... words) throws IOException, InterruptedException {
+        Outcome outcome = stage.rota().rota(words);
+        assertThat(outcome.exit()).as(outcome.output()).isEqualTo(exit);
+        return outcome.output();
+    }
+}
