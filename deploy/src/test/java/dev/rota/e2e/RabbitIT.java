@@ -87,8 +87,7 @@ class RabbitIT {
             assertThat(product.disabledFlags()).contains("message_containers");
             assertThat(checkNextSeries(stage, site).output()).contains("requires these feature flags", "message_containers");
 
-            stage.rota().rota("rollouts", "finalize", product.cluster()).orThrow("finalize");
-            stage.rota().rota("rollouts", "watch", product.cluster()).orThrow("watch");
+            stage.rota().rota("rollouts", "finalize", product.cluster(), "--yes").orThrow("finalize");
 
             assertThat(product.disabledFlags()).isEmpty();
             checkNextSeries(stage, site).orThrow("the check of " + NEXT_SERIES);

@@ -23,10 +23,14 @@ ctl_at() (
 
 ctl() { ctl_at "$ROTA_URL" "$@"; }
 
-# status URL: prints the member's id, its version, the Raft term, and true if it leads.
+# status URL: prints the member's id, its version, the Raft term, and true if it leads. Minor versions differ in their columns.
 status() {
   answer=$(ctl_at "$1" --dial-timeout 2s --command-timeout 2s endpoint status) || return 1
-  echo "$answer" | awk -F ', ' '{ print $2, $3, ($6 ~ /^[0-9]/ ? $6 : $7), $5 }' # 3.4 added a column before the term
+  echo "$answer" | awk -F ', ' '{
+    for (leader = 4; leader < NF && $leader !~ /^(true|false)$/; leader++) continue
+    for (term = leader; term < NF && $term !~ /^[0-9]+$/; term++) continue
+    print $2, $3, $term, $leader
+  }'
 }
 
 answers() { status "$ROTA_URL"; }

@@ -94,6 +94,11 @@ survey_service() {
     unsupported "No systemd unit of $product was found. Set the parameter unit, or command to a program that runs $product in the foreground"
   elif [ -f "$ROTA_COMMAND" ] && [ -x "$ROTA_COMMAND" ]; then
     starts=$(tr -d '\0' <"$ROTA_COMMAND")
+    (exec_as_user test -x "$ROTA_COMMAND") || unsupported "${ROTA_USER:-The agent} cannot run $ROTA_COMMAND"
+    for file in ${ROTA_PID:+"$ROTA_PID"} ${ROTA_LOG:+"$ROTA_LOG"}; do
+      [ -e "$file" ] || file=${file%/*}
+      (exec_as_user test -w "$file") || unsupported "${ROTA_USER:-The agent} cannot write to $file"
+    done
   else
     unsupported "The parameter command must name an executable file, not $ROTA_COMMAND"
   fi
@@ -171,6 +176,8 @@ stop_server() {
   elif [ -n "$(candidates)" ]; then
     find_server
     kill -TERM "$server"
+    # A server may remove its pid file before it exits.
+    while [ -e "/proc/$server/exe" ]; do sleep 0.1; done
   fi
 }
 

@@ -6,10 +6,9 @@ set -eu
 
 in_maintenance='rabbit_maintenance:is_being_drained_local_read(node())'
 
-# flags enabled|disabled [STABILITY]
-flags() { ask "[Name || {Name, Flag} <- maps:to_list(rabbit_feature_flags:list($1)), maps:get(stability, Flag, stable) =/= ${2:-none}]"; }
-
-disabled_stable_flags() { flags disabled experimental; }
+disabled_stable_flags() {
+  ask '[Name || {Name, Flag} <- maps:to_list(rabbit_feature_flags:list(disabled)), maps:get(stability, Flag, stable) =/= experimental]'
+}
 
 # none WHAT COMMAND...: fails unless the command succeeds and prints nothing.
 none() {
@@ -31,7 +30,8 @@ survey() {
   (answers) >/dev/null 2>&1 || return 0
   # By default a release tarball keeps these inside its own directory, where the next release would not find them.
   if [ "$ROTA_LAYOUT" = tree ]; then
-    inside=$(ask '[Path || Path <- [rabbit_mnesia:dir(), rabbit_plugins:enabled_plugins_file() | rabbit_config:config_files()], filelib:is_file(Path)]' |
+    paths=$(ask '[Path || Path <- [rabbit_mnesia:dir(), rabbit_plugins:enabled_plugins_file() | rabbit_config:config_files()], filelib:is_file(Path)]')
+    inside=$(echo "$paths" |
       while read -r path; do
         case $path in "$ROTA_ROOT"/current/* | "$(readlink -f "$ROTA_ROOT/current")"/*) echo "$path" ;; esac
       done | head -n 1)
@@ -46,14 +46,14 @@ preflight() {
   [ -d "$1/rabbit-$2" ] || fail "the release does not contain RabbitMQ $2"
   # A package depends on the Erlang that it needs, and may bring it along.
   [ "$ROTA_LAYOUT" = package ] || inspect "$1" erlang
-  (answers) >/dev/null 2>&1 || return 0
+  [ -n "$(servers)" ] || return 0
   required=$(inspect "$1" required_flags)
-  disabled=$(flags disabled)
+  disabled=$(ask 'maps:keys(rabbit_feature_flags:list(disabled))')
   missing=$(echo "$disabled" | grep -xF -e "$required" | paste -sd ' ' -)
   [ -z "$missing" ] ||
     fail "RabbitMQ $2 requires these feature flags, which are disabled: $missing. Run rabbitmqctl enable_feature_flag for each"
   case $3:$2 in
-    3.13.*:4.*) if flags enabled | grep -qx khepri_db; then fail "RabbitMQ 3.13 with the flag khepri_db cannot be upgraded to $2"; fi ;;
+    3.13.*:4.*) echo "$disabled" | grep -qx khepri_db || fail "RabbitMQ 3.13 with the flag khepri_db cannot be upgraded to $2" ;;
   esac
 }
 
