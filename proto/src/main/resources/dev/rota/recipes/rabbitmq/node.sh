@@ -73,6 +73,13 @@ mirrors_safe() {
   case $version in 3.*) cli rabbitmq-queues check_if_node_is_mirror_sync_critical ;; esac
 }
 
+# A full stop drains all nodes at once. The queues then lose their majority, and closing their connections may fail.
+drain() {
+  cli rabbitmq-upgrade drain && return
+  others=$(ask '[Node || Node <- nodes(), rabbit_maintenance:is_being_drained_local_read(Node)]')
+  [ -n "$others" ]
+}
+
 case $1 in
   survey) survey ;;
   version) answers ;;
@@ -86,7 +93,8 @@ case $1 in
   preflight-package) preflight "$(echo "$2"/usr/lib/rabbitmq/lib/*/plugins)" "$3" "$4" ;;
   definitions) definitions "$2" ;;
   mode) ask "case $in_maintenance of true -> [maintenance]; false -> [regular] end" ;;
-  drain | revive) cli rabbitmq-upgrade "$1" ;;
+  drain) drain ;;
+  revive) cli rabbitmq-upgrade revive ;;
   stop) stop_server ;;
   stopped) server_stopped ;;
   start) start_server ;;
