@@ -32,8 +32,14 @@ class RabbitIT {
     private static final Path REPOSITORY = Path.of(System.getProperty("rota.repository", ".."));
     private static final String NEXT_SERIES = "4.1.3";
 
+    private final Path directory;
+
+    RabbitIT(@TempDir Path directory) {
+        this.directory = directory;
+    }
+
     @Test
-    void everyNodeIsRestartedInItsTurnAndNoConfirmedMessageIsLost(@TempDir Path directory)
+    void everyNodeIsRestartedInItsTurnAndNoConfirmedMessageIsLost()
             throws IOException, InterruptedException {
         try (Stage stage = new Stage(REPOSITORY, directory, RabbitProduct::fromDebian, 3, Optional.empty(), 1, Network.LOOPBACK)) {
             bringUp(stage);
@@ -60,7 +66,7 @@ class RabbitIT {
     }
 
     @Test
-    void anUpgradeWaitsForCriticalQueuesAndEnablesFeatureFlagsOnlyInFinalize(@TempDir Path directory)
+    void anUpgradeWaitsForCriticalQueuesAndEnablesFeatureFlagsOnlyInFinalize()
             throws IOException, InterruptedException {
         try (Stage stage = new Stage(REPOSITORY, directory, "rabbitmq", 3, Optional.empty())) {
             bringUp(stage);
