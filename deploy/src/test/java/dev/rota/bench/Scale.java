@@ -35,6 +35,8 @@ final class Scale implements Benchmark {
               detect: {run: ["/bin/true"], capture: '(?<version>[0-9.]+)'}
             path: {rule: direct}
             members: {run: ["/bin/true"], each: '(?<member>[a-z0-9-]+)'}
+            quorum: majority
+            voters: {run: ["/bin/true"], each: '(?<member>[a-z0-9-]+)'}
             health:
               - {run: ["/bin/true"]}
             installed: /nowhere

@@ -3,6 +3,7 @@ package dev.rota.coordinator.codec;
 import dev.rota.coordinator.rollout.state.ImmutableSorted;
 import dev.rota.wire.journal.v1.SpliceRecord;
 import java.util.ArrayList;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
@@ -25,18 +26,37 @@ final class Deltas {
         return a == b;
     }
 
-    /** The entries that are new or replaced; {@code removed} receives the keys that are gone. */
-    static <K extends Comparable<K>, V> SortedMap<K, V> diff(Map<K, V> before, Map<K, V> after, Consumer<K> removed) {
+    /** The entries that are new or replaced; {@code removed} receives the keys that are gone. Both maps must be in natural order. */
+    static <K extends Comparable<K>, V> SortedMap<K, V> diff(
+            SortedMap<K, V> before, SortedMap<K, V> after, Consumer<K> removed) {
         SortedMap<K, V> put = new TreeMap<>();
-        if (!same(before, after)) {
-            after.forEach((key, value) -> {
-                if (!same(before.get(key), value)) {
-                    put.put(key, value);
+        if (same(before, after)) {
+            return put;
+        }
+        Iterator<Map.Entry<K, V>> earlier = before.entrySet().iterator();
+        Map.Entry<K, V> old = next(earlier);
+        for (Map.Entry<K, V> now : after.entrySet()) {
+            while (old != null && !same(old.getKey(), now.getKey()) && old.getKey().compareTo(now.getKey()) < 0) {
+                removed.accept(old.getKey());
+                old = next(earlier);
+            }
+            if (old != null && old.getKey().equals(now.getKey())) {
+                if (!same(old.getValue(), now.getValue())) {
+                    put.put(now.getKey(), now.getValue());
                 }
-            });
-            before.keySet().stream().filter(key -> !after.containsKey(key)).forEach(removed);
+                old = next(earlier);
+            } else {
+                put.put(now.getKey(), now.getValue());
+            }
+        }
+        for (; old != null; old = next(earlier)) {
+            removed.accept(old.getKey());
         }
         return put;
+    }
+
+    private static <E> @Nullable E next(Iterator<E> iterator) {
+        return iterator.hasNext() ? iterator.next() : null;
     }
 
     static SortedSet<String> onlyIn(SortedSet<String> set, SortedSet<String> other) {

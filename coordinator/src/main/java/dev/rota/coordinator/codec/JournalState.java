@@ -8,12 +8,14 @@ import dev.rota.coordinator.ledger.CoordinatorState;
 import dev.rota.coordinator.ledger.CoordinatorStateMachine.Outcome;
 import dev.rota.coordinator.ledger.Entry;
 import dev.rota.coordinator.legacy.LegacyState;
+import dev.rota.coordinator.rollout.state.Event;
 import dev.rota.wire.journal.v1.EntryRecord;
 import dev.rota.wire.journal.v1.OutcomeRecord;
 import dev.rota.wire.journal.v1.SnapshotRecord;
 import dev.rota.wire.journal.v1.StateChangeRecord;
 import java.util.HexFormat;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.function.BiFunction;
 
 /**
@@ -117,7 +119,7 @@ public final class JournalState {
                 .setBase(head)
                 .setChange(StateChangeCodec.diff(state, accepted.state()));
         if (!repeatedByItsChange(entry)) {
-            record.setCause(EntryCodec.record(entry));
+            record.setCause(EntryCodec.record(withoutView(entry)));
         }
         byte[] bytes = record.build().toByteArray();
         // The leader continues from what the record holds, as followers do. A record that cannot be applied is thus
@@ -130,6 +132,16 @@ public final class JournalState {
     /** A rejection, which leaves this state as it is. */
     public Decision rejected(RefusalCode code, String reason) {
         return new Decision(ByteString.EMPTY, new Outcome.Rejected(code, reason), this);
+    }
+
+    /** The observations of a gate grow with the square of the cluster's size, and no reader of a cause needs them. */
+    private static Entry withoutView(Entry entry) {
+        if (entry instanceof Entry.RolloutChanged c && c.event() instanceof Event.GateObserved e) {
+            Event event =
+                    new Event.GateObserved(e.node(), e.purpose(), e.attempt(), new TreeMap<>(), e.checkResults(), e.at());
+            return new Entry.RolloutChanged(c.requestId(), c.rolloutId(), c.expectedRevision(), event);
+        }
+        return entry;
     }
 
     private static boolean repeatedByItsChange(Entry entry) {

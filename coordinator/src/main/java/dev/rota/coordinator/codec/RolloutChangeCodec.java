@@ -13,7 +13,9 @@ import dev.rota.coordinator.rollout.state.NodeState;
 import dev.rota.coordinator.rollout.state.ProbeLog;
 import dev.rota.coordinator.rollout.state.RolloutState;
 import dev.rota.coordinator.rollout.state.StepRecord;
+import dev.rota.coordinator.rollout.state.StepRecords;
 import dev.rota.wire.journal.v1.RolloutChangeRecord;
+import dev.rota.wire.journal.v1.SpliceRecord;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.SortedSet;
@@ -69,10 +71,17 @@ final class RolloutChangeCodec {
                 Deltas.apply(before.nodes(), put.nodes(), change.getRemovedNodesList()),
                 combine(kept, put.facts(), (a, b) -> ImmutableSorted.copyOf(a).plusAll(b)),
                 Deltas.apply(before.attempts(), put.attempts(), change.getRemovedAttemptsList()),
-                Deltas.spliced(before.history(), put.history(), change.getHistory()),
+                history(before, put.history(), change.getHistory()),
                 Deltas.apply(before.rollbacks(), put.rollbacks(), change.getRemovedBackList()),
                 Deltas.spliced(before.compensations(), put.compensations(), change.getCompensations()),
                 Deltas.apply(batches(before), batches(put), change.getRemovedProbeBatchesList()));
+    }
+
+    /** Appending, which is the usual change, keeps the index. */
+    private static List<StepRecord> history(RolloutState before, List<StepRecord> inserted, SpliceRecord splice) {
+        return splice.getPrefix() == before.history().size() && splice.getSuffix() == 0
+                ? StepRecords.copyOf(before.history()).plus(inserted)
+                : Deltas.spliced(before.history(), inserted, splice);
     }
 
     private static SortedMap<Integer, Availability> batches(RolloutState s) {

@@ -32,7 +32,7 @@ public final class SnapshotCodec {
         Deflater deflater = new Deflater();
         try (DeflaterOutputStream deflating = new DeflaterOutputStream(compressed, deflater, 1 << 16)) {
             BoundedOutput content = new BoundedOutput(deflating, MAX_CONTENT_BYTES);
-            StateCodec.write(state, content);
+            StateCodec.write(state, format, content);
             deflating.finish();
             return SnapshotRecord.newBuilder()
                     .setFormat(format)

@@ -14,7 +14,6 @@ import dev.rota.coordinator.ledger.CoordinatorState;
 import dev.rota.coordinator.rollout.state.RolloutState;
 import dev.rota.coordinator.script.Run;
 import dev.rota.coordinator.script.Runs;
-import dev.rota.wire.journal.v1.RecordedGroupRecord;
 import dev.rota.wire.journal.v1.StateChangeRecord;
 import dev.rota.wire.journal.v1.StateRecord;
 import java.util.LinkedHashMap;
@@ -87,12 +86,7 @@ public final class StateChangeCodec {
                 Deltas.diff(before.leftOver(), after.leftOver(), b::addRemovedLeftOver),
                 Deltas.diff(before.recorded(), after.recorded(), b::addRemovedRecorded));
         b.getPutBuilder().addAllLeftOver(CompensationCodec.encode(put));
-        Map<List<String>, SortedMap<String, RecordedNode>> groups = new LinkedHashMap<>();
-        put.recorded()
-                .forEach((name, node) -> groups.computeIfAbsent(node.members(), m -> new TreeMap<>())
-                        .put(name, node.withMembers(List.of())));
-        groups.forEach((members, nodes) ->
-                b.addRecordedBuilder().addAllMembers(members).addAllNodes(RecordedNodeCodec.records(nodes)));
+        b.addAllRecorded(RecordedNodeCodec.groups(put.recorded()));
     }
 
     /**
@@ -121,12 +115,7 @@ public final class StateChangeCodec {
     }
 
     private static ClusterFacts apply(ClusterFacts before, ClusterFacts put, StateChangeRecord change) {
-        Map<String, RecordedNode> nodes = new TreeMap<>();
-        for (RecordedGroupRecord group : change.getRecordedList()) {
-            List<String> members = List.copyOf(group.getMembersList());
-            RecordedNodeCodec.decode(group.getNodesList())
-                    .forEach((name, node) -> nodes.put(name, node.withMembers(members)));
-        }
+        Map<String, RecordedNode> nodes = RecordedNodeCodec.decodeGroups(change.getRecordedList());
         SortedMap<String, List<Compensation>> leftOver =
                 Deltas.apply(before.leftOver(), put.leftOver(), change.getRemovedLeftOverList());
         SortedMap<String, RecordedNode> recorded =

@@ -13,6 +13,7 @@ import dev.rota.coordinator.codec.rollout.RunCodec;
 import dev.rota.coordinator.domain.calendar.Calendar;
 import dev.rota.coordinator.domain.catalogue.NoteRef;
 import dev.rota.coordinator.domain.catalogue.Release;
+import dev.rota.coordinator.domain.inventory.RecordedNode;
 import dev.rota.coordinator.domain.plan.Plan;
 import dev.rota.coordinator.ledger.ClusterFacts;
 import dev.rota.coordinator.ledger.CoordinatorState;
@@ -22,7 +23,6 @@ import dev.rota.coordinator.script.Runs;
 import dev.rota.wire.journal.v1.AnsweredRequestRecord;
 import dev.rota.wire.journal.v1.CoordinatorRecord;
 import dev.rota.wire.journal.v1.LeftOverRecord;
-import dev.rota.wire.journal.v1.RecordedNodeRecord;
 import dev.rota.wire.journal.v1.StateRecord;
 import dev.rota.wire.journal.v1.StoredNotesRecord;
 import dev.rota.wire.journal.v1.StoredReleaseRecord;
@@ -45,7 +45,7 @@ final class StateCodec {
      * Writes the state as one {@link StateRecord}, part by part, so that only one part at a time is held twice: messages written one
      * after the other are read as one. Equal states whose versions are written alike give equal bytes.
      */
-    static void write(CoordinatorState s, OutputStream to) throws IOException {
+    static void write(CoordinatorState s, int format, OutputStream to) throws IOException {
         CodedOutputStream out = CodedOutputStream.newInstance(to);
         out.useDeterministicSerialization();
         part().setInventory(InventoryCodec.encode(s.inventory())).build().writeTo(out);
@@ -77,10 +77,11 @@ final class StateCodec {
         for (LeftOverRecord left : CompensationCodec.encode(s.clusterFacts())) {
             part().addLeftOver(left).build().writeTo(out);
         }
-        for (RecordedNodeRecord node :
-                RecordedNodeCodec.records(s.clusterFacts().recorded())) {
-            part().addRecorded(node).build().writeTo(out);
-        }
+        SortedMap<String, RecordedNode> recorded = s.clusterFacts().recorded();
+        StateRecord.Builder nodes = format < FeatureLevel.OUTCOMES
+                ? part().addAllRecorded(RecordedNodeCodec.encode(recorded).getNodesList())
+                : part().addAllRecordedGroups(RecordedNodeCodec.groups(recorded));
+        nodes.build().writeTo(out);
         if (!s.calendar().equals(Calendar.empty())) {
             part().setCalendar(CalendarCodec.encode(s.calendar())).build().writeTo(out);
         }
@@ -141,6 +142,8 @@ final class StateCodec {
         });
         SortedMap<String, String> coordinators = new TreeMap<>();
         r.getCoordinatorsList().forEach(c -> coordinators.put(c.getName(), c.getAddress()));
+        SortedMap<String, RecordedNode> recorded = RecordedNodeCodec.decode(r.getRecordedList());
+        recorded.putAll(RecordedNodeCodec.decodeGroups(r.getRecordedGroupsList()));
         return new CoordinatorState(
                 InventoryCodec.decode(r.getInventory()),
                 releases,
@@ -153,7 +156,7 @@ final class StateCodec {
                 notes,
                 coordinators,
                 new ClusterFacts(
-                        CompensationCodec.decode(r.getLeftOverList()), RecordedNodeCodec.decode(r.getRecordedList())),
+                        CompensationCodec.decode(r.getLeftOverList()), recorded),
                 CalendarCodec.decode(r.getCalendar()),
                 new Runs(r.getRunsList().stream().map(RunCodec::decode).toList(), r.getRunsBegun()));
     }

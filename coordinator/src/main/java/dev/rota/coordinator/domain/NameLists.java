@@ -12,7 +12,16 @@ public final class NameLists {
 
     /** Returns {@code a, b, c}, or the first names and a count of the others. */
     public static String text(Collection<String> names) {
-        String first = names.stream().limit(SHOWN).collect(Collectors.joining(", "));
-        return names.size() <= SHOWN ? first : first + " and " + (names.size() - SHOWN) + " more";
+        return joined(names, ", ", " and ");
+    }
+
+    /** The same for one sentence per node, separated by semicolons. */
+    public static String sentences(Collection<String> sentences) {
+        return joined(sentences, "; ", "; and ");
+    }
+
+    private static String joined(Collection<String> all, String separator, String beforeCount) {
+        String first = all.stream().limit(SHOWN).collect(Collectors.joining(separator));
+        return all.size() <= SHOWN ? first : first + beforeCount + (all.size() - SHOWN) + " more";
     }
 }

@@ -1,6 +1,7 @@
 package dev.rota.coordinator.explain;
 
 import dev.rota.contract.Phase;
+import dev.rota.coordinator.domain.NameLists;
 import dev.rota.coordinator.domain.plan.Plan.PlannedStep;
 import dev.rota.coordinator.explain.WaitExplanation.Answer;
 import dev.rota.coordinator.rollout.engine.FailedMigrations;
@@ -99,7 +100,7 @@ public final class HoldAnswers {
         List<String> others = othersToGoBack(s);
         return others.isEmpty() || !(all || alreadyAll(s))
                 ? "; then end the rollout"
-                : "; then roll back " + String.join(", ", others) + (others.size() == 1 ? "" : ", one at a time")
+                : "; then roll back " + NameLists.text(others) + (others.size() == 1 ? "" : ", one at a time")
                         + "; then end the rollout";
     }
 

@@ -2,6 +2,7 @@ package dev.rota.coordinator.explain;
 
 import dev.rota.contract.Phase;
 import dev.rota.coordinator.domain.Mode;
+import dev.rota.coordinator.domain.NameLists;
 import dev.rota.coordinator.domain.calendar.Freeze;
 import dev.rota.coordinator.domain.plan.Plan;
 import dev.rota.coordinator.domain.plan.PlannedHop;
@@ -74,7 +75,7 @@ public final class RolloutDescriptions {
     private static String out(RolloutState r) {
         return r.facts().outOfService().isEmpty()
                 ? "every node is in service"
-                : "out of service: " + String.join(", ", r.facts().outOfService());
+                : "out of service: " + NameLists.text(r.facts().outOfService());
     }
 
     public static String added(Freeze f) {

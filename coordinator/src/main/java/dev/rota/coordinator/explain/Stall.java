@@ -1,6 +1,7 @@
 package dev.rota.coordinator.explain;
 
 import dev.rota.contract.Phase;
+import dev.rota.coordinator.domain.NameLists;
 import dev.rota.coordinator.domain.plan.Plan;
 import dev.rota.coordinator.rollout.engine.GateHandler;
 import dev.rota.coordinator.rollout.state.GatePurpose;
@@ -90,7 +91,7 @@ public record Stall(Instant since, Optional<String> node, Optional<Phase> phase,
                     : "the gate fails intermittently: " + g.evidence().get(0);
         }
         if (!silent.isEmpty()) {
-            return "silent agents: " + String.join(", ", silent) + "; run 'rota-agent check' on those nodes";
+            return "silent agents: " + NameLists.text(silent) + "; run 'rota-agent check' on those nodes";
         }
         return "nothing is being committed: the journal rejects entries or there is no leader;"
                 + " check 'rota coordinators list' and the coordinator's log";

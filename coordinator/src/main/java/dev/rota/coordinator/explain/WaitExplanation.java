@@ -2,6 +2,7 @@ package dev.rota.coordinator.explain;
 
 import dev.rota.contract.Phase;
 import dev.rota.coordinator.domain.DiagnosticCode;
+import dev.rota.coordinator.domain.NameLists;
 import dev.rota.coordinator.domain.calendar.Calendar;
 import dev.rota.coordinator.domain.plan.ManualStep;
 import dev.rota.coordinator.ledger.MixedVersions;
@@ -172,7 +173,7 @@ public record WaitExplanation(
     }
 
     private static String rolledBack(RolloutState s, RolloutStatus.RolledBack r) {
-        String nodes = String.join(", ", s.rollbacks().keySet());
+        String nodes = NameLists.text(s.rollbacks().keySet());
         String upgraded = s.facts().upgraded().stream()
                 .map(n -> NodeRollbackSteps.obstacle(s, n)
                         .filter(why -> r.all())
@@ -291,7 +292,7 @@ public record WaitExplanation(
     private static List<String> outOfService(RolloutState s) {
         List<String> lines = new ArrayList<>();
         if (!s.facts().outOfService().isEmpty()) {
-            lines.add("out of service: " + String.join(", ", s.facts().outOfService()));
+            lines.add("out of service: " + NameLists.text(s.facts().outOfService()));
         }
         lines.addAll(ParallelTurnRules.explained(s));
         lines.addAll(WindowCloseRules.explained(s));

@@ -51,6 +51,8 @@ public record CoordinatorState(
     public static final int MAX_PLANS = 200;
     /** Rollouts kept; older ended ones are forgotten. */
     public static final int MAX_ROLLOUTS = 200;
+    /** The plans of one cluster cover at most this many nodes together, and so do its rollouts. This bounds memory and snapshots. */
+    public static final int MAX_NODES_RETAINED = 20_000;
     /** Requests remembered for repetition. */
     public static final int MAX_REQUESTS = 1000;
     /** Releases in the catalogue; one list of them must fit into one answer. */

@@ -13,6 +13,7 @@ import dev.rota.coordinator.rollout.state.RolloutState;
 import dev.rota.coordinator.rollout.state.Transition;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -203,10 +204,21 @@ public final class CoordinatorStateMachine {
         plans.put(p.id(), p);
         List<String> order = new ArrayList<>(s.planOrder());
         order.add(p.id());
+        List<String> ofCluster = order.stream()
+                .filter(id -> Objects.requireNonNull(plans.get(id)).cluster().equals(p.cluster()))
+                .toList();
+        if (tooMany(ofCluster.size(), p)) {
+            order.remove(ofCluster.get(0));
+            plans.remove(ofCluster.get(0));
+        }
         if (order.size() > CoordinatorState.MAX_PLANS) {
             plans.remove(order.remove(0));
         }
         return accepted(s.withPlans(plans, order), e.requestId(), p.id());
+    }
+
+    private static boolean tooMany(int ofCluster, Plan newest) {
+        return ofCluster * newest.members().size() > CoordinatorState.MAX_NODES_RETAINED;
     }
 
     private static Outcome start(CoordinatorState s, Entry.RolloutStarted e) {
@@ -310,8 +322,13 @@ public final class CoordinatorStateMachine {
         rollouts.put(r.id(), r);
         List<String> order = new ArrayList<>(s.rolloutOrder());
         order.add(r.id());
-        if (order.size() > CoordinatorState.MAX_ROLLOUTS) {
-            forgettable(s.withRollouts(rollouts, order)).ifPresent(id -> {
+        CoordinatorState all = s.withRollouts(new TreeMap<>(rollouts), order);
+        List<RolloutState> ofCluster = all.inOrder().stream()
+                .filter(other -> other.plan().cluster().equals(cluster))
+                .toList();
+        boolean clusterFull = tooMany(ofCluster.size(), r.plan());
+        if (clusterFull || order.size() > CoordinatorState.MAX_ROLLOUTS) {
+            forgettable(all, clusterFull ? ofCluster : all.inOrder()).ifPresent(id -> {
                 order.remove(id);
                 rollouts.remove(id);
             });
@@ -320,9 +337,9 @@ public final class CoordinatorStateMachine {
     }
 
     /** The oldest rollout that has ended and that nothing else depends on, else the oldest that has ended. */
-    private static Optional<String> forgettable(CoordinatorState s) {
+    private static Optional<String> forgettable(CoordinatorState s, List<RolloutState> candidates) {
         List<RolloutState> ended =
-                s.inOrder().stream().filter(r -> r.status().ended()).toList();
+                candidates.stream().filter(r -> r.status().ended()).toList();
         return ended.stream()
                 .filter(r -> !FailedVersions.remembers(s, r))
                 .findFirst()

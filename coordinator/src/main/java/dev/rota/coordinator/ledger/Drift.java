@@ -138,7 +138,7 @@ public final class Drift {
         drift.forEach((node, what) -> what.forEach(w -> all.add(node + " " + w)));
         return all.isEmpty()
                 ? Optional.empty()
-                : Optional.of("cluster " + cluster + " differs from its recorded state: " + String.join("; ", all)
+                : Optional.of("cluster " + cluster + " differs from its recorded state: " + NameLists.sentences(all)
                         + "; if this is intended, run 'rota nodes accept " + cluster + " --reason TEXT'");
     }
 }

@@ -1,5 +1,6 @@
 package dev.rota.coordinator.plan;
 
+import dev.rota.coordinator.domain.NameLists;
 import java.util.ArrayList;
 import java.util.stream.Collectors;
 import dev.rota.coordinator.domain.inventory.Inventory;
@@ -22,10 +23,10 @@ public final class AvailabilityWarnings {
         nodes.stream().filter(n -> stopped.contains(n.name())).forEach(n -> warnings.add(
                 n.name() + " is stopped at " + in.version(n) + " and will be started" + (omitted.isEmpty() ? "" : "; its turn omits " + omitted)));
         if (upgrade && !in.absent().isEmpty()) {
-            warnings.add("keep " + String.join(", ", in.absent()) + " stopped until upgraded too, unless the old release may run beside the new one");
+            warnings.add("keep " + NameLists.text(in.absent()) + " stopped until upgraded too, unless the old release may run beside the new one");
         }
         in.quorum().filter(q -> in.recipe().availability().quorum() && q.unobserved().size() > in.absent().size()).ifPresent(q -> warnings.add(
-                "members that are not in the inventory count as down and stay unchanged: " + String.join(", ", q.unobserved())));
+                "members that are not in the inventory count as down and stay unchanged: " + NameLists.text(q.unobserved())));
         return warnings;
     }
 }

@@ -1,5 +1,6 @@
 package dev.rota.coordinator.plan;
 
+import dev.rota.coordinator.domain.NameLists;
 import dev.rota.coordinator.domain.plan.NodeSelection;
 import java.util.function.Predicate;
 import dev.rota.coordinator.domain.inventory.Quorum;
@@ -130,7 +131,7 @@ public record PlanInputs(
                 ? Optional.empty()
                 : Optional.of(new Refused(
                         RefusalCode.MEMBERS_DISAGREE,
-                        "the nodes of " + cluster.name() + " do not see each other: " + String.join("; ", apart)
+                        "the nodes of " + cluster.name() + " do not see each other: " + NameLists.sentences(apart)
                                 + "; rejoin them with the product's own commands, then plan again"));
     }
 

@@ -3,21 +3,28 @@ package dev.rota.coordinator.codec;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.rota.contract.Version;
+import dev.rota.coordinator.domain.inventory.RecordedNode;
 import dev.rota.coordinator.fixture.Drive;
 import dev.rota.coordinator.fixture.RandomRun;
 import dev.rota.coordinator.fixture.Situation;
+import dev.rota.coordinator.ledger.ClusterFacts;
 import dev.rota.coordinator.ledger.CoordinatorState;
 import dev.rota.coordinator.ledger.CoordinatorStateMachine;
 import dev.rota.coordinator.ledger.Entry;
+import dev.rota.coordinator.rollout.state.Event;
 import dev.rota.wire.journal.v1.EntryRecord;
 import dev.rota.wire.journal.v1.OutcomeRecord;
 import dev.rota.wire.journal.v1.StateChangeRecord;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Random;
+import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /** What is written at each feature level, and what becomes of records that do not fit. */
@@ -103,6 +110,33 @@ class JournalStateTest {
 
         assertThat(large.get(large.size() * 9 / 10)).isLessThan(2 * small.get(small.size() * 9 / 10));
         assertThat(large.get(large.size() - 1)).isLessThan(10 * small.get(small.size() - 1));
+    }
+
+    @Test
+    void recordsHoldNoObservations() {
+        Drive d = Drive.of(Situation.of("shop", "23.01", "23.04", "n1", "n2"))
+                .until(r -> r.status().ended());
+
+        assertThat(RecordedHistory.of(d.entries()).stream()
+                        .flatMap(r -> JournalState.cause(r).stream())
+                        .flatMap(e -> e instanceof Entry.RolloutChanged c && c.event() instanceof Event.GateObserved g
+                                ? Stream.of(g.view())
+                                : Stream.empty()))
+                .isNotEmpty()
+                .allMatch(Map::isEmpty);
+    }
+
+    @Test
+    void aSnapshotHoldsTheMemberListOfAClusterOnce() throws IOException {
+        List<String> members = IntStream.range(0, 1_000).mapToObj(i -> "member-" + i).toList();
+        SortedMap<String, RecordedNode> recorded = new TreeMap<>();
+        members.forEach(m -> recorded.put(m, new RecordedNode(Version.parse("1.0"), "", "", members, Situation.T0, "", "")));
+        CoordinatorState state = CoordinatorState.empty().withClusterFacts(new ClusterFacts(new TreeMap<>(), recorded));
+
+        byte[] snapshot = RecordedHistory.snapshot(state);
+
+        assertThat(RecordedHistory.content(snapshot).length).isLessThan(100_000);
+        assertThat(SnapshotCodec.decode(snapshot)).isEqualTo(state);
     }
 
     private static List<Integer> changeSizes(int nodes) {

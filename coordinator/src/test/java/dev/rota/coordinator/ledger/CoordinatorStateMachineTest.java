@@ -19,12 +19,15 @@ import dev.rota.coordinator.rollout.state.Effect;
 import dev.rota.coordinator.rollout.state.Event;
 import dev.rota.coordinator.rollout.state.Event.Control;
 import dev.rota.coordinator.rollout.state.GatePurpose;
+import dev.rota.coordinator.rollout.state.RolloutState;
+import dev.rota.coordinator.rollout.state.RolloutStatus;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 class CoordinatorStateMachineTest {
@@ -93,6 +96,27 @@ class CoordinatorStateMachineTest {
         assertThat(state.requests()).hasSize(CoordinatorState.MAX_REQUESTS).doesNotContainKey("q1");
         assertThat(state.plans()).hasSize(CoordinatorState.MAX_PLANS);
         assertThat(state.planOrder()).hasSize(CoordinatorState.MAX_PLANS);
+    }
+
+    @Test
+    void aLargeClusterRetainsFewerPlansAndRollouts() {
+        Situation large = Situation.of(
+                "shop",
+                "23.01",
+                "23.04",
+                IntStream.range(0, 1_000).mapToObj(i -> "n" + i).toArray(String[]::new));
+        apply(new Entry.InventoryDeclared(large.inventory()));
+        Plan first = large.plan();
+
+        for (int i = 0; i < 21; i++) {
+            Plan plan = first.withId("p" + i);
+            apply(new Entry.PlanMade("", plan));
+            RolloutState ended = RolloutState.start("r" + i, plan, "ann", T0).with(new RolloutStatus.Aborted("ann", T0));
+            state = CoordinatorStateMachine.withRollout(state, ended);
+        }
+
+        assertThat(state.planOrder()).hasSize(20).startsWith("p1");
+        assertThat(state.rolloutOrder()).hasSize(20).startsWith("r1");
     }
 
     @Test

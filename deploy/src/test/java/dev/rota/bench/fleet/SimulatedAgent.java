@@ -10,6 +10,8 @@ import dev.rota.wire.agent.v1.AgentMessage;
 import dev.rota.wire.agent.v1.CoordinatorMessage;
 import dev.rota.wire.agent.v1.Heartbeat;
 import dev.rota.wire.agent.v1.Hello;
+import dev.rota.wire.agent.v1.Observation;
+import dev.rota.wire.agent.v1.Observe;
 import dev.rota.wire.agent.v1.Welcome;
 import io.grpc.ManagedChannel;
 import io.grpc.netty.shaded.io.grpc.netty.NettyChannelBuilder;
@@ -179,7 +181,7 @@ final class SimulatedAgent {
             }
             switch (message.getBodyCase()) {
                 case WELCOME -> welcome(message.getWelcome());
-                case OBSERVE -> observe(message.getObserve().getRequestId());
+                case OBSERVE -> observe(message.getObserve());
                 case RUN_STEP ->
                     send(AgentMessage.newBuilder()
                             .setResult(node.run(message.getRunStep()))
@@ -212,8 +214,8 @@ final class SimulatedAgent {
             cancelTimers();
             listener.welcomed();
             every(welcome.getHeartbeatMs(), this::heartbeat);
-            every(welcome.getObserveMs(), () -> observe(0));
-            observe(0);
+            every(welcome.getObserveMs(), () -> observe(Observe.getDefaultInstance()));
+            observe(Observe.getDefaultInstance());
         }
 
         private void unanswered() {
@@ -234,11 +236,16 @@ final class SimulatedAgent {
                     .build());
         }
 
-        private void observe(long request) {
+        private void observe(Observe request) {
+            List<String> voters = request.getVoters() ? node.voters() : List.of();
+            Observation observation = node.look()
+                    .setRequestId(request.getRequestId())
+                    .setAt(Timestamp.newBuilder().setSeconds(System.currentTimeMillis() / 1000))
+                    .setVotersKnown(!voters.isEmpty())
+                    .addAllVoters(voters)
+                    .build();
             send(AgentMessage.newBuilder()
-                    .setObservation(memberLists.apply(node.look()
-                            .setRequestId(request)
-                            .setAt(Timestamp.newBuilder().setSeconds(System.currentTimeMillis() / 1000)).build()))
+                    .setObservation(memberLists.apply(observation))
                     .build());
         }
 

@@ -81,6 +81,11 @@ public final class SimulatedCluster {
             return state();
         }
 
+        @Override
+        public List<String> voters() {
+            return stopped ? List.of() : members;
+        }
+
         private Observation.Builder state() {
             return stopped ? Observation.newBuilder().setMember(name).setUnhealthyReason("stopped") : running.look();
         }

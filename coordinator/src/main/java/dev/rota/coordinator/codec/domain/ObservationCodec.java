@@ -19,7 +19,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.function.UnaryOperator;
 
 /** Converts node observations from wire messages, and to and from journal records. */
 public final class ObservationCodec {
@@ -29,14 +28,16 @@ public final class ObservationCodec {
      * What an agent observed, stamped with the leader's clock.
      *
      * @param before what it observed before: of what has not changed there need not be another copy
-     * @param shared answers an equal list that is there already, or the list itself
+     * @param members the list that the message contains or refers to
+     * @param voters likewise
      */
     public static NodeObservation fromWire(
             String node,
             Observation o,
             Instant at,
             Optional<NodeObservation> before,
-            UnaryOperator<List<String>> shared) {
+            Optional<List<String>> members,
+            Optional<List<String>> voters) {
         return new NodeObservation(
                 node,
                 at,
@@ -47,14 +48,14 @@ public final class ObservationCodec {
                 o.getArtifactSha256(),
                 o.getHealthy(),
                 o.getUnhealthyReason(),
-                o.getMembersKnown() ? Optional.of(shared.apply(List.copyOf(o.getMembersList()))) : Optional.empty(),
+                members,
                 o.getReplicasKnown() ? Optional.of(sorted(o.getReplicasMap())) : Optional.empty(),
                 o.getDiskFreeBytes(),
                 List.copyOf(o.getProblemsList()),
                 o.getProductMs(),
                 o.getMaster().isEmpty() ? Optional.empty() : Optional.of(o.getMaster()),
                 survey(o),
-                o.getVotersKnown() ? Optional.of(shared.apply(List.copyOf(o.getVotersList()))) : Optional.empty(),
+                voters,
                 o.hasStopObjection() ? Optional.of(o.getStopObjection()) : Optional.empty());
     }
 

@@ -3,7 +3,9 @@ package dev.rota.coordinator.codec.domain;
 import dev.rota.contract.Version;
 import dev.rota.coordinator.domain.inventory.RecordedNode;
 import dev.rota.wire.journal.v1.NodesRecordedRecord;
+import dev.rota.wire.journal.v1.RecordedGroupRecord;
 import dev.rota.wire.journal.v1.RecordedNodeRecord;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -18,10 +20,33 @@ public final class RecordedNodeCodec {
         return NodesRecordedRecord.newBuilder().addAllNodes(records(nodes)).build();
     }
 
-    public static List<RecordedNodeRecord> records(Map<String, RecordedNode> nodes) {
+    private static List<RecordedNodeRecord> records(Map<String, RecordedNode> nodes) {
         return nodes.entrySet().stream()
                 .map(e -> encode(e.getKey(), e.getValue()))
                 .toList();
+    }
+
+    /** Stores each distinct member list once. */
+    public static List<RecordedGroupRecord> groups(SortedMap<String, RecordedNode> nodes) {
+        Map<List<String>, SortedMap<String, RecordedNode>> groups = new LinkedHashMap<>();
+        nodes.forEach((name, node) ->
+                groups.computeIfAbsent(node.members(), m -> new TreeMap<>()).put(name, node.withMembers(List.of())));
+        return groups.entrySet().stream()
+                .map(e -> RecordedGroupRecord.newBuilder()
+                        .addAllMembers(e.getKey())
+                        .addAllNodes(records(e.getValue()))
+                        .build())
+                .toList();
+    }
+
+    /** The nodes of a group share one instance of its member list. */
+    public static SortedMap<String, RecordedNode> decodeGroups(List<RecordedGroupRecord> groups) {
+        SortedMap<String, RecordedNode> nodes = new TreeMap<>();
+        for (RecordedGroupRecord group : groups) {
+            List<String> members = List.copyOf(group.getMembersList());
+            decode(group.getNodesList()).forEach((name, node) -> nodes.put(name, node.withMembers(members)));
+        }
+        return nodes;
     }
 
     public static SortedMap<String, RecordedNode> decode(NodesRecordedRecord r) {

@@ -4,6 +4,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.SortedSet;
 import java.util.TreeSet;
 
 /** Finds disagreements between the member lists reported by a cluster's nodes. */
@@ -14,15 +16,18 @@ public final class MembershipCheck {
     public static List<String> disagreements(Inventory.Cluster cluster, Map<String, NodeObservation> view) {
         TreeSet<String> expected = new TreeSet<>();
         cluster.nodeNames().forEach(n -> observed(view, n).filter(o -> !o.stopped()).ifPresent(o -> expected.add(o.member())));
+        MemberListCache<Optional<MemberMismatch>> compared = new MemberListCache<>();
         List<String> sentences = new ArrayList<>();
         for (String node : cluster.nodeNames()) {
             Optional<List<String>> listed = observed(view, node).filter(o -> !o.stopped()).flatMap(NodeObservation::members);
-            if (listed.isPresent() && !new TreeSet<>(listed.get()).containsAll(expected)) {
-                sentences.add(
-                        "expected members " + expected + " on " + node + ", found " + new TreeSet<>(listed.get()));
-            }
+            listed.flatMap(list -> compared.computeIfAbsent(list, l -> missing(expected, new TreeSet<>(l))))
+                    .ifPresent(mismatch -> sentences.add(mismatch.sentence(node)));
         }
         return sentences;
+    }
+
+    private static Optional<MemberMismatch> missing(SortedSet<String> expected, SortedSet<String> listed) {
+        return listed.containsAll(expected) ? Optional.empty() : Optional.of(MemberMismatch.of(expected, listed, Set.of()));
     }
 
     /** Whether a node is alone: others list their members, and neither do they list it nor it them. */

@@ -19,19 +19,23 @@ public final class FailureDomains {
         this.domains = Collections.unmodifiableSortedMap(domains);
     }
 
-    /** Of the members of a plan. */
-    public static FailureDomains of(Plan plan) {
-        SortedMap<String, String> zones = new TreeMap<>();
-        plan.members().forEach(m -> zones.put(m.node(), m.zone()));
-        return of(zones);
+    /** The domains of some members of a plan. */
+    public static SortedSet<String> among(Plan plan, Collection<String> nodes) {
+        boolean known = plan.members().stream().anyMatch(m -> !m.zone().isEmpty());
+        SortedSet<String> domains = new TreeSet<>();
+        nodes.forEach(n -> domains.add(name(n, plan.member(n).zone(), known)));
+        return domains;
+    }
+
+    private static String name(String node, String zone, boolean zonesKnown) {
+        return !zonesKnown ? "" : zone.isEmpty() ? "node " + node + " without a zone" : "zone " + zone;
     }
 
     /** Of nodes with their zones; a node without one has an empty one. */
     public static FailureDomains of(SortedMap<String, String> zones) {
         boolean known = zones.values().stream().anyMatch(z -> !z.isEmpty());
         SortedMap<String, String> domains = new TreeMap<>();
-        zones.forEach((node, zone) ->
-                domains.put(node, !known ? "" : zone.isEmpty() ? "node " + node + " without a zone" : "zone " + zone));
+        zones.forEach((node, zone) -> domains.put(node, name(node, zone, known)));
         return new FailureDomains(domains);
     }
 

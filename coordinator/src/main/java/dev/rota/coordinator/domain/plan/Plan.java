@@ -4,6 +4,7 @@ import dev.rota.contract.Phase;
 import dev.rota.contract.Recipe.GateSettings;
 import dev.rota.contract.Recipe.On;
 import dev.rota.contract.Version;
+import dev.rota.coordinator.domain.KeyedList;
 import dev.rota.coordinator.domain.Mode;
 import dev.rota.coordinator.domain.monitoring.MonitoringPolicy;
 import java.time.Duration;
@@ -63,7 +64,7 @@ public record Plan(
             }
         }
         hops = List.copyOf(hops);
-        members = List.copyOf(members);
+        members = KeyedList.copyOf(members, Member::node);
         batches = List.copyOf(batches);
         basis = Collections.unmodifiableSortedMap(new TreeMap<>(basis));
     }
@@ -185,27 +186,36 @@ public record Plan(
     public record Batch(String title, List<Lane> lanes, boolean safePoint) {
         /** Copies the lanes. */
         public Batch {
-            lanes = List.copyOf(lanes);
+            lanes = KeyedList.copyOf(lanes, Lane::node);
         }
 
         /** Whether any node has a step of that phase. */
         public boolean has(Phase phase) {
-            return lanes.stream().flatMap(l -> l.steps().stream()).anyMatch(s -> s.phase() == phase);
+            for (Lane lane : lanes) {
+                for (PlannedStep step : lane.steps()) {
+                    if (step.phase() == phase) {
+                        return true;
+                    }
+                }
+            }
+            return false;
         }
 
         /** Whether all its steps are compensations. */
         public boolean undoes() {
-            return lanes.stream().flatMap(l -> l.steps().stream()).allMatch(PlannedStep::undo);
+            for (Lane lane : lanes) {
+                for (PlannedStep step : lane.steps()) {
+                    if (!step.undo()) {
+                        return false;
+                    }
+                }
+            }
+            return true;
         }
 
         /** The lane of a node, if it has one in this batch. */
         public Optional<Lane> lane(String node) {
-            for (Lane l : lanes) {
-                if (l.node().equals(node)) {
-                    return Optional.of(l);
-                }
-            }
-            return Optional.empty();
+            return KeyedList.copyOf(lanes, Lane::node).find(node);
         }
     }
 
@@ -262,12 +272,9 @@ public record Plan(
 
     /** The member of a node. */
     public Member member(String node) {
-        for (Member m : members) {
-            if (m.node().equals(node)) {
-                return m;
-            }
-        }
-        throw new IllegalArgumentException("node " + node + " is not in plan " + id);
+        return KeyedList.copyOf(members, Member::node)
+                .find(node)
+                .orElseThrow(() -> new IllegalArgumentException("node " + node + " is not in plan " + id));
     }
 
     /** This plan under its content address. */

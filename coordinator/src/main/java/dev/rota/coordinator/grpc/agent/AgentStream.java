@@ -133,6 +133,7 @@ final class AgentStream implements StreamObserver<AgentMessage> {
     private Welcome welcome() {
         return Welcome.newBuilder()
                 .setTerm(events.term())
+                .setAcceptsUnchangedLists(true)
                 .setCoordinatorVersion(settings.version())
                 .setHeartbeatMs((int) settings.heartbeat().toMillis())
                 .setObserveMs((int) settings.observe().toMillis())

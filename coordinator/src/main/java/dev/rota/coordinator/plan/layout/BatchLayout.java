@@ -1,5 +1,6 @@
 package dev.rota.coordinator.plan.layout;
 
+import dev.rota.coordinator.domain.NameLists;
 import java.util.Comparator;
 import java.util.stream.Stream;
 import dev.rota.contract.OperationKind;
@@ -71,7 +72,7 @@ public final class BatchLayout {
         BatchLayout l = new BatchLayout(recipe, turns.stream().flatMap(List::stream).toList(), estimates, scope);
         l.prepare();
         for (List<String> turn : turns) {
-            l.some(l.kind.label() + " " + String.join(", ", turn), turn, SOFT_TURN, true);
+            l.some(l.kind.label() + " " + NameLists.text(turn), turn, SOFT_TURN, true);
         }
         l.finish();
         return List.copyOf(l.batches);

@@ -1,5 +1,6 @@
 package dev.rota.coordinator.plan.layout;
 
+import dev.rota.coordinator.domain.NameLists;
 import dev.rota.coordinator.domain.inventory.Inventory;
 import dev.rota.coordinator.domain.inventory.NodeObservation;
 import dev.rota.coordinator.domain.plan.Canaries;
@@ -197,7 +198,7 @@ public final class TurnOrder {
         SortedMap<String, String> sentences = new TreeMap<>();
         for (String n : some) {
             List<String> others = some.stream().filter(o -> !o.equals(n)).toList();
-            sentences.put(n, "in parallel with " + String.join(", ", others) + where);
+            sentences.put(n, "in parallel with " + NameLists.text(others) + where);
         }
         turns.add(new Turn(List.copyOf(some), Why.SIDE_BY_SIDE, sentences));
     }
@@ -236,7 +237,7 @@ public final class TurnOrder {
                     + (there
                             ? " already runs the target version"
                             : " is not a node of " + in.cluster().name()) + "; nodes to upgrade: "
-                    + String.join(", ", todo));
+                    + NameLists.text(todo));
         }
         int canaries = Math.max(request.count(), request.nodes().size());
         return canaries > 0 && canaries >= todo.size()

@@ -112,6 +112,9 @@ final class CalendarGate {
 
     /** Nodes that were about to go out stay in service when they may not any more. */
     static RolloutState keepInService(RolloutState state, Instant now) {
+        if (state.admission().equals(CalendarAdmission.FREE)) {
+            return state;
+        }
         RolloutState s = state;
         for (String node : state.nodes().keySet()) {
             if (s.node(node) instanceof Gating g

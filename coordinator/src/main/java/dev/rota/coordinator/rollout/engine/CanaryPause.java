@@ -1,6 +1,7 @@
 package dev.rota.coordinator.rollout.engine;
 
 import dev.rota.contract.Phase;
+import dev.rota.coordinator.domain.NameLists;
 import dev.rota.coordinator.domain.plan.Plan;
 import dev.rota.coordinator.domain.plan.PlannedHop;
 import dev.rota.coordinator.rollout.state.GatePurpose;
@@ -56,7 +57,7 @@ public record CanaryPause(Instant since, List<String> canaries) {
                 .map(Plan.Lane::node)
                 .toList();
         if (!rest.isEmpty()) {
-            lines.add("next: " + String.join(", ", rest));
+            lines.add("next: " + NameLists.text(rest));
         }
         return lines;
     }

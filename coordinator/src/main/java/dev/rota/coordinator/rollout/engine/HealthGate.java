@@ -1,5 +1,8 @@
 package dev.rota.coordinator.rollout.engine;
 
+import dev.rota.coordinator.domain.NameLists;
+import dev.rota.coordinator.domain.inventory.MemberListCache;
+import dev.rota.coordinator.domain.inventory.MemberMismatch;
 import dev.rota.coordinator.rollout.cluster.FinalizeRules;
 import dev.rota.coordinator.rollout.cluster.QuorumRules;
 import dev.rota.coordinator.domain.plan.Safeguards;
@@ -211,7 +214,7 @@ final class HealthGate {
         if (out > 0 && out + 1 > plan.maxUnavailable()) {
             add(
                     HoldCode.NO_SLOT,
-                    String.join(", ", absent) + (out == 1 ? " is" : " are")
+                    NameLists.text(absent) + (out == 1 ? " is" : " are")
                             + " already out of service, and --max-unavailable is " + plan.maxUnavailable(),
  blocking.isEmpty() ? "" : blocking.get(0));
         }
@@ -226,14 +229,14 @@ final class HealthGate {
             add(
                     HoldCode.NO_SLOT,
                     "fewer than " + plan.minServing() + " nodes (--min-serving) would serve without "
- + String.join(", ", missing));
+ + NameLists.text(missing));
         }
-        SortedSet<String> domains = FailureDomains.of(plan).of(then);
+        SortedSet<String> domains = FailureDomains.among(plan, then);
         if (domains.size() > 1) {
             add(
                     HoldCode.NO_SLOT,
                     "nodes of " + String.join(" and ", domains) + " would be out of service at once: "
-                            + String.join(", ", then));
+                            + NameLists.text(then));
         }
     }
 
@@ -292,12 +295,9 @@ final class HealthGate {
         if (ownOptional) {
             either.add(plan.member(node).member());
         }
-        Optional<List<String>> right = Optional.empty();
+        MemberListCache<Optional<MemberMismatch>> compared = new MemberListCache<>();
         for (String n : members.keySet()) {
             NodeObservation o = view.get(n);
-            if (o != null && right.isPresent() && o.members().equals(right)) {
-                continue;
-            }
             if ((n.equals(node) && ownOptional) || unasked.contains(n) || (!n.equals(node) && excused(n))) {
                 continue;
             }
@@ -307,16 +307,19 @@ final class HealthGate {
                 }
                 continue;
             }
-            Optional<TreeSet<String>> listed = o.members().map(TreeSet::new);
-            if (listed.isEmpty()) {
+            if (o.members().isEmpty()) {
                 add(HoldCode.MEMBERS_DISAGREE, n + " reports no member list");
-            } else if (!listed.get().equals(expected)
-                    && !agrees(without(listed.get(), either), without(expected, either))) {
-                add(HoldCode.MEMBERS_DISAGREE, "expected members " + expected + " on " + n + ", found " + listed.get());
-            } else {
-                right = o.members();
+                continue;
             }
+            compared.computeIfAbsent(o.members().get(), list -> mismatch(new TreeSet<>(list), expected, either))
+                    .ifPresent(m -> add(HoldCode.MEMBERS_DISAGREE, m.sentence(n)));
         }
+    }
+
+    private Optional<MemberMismatch> mismatch(SortedSet<String> listed, SortedSet<String> expected, Set<String> either) {
+        return listed.equals(expected) || agrees(without(listed, either), without(expected, either))
+                ? Optional.empty()
+                : Optional.of(MemberMismatch.of(expected, listed, either));
     }
 
     /** Members that the plan does not have are tolerated where they count against the quorum, or may be its absent nodes. */

@@ -19,6 +19,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedSet;
@@ -62,8 +63,15 @@ public final class ParallelTurnRules {
         if (!goesOut && !MEMBERSHIP.contains(step.phase())) {
             return Optional.empty();
         }
+        // The usual case in a wide batch, and much cheaper than the search below.
+        Optional<String> changing = lanes(s).filter(n -> !n.equals(node) && changesMembers(s.node(n))).findFirst();
+        if (changing.isPresent()) {
+            return changing;
+        }
         boolean onward = !step.back() && (goesOut || step.phase() == Phase.LEAVE);
-        return s.nodes().keySet().stream()
+        return s.nodes().entrySet().stream()
+                .filter(e -> !(e.getValue() instanceof NodeState.Waiting) || out(s, e.getKey()))
+                .map(Map.Entry::getKey)
                 .filter(n -> !n.equals(node))
                 .filter(n -> changesMembers(s.node(n))
                         || (unsure(s, n) && !goesBefore(s, node, n))
@@ -197,9 +205,8 @@ public final class ParallelTurnRules {
     }
 
     private static int lastDone(RolloutState s, String node, Phase phase) {
-        return s.history().stream()
-                .filter(r ->
-                        r.node().equals(node) && r.phase() == phase && r.gate().isEmpty())
+        return s.historyOf(node).stream()
+                .filter(r -> r.phase() == phase && r.gate().isEmpty())
                 .filter(r -> r.outcome() == StepReport.Outcome.DONE)
                 .mapToInt(StepRecord::attempt)
                 .max()

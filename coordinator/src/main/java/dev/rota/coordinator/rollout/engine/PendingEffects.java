@@ -35,6 +35,19 @@ public final class PendingEffects {
         return List.copyOf(effects);
     }
 
+    /** The gates among the effects of the state. */
+    public static List<Effect.ObserveGate> gates(RolloutState state) {
+        List<Effect.ObserveGate> gates = new ArrayList<>();
+        if (!state.status().ended()) {
+            state.nodes().forEach((node, s) -> {
+                if (s instanceof NodeState.Gating g) {
+                    gates.add(look(state, node, g));
+                }
+            });
+        }
+        return gates;
+    }
+
     private static Effect step(RolloutState state, String node, NodeState.Working w) {
         StepKey key = new StepKey(state.id(), node, w.phase(), w.attempt());
         Optional<Plan.PlannedStep> step = step(state, node, w.step());
@@ -47,7 +60,7 @@ public final class PendingEffects {
                 step.filter(Plan.PlannedStep::undo).isPresent());
     }
 
-    private static Effect look(RolloutState state, String node, NodeState.Gating g) {
+    private static Effect.ObserveGate look(RolloutState state, String node, NodeState.Gating g) {
         Duration initial =
                 g.purpose() == GatePurpose.VERIFY ? state.plan().gate().initial() : Duration.ZERO;
         boolean takesOut = g.purpose() == GatePurpose.TAKE_OUT || g.purpose() == GatePurpose.LEAVE;

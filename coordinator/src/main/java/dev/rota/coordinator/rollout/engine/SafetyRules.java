@@ -92,7 +92,7 @@ public final class SafetyRules {
         if (out.size() < 2) {
             return Optional.empty();
         }
-        SortedSet<String> domains = FailureDomains.of(plan).of(out);
+        SortedSet<String> domains = FailureDomains.among(plan, out);
         return domains.size() > 1
                 ? broken(1, after, "nodes of " + String.join(" and ", domains) + " would be out of service at once")
                 : Optional.empty();
@@ -319,7 +319,12 @@ public final class SafetyRules {
             return broken(15, after, "the rollout would continue although a node was rolled back");
         }
         boolean sameBatch = after.batch() == before.batch();
-        for (String n : after.nodes().keySet()) {
+        for (Map.Entry<String, NodeState> e : after.nodes().entrySet()) {
+            if (e.getValue() instanceof NodeState.Waiting) {
+                // Its position is behind every step.
+                continue;
+            }
+            String n = e.getKey();
             boolean turned =
                     after.rollbacks().containsKey(n) && !before.rollbacks().containsKey(n);
             boolean traded = after.amendments().size() > before.amendments().size() && before.lane(n).isEmpty();
@@ -375,6 +380,9 @@ public final class SafetyRules {
     }
 
     static Optional<Violation> dischargedByItsUndo(RolloutState before, RolloutState after) {
+        if (before.compensations().equals(after.compensations())) {
+            return Optional.empty();
+        }
         List<StepRecord> now =
                 after.history().subList(before.history().size(), after.history().size());
         List<Compensation> gone = new ArrayList<>(before.compensations());

@@ -2,6 +2,7 @@ package dev.rota.coordinator.rollout.state;
 
 import dev.rota.contract.Phase;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
@@ -94,6 +95,9 @@ public sealed interface NodeState {
             List<String> evidence,
             GateTrace trace)
             implements NodeState {
+        /** Every parallel lane journals its evidence, and each node of the cluster may add a line. */
+        private static final int MAX_EVIDENCE = 50;
+
         /** Copies the evidence. */
         public Gating {
             evidence = List.copyOf(evidence);
@@ -132,7 +136,11 @@ public sealed interface NodeState {
 
         public Gating failing(Instant now, List<GateProblem> why) {
             Instant from = passingSince.isPresent() ? now : failingSince;
-            List<String> sentences = why.stream().map(GateProblem::sentence).toList();
+            List<String> sentences = new ArrayList<>();
+            why.stream().limit(MAX_EVIDENCE).forEach(problem -> sentences.add(problem.sentence()));
+            if (why.size() > MAX_EVIDENCE) {
+                sentences.add("and " + (why.size() - MAX_EVIDENCE) + " more problems");
+            }
             return new Gating(
                     step, phase, purpose, attempt, since, Optional.empty(), from, sentences, trace.and(now, why));
         }

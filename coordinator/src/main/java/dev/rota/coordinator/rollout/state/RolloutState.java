@@ -79,7 +79,7 @@ public record RolloutState(
     public RolloutState {
         nodes = ImmutableSorted.copyOf(nodes);
         attempts = ImmutableSorted.copyOf(attempts);
-        history = List.copyOf(history);
+        history = StepRecords.copyOf(history);
         added = List.copyOf(added);
         rollbacks = ImmutableSorted.copyOf(rollbacks);
         skipped = List.copyOf(skipped);
@@ -196,6 +196,11 @@ public record RolloutState(
         return facts.outOfService().contains(node) || EFFECTS.stream().anyMatch(phase -> begun(node, phase));
     }
 
+    /** The ended steps and gates of one node, oldest first. */
+    public List<StepRecord> historyOf(String node) {
+        return StepRecords.copyOf(history).of(node);
+    }
+
     /** How often the phase of the node was started. */
     public int attempts(String node, Phase phase) {
         return attempts.getOrDefault(node + "/" + phase.label(), 0);
@@ -203,11 +208,8 @@ public record RolloutState(
 
     /** How often the phase of the node was started before that batch, as far as it was ever done since. */
     public int attemptsBefore(int firstBatch, String node, Phase phase) {
-        return history.stream()
-                .filter(r -> r.batch() < firstBatch
-                        && r.node().equals(node)
-                        && r.phase() == phase
-                        && r.gate().isEmpty())
+        return historyOf(node).stream()
+                .filter(r -> r.batch() < firstBatch && r.phase() == phase && r.gate().isEmpty())
                 .mapToInt(StepRecord::attempt)
                 .max()
                 .orElse(0);
@@ -250,8 +252,7 @@ public record RolloutState(
 
     public RolloutState with(StepRecord r) {
         Draft d = new Draft(this);
-        d.history = new ArrayList<>(history);
-        d.history.add(r);
+        d.history = StepRecords.copyOf(history).plus(List.of(r));
         return d.state();
     }
 

@@ -18,10 +18,13 @@ import java.util.concurrent.ConcurrentHashMap;
 
 /** Tracks the connection status and latest report of each configured agent. Thread-safe. */
 public final class LiveNodes {
+    private static final LiveNode UNKNOWN = LiveNode.unknown();
+
     private final Map<String, Inventory.Cluster> clusterOfNode = new HashMap<>();
     private final Map<String, LiveNode> nodes = new ConcurrentHashMap<>();
     private final Map<String, AgentClock> agentClocks = new ConcurrentHashMap<>();
-    private final MemberListInterner memberLists = new MemberListInterner();
+    private final MemberLists members = new MemberLists();
+    private final MemberLists voters = new MemberLists();
     private final Clock clock;
     private final ClockSkewMonitor clocks;
 
@@ -33,7 +36,7 @@ public final class LiveNodes {
     }
 
     public LiveNode of(String name) {
-        return nodes.getOrDefault(name, LiveNode.unknown());
+        return nodes.getOrDefault(name, UNKNOWN);
     }
 
     public AgentClock clockOf(String node) {
@@ -59,6 +62,8 @@ public final class LiveNodes {
     }
 
     public void connected(String node, Hello hello) {
+        members.forget(node);
+        voters.forget(node);
         Instant now = clock.now();
         nodes.compute(
                 node,
@@ -111,7 +116,16 @@ public final class LiveNodes {
                 .map(Inventory.Cluster::name)
                 .orElse("");
         NodeObservation seen = ObservationCodec.fromWire(
-                node, o, clock.now(), of(node).observation(), list -> memberLists.shared(cluster, list));
+                node,
+                o,
+                clock.now(),
+                of(node).observation(),
+                o.getMembersKnown()
+                        ? members.resolve(cluster, node, o.getMembersUnchanged(), o.getMembersList())
+                        : Optional.empty(),
+                o.getVotersKnown()
+                        ? voters.resolve(cluster, node, o.getVotersUnchanged(), o.getVotersList())
+                        : Optional.empty());
         nodes.computeIfPresent(node, (k, old) -> old.observed(seen, o.getStaleModulesList()));
         return seen;
     }

@@ -83,6 +83,9 @@ public final class Dispatcher {
     private final Set<Sent> sent = new HashSet<>();
     private final Map<Effect.ObserveGate, Gate> gates = new LinkedHashMap<>();
     private final ObservationCache recent = new ObservationCache();
+    private final SharedRounds sharedRounds;
+    private final CheckedHistories histories = new CheckedHistories();
+
     private long term;
     private long settledTerm;
     private Instant leaderSince = Instant.MIN;
@@ -117,6 +120,7 @@ public final class Dispatcher {
         this.clock = clock;
         this.propose = propose;
         this.goOn = goOn;
+        this.sharedRounds = new SharedRounds(clock);
     }
 
     private record Sent(StepKey key, String executor) {}
@@ -176,7 +180,7 @@ public final class Dispatcher {
         Set<String> unheard = rollout.nodes().keySet().stream()
                 .filter(node -> liveNodes.of(node).history().isEmpty())
                 .collect(Collectors.toSet());
-        Optional<String> conflict = RestoreCheck.evidence(rollout, liveNodes::of);
+        Optional<String> conflict = histories.conflict(rollout, liveNodes::of);
         for (Effect.RunStep step : steps) {
             recent.done(rollout.id(), step.key().phase());
             if (conflict.isPresent()) {
@@ -205,11 +209,11 @@ public final class Dispatcher {
      */
     public void watch(RolloutState speculative) {
         if (term != 0) {
-            watch(speculative, PendingEffects.of(speculative));
+            watch(speculative, PendingEffects.gates(speculative));
         }
     }
 
-    private void watch(RolloutState rollout, List<Effect> wanted) {
+    private void watch(RolloutState rollout, List<? extends Effect> wanted) {
         gates.entrySet().removeIf(e -> {
             boolean over = e.getKey().rolloutId().equals(rollout.id()) && !wanted.contains(e.getKey());
             if (over) {
@@ -238,6 +242,8 @@ public final class Dispatcher {
         gates.values().forEach(g -> g.next.cancel(false));
         gates.clear();
         recent.forgetAll();
+        sharedRounds.clear();
+        histories.clear();
     }
 
     /** Lets the agents fetch what the first hop of a plan will need; what does not arrive is fetched by the rollout. */
@@ -377,11 +383,13 @@ public final class Dispatcher {
             gate.next = schedule(rollout, look, FIRST_PAUSE);
         } else if (look.purpose() == GatePurpose.TAKE_OUT) {
             blockers.ask(rollout, answers -> takeOut(rollout, look, nodes, answers));
-        } else {
-            looks.start(nodes, questions(rollout, look), "", view -> {
-                recent.seen(look, now, view);
+        } else if (look.purpose() == GatePurpose.VERIFY || look.purpose() == GatePurpose.STOP) {
+            sharedRounds.observe(look, done -> looks.start(nodes, questions(rollout, look), "", done), (asked, view) -> {
+                recent.seen(look, asked, view);
                 looked(rollout, look, view, List.of());
             });
+        } else {
+            looks.start(nodes, questions(rollout, look), "", view -> looked(rollout, look, view, List.of()));
         }
     }
 
@@ -392,9 +400,38 @@ public final class Dispatcher {
         boolean asksProduct = rollout.plan().safeguards().okToStop();
         Optional<SortedMap<String, NodeObservation>> seen = connected && !asksProduct && gates.containsKey(look) ? recent.forGate(look, clock.now()) : Optional.empty();
         if (seen.isPresent()) {
-            looked(rollout, look, seen.get(), answers);
+            takeOutInTurn(rollout, look, seen.get(), answers);
+        } else if (asksProduct) {
+            looks.start(nodes, questions(rollout, look), look.node(), view -> looked(rollout, look, view, answers));
         } else {
-            looks.start(nodes, questions(rollout, look), asksProduct ? look.node() : "", view -> looked(rollout, look, view, answers));
+            looks.start(nodes, questions(rollout, look), "", view -> takeOutInTurn(rollout, look, view, answers));
+        }
+    }
+
+    /**
+     * Evaluates a take-out gate, and then on the same observations each one that the engine opens as a result. The engine opens them one
+     * at a time and counts the nodes that have passed as out of service. No step can be dispatched in between, because this is one task
+     * of the event loop.
+     */
+    private void takeOutInTurn(
+            RolloutState rollout,
+            Effect.ObserveGate first,
+            SortedMap<String, NodeObservation> view,
+            List<BlockerResult> answers) {
+        Instant expiry = clock.now().plus(ObservationCache.LONGEST);
+        Set<Effect.ObserveGate> known = new HashSet<>(gates.keySet());
+        looked(rollout, first, view, answers);
+        SortedMap<String, NodeObservation> reused = ObservationCache.reused(view);
+        while (!clock.now().isAfter(expiry)) {
+            Optional<Effect.ObserveGate> next = gates.keySet().stream()
+                    .filter(g -> g.purpose() == GatePurpose.TAKE_OUT && !known.contains(g))
+                    .filter(g -> g.rolloutId().equals(first.rolloutId()))
+                    .findFirst();
+            if (next.isEmpty()) {
+                return;
+            }
+            known.add(next.get());
+            looked(rollout, next.get(), reused, answers);
         }
     }
 
@@ -422,6 +459,7 @@ public final class Dispatcher {
         Gate gate = gates.get(look);
         if (gate != null) {
             Recipe.GateSettings settings = rollout.plan().gate();
+            gate.next.cancel(false);
             gate.next = schedule(rollout, look, gate.pause);
             Duration doubled = gate.pause.multipliedBy(2);
             gate.pause = doubled.compareTo(settings.every()) < 0 ? doubled : settings.every();

@@ -30,10 +30,9 @@ final class ExecutionTokens {
     /** The token of a step in progress or with a recorded result. */
     static Optional<String> recorded(RolloutState rollout, StepKey key) {
         return awaited(rollout, key)
-                .or(() -> rollout.history().stream()
+                .or(() -> rollout.historyOf(key.node()).stream()
                         .filter(r -> r.phase() == key.phase()
                                 && r.attempt() == key.attempt()
-                                && r.node().equals(key.node())
                                 && r.gate().isEmpty())
                         .findFirst()
                         .map(r -> of(rollout, r.startedAt())));

@@ -57,9 +57,14 @@ final class ObservationCache {
                 || now.isAfter(view.asked.plus(LONGEST))) {
             return Optional.empty();
         }
-        SortedMap<String, NodeObservation> nodes = new TreeMap<>();
-        view.nodes.forEach((node, o) -> nodes.put(node, o.withProductMs(0)));
-        return Optional.of(nodes);
+        return Optional.of(reused(view.nodes));
+    }
+
+    /** The observations for a further gate. The product's time was counted for the first one. */
+    static SortedMap<String, NodeObservation> reused(SortedMap<String, NodeObservation> view) {
+        SortedMap<String, NodeObservation> nodes = new TreeMap<>(view);
+        nodes.replaceAll((node, o) -> o.withProductMs(0));
+        return nodes;
     }
 
     void forgetAll() {

@@ -17,6 +17,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.stream.Stream;
@@ -37,7 +38,7 @@ public final class RestoreCheck {
     public static Optional<String> conflict(RolloutState rollout, Function<String, LiveNode> nodes) {
         return rollout.status().ended()
                 ? Optional.empty()
-                : evidence(rollout, nodes).map(e -> message(rollout, e));
+                : evidence(rollout, rollout.nodes().keySet(), nodes).map(e -> message(rollout, e));
     }
 
     /** What a rollout waits for, given what its agents have reported. */
@@ -68,14 +69,14 @@ public final class RestoreCheck {
                 .orElse(why);
     }
 
-    /** What shows that the rollout is outdated, if anything does. */
-    static Optional<String> evidence(RolloutState rollout, Function<String, LiveNode> nodes) {
+    /** What shows that the rollout is outdated, if anything does. Only the histories of the given agents are compared. */
+    static Optional<String> evidence(RolloutState rollout, Set<String> agents, Function<String, LiveNode> nodes) {
         for (StepRecord step : rollout.history()) {
             if (step.outcome() == StepReport.Outcome.REFUSED && step.facts().containsKey(FACT)) {
                 return Optional.ofNullable(step.facts().get(FACT));
             }
         }
-        for (String node : rollout.nodes().keySet()) {
+        for (String node : agents) {
             for (AcceptedStep step :
                     nodes.apply(node).history().map(StepHistory::getStepsList).orElse(List.of())) {
                 if (isMissing(rollout, step)) {

@@ -188,7 +188,7 @@ public final class RolloutViews {
         NodeProgress.Builder b = NodeProgress.newBuilder()
                 .setNode(node)
                 .setOutOfService(s.facts().outOfService().contains(node));
-        s.history().stream().filter(r -> r.node().equals(node)).forEach(r -> {
+        s.historyOf(node).forEach(r -> {
             if (r.gate().isPresent()) {
                 b.addGates(record(s, r).setMessage(r.gate().get().label()));
             } else {

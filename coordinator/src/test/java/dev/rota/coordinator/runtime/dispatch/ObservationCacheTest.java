@@ -74,7 +74,8 @@ class ObservationCacheTest {
                 "JOIN",
                 "VERIFY",
                 "EXPAND",
-                "CONTRACT"
+                "CONTRACT",
+                "FINALIZE"
             })
     void aStepThatChangesWhatWasSeenMakesItWorthNothing(Phase phase) {
         verified();
@@ -98,7 +99,8 @@ class ObservationCacheTest {
                 "JOIN",
                 "VERIFY",
                 "EXPAND",
-                "CONTRACT"
+                "CONTRACT",
+                "FINALIZE"
             })
     void aStepThatDoesNotLeavesItAsItIs(Phase phase) {
         verified();
