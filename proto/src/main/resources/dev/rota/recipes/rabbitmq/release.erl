@@ -13,6 +13,7 @@ try
         {Name, #{stability := required} = Flag} <- Flags, maps:get(require_level, Flag, hard) =:= hard]
   end
 catch
+  error:undef -> Fail("the release does not load on the installed Erlang/OTP ~s; upgrade Erlang first", [erlang:system_info(otp_release)]);
   _:Reason -> Fail("the release cannot be used with the installed Erlang/OTP ~s: ~0p", [erlang:system_info(otp_release), Reason])
 end,
 halt().
