@@ -152,6 +152,7 @@ public final class Demo implements Operator.Desk {
     private Optional<String> upgradable(int exit) {
         if (exit != 0
                 || options.rollback()
+                || stage.product().releases().isEmpty()
                 || !options.packaged().map(PackagedSetup::upgradable).orElse(true)) {
             return Optional.empty();
         }

@@ -20,7 +20,6 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.atomic.AtomicReference;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.MethodOrderer;
@@ -207,16 +206,16 @@ class EtcdIT {
 
     /** Only the leader transfers its role, and etcd changes its members only after they have been connected for some seconds. */
     private JsonObject call(String method, Map<String, ?> arguments) throws IOException, InterruptedException {
-        AtomicReference<Optional<JsonObject>> answer = new AtomicReference<>(Optional.empty());
+        List<JsonObject> answers = new ArrayList<>();
         Until.holds("a member accepts " + method, Scene.LONG, () -> {
             for (String node : etcd.nodes()) {
-                answer.set(etcd.member(node).gateway().call(method, arguments));
-                if (answer.get().isPresent()) {
+                etcd.member(node).gateway().call(method, arguments).ifPresent(answers::add);
+                if (!answers.isEmpty()) {
                     return true;
                 }
             }
             return false;
         });
-        return answer.get().orElseThrow();
+        return answers.get(0);
     }
 }

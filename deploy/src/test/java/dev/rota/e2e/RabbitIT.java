@@ -122,6 +122,7 @@ class RabbitIT {
                 "rabbitmq",
                 "--phase=check",
                 "--yes",
+                "--set=release.previous=" + stage.product().defaultTarget(),
                 "--set=release.version=" + NEXT_SERIES,
                 "--config=" + site.directory().resolve("rota/n1.yaml"));
     }
