@@ -1,6 +1,6 @@
 #!/bin/sh
 # Upgrades a real cluster on this machine, under load, with everything Rota has: a coordinator, an agent for each node, the rota
-# command. Needs nothing but a JDK (and Debian's packages for all products but the sample); everything stays on loopback or in private
+# command. Needs nothing but a JDK (and Debian's or conda-forge's packages for all products but the sample); everything stays on loopback or in private
 # network namespaces and is stopped at the end. deploy/demo.sh --help lists the options.
 set -eu
 repo=$(cd "$(dirname "$0")/.." && pwd -P)
