@@ -24,8 +24,14 @@ final class AvailabilityReader {
                 root.get("quorum").map(n -> n.oneOf("majority", "none").equals("majority")).orElse(false),
                 root.get("voters").map(n -> new QueryReader(templates).each(n, "member")),
                 root.get("ok_to_stop").map(new ConditionReader(templates, membersKnown)::list).orElse(List.of()),
-                whileStopped.filter(n -> n.is(REFUSE)).isEmpty(),
+                rollbackWhileMixed(root),
+ whileStopped.filter(n -> n.is(REFUSE)).isEmpty(),
  whileStopped.filter(n -> !n.is(REFUSE)).map(AvailabilityReader::phases).orElse(Set.of()));
+    }
+
+    /** Whether the key {@code downgrade} has its third value. */
+    static boolean rollbackWhileMixed(YamlMap root) {
+        return root.get("downgrade").filter(n -> n.is("while-mixed")).isPresent();
     }
 
     private static Set<Phase> phases(YamlNode node) {

@@ -170,15 +170,16 @@ public record Recipe(
      * @param quorum the product works only while a majority of its members runs
      * @param voters lists the members that vote, dead ones included; group {@code member}
      * @param okToStop conditions that must hold on a node before it is taken out
+     * @param rollbackWhileMixed the old release reads a node's data as long as some node has not run the new one
      * @param stoppedNodes whether a node may take its turn while its product is stopped
      * @param whileStopped those of {@link #NEED_PRODUCT} that also work on a stopped node
      */
-    public record Availability(boolean quorum, Optional<Query> voters, List<Condition> okToStop, boolean stoppedNodes, Set<Phase> whileStopped) {
+    public record Availability(boolean quorum, Optional<Query> voters, List<Condition> okToStop, boolean rollbackWhileMixed, boolean stoppedNodes, Set<Phase> whileStopped) {
         /** The phases that usually talk to the running product. */
         public static final List<Phase> NEED_PRODUCT = List.of(Phase.CHECK, Phase.BACKUP, Phase.DRAIN, Phase.LEAVE);
 
         /** No requirements. */
-        public static final Availability NONE = new Availability(false, Optional.empty(), List.of(), true, Set.of());
+        public static final Availability NONE = new Availability(false, Optional.empty(), List.of(), false, true, Set.of());
     }
 
     /** Whether a phase can be part of the turn of a node whose product is stopped. */
@@ -191,7 +192,7 @@ public record Recipe(
 
     /** The same for a cluster that is configured with a quorum. */
     public Recipe withQuorum() {
-        return copy(phases, new Availability(true, availability.voters(), availability.okToStop(), availability.stoppedNodes(), availability.whileStopped()));
+        return copy(phases, new Availability(true, availability.voters(), availability.okToStop(), availability.rollbackWhileMixed(), availability.stoppedNodes(), availability.whileStopped()));
     }
 
     /** What of a cluster its hazards and steps by hand depend on, by the names operators say it with. */

@@ -117,7 +117,7 @@ final class RecipeReader {
                 root.get("hazards").map(HazardReader::read).orElse(List.of()),
                 root.get("manual").map(ManualReader::read).orElse(List.of()),
                 fullStop(),
-                flag("downgrade", false),
+                !AvailabilityReader.rollbackWhileMixed(root) && flag("downgrade", false),
                 flag("shared_data", false),
                 declared.map(map -> ParameterReader.read(map, templates)).orElse(Map.of()),
                 root.get("environment").map(templates::variables).orElse(Map.of()),

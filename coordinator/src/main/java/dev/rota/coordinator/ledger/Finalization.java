@@ -24,7 +24,7 @@ public enum Finalization {
     /** Of the hop that a rollout has reached. */
     public static Finalization of(CoordinatorState s, RolloutState r) {
         OperationKind kind = r.plan().operation().kind();
-        if (!r.plan().safeguards().finalizes() || (kind != OperationKind.UPGRADE && kind != OperationKind.FINALIZE)) {
+        if (!r.plan().safeguards().finalizes() || r.hop().downgrade() || (kind != OperationKind.UPGRADE && kind != OperationKind.FINALIZE)) {
             return NONE;
         }
         if (FinalizeRules.done(r)) {

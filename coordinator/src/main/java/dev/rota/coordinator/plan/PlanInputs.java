@@ -1,6 +1,7 @@
 package dev.rota.coordinator.plan;
 
 import dev.rota.coordinator.domain.NameLists;
+import java.util.function.UnaryOperator;
 import dev.rota.coordinator.domain.plan.NodeSelection;
 import java.util.function.Predicate;
 import dev.rota.coordinator.domain.inventory.Quorum;
@@ -85,7 +86,7 @@ public record PlanInputs(
 
     /** What keeps a cluster from being planned for. */
     public Optional<Refused> notReady() {
-        return notReady(node -> false);
+        return notReady(node -> false, node -> "");
     }
 
     /**
@@ -94,7 +95,7 @@ public record PlanInputs(
      */
     public Optional<Refused> notReady(NodeSelection selection) {
         boolean anyRuns = observations.values().stream().anyMatch(o -> o.version().isPresent());
-        return notReady(node -> anyRuns || selection.only().contains(node)).or(this::mustRun);
+        return notReady(node -> anyRuns || selection.only().contains(node), this::orExclude).or(this::mustRun);
     }
 
     /** Joining can wipe a node, so its turn cannot do without the backup and the leave. */
@@ -105,7 +106,7 @@ public record PlanInputs(
                         + ". 'rota doctor " + cluster.name() + "' lists nodes that an earlier rollout stopped"));
     }
 
-    private Optional<Refused> notReady(Predicate<String> mayBeStopped) {
+    private Optional<Refused> notReady(Predicate<String> mayBeStopped, UnaryOperator<String> alternative) {
         Optional<String> unsupported = survey().unsupportedInstallation();
         if (unsupported.isPresent()) {
             return Optional.of(new Refused(RefusalCode.UNSUPPORTED_INSTALLATION, unsupported.get()));
@@ -115,14 +116,14 @@ public record PlanInputs(
             if (o == null) {
                 return Optional.of(new Refused(
                         RefusalCode.NODE_SILENT,
-                        "the agent of node " + n.name() + " does not answer; start it, then plan again" + orExclude(n.name())));
+                        "the agent of node " + n.name() + " does not answer; start it, then plan again" + alternative.apply(n.name())));
             }
             if (o.version().isEmpty() && !(o.stopped() && mayBeStopped.test(n.name()) && installed(o).isPresent())) {
                 String why = o.problems().isEmpty() ? "" : " (" + String.join("; ", o.problems()) + ")";
                 return Optional.of(new Refused(
                         RefusalCode.VERSION_UNKNOWN,
                         "the product on node " + n.name() + " does not report its version" + why
-                                + "; start or repair it, then plan again" + orExclude(n.name()) + ". 'rota doctor "
+                                + "; start or repair it, then plan again" + alternative.apply(n.name()) + ". 'rota doctor "
                                 + cluster.name() + "' lists nodes that an earlier rollout stopped"));
             }
         }

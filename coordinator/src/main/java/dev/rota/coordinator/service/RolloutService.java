@@ -142,8 +142,10 @@ public final class RolloutService {
     }
 
     private Rollout view(RolloutState s) {
+        RolloutHistory.Outlook outlook = RolloutHistory.outlook(state.get(), s);
         Rollout r = views.rollout(s).toBuilder()
-                .setGoingBack(RolloutHistory.sentence(state.get(), s))
+                .setGoingBack(outlook.sentence())
+                .setReversibility(outlook.reversibility().label())
                 .build();
         return r.hasBinding() && !s.status().ended()
                 ? r.toBuilder()

@@ -3,6 +3,9 @@ package dev.rota.coordinator.codec;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.rota.coordinator.ledger.CoordinatorStateMachine;
+import dev.rota.contract.RefusalCode;
+import dev.rota.coordinator.fixture.Vault;
 import java.util.EnumSet;
 import dev.rota.contract.Phase;
 import dev.rota.contract.Version;
@@ -296,7 +299,17 @@ class EntryCodecTest {
                 .map(e -> ((Entry.RolloutChanged) e).event().getClass())
                 .collect(Collectors.toSet());
         events.add(Event.Began.class);
+        events.add(Event.RecipeAdopted.class);
         assertThat(events).containsExactlyInAnyOrder(Event.class.getPermittedSubclasses());
+    }
+
+    @Test
+    void anAdoptedRecipeIsStoredOnlyFromLevelSeven() {
+        Entry adopted = new Entry.RolloutChanged("q", "r1", 3, new Event.RecipeAdopted(Vault.of(3).plan(), "ann", "fixed", Situation.T0));
+
+        assertThat(EntryCodec.decode(EntryCodec.record(adopted))).isEqualTo(adopted);
+        assertThat(JournalState.empty().decide(adopted, CoordinatorStateMachine::apply).outcome())
+                .isInstanceOfSatisfying(CoordinatorStateMachine.Outcome.Rejected.class, r -> assertThat(r.code()).isEqualTo(RefusalCode.FEATURE_LEVEL));
     }
 
     /** These bytes are in journals already: a later version adds a file of its own and must still read this one. */

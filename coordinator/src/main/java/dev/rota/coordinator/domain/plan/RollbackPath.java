@@ -10,10 +10,11 @@ import java.util.Optional;
  * @param steps the phases with dedicated rollback actions; others use their forward actions
  * @param artifact the previous release's artifact, if known
  * @param readsNewerData that release runs on data the new one has written
+ * @param whileMixed it does so only as long as some node has not run the new release
  * @param obstacle why that release cannot be installed again; empty when no node reported an obstacle
  */
 public record RollbackPath(
-        List<Plan.PlannedStep> steps, Optional<Release.ArtifactRef> artifact, boolean readsNewerData, String obstacle) {
+        List<Plan.PlannedStep> steps, Optional<Release.ArtifactRef> artifact, boolean readsNewerData, boolean whileMixed, String obstacle) {
     /** Nothing is known. */
     public static final RollbackPath NONE = new RollbackPath(List.of(), Optional.empty(), false);
 
@@ -24,6 +25,6 @@ public record RollbackPath(
 
     /** Without an obstacle. */
     public RollbackPath(List<Plan.PlannedStep> steps, Optional<Release.ArtifactRef> artifact, boolean readsNewerData) {
-        this(steps, artifact, readsNewerData, "");
+        this(steps, artifact, readsNewerData, false, "");
     }
 }

@@ -93,12 +93,25 @@ public record RollbackFeasibility(
 
     /** The same once the old release can be installed after all, from the catalogue or the nodes' disks. */
     public RollbackFeasibility withOldRelease() {
-        RollbackPath open = new RollbackPath(path.steps(), path.artifact(), path.readsNewerData());
+        RollbackPath open = new RollbackPath(path.steps(), path.artifact(), path.readsNewerData(), path.whileMixed(), "");
         return new RollbackFeasibility(from, to, mode, open, planned, oneWay, runsSql, holders, upgradedBefore);
+    }
+
+    /** The same, given every node that may have run the new release. This matters where data is compatible only while versions are mixed. */
+    public RollbackFeasibility given(Collection<String> changed) {
+        if (!path.whileMixed()) {
+            return this;
+        }
+        boolean mixed = holders.stream().anyMatch(n -> !changed.contains(n) && !upgradedBefore.contains(n));
+        RollbackPath known = new RollbackPath(path.steps(), path.artifact(), path.readsNewerData() || mixed, false, path.obstacle());
+        return new RollbackFeasibility(from, to, mode, known, planned, oneWay, runsSql, holders, upgradedBefore);
     }
 
     /** Whether and how a rollback is possible at this point. */
     public Verdict decide(HopProgress progress, Scope scope) {
+        if (path.whileMixed()) {
+            return given(progress.changed()).decide(progress, scope);
+        }
         if (progress.phases().contains(Phase.FINALIZE)) {
             return Verdict.impossible(
                     RefusalCode.NO_WAY_BACK, "finalization of " + to + " has begun, and it cannot be undone");

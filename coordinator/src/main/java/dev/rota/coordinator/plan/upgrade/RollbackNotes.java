@@ -60,7 +60,11 @@ final class RollbackNotes {
                 planned.phases().contains(Phase.CONTRACT),
                 List.copyOf(planned.changed()),
                 List.of());
-        u.turn(hop, mode, feasibility.decide(planned, Scope.NODE));
+        if (feasibility.path().whileMixed()) {
+            u.can("nodes can be rolled back to " + hop.from() + " with their data until the last node starts " + hop.to());
+        } else {
+            u.turn(hop, mode, feasibility.decide(planned, Scope.NODE));
+        }
         if (recipe.phases().containsKey(Phase.BACKUP)) {
             u.can("each agent keeps a verified backup of its node's data and configuration from before the change; "
                     + (kept ? "a rollback does not need it" : putBack(recipe)));

@@ -243,7 +243,8 @@ final class HealthGate {
     /** Does not serve, and the rollout expects that: it is excluded or skipped, or was down at the start and has not had its turn. */
     private boolean excused(String n) {
         NodeObservation o = view.get(n);
-        if (state.passedOver(n)) {
+        // A repair brings back what it can, whatever the other nodes do.
+        if (state.passedOver(n) || plan.operation().onlyCompensates()) {
             return !healthy(n);
         }
         return known

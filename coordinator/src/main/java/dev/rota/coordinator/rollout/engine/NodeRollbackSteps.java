@@ -117,7 +117,9 @@ public final class NodeRollbackSteps {
         if (finalizing()) {
             phases.add(Phase.FINALIZE);
         }
+        List<String> started = state.plan().members().stream().map(Plan.Member::node).filter(n -> state.begun(n, Phase.START)).toList();
         return RollbackFeasibility.of(state.plan(), hop)
+ .given(started)
                 .decide(new HopProgress(phases, Set.of(node), facts.backedUp()), Scope.NODE);
     }
 

@@ -2,6 +2,8 @@ package dev.rota.coordinator.rollout.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.rota.coordinator.domain.plan.Reversibility;
+import dev.rota.coordinator.plan.upgrade.RollbackFeasibility;
 import java.util.Map;
 import dev.rota.coordinator.ledger.PendingCompensations;
 import dev.rota.coordinator.domain.inventory.Survey;
@@ -144,6 +146,19 @@ class ImperfectClusterTest {
         assertThat(PendingCompensations.refusal(d.state(), stopped.plan())).isEmpty();
         finish(d.next("r2", stopped.plan()), view -> view);
         assertThat(d.state().clusterFacts().leftOver("chat")).isEmpty();
+    }
+
+    @Test
+    void dataThatIsCompatibleOnlyWhileVersionsAreMixedAllowsARollbackUntilTheLastNodeStarts() {
+        Situation s = Vault.of(3).recipeText(t -> t.replace("downgrade: true", "downgrade: while-mixed"));
+        Drive second = Drive.of(s).untilWorking("n2", Phase.START).answer("n2", Outcome.FAILED);
+        Drive last = Drive.of(s).untilWorking("n3", Phase.START).answer("n3", Outcome.FAILED);
+
+        assertThat(RollbackFeasibility.afterEachBatch(s.plan())).containsExactly(Reversibility.REVERSIBLE, Reversibility.REVERSIBLE, Reversibility.IRREVERSIBLE);
+        assertThat(answers(last)).containsExactly("retry", "abort");
+        finish(second.control(Control.ROLLBACK_ALL), view -> view);
+        assertThat(second.rollout().status()).isInstanceOf(RolloutStatus.RolledBack.class);
+        assertThat(second.rollout().rollbacks()).containsOnlyKeys("n1", "n2");
     }
 
     @Test
