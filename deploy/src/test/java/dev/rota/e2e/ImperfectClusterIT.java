@@ -48,7 +48,7 @@ class ImperfectClusterIT {
             assertThat(scene.product().get("kept")).contains("before the upgrade");
             assertThat(finalized).doesNotExist();
 
-            rota(scene, Scene.DONE, "rollouts", "finalize", upgrade, "--yes", "--wait");
+            rota(scene, Scene.DONE, "rollouts", "finalize", upgrade, "--yes");
             assertThat(rota(scene, Scene.REFUSED, "rollouts", "finalize", upgrade, "--yes")).contains("already finalized");
             assertThat(finalized).hasContent("1.0 1.1");
             assertThat(rota(scene, Scene.REFUSED, "plan", cluster, "--rollback-of", upgrade)).contains("finaliz");
