@@ -23,7 +23,8 @@ class ImperfectClusterIT {
     void theUpgradeEndsWithACorrectedRecipeAndIsFinalizedOnce(@TempDir Path directory) throws IOException, InterruptedException, Unavailable {
         Path finalized = directory.resolve("finalized");
         Path recipes = Files.createDirectory(directory.resolve("own-recipes"));
-        String fixed = RecipeSource.read(Path.of(System.getProperty("rota.repository")), "sample").replace("  cleanup:\n", """
+        String fixed = RecipeSource.read(Path.of(System.getProperty("rota.repository")), "sample").replace("\n  cleanup:\n", """
+
                   finalize:
                     do: [{run: [sh, -c, 'echo "$1 $2" >>"$0"', "%s", "${release.previous}", "${release.version}"]}]
                   cleanup:
