@@ -237,7 +237,7 @@ if check_all "demo: etcd, full stop" 0 "$demo" --product etcd --mode full-stop -
 fi
 for mode in soft full-stop; do
   report=$work/rabbitmq-$mode.json
-  if check_all "demo: rabbitmq, $mode" 0 "$demo" --product rabbitmq --mode "$mode" --report "$report"; then
+  if check_all "demo: rabbitmq, $mode" 0 "$demo" --product rabbitmq --to 3.13.7 --mode "$mode" --report "$report"; then
     figure "$report" lostWrites 0
     figure "$report" disabledFeatureFlags 0
   fi

@@ -115,9 +115,9 @@ class OptionsTest {
     }
 
     @Test
-    void rabbitMqIsUpgradedUnlessAnotherOperationIsChosen() throws Options.Misuse {
-        assertThat(Options.parse(List.of("--product", "rabbitmq")).operation()).isEqualTo(Options.Operation.UPGRADE);
-        assertThat(Options.parse(List.of("--product", "rabbitmq", "--operation", "restart")).operation())
+    void rabbitMqIsRestartedUnlessATargetIsGiven() throws Options.Misuse {
+        assertThat(Options.parse(List.of("--product", "rabbitmq", "--to", "3.13.7")).operation()).isEqualTo(Options.Operation.UPGRADE);
+        assertThat(Options.parse(List.of("--product", "rabbitmq")).operation())
                 .isEqualTo(Options.Operation.RESTART);
         assertThatThrownBy(() -> Options.parse(List.of("--product", "rabbitmq", "--fail", "start@1")))
                 .isInstanceOf(Options.Misuse.class)

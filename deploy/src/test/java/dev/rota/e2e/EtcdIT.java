@@ -39,6 +39,8 @@ class EtcdIT {
     private static final String OLD = "3.3.15";
     private static final String NEW = "3.4.23";
 
+    private static final int ROLLED_BACK = 6;
+
     private Stage stage;
     private EtcdProduct etcd;
 
@@ -119,11 +121,14 @@ class EtcdIT {
 
     @Test
     @Order(5)
-    void theStoppedMemberCanBeUpgraded() throws IOException, InterruptedException {
+    void theStoppedMemberCanBeUpgradedAndRolledBackWhileVersionsAreMixed() throws IOException, InterruptedException {
         assertThat(etcd.member("n3").process()).isEmpty();
         etcd.startLoad();
 
         apply(Scene.DONE, plan("plan", CLUSTER, "--to", NEW, "--nodes", "n3"));
+        apply(Scene.DONE, plan("plan", CLUSTER, "--rollback-of", CLUSTER));
+        assertThat(etcd.verify(OLD)).isEmpty();
+        apply(Scene.DONE, plan("plan", CLUSTER, "--to", NEW, "--nodes", "n3", "--again", "test"));
 
         assertMajorityServed();
         assertThat(etcd.verify(Map.of("n1", OLD, "n2", OLD, "n3", NEW))).isEmpty();
@@ -131,11 +136,15 @@ class EtcdIT {
 
     @Test
     @Order(6)
-    void aReleaseThatCannotStartTakesDownOneMemberUntilItIsFixed() throws IOException, InterruptedException {
+    void aReleaseThatCannotStartTakesDownOneMemberUntilItIsRolledBackOrFixed() throws IOException, InterruptedException {
         etcd.injectFault("start", "n2", NEW);
         etcd.startLoad();
 
-        apply(Scene.HELD, plan("plan", CLUSTER, "--to", NEW, "--nodes", "n2"));
+        apply(Scene.HELD, plan("plan", CLUSTER, "--to", NEW, "--nodes", "n2", "--again", "test"));
+        rota(Scene.DONE, "rollouts", "rollback", CLUSTER);
+        rota(ROLLED_BACK, "rollouts", "watch", CLUSTER);
+        assertThat(etcd.verify(Map.of("n1", OLD, "n2", OLD, "n3", NEW))).isEmpty();
+        apply(Scene.HELD, plan("plan", CLUSTER, "--to", NEW, "--nodes", "n2", "--again", "test"));
 
         assertThat(rota(Scene.DONE, "why", CLUSTER)).contains("etcd exited during startup", "missing.yaml");
         assertThat(etcd.member("n2").process()).isEmpty();
@@ -149,7 +158,8 @@ class EtcdIT {
     @Test
     @Order(7)
     void aFullStopUpgradeComesBack() throws IOException, InterruptedException {
-        assertFullStopComesBack(plan("plan", CLUSTER, "--to", NEW, "--mode", "full-stop"));
+        assertFullStopComesBack(plan("plan", CLUSTER, "--to", NEW, "--mode", "full-stop", "--again", "test"));
+        assertThat(rota(Scene.REFUSED, "plan", CLUSTER, "--rollback-of", CLUSTER)).contains("[NO_WAY_BACK]");
     }
 
     @Test

@@ -1,6 +1,7 @@
 package dev.rota.e2e;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import dev.rota.demo.Json;
 import java.util.Optional;
@@ -61,7 +62,12 @@ class ImperfectClusterIT {
             scene.rota().stopAgent(node);
         }
         scene.rota().killCoordinator();
-        scene.rota().start();
+        scene.rota().startCoordinator();
+        for (String node : scene.product().nodes()) {
+            scene.rota().startAgent(node);
+        }
+        await().atMost(Scene.LONG).until(() -> Json.list(Json.parse(rota(scene, Scene.DONE, "nodes", scene.cluster(), "--output", "json")), "nodes").asList().stream()
+                .allMatch(node -> node.getAsJsonObject().get("connected").getAsBoolean()));
     }
 
     private static String rota(Scene scene, int exit, String... words) throws IOException, InterruptedException {

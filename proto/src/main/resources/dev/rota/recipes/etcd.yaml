@@ -13,8 +13,8 @@ path:
     - {via: "3.6", to: ">=3.7", why: etcd is upgraded one minor version at a time.}
   banned:
     - {from: ">=3.5 <3.5.26", to: ">=3.6", why: etcd 3.6 needs the membership repairs of 3.5.26 or later.}
-# An older minor version refuses data that a newer cluster has written, so there is neither a downgrade nor a rollback.restore.
-downgrade: false
+# The cluster keeps the old data format until its last member runs the new minor version. After that, the old one refuses the data.
+downgrade: while-mixed
 quorum: majority
 while_stopped: [check]
 parameters:
