@@ -152,7 +152,8 @@ record Options(
         private Options options() throws Misuse {
             return new Options(
                     product,
-                    operation.orElse(product.equals("rabbitmq") && to.isEmpty() ? Operation.RESTART : Operation.UPGRADE),
+                    operation.orElse(
+                            product.equals("rabbitmq") && to.isEmpty() ? Operation.RESTART : Operation.UPGRADE),
                     mode,
                     nodes.orElse(Products.alone(product) ? 1 : NODES),
                     coordinators,

@@ -42,7 +42,10 @@ final class Restoration {
 
     /** Writes the entries of a stopped node to a backup, and returns their number. It reads a copy, because opening a log rewrites it. */
     static int dump(Settings settings, Path backup) throws IOException {
-        Path copy = Files.copy(settings.data().resolve("store.log"), backup.resolveSibling(backup.getFileName() + ".new"), StandardCopyOption.REPLACE_EXISTING);
+        Path copy = Files.copy(
+                settings.data().resolve("store.log"),
+                backup.resolveSibling(backup.getFileName() + ".new"),
+                StandardCopyOption.REPLACE_EXISTING);
         List<Entry> entries;
         try (Store store = new Store(copy)) {
             entries = store.snapshot();

@@ -58,7 +58,8 @@ public final class SampleControl {
         if (command.equals("restore")) {
             return restore(settings, Path.of(argument), step);
         }
-        if (command.equals("backup") && new Neighbours(settings).identity(settings.name()).isEmpty()) {
+        if (command.equals("backup")
+                && new Neighbours(settings).identity(settings.name()).isEmpty()) {
             System.out.println(Restoration.dump(settings, Path.of(argument)) + " entries");
             return 0;
         }

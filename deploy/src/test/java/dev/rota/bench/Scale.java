@@ -128,7 +128,8 @@ final class Scale implements Benchmark {
         Timestamp end = operator.upgrade(request, ROLLOUT_TIMEOUT).getEndedAt();
         Duration took = Duration.between(start, Instant.ofEpochSecond(end.getSeconds(), end.getNanos()));
         if (cluster.upgraded() != size) {
-            throw new IOException("the rollout succeeded, but " + cluster.upgraded() + " of " + size + " nodes are upgraded");
+            throw new IOException(
+                    "the rollout succeeded, but " + cluster.upgraded() + " of " + size + " nodes are upgraded");
         }
         if (cluster.mostOut() * 100 > size * PERCENT_UNAVAILABLE) {
             throw new IOException(cluster.mostOut() + " of " + size + " nodes were out of service at once");

@@ -116,9 +116,10 @@ class OptionsTest {
 
     @Test
     void rabbitMqIsRestartedUnlessATargetIsGiven() throws Options.Misuse {
-        assertThat(Options.parse(List.of("--product", "rabbitmq", "--to", "3.13.7")).operation()).isEqualTo(Options.Operation.UPGRADE);
-        assertThat(Options.parse(List.of("--product", "rabbitmq")).operation())
-                .isEqualTo(Options.Operation.RESTART);
+        assertThat(Options.parse(List.of("--product", "rabbitmq", "--to", "3.13.7"))
+                        .operation())
+                .isEqualTo(Options.Operation.UPGRADE);
+        assertThat(Options.parse(List.of("--product", "rabbitmq")).operation()).isEqualTo(Options.Operation.RESTART);
         assertThatThrownBy(() -> Options.parse(List.of("--product", "rabbitmq", "--fail", "start@1")))
                 .isInstanceOf(Options.Misuse.class)
                 .hasMessage("--fail is not available for rabbitmq");

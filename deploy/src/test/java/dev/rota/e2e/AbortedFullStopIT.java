@@ -19,28 +19,44 @@ import org.junit.jupiter.api.io.TempDir;
 class AbortedFullStopIT {
     @Test
     void aRollbackEndsTheOutage(@TempDir Path directory) throws IOException, InterruptedException, Unavailable {
-        try (Scene scene = new Scene(directory, Optional.of(Scene.points(directory).recipes()))) {
+        try (Scene scene =
+                new Scene(directory, Optional.of(Scene.points(directory).recipes()))) {
             for (String node : scene.product().nodes()) {
                 installWithoutRota(scene.product().home(node));
                 scene.product().fault(node, "hang-start", true);
             }
-            scene.rota().rota("nodes", "accept", scene.cluster(), "--reason", "moved").orThrow("rota nodes accept");
+            scene.rota()
+                    .rota("nodes", "accept", scene.cluster(), "--reason", "moved")
+                    .orThrow("rota nodes accept");
             assertThat(scene.product().put("kept", "before the upgrade")).isTrue();
             scene.apply(scene.plan("1.1", "--mode", "full-stop"), Scene.HELD);
             scene.rota().rota("rollouts", "abort", scene.cluster()).orThrow("rota rollouts abort");
-            await().atMost(Scene.LONG).until(() -> Json.text(scene.rota().rollout(), "state").equals("aborted"));
+            await().atMost(Scene.LONG)
+                    .until(() -> Json.text(scene.rota().rollout(), "state").equals("aborted"));
             for (String node : scene.product().nodes()) {
                 scene.product().fault(node, "hang-start", false);
             }
 
             Outcome plan = scene.rota()
-                    .rota("plan", scene.cluster(), "--rollback-of", scene.cluster(), "--accept-loss", "--stable", "0s", "--gate-every", "200ms", "--output", "json");
+                    .rota(
+                            "plan",
+                            scene.cluster(),
+                            "--rollback-of",
+                            scene.cluster(),
+                            "--accept-loss",
+                            "--stable",
+                            "0s",
+                            "--gate-every",
+                            "200ms",
+                            "--output",
+                            "json");
             assertThat(plan.exit()).as(plan.output()).isZero();
             scene.apply(Json.text(Json.parse(plan.output()), "id"), Scene.DONE);
 
             assertThat(scene.product().get("kept")).contains("before the upgrade");
             for (String node : scene.product().nodes()) {
-                assertThat(scene.product().home(node).resolve("current").toRealPath()).hasFileName("vendor");
+                assertThat(scene.product().home(node).resolve("current").toRealPath())
+                        .hasFileName("vendor");
             }
             Outcome doctor = scene.rota().rota("doctor", scene.cluster());
             assertThat(doctor.exit()).as(doctor.output()).isZero();

@@ -79,10 +79,11 @@ class EtcdIT {
         apply(Scene.DONE, plan);
 
         assertMajorityServed();
-        assertThat(etcd.nodes().stream().sorted(Comparator.comparing(node -> etcd.member(node)
-                        .process()
-                        .flatMap(process -> process.info().startInstant())
-                        .orElseThrow())))
+        assertThat(etcd.nodes().stream()
+                        .sorted(Comparator.comparing(node -> etcd.member(node)
+                                .process()
+                                .flatMap(process -> process.info().startInstant())
+                                .orElseThrow())))
                 .last()
                 .isEqualTo(first);
     }
@@ -93,11 +94,17 @@ class EtcdIT {
         JsonObject earlier = plan("restart", CLUSTER);
         List<Long> before = processes();
         String fourth = Json.text(
-                Json.object(call("cluster/member/add", Map.of("peerURLs", List.of("http://127.0.0.1:" + new Ports().next()))), "member"), "ID");
+                Json.object(
+                        call(
+                                "cluster/member/add",
+                                Map.of("peerURLs", List.of("http://127.0.0.1:" + new Ports().next()))),
+                        "member"),
+                "ID");
 
         assertThat(rota(Scene.REFUSED, "plan", CLUSTER, "--to", NEW)).contains("[QUORUM]");
         apply(Scene.HELD, earlier);
-        assertThat(Json.text(Json.object(stage.rota().rollout(), "hold"), "code")).isEqualTo("QUORUM");
+        assertThat(Json.text(Json.object(stage.rota().rollout(), "hold"), "code"))
+                .isEqualTo("QUORUM");
         rota(Scene.DONE, "rollouts", "abort", CLUSTER);
 
         assertThat(processes()).isEqualTo(before);
@@ -136,7 +143,8 @@ class EtcdIT {
 
     @Test
     @Order(6)
-    void aReleaseThatCannotStartTakesDownOneMemberUntilItIsRolledBackOrFixed() throws IOException, InterruptedException {
+    void aReleaseThatCannotStartTakesDownOneMemberUntilItIsRolledBackOrFixed()
+            throws IOException, InterruptedException {
         etcd.injectFault("start", "n2", NEW);
         etcd.startLoad();
 
@@ -159,7 +167,8 @@ class EtcdIT {
     @Order(7)
     void aFullStopUpgradeComesBack() throws IOException, InterruptedException {
         assertFullStopComesBack(plan("plan", CLUSTER, "--to", NEW, "--mode", "full-stop", "--again", "test"));
-        assertThat(rota(Scene.REFUSED, "plan", CLUSTER, "--rollback-of", CLUSTER)).contains("[NO_WAY_BACK]");
+        assertThat(rota(Scene.REFUSED, "plan", CLUSTER, "--rollback-of", CLUSTER))
+                .contains("[NO_WAY_BACK]");
     }
 
     @Test

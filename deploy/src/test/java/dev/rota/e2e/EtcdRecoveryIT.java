@@ -24,7 +24,8 @@ class EtcdRecoveryIT {
 
     @Test
     void allMembersStartTogether(@TempDir Path directory) throws IOException, InterruptedException {
-        try (Stage stage = new Stage(Path.of(System.getProperty("rota.repository")), directory, "etcd", 3, Optional.empty())) {
+        try (Stage stage =
+                new Stage(Path.of(System.getProperty("rota.repository")), directory, "etcd", 3, Optional.empty())) {
             EtcdProduct etcd = (EtcdProduct) stage.product();
             try {
                 stage.bringUp();
@@ -38,11 +39,13 @@ class EtcdRecoveryIT {
             String plan = Json.text(stage.rota().plan(NEW, "--mode", "full-stop"), "id");
             rota(stage, Scene.HELD, "apply", plan, "--wait");
             rota(stage, Scene.DONE, "rollouts", "abort", CLUSTER);
-            await().atMost(Scene.LONG).until(() -> Json.text(stage.rota().rollout(), "state").equals("aborted"));
+            await().atMost(Scene.LONG)
+                    .until(() -> Json.text(stage.rota().rollout(), "state").equals("aborted"));
             etcd.heal();
 
             assertThat(Json.text(stage.rota().rollout(), "reversibility")).isEqualTo("irreversible");
-            assertThat(rota(stage, Scene.REFUSED, "plan", CLUSTER, "--rollback-of", CLUSTER)).contains("NO_WAY_BACK");
+            assertThat(rota(stage, Scene.REFUSED, "plan", CLUSTER, "--rollback-of", CLUSTER))
+                    .contains("NO_WAY_BACK");
             awaitFinding(stage, "QUORUM_LOST");
             rota(stage, Scene.DONE, "doctor", CLUSTER, "--fix", "--wait");
             assertThat(etcd.verify(NEW)).isEmpty();
@@ -55,7 +58,9 @@ class EtcdRecoveryIT {
 
     private static void awaitFinding(Stage stage, String code) {
         await().atMost(Scene.LONG)
-                .untilAsserted(() -> assertThat(stage.rota().rota("doctor", CLUSTER).output()).contains(code));
+                .untilAsserted(
+                        () -> assertThat(stage.rota().rota("doctor", CLUSTER).output())
+                                .contains(code));
     }
 
     private static String rota(Stage stage, int exit, String... words) throws IOException, InterruptedException {

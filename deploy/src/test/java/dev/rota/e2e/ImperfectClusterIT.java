@@ -4,15 +4,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dev.rota.demo.Json;
-import java.util.Optional;
-import dev.rota.demo.RecipeSource;
-import org.junit.jupiter.api.Test;
-import dev.rota.demo.Unavailable;
 import dev.rota.demo.Processes.Outcome;
+import dev.rota.demo.RecipeSource;
+import dev.rota.demo.Unavailable;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Optional;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** One upgrade with a stopped node, a bug in the recipe and a deferred finalize phase. */
@@ -21,16 +21,19 @@ class ImperfectClusterIT {
     private static final String CHECK = "      - title: the new release answers\n";
 
     @Test
-    void theUpgradeEndsWithACorrectedRecipeAndIsFinalizedOnce(@TempDir Path directory) throws IOException, InterruptedException, Unavailable {
+    void theUpgradeEndsWithACorrectedRecipeAndIsFinalizedOnce(@TempDir Path directory)
+            throws IOException, InterruptedException, Unavailable {
         Path finalized = directory.resolve("finalized");
         Path recipes = Files.createDirectory(directory.resolve("own-recipes"));
-        String fixed = RecipeSource.read(Path.of(System.getProperty("rota.repository")), "sample").replace("\n  cleanup:\n", """
+        String fixed = RecipeSource.read(Path.of(System.getProperty("rota.repository")), "sample")
+                .replace("\n  cleanup:\n", """
 
                   finalize:
                     do: [{run: [sh, -c, 'echo "$1 $2" >>"$0"', "%s", "${release.previous}", "${release.version}"]}]
                   cleanup:
                 """.formatted(finalized));
-        Files.writeString(recipes.resolve("sample.yaml"), fixed.replace(CHECK, "      - run: [test, a, =, b]\n" + CHECK));
+        Files.writeString(
+                recipes.resolve("sample.yaml"), fixed.replace(CHECK, "      - run: [test, a, =, b]\n" + CHECK));
         try (Scene scene = new Scene(directory, Optional.of(recipes))) {
             String cluster = scene.cluster();
             assertThat(scene.product().put("kept", "before the upgrade")).isTrue();
@@ -51,9 +54,11 @@ class ImperfectClusterIT {
             assertThat(finalized).doesNotExist();
 
             rota(scene, Scene.DONE, "rollouts", "finalize", upgrade, "--yes");
-            assertThat(rota(scene, Scene.REFUSED, "rollouts", "finalize", upgrade, "--yes")).contains("already finalized");
+            assertThat(rota(scene, Scene.REFUSED, "rollouts", "finalize", upgrade, "--yes"))
+                    .contains("already finalized");
             assertThat(finalized).hasContent("1.0 1.1");
-            assertThat(rota(scene, Scene.REFUSED, "plan", cluster, "--rollback-of", upgrade)).contains("finaliz");
+            assertThat(rota(scene, Scene.REFUSED, "plan", cluster, "--rollback-of", upgrade))
+                    .contains("finaliz");
         }
     }
 
@@ -66,8 +71,14 @@ class ImperfectClusterIT {
         for (String node : scene.product().nodes()) {
             scene.rota().startAgent(node);
         }
-        await().atMost(Scene.LONG).until(() -> Json.list(Json.parse(rota(scene, Scene.DONE, "nodes", scene.cluster(), "--output", "json")), "nodes").asList().stream()
-                .allMatch(node -> node.getAsJsonObject().get("connected").getAsBoolean()));
+        await().atMost(Scene.LONG)
+                .until(() -> Json.list(
+                                Json.parse(rota(scene, Scene.DONE, "nodes", scene.cluster(), "--output", "json")),
+                                "nodes")
+                        .asList()
+                        .stream()
+                        .allMatch(
+                                node -> node.getAsJsonObject().get("connected").getAsBoolean()));
     }
 
     private static String rota(Scene scene, int exit, String... words) throws IOException, InterruptedException {

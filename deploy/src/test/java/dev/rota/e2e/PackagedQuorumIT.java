@@ -46,7 +46,10 @@ class PackagedQuorumIT {
         }
         Path shared = Files.createDirectory(hosts.shared().resolve("old"));
         for (String program : List.of("etcd", "etcdctl")) {
-            Files.copy(old.prefix().resolve("bin/" + program), shared.resolve(program), StandardCopyOption.COPY_ATTRIBUTES);
+            Files.copy(
+                    old.prefix().resolve("bin/" + program),
+                    shared.resolve(program),
+                    StandardCopyOption.COPY_ATTRIBUTES);
         }
     }
 
@@ -82,7 +85,8 @@ class PackagedQuorumIT {
         sh("roll restart etcd");
         sh("roll restart etcd --mode full-stop");
 
-        assertThat(sh("secure_etcdctl --user root:secret endpoint status --cluster").lines())
+        assertThat(sh("secure_etcdctl --user root:secret endpoint status --cluster")
+                        .lines())
                 .hasSize(3)
                 .allMatch(member -> member.contains("3.4.23"));
         assertThat(sh("secure_etcdctl --user root:secret get before")).contains("upgrade");
@@ -101,7 +105,10 @@ class PackagedQuorumIT {
 
     private void awaitServing(String cluster, int nodes) throws IOException, InterruptedException {
         try {
-            Until.holds("all nodes serve", Scene.LONG, () -> sh("serving " + cluster).equals(String.valueOf(nodes)));
+            Until.holds(
+                    "all nodes serve",
+                    Scene.LONG,
+                    () -> sh("serving " + cluster).equals(String.valueOf(nodes)));
         } catch (IOException e) {
             throw new AssertionError(sh("rota-agent observe --config /etc/rota/n1.yaml || true"), e);
         }

@@ -39,9 +39,9 @@ class RabbitIT {
     }
 
     @Test
-    void everyNodeIsRestartedInItsTurnAndNoConfirmedMessageIsLost()
-            throws IOException, InterruptedException {
-        try (Stage stage = new Stage(REPOSITORY, directory, RabbitProduct::fromDebian, 3, Optional.empty(), 1, Network.LOOPBACK)) {
+    void everyNodeIsRestartedInItsTurnAndNoConfirmedMessageIsLost() throws IOException, InterruptedException {
+        try (Stage stage =
+                new Stage(REPOSITORY, directory, RabbitProduct::fromDebian, 3, Optional.empty(), 1, Network.LOOPBACK)) {
             bringUp(stage);
             Product product = stage.product();
             Map<String, Long> before = processes(product, directory);
@@ -91,9 +91,12 @@ class RabbitIT {
 
             assertThat(product.verify(target)).isEmpty();
             assertThat(product.disabledFlags()).contains("message_containers");
-            assertThat(checkNextSeries(stage, site).output()).contains("requires these feature flags", "message_containers");
+            assertThat(checkNextSeries(stage, site).output())
+                    .contains("requires these feature flags", "message_containers");
 
-            stage.rota().rota("rollouts", "finalize", product.cluster(), "--yes").orThrow("finalize");
+            stage.rota()
+                    .rota("rollouts", "finalize", product.cluster(), "--yes")
+                    .orThrow("finalize");
 
             assertThat(product.disabledFlags()).isEmpty();
             checkNextSeries(stage, site).orThrow("the check of " + NEXT_SERIES);

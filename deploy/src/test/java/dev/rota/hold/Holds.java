@@ -224,8 +224,22 @@ final class Holds {
 
     private static NodeObservation objecting(NodeObservation o, String objection) {
         return new NodeObservation(
-                o.node(), o.at(), o.member(), o.version(), o.artifactSha256(), o.healthy(), o.unhealthyReason(), o.members(), o.replicas(),
-                o.diskFreeBytes(), o.problems(), o.productMs(), o.master(), o.survey(), o.voters(), Optional.of(objection));
+                o.node(),
+                o.at(),
+                o.member(),
+                o.version(),
+                o.artifactSha256(),
+                o.healthy(),
+                o.unhealthyReason(),
+                o.members(),
+                o.replicas(),
+                o.diskFreeBytes(),
+                o.problems(),
+                o.productMs(),
+                o.master(),
+                o.survey(),
+                o.voters(),
+                Optional.of(objection));
     }
 
     private static String unfit(String code, String message) {

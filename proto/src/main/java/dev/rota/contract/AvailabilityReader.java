@@ -1,12 +1,12 @@
 package dev.rota.contract;
 
-import java.util.Optional;
-import java.util.stream.Collectors;
-import java.util.List;
-import java.util.Set;
-import java.util.stream.Stream;
 import dev.rota.contract.yaml.YamlMap;
 import dev.rota.contract.yaml.YamlNode;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Reads the keys {@code quorum}, {@code voters}, {@code ok_to_stop} and {@code while_stopped} of a recipe. */
 final class AvailabilityReader {
@@ -16,17 +16,28 @@ final class AvailabilityReader {
 
     static Recipe.Availability read(YamlMap root, TemplateCheck templates, boolean clustered, boolean membersKnown) {
         if (!clustered) {
-            Stream.of("quorum", "voters").filter(root::has).forEach(key -> root.problems()
-                    .add(root.at(key), "a product with 'clustered: false' has no '" + key + "'; remove one of the two"));
+            Stream.of("quorum", "voters")
+                    .filter(root::has)
+                    .forEach(key -> root.problems()
+                            .add(
+                                    root.at(key),
+                                    "a product with 'clustered: false' has no '" + key + "'; remove one of the two"));
         }
         Optional<YamlNode> whileStopped = root.get("while_stopped");
         return new Recipe.Availability(
-                root.get("quorum").map(n -> n.oneOf("majority", "none").equals("majority")).orElse(false),
+                root.get("quorum")
+                        .map(n -> n.oneOf("majority", "none").equals("majority"))
+                        .orElse(false),
                 root.get("voters").map(n -> new QueryReader(templates).each(n, "member")),
-                root.get("ok_to_stop").map(new ConditionReader(templates, membersKnown)::list).orElse(List.of()),
+                root.get("ok_to_stop")
+                        .map(new ConditionReader(templates, membersKnown)::list)
+                        .orElse(List.of()),
                 rollbackWhileMixed(root),
- whileStopped.filter(n -> n.is(REFUSE)).isEmpty(),
- whileStopped.filter(n -> !n.is(REFUSE)).map(AvailabilityReader::phases).orElse(Set.of()));
+                whileStopped.filter(n -> n.is(REFUSE)).isEmpty(),
+                whileStopped
+                        .filter(n -> !n.is(REFUSE))
+                        .map(AvailabilityReader::phases)
+                        .orElse(Set.of()));
     }
 
     /** Whether the key {@code downgrade} has its third value. */
@@ -35,7 +46,8 @@ final class AvailabilityReader {
     }
 
     private static Set<Phase> phases(YamlNode node) {
-        String[] labels = Recipe.Availability.NEED_PRODUCT.stream().map(Phase::label).toArray(String[]::new);
+        String[] labels =
+                Recipe.Availability.NEED_PRODUCT.stream().map(Phase::label).toArray(String[]::new);
         return node.list(item -> item.oneOf(labels)).stream()
                 .flatMap(label -> Phase.of(label).stream())
                 .collect(Collectors.toUnmodifiableSet());

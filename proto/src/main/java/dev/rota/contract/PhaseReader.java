@@ -13,7 +13,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
-
 /** Reads the phases of a recipe. */
 final class PhaseReader {
     private static final Duration MIN_WITHIN = Duration.ofMillis(10);

@@ -1,11 +1,11 @@
 package dev.rota.contract;
 
-import java.util.Set;
 import dev.rota.contract.yaml.Nearest;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeSet;
@@ -174,12 +174,19 @@ public record Recipe(
      * @param stoppedNodes whether a node may take its turn while its product is stopped
      * @param whileStopped those of {@link #NEED_PRODUCT} that also work on a stopped node
      */
-    public record Availability(boolean quorum, Optional<Query> voters, List<Condition> okToStop, boolean rollbackWhileMixed, boolean stoppedNodes, Set<Phase> whileStopped) {
+    public record Availability(
+            boolean quorum,
+            Optional<Query> voters,
+            List<Condition> okToStop,
+            boolean rollbackWhileMixed,
+            boolean stoppedNodes,
+            Set<Phase> whileStopped) {
         /** The phases that usually talk to the running product. */
         public static final List<Phase> NEED_PRODUCT = List.of(Phase.CHECK, Phase.BACKUP, Phase.DRAIN, Phase.LEAVE);
 
         /** No requirements. */
-        public static final Availability NONE = new Availability(false, Optional.empty(), List.of(), false, true, Set.of());
+        public static final Availability NONE =
+                new Availability(false, Optional.empty(), List.of(), false, true, Set.of());
     }
 
     /** Whether a phase can be part of the turn of a node whose product is stopped. */
@@ -192,7 +199,15 @@ public record Recipe(
 
     /** The same for a cluster that is configured with a quorum. */
     public Recipe withQuorum() {
-        return copy(phases, new Availability(true, availability.voters(), availability.okToStop(), availability.rollbackWhileMixed(), availability.stoppedNodes(), availability.whileStopped()));
+        return copy(
+                phases,
+                new Availability(
+                        true,
+                        availability.voters(),
+                        availability.okToStop(),
+                        availability.rollbackWhileMixed(),
+                        availability.stoppedNodes(),
+                        availability.whileStopped()));
     }
 
     /** What of a cluster its hazards and steps by hand depend on, by the names operators say it with. */

@@ -23,8 +23,8 @@ public final class Recipes {
     /** The recipe of hosts as such: how the packages of their operating systems are updated, whatever product runs there. */
     public static final String SYSTEM = "system";
 
-    private static final List<String> BUILT_IN =
-            List.of("appcircle", "ejabberd", "etcd", "mattermost", "nextcloud", "rabbitmq", "sample", "seafile", SYSTEM);
+    private static final List<String> BUILT_IN = List.of(
+            "appcircle", "ejabberd", "etcd", "mattermost", "nextcloud", "rabbitmq", "sample", "seafile", SYSTEM);
 
     /** Resource directories with the built-in recipes of earlier releases, newest first. Their files never change. */
     private static final List<String> RELEASED = List.of("released/1/");

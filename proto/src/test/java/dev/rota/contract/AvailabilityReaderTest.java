@@ -37,7 +37,8 @@ class AvailabilityReaderTest {
         assertThat(recipe.availability().quorum()).isTrue();
         assertThat(recipe.availability().voters()).isPresent();
         assertThat(recipe.availability().okToStop()).hasSize(1);
-        assertThat(Stream.of(Phase.BACKUP, Phase.DRAIN, Phase.INSTALL).map(recipe::worksWhileStopped)).containsExactly(true, false, true);
+        assertThat(Stream.of(Phase.BACKUP, Phase.DRAIN, Phase.INSTALL).map(recipe::worksWhileStopped))
+                .containsExactly(true, false, true);
     }
 
     @ParameterizedTest
@@ -49,11 +50,14 @@ class AvailabilityReaderTest {
             rollback: {finalize: {do: [{run: [f]}]}} | not allowed in a rollback
             """)
     void aWrongValueIsReportedWithItsLine(String line, String hint) {
-        assertThatThrownBy(() -> RecipeLoader.load(BASE + line + "\n", "vault.yaml")).hasMessageContaining("vault.yaml:9:").hasMessageContaining(hint);
+        assertThatThrownBy(() -> RecipeLoader.load(BASE + line + "\n", "vault.yaml"))
+                .hasMessageContaining("vault.yaml:9:")
+                .hasMessageContaining(hint);
     }
 
     @Test
     void aProductWithoutAClusterHasNoQuorum() {
-        assertThatThrownBy(() -> RecipeLoader.load(BASE + "clustered: false\nquorum: majority\n", "vault.yaml")).hasMessageContaining("has no 'quorum'");
+        assertThatThrownBy(() -> RecipeLoader.load(BASE + "clustered: false\nquorum: majority\n", "vault.yaml"))
+                .hasMessageContaining("has no 'quorum'");
     }
 }

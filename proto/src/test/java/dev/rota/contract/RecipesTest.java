@@ -20,7 +20,16 @@ class RecipesTest {
     void theBuiltInRecipesAreSound() {
         assertThat(Recipes.load(null).all())
                 .extracting(Recipe::name)
-                .containsExactly("appcircle", "ejabberd", "etcd", "mattermost", "nextcloud", "rabbitmq", "sample", "seafile", "system");
+                .containsExactly(
+                        "appcircle",
+                        "ejabberd",
+                        "etcd",
+                        "mattermost",
+                        "nextcloud",
+                        "rabbitmq",
+                        "sample",
+                        "seafile",
+                        "system");
     }
 
     /** Stored plans and installed agents name these digests. Add rows after a release; never change one. */
@@ -69,7 +78,16 @@ class RecipesTest {
         assertThat(Recipes.load(directory).all())
                 .extracting(Recipe::name)
                 .containsExactly(
-                        "appcircle", "ejabberd", "etcd", "mattermost", "nextcloud", "rabbitmq", "sample", "seafile", "shop", "system");
+                        "appcircle",
+                        "ejabberd",
+                        "etcd",
+                        "mattermost",
+                        "nextcloud",
+                        "rabbitmq",
+                        "sample",
+                        "seafile",
+                        "shop",
+                        "system");
     }
 
     @Test

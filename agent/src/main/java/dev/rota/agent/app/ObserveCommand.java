@@ -1,7 +1,7 @@
 package dev.rota.agent.app;
 
-import dev.rota.agent.action.observe.StopChecks;
 import dev.rota.agent.action.observe.ProductObserver;
+import dev.rota.agent.action.observe.StopChecks;
 import dev.rota.agent.action.observe.Survey;
 import dev.rota.agent.config.Settings;
 import dev.rota.agent.job.ContextFactory;

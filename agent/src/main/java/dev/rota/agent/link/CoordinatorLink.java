@@ -260,8 +260,8 @@ public final class CoordinatorLink implements JobListener, AutoCloseable {
                                 message.getObserve().getReplicas(),
                                 message.getObserve().getMaster(),
                                 message.getObserve().getSurvey(),
- message.getObserve().getVoters(),
- message.getObserve().getOkToStop()));
+                                message.getObserve().getVoters(),
+                                message.getObserve().getOkToStop()));
             }
             case LIST_BACKUPS -> {
                 long requestId = message.getListBackups().getRequestId();
@@ -356,7 +356,9 @@ public final class CoordinatorLink implements JobListener, AutoCloseable {
 
     private void send(Observation observation) {
         if (welcomed) {
-            send(AgentMessage.newBuilder().setObservation(memberLists.apply(observation)).build());
+            send(AgentMessage.newBuilder()
+                    .setObservation(memberLists.apply(observation))
+                    .build());
         }
     }
 

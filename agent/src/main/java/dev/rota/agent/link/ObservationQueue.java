@@ -132,8 +132,10 @@ final class ObservationQueue {
                 also.survey() ? Optional.of(pool.submit(() -> Survey.of(context))) : Optional.empty();
         Optional<Future<RollbackSurvey>> rollback =
                 also.survey() ? Optional.of(pool.submit(() -> RollbackSurvey.of(context))) : Optional.empty();
-        Optional<Future<StopChecks.Voters>> voters = also.voters() ? Optional.of(pool.submit(() -> StopChecks.voters(context))) : Optional.empty();
-        Optional<Future<String>> objection = also.okToStop() ? Optional.of(pool.submit(() -> StopChecks.objection(context))) : Optional.empty();
+        Optional<Future<StopChecks.Voters>> voters =
+                also.voters() ? Optional.of(pool.submit(() -> StopChecks.voters(context))) : Optional.empty();
+        Optional<Future<String>> objection =
+                also.okToStop() ? Optional.of(pool.submit(() -> StopChecks.objection(context))) : Optional.empty();
         Observation.Builder b = encode(new ProductObserver(context, pool).observe(also.replicas(), also.master()));
         if (voters.isPresent()) {
             StopChecks.Voters found = voters.get().get();
@@ -152,7 +154,9 @@ final class ObservationQueue {
         }
         if (rollback.isPresent()) {
             RollbackSurvey found = rollback.get().get();
-            b.setRollbackObstacle(found.obstacle()).addAllRollbackVersions(found.versions()).setInstalledVersion(found.installed());
+            b.setRollbackObstacle(found.obstacle())
+                    .addAllRollbackVersions(found.versions())
+                    .setInstalledVersion(found.installed());
         }
         // Without any discovery the health checks ran with defaults, and their failure is only a consequence.
         if (!b.getHealthy() && contexts.parameters().discovered().isEmpty()) {

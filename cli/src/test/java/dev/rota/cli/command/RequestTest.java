@@ -161,8 +161,10 @@ class RequestTest {
                 Arguments.of(
                         "plan chat --to 24.02 --max-unavailable 30% --min-serving 50% --canary 2 --pause-after canary",
                         plan.toBuilder()
-                                .setMaxUnavailable(1).setMaxUnavailablePercent(30)
-                                .setMinServing(1).setMinServingPercent(50)
+                                .setMaxUnavailable(1)
+                                .setMaxUnavailablePercent(30)
+                                .setMinServing(1)
+                                .setMinServingPercent(50)
                                 .setCanaryCount(2)
                                 .setPauseAfterCanary(true)
                                 .build()),

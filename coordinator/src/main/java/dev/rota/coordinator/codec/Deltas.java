@@ -36,7 +36,9 @@ final class Deltas {
         Iterator<Map.Entry<K, V>> earlier = before.entrySet().iterator();
         Map.Entry<K, V> old = next(earlier);
         for (Map.Entry<K, V> now : after.entrySet()) {
-            while (old != null && !same(old.getKey(), now.getKey()) && old.getKey().compareTo(now.getKey()) < 0) {
+            while (old != null
+                    && !same(old.getKey(), now.getKey())
+                    && old.getKey().compareTo(now.getKey()) < 0) {
                 removed.accept(old.getKey());
                 old = next(earlier);
             }

@@ -231,7 +231,10 @@ public final class EntryCodec {
 
         @Override
         public RolloutChangedRecord.Builder recipeAdopted(Event.RecipeAdopted e) {
-            return to.setRecipeAdopted(RecipeAdoptedRecord.newBuilder().setPlan(PlanCodec.encode(e.plan())).setBy(e.by()).setSentence(e.sentence()));
+            return to.setRecipeAdopted(RecipeAdoptedRecord.newBuilder()
+                    .setPlan(PlanCodec.encode(e.plan()))
+                    .setBy(e.by())
+                    .setSentence(e.sentence()));
         }
     }
 }

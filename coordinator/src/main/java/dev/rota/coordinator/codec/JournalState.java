@@ -137,8 +137,8 @@ public final class JournalState {
     /** The observations of a gate grow with the square of the cluster's size, and no reader of a cause needs them. */
     private static Entry withoutView(Entry entry) {
         if (entry instanceof Entry.RolloutChanged c && c.event() instanceof Event.GateObserved e) {
-            Event event =
-                    new Event.GateObserved(e.node(), e.purpose(), e.attempt(), new TreeMap<>(), e.checkResults(), e.at());
+            Event event = new Event.GateObserved(
+                    e.node(), e.purpose(), e.attempt(), new TreeMap<>(), e.checkResults(), e.at());
             return new Entry.RolloutChanged(c.requestId(), c.rolloutId(), c.expectedRevision(), event);
         }
         return entry;
@@ -172,7 +172,9 @@ public final class JournalState {
             return Optional.empty();
         }
         boolean tooNew = entry instanceof Entry.PlanMade && parse(bytes).getFormat() > featureLevel;
-        return tooNew || !effective(EntryCodec.decode(bytes)).equals(effective(entry)) ? Optional.empty() : Optional.of(bytes);
+        return tooNew || !effective(EntryCodec.decode(bytes)).equals(effective(entry))
+                ? Optional.empty()
+                : Optional.of(bytes);
     }
 
     /** An entry without the options that were only input to the planner: the older formats may drop those. */

@@ -60,7 +60,12 @@ final class StateCodec {
         Map<String, Integer> plans = writePlans(s, out);
         for (RolloutState r : s.inOrder()) {
             int plan = Objects.requireNonNull(plans.get(r.plan().id()));
-            part().addRollouts(r.amendments().isEmpty() ? RolloutCodec.encode(r, plan) : RolloutCodec.encodeAmended(r, plan)).build().writeTo(out);
+            part().addRollouts(
+                            r.amendments().isEmpty()
+                                    ? RolloutCodec.encode(r, plan)
+                                    : RolloutCodec.encodeAmended(r, plan))
+                    .build()
+                    .writeTo(out);
         }
         for (String id : s.requestOrder()) {
             String subject = Objects.requireNonNull(s.requests().get(id));
@@ -155,8 +160,7 @@ final class StateCodec {
                 requestOrder,
                 notes,
                 coordinators,
-                new ClusterFacts(
-                        CompensationCodec.decode(r.getLeftOverList()), recorded),
+                new ClusterFacts(CompensationCodec.decode(r.getLeftOverList()), recorded),
                 CalendarCodec.decode(r.getCalendar()),
                 new Runs(r.getRunsList().stream().map(RunCodec::decode).toList(), r.getRunsBegun()));
     }

@@ -91,7 +91,8 @@ final class DefaultsReader {
     private static Optional<CountOrPercent> minServing(YamlNode node, int nodes) {
         Optional<CountOrPercent> bound = bound(node);
         if (nodes > 1 && bound.filter(b -> b.atLeast(nodes) >= nodes).isPresent()) {
-            node.problem("min-serving must be less than the cluster's " + nodes + " nodes, or no node could take its turn");
+            node.problem(
+                    "min-serving must be less than the cluster's " + nodes + " nodes, or no node could take its turn");
         }
         return bound;
     }

@@ -73,7 +73,9 @@ final class InventoryReader {
                         external.probe(),
                         external.blockers(),
                         map.get("quorum").map(rule -> rule.oneOf("majority")).isPresent(),
-                        map.get("defaults").map(d -> DefaultsReader.read(d, members.size())).orElse(PlanDefaults.NONE)));
+                        map.get("defaults")
+                                .map(d -> DefaultsReader.read(d, members.size()))
+                                .orElse(PlanDefaults.NONE)));
         return new Cluster(name, recipe(recipe), members, assume(map.get("assume")));
     }
 

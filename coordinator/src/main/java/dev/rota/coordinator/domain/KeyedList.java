@@ -47,7 +47,8 @@ public final class KeyedList<E> extends AbstractList<E> implements RandomAccess 
         }
         return low == inKeyOrder.length
                 ? Optional.empty()
-                : Optional.of(elements.get(inKeyOrder[low])).filter(e -> key.apply(e).equals(wanted));
+                : Optional.of(elements.get(inKeyOrder[low]))
+                        .filter(e -> key.apply(e).equals(wanted));
     }
 
     @Override

@@ -52,9 +52,7 @@ public final class HoldAnswers {
             }
         }
         boolean skippable = !stuck.isEmpty()
-                && stuck.entrySet().stream()
-                        .allMatch(e ->
-                                SkipRules.helps(s, e.getKey(), e.getValue()));
+                && stuck.entrySet().stream().allMatch(e -> SkipRules.helps(s, e.getKey(), e.getValue()));
         if (skippable) {
             answers.add(new Answer("skip", without(s, stuck), "rota rollouts skip " + id));
         }

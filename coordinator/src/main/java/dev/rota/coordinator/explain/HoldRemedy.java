@@ -28,7 +28,8 @@ final class HoldRemedy {
             case STEP_FAILED -> "fix the cause on " + executor(s, h) + logs + ", then retry the step";
             case STEP_TIMED_OUT -> "find what is slow or hanging on " + executor(s, h) + logs + ", then retry the step";
             case STEP_REFUSED -> "fix what the agent of " + executor(s, h) + " reports, then retry the step";
-            case BACKUP_UNVERIFIED -> "check that the recipe's backup uses 'archive', then retry or adopt a corrected recipe";
+            case BACKUP_UNVERIFIED ->
+                "check that the recipe's backup uses 'archive', then retry or adopt a corrected recipe";
             case BACKUP_UNREADABLE -> "check the disk and the backup's permissions on " + h.node() + ", then retry";
             case BACKUP_MISSING -> "copy the backup to " + h.node() + ", then retry";
             case BACKUP_CHANGED -> "replace the backup on " + h.node() + " with an intact copy, then retry";
@@ -41,8 +42,12 @@ final class HoldRemedy {
                 "check which installation the service starts on " + atFault(s, h) + ", then retry";
             case NO_SLOT -> "bring the other nodes back into service, then retry";
             case NO_PEER -> "bring another node back into service, then retry";
-            case QUORUM -> h.faulty().isEmpty() ? "start the members that are down, or remove dead ones from the product, then retry" : "bring " + String.join(", ", h.faulty()) + " back into service, then retry";
-            case NOT_OK_TO_STOP -> "wait until the product can spare " + h.node() + ", or fix what it reports, then retry";
+            case QUORUM ->
+                h.faulty().isEmpty()
+                        ? "start the members that are down, or remove dead ones from the product, then retry"
+                        : "bring " + String.join(", ", h.faulty()) + " back into service, then retry";
+            case NOT_OK_TO_STOP ->
+                "wait until the product can spare " + h.node() + ", or fix what it reports, then retry";
             case PROBE_FAILS -> "check the service and the probe's target, then retry";
             case BLOCKED -> "clear what the blocker reports, then retry";
             case SAFETY_RULE -> "remove the cause, then retry; otherwise roll back or abort";

@@ -1,10 +1,10 @@
 package dev.rota.coordinator.explain;
 
+import dev.rota.coordinator.explain.WaitExplanation.Answer;
+import dev.rota.coordinator.rollout.state.RolloutState;
 import java.util.ArrayList;
 import java.util.List;
-import dev.rota.coordinator.rollout.state.RolloutState;
 import java.util.stream.Stream;
-import dev.rota.coordinator.explain.WaitExplanation.Answer;
 
 /**
  * Whether the agents can run the revision of the recipe that a rollout was planned with.
@@ -30,9 +30,12 @@ public record RecipeStatus(boolean available, String differsOn) {
         }
         String effect = differsOn.isEmpty()
                 ? "continue with the changed recipe (admin)"
-                : "give " + differsOn + " and the coordinator the same recipe file and restart them, then continue with it (admin)";
+                : "give " + differsOn
+                        + " and the coordinator the same recipe file and restart them, then continue with it (admin)";
         Answer adopt = new Answer("adopt-recipe", effect, "rota rollouts adopt-recipe " + s.id() + " --reason TEXT");
-        return Stream.concat(Stream.of(adopt), usual.stream().filter(a -> a.name().equals("abort"))).toList();
+        return Stream.concat(
+                        Stream.of(adopt), usual.stream().filter(a -> a.name().equals("abort")))
+                .toList();
     }
 
     /** Adds the cause and replaces the answers. */
@@ -41,7 +44,16 @@ public record RecipeStatus(boolean available, String differsOn) {
             return why;
         }
         List<String> evidence = new ArrayList<>(why.evidence());
-        evidence.add("recipe " + s.plan().product() + " has changed since planning; adopt it, or restore the old file and retry");
-        return new WaitExplanation(why.code(), why.state(), why.waitingFor(), why.since(), why.node(), why.phase(), evidence, answers(s, why.answers()));
+        evidence.add("recipe " + s.plan().product()
+                + " has changed since planning; adopt it, or restore the old file and retry");
+        return new WaitExplanation(
+                why.code(),
+                why.state(),
+                why.waitingFor(),
+                why.since(),
+                why.node(),
+                why.phase(),
+                evidence,
+                answers(s, why.answers()));
     }
 }

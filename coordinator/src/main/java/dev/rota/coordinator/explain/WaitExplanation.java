@@ -69,7 +69,8 @@ public record WaitExplanation(
     }
 
     /** The same for a rollout whose recipe may have changed. */
-    public static WaitExplanation explain(RolloutState s, Calendar calendar, Predicate<String> connected, Instant now, RecipeStatus recipe) {
+    public static WaitExplanation explain(
+            RolloutState s, Calendar calendar, Predicate<String> connected, Instant now, RecipeStatus recipe) {
         return recipe.applyTo(s, explain(s, calendar, connected, now));
     }
 

@@ -40,7 +40,8 @@ final class RollbackChain {
         for (RolloutState r : after) {
             Optional<RolloutState> reverted = later.stream()
                     .filter(earlier -> takesBack(r, earlier) && r.status() instanceof RolloutStatus.Succeeded)
-                    .filter(earlier -> state.plan().reload().isEmpty() && earlier.plan().operation() instanceof Operation.Upgrade)
+                    .filter(earlier ->
+                            state.plan().reload().isEmpty() && earlier.plan().operation() instanceof Operation.Upgrade)
                     .findFirst();
             if (reverted.isPresent()) {
                 later.removeIf(other -> other.id().equals(reverted.get().id()) || takesBack(other, reverted.get()));

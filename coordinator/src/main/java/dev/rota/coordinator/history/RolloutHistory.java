@@ -55,7 +55,9 @@ public final class RolloutHistory {
         Set<String> takenBack = succession.hopsRolledBack();
         Optional<String> later = succession.later().stream()
                 .filter(r -> r.plan().operation().keepsReleaseAndData()
-                        ? loadsTheSame(all, r, state) || (finalizes(r, state.plan().to()) && state.plan().reload().isEmpty())
+                        ? loadsTheSame(all, r, state)
+                                || (finalizes(r, state.plan().to())
+                                        && state.plan().reload().isEmpty())
                         : !leftAllAsItWas(r))
                 .map(RolloutState::id)
                 .reduce((a, b) -> b);
@@ -90,7 +92,8 @@ public final class RolloutHistory {
 
     private static boolean finalizes(RolloutState r, Version release) {
         return r.plan().hops().stream()
-                .anyMatch(hop -> hop.to().equals(release) && new RolloutHistory(r).phases(hop).contains(Phase.FINALIZE));
+                .anyMatch(hop -> hop.to().equals(release)
+                        && new RolloutHistory(r).phases(hop).contains(Phase.FINALIZE));
     }
 
     private static RolloutSummary.Done withLaterFinalization(RolloutSummary.Done done, List<RolloutState> later) {
@@ -169,7 +172,8 @@ public final class RolloutHistory {
                     SortedMap<String, Version> installed = left(r);
                     leftOver.stream()
                             .filter(c -> c.phase() == Phase.STOP && r.hop().to().equals(installed.get(c.node())))
-                            .forEach(c -> startable.putIfAbsent(c.node(), r.hop().to()));
+                            .forEach(
+                                    c -> startable.putIfAbsent(c.node(), r.hop().to()));
                 });
         return startable;
     }
@@ -266,7 +270,8 @@ public final class RolloutHistory {
         }
         return state.plan().operation().keepsReleaseAndData()
                 ? Reversibility.REVERSIBLE
-                : RolloutSummary.verdict(state.plan(), new RolloutHistory(state).hops()).reversibility();
+                : RolloutSummary.verdict(state.plan(), new RolloutHistory(state).hops())
+                        .reversibility();
     }
 
     /** A rollout's {@link Reversibility}, and the sentence that explains it to an operator. */
@@ -289,11 +294,12 @@ public final class RolloutHistory {
         }
         RolloutSummary past = of(all, state);
         if (past.later().isPresent() && !past.finalized()) {
-            return new Outlook(fromHere(state), "not possible now: rollout " + past.later().get() + " ran after it");
+            return new Outlook(
+                    fromHere(state), "not possible now: rollout " + past.later().get() + " ran after it");
         }
         if (past.halfChangedBy().isPresent()) {
-            return Outlook.impossible(
-                    "not possible: it started with data that " + past.halfChangedBy().get() + " had left partly changed");
+            return Outlook.impossible("not possible: it started with data that "
+                    + past.halfChangedBy().get() + " had left partly changed");
         }
         Version from = state.plan().from();
         Optional<Release> release = all.release(state.plan().product(), from);
@@ -309,16 +315,20 @@ public final class RolloutHistory {
         if (release.flatMap(Release::withdrawn).isPresent()) {
             return new Outlook(verdict.reversibility(), "not possible now: " + from + " was withdrawn");
         }
-        Optional<String> holder = state.plan().sharedBackupNode(state.hop()).filter(node -> past.departed().contains(node) && state.facts().left().contains(node));
+        Optional<String> holder = state.plan()
+                .sharedBackupNode(state.hop())
+                .filter(node ->
+                        past.departed().contains(node) && state.facts().left().contains(node));
         if (verdict.reversibility() == Reversibility.WITH_RESTORE && holder.isPresent()) {
             return new Outlook(
                     verdict.reversibility(),
                     "not possible while " + holder.get() + ", which has the backup to restore, is outside the cluster");
         }
-        String conditions = (release.isEmpty() ? "; it needs " + from + " on the nodes' disks or added to the catalogue" : "")
-                + (state.hop().mode() == Mode.SOFT && !past.departed().isEmpty()
-                        ? "; it needs --mode full-stop while a node is outside the cluster"
-                        : "");
+        String conditions =
+                (release.isEmpty() ? "; it needs " + from + " on the nodes' disks or added to the catalogue" : "")
+                        + (state.hop().mode() == Mode.SOFT && !past.departed().isEmpty()
+                                ? "; it needs --mode full-stop while a node is outside the cluster"
+                                : "");
         String statement = unchanged
                 ? "possible, but only needed if a node is still outside the cluster"
                 : describe(state, past.hops(), verdict);
@@ -398,7 +408,13 @@ public final class RolloutHistory {
             number++;
             if (hop.firstBatch() <= state.batch()) {
                 all.add(new RolloutSummary.Done(
-                        state.id() + "." + number, hop, phases(hop), started(hop), backups(hop), byHand(hop), changed(hop)));
+                        state.id() + "." + number,
+                        hop,
+                        phases(hop),
+                        started(hop),
+                        backups(hop),
+                        byHand(hop),
+                        changed(hop)));
             }
         }
         return all;
@@ -429,16 +445,21 @@ public final class RolloutHistory {
     private Set<String> changed(PlannedHop hop) {
         Set<String> changed = new TreeSet<>();
         ended(hop)
-                .filter(r -> r.outcome() != StepReport.Outcome.REFUSED && !r.back() && HopProgress.CHANGES.contains(r.phase()))
+                .filter(r -> r.outcome() != StepReport.Outcome.REFUSED
+                        && !r.back()
+                        && HopProgress.CHANGES.contains(r.phase()))
                 .forEach(r -> changed.add(r.node()));
         if (state.hop().equals(hop)) {
             state.nodes().forEach((node, n) -> {
                 if ((n instanceof NodeState.Working w && HopProgress.CHANGES.contains(w.phase()))
-                        || (n instanceof NodeState.Stuck s && s.gate().isEmpty() && HopProgress.CHANGES.contains(s.phase()))) {
+                        || (n instanceof NodeState.Stuck s
+                                && s.gate().isEmpty()
+                                && HopProgress.CHANGES.contains(s.phase()))) {
                     changed.add(node);
                 }
             });
-            changed.removeIf(node -> state.rollbacks().containsKey(node) && state.facts().verified().contains(node));
+            changed.removeIf(node -> state.rollbacks().containsKey(node)
+                    && state.facts().verified().contains(node));
         }
         return changed;
     }

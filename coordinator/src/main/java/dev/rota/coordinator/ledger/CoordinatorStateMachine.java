@@ -281,7 +281,11 @@ public final class CoordinatorStateMachine {
                 .toList();
         return s.inventory()
                 .cluster(plan.cluster())
-                .filter(c -> c.recipe().equals(plan.product()) && c.nodes().stream().filter(n -> !plan.safeguards().absent().contains(n.name())).toList().equals(planned))
+                .filter(c -> c.recipe().equals(plan.product())
+                        && c.nodes().stream()
+                                .filter(n -> !plan.safeguards().absent().contains(n.name()))
+                                .toList()
+                                .equals(planned))
                 .isPresent();
     }
 

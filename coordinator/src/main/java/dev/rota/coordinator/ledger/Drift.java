@@ -114,7 +114,9 @@ public final class Drift {
         boolean whole = r.plan().members().stream().allMatch(m -> facts.serving(m.node()));
         if (!whole || !facts.upgraded().isEmpty()) {
             // Gates tolerate members that the plan does not know, so a quorum product's lists are not the plan's.
-            boolean exact = whole && r.plan().safeguards().absent().isEmpty() && !r.plan().safeguards().quorum();
+            boolean exact = whole
+                    && r.plan().safeguards().absent().isEmpty()
+                    && !r.plan().safeguards().quorum();
             List<String> members = exact ? members(r.plan()) : List.of();
             r.plan().members().forEach(m -> recorded.computeIfPresent(m.node(), (n, x) -> x.withMembers(members)));
         }

@@ -1,14 +1,14 @@
 package dev.rota.coordinator.ledger;
 
-import dev.rota.coordinator.rollout.cluster.FinalizeRules;
-import java.util.List;
-import dev.rota.coordinator.domain.plan.Operation;
 import dev.rota.contract.OperationKind;
-import java.util.Optional;
 import dev.rota.contract.Phase;
+import dev.rota.coordinator.domain.plan.Operation;
 import dev.rota.coordinator.domain.plan.Plan;
+import dev.rota.coordinator.rollout.cluster.FinalizeRules;
 import dev.rota.coordinator.rollout.state.RolloutState;
 import dev.rota.coordinator.rollout.state.RolloutStatus;
+import java.util.List;
+import java.util.Optional;
 
 /** How far the finalize phase of an upgrade is. */
 public enum Finalization {
@@ -24,17 +24,24 @@ public enum Finalization {
     /** Of the hop that a rollout has reached. */
     public static Finalization of(CoordinatorState s, RolloutState r) {
         OperationKind kind = r.plan().operation().kind();
-        if (!r.plan().safeguards().finalizes() || r.hop().downgrade() || (kind != OperationKind.UPGRADE && kind != OperationKind.FINALIZE)) {
+        if (!r.plan().safeguards().finalizes()
+                || r.hop().downgrade()
+                || (kind != OperationKind.UPGRADE && kind != OperationKind.FINALIZE)) {
             return NONE;
         }
         if (FinalizeRules.done(r)) {
             return DONE;
         }
         if (!r.status().ended()) {
-            return r.plan().first(r.hop(), Phase.FINALIZE).isPresent() && !FinalizeRules.withheld(r) ? PLANNED : PENDING;
+            return r.plan().first(r.hop(), Phase.FINALIZE).isPresent() && !FinalizeRules.withheld(r)
+                    ? PLANNED
+                    : PENDING;
         }
         boolean reached = r.status() instanceof RolloutStatus.Succeeded
-                || r.plan().members().stream().map(Plan.Member::node).allMatch(n -> r.facts().upgraded().contains(n) || r.versionBefore(n).equals(r.hop().to()));
+                || r.plan().members().stream()
+                        .map(Plan.Member::node)
+                        .allMatch(n -> r.facts().upgraded().contains(n)
+                                || r.versionBefore(n).equals(r.hop().to()));
         return reached ? afterwards(s, r) : NONE;
     }
 

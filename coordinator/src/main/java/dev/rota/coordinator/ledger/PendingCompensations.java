@@ -1,10 +1,10 @@
 package dev.rota.coordinator.ledger;
 
-import dev.rota.coordinator.plan.PlanBasis;
 import dev.rota.contract.Phase;
 import dev.rota.coordinator.domain.Compensation;
 import dev.rota.coordinator.domain.Mode;
 import dev.rota.coordinator.domain.plan.Plan;
+import dev.rota.coordinator.plan.PlanBasis;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
@@ -37,7 +37,8 @@ public final class PendingCompensations {
     /** A rollback recovers such nodes; any other plan does so only for members that are stopped, which take its first turns. */
     private static boolean restarts(Plan plan, List<Compensation> out) {
         List<String> nodes = out.stream().map(Compensation::node).distinct().toList();
-        boolean stoppedMembers = out.stream().allMatch(c -> c.phase() != Phase.LEAVE && plan.basis().containsKey(PlanBasis.stopped(c.node())));
+        boolean stoppedMembers = out.stream()
+                .allMatch(c -> c.phase() != Phase.LEAVE && plan.basis().containsKey(PlanBasis.stopped(c.node())));
         return (plan.rollbackOf().isPresent() ? nodes.size() <= plan.maxUnavailable() : stoppedMembers)
                 && nodes.stream()
                         .allMatch(n -> plan.batches().stream()

@@ -1,18 +1,18 @@
 package dev.rota.coordinator.plan;
 
+import dev.rota.contract.Phase;
+import dev.rota.contract.RefusalCode;
+import dev.rota.coordinator.domain.Mode;
+import dev.rota.coordinator.domain.inventory.Quorum;
+import dev.rota.coordinator.domain.plan.NodeSelection;
+import dev.rota.coordinator.domain.plan.Plan;
+import dev.rota.coordinator.domain.plan.Reason;
+import dev.rota.coordinator.plan.PlanResult.Refused;
 import java.util.EnumSet;
 import java.util.List;
-import dev.rota.coordinator.domain.Mode;
-import dev.rota.coordinator.domain.plan.NodeSelection;
 import java.util.Optional;
-import dev.rota.contract.Phase;
-import dev.rota.coordinator.domain.plan.Plan;
-import dev.rota.coordinator.domain.inventory.Quorum;
-import dev.rota.coordinator.domain.plan.Reason;
-import dev.rota.contract.RefusalCode;
 import java.util.Set;
 import java.util.stream.Stream;
-import dev.rota.coordinator.plan.PlanResult.Refused;
 
 /** Applies a request's node selection before another planner runs, and refuses its plan if that would break the quorum. */
 public final class AvailabilityPlanner implements Planner {
@@ -47,18 +47,29 @@ public final class AvailabilityPlanner implements Planner {
                 .filter(node -> !known.contains(node))
                 .map(node -> "'" + node + "' is not a node of " + in.cluster().name() + "; see 'rota nodes'")
                 .findFirst()
-                .or(() -> in.selected(selection).isEmpty() ? Optional.of("--nodes and --exclude leave no node of " + in.cluster().name()) : Optional.empty())
+                .or(() -> in.selected(selection).isEmpty()
+                        ? Optional.of("--nodes and --exclude leave no node of "
+                                + in.cluster().name())
+                        : Optional.empty())
                 .map(why -> new Refused(RefusalCode.SELECTION, why));
     }
 
     /** Nodes that neither form a cluster nor share data can be stopped separately. */
     private static Optional<Refused> stopsExcluded(PlanInputs in, Plan plan) {
-        boolean together = plan.mode() == Mode.FULL_STOP && (in.recipe().clustered() || in.recipe().dataShared());
+        boolean together = plan.mode() == Mode.FULL_STOP
+                && (in.recipe().clustered() || in.recipe().dataShared());
         return in.cluster().nodeNames().stream()
                 .filter(node -> together && !plan.options().selection().includes(node))
                 .findFirst()
-                .map(node -> new Refused(RefusalCode.SELECTION, "a full stop needs every running node, and " + node + " is excluded; plan without --nodes and --exclude. The mode is a full stop because "
-                        + plan.deciding().reasons().stream().filter(Reason::decided).map(Reason::sentence).findFirst().orElse("of the plan")));
+                .map(node -> new Refused(
+                        RefusalCode.SELECTION,
+                        "a full stop needs every running node, and " + node
+                                + " is excluded; plan without --nodes and --exclude. The mode is a full stop because "
+                                + plan.deciding().reasons().stream()
+                                        .filter(Reason::decided)
+                                        .map(Reason::sentence)
+                                        .findFirst()
+                                        .orElse("of the plan")));
     }
 
     private static Optional<Refused> breaksQuorum(PlanInputs in, Plan plan) {
@@ -67,21 +78,30 @@ public final class AvailabilityPlanner implements Planner {
         }
         Optional<Quorum> quorum = in.quorum();
         if (plan.hops().stream().noneMatch(hop -> hop.mode() == Mode.SOFT)) {
-            int size = quorum.map(Quorum::size).orElse(plan.members().size() + in.absent().size());
-            int started = quorum.map(q -> q.voting().size()).orElse(plan.members().size());
+            int size = quorum.map(Quorum::size)
+                    .orElse(plan.members().size() + in.absent().size());
+            int started =
+                    quorum.map(q -> q.voting().size()).orElse(plan.members().size());
             return started > size / 2
                     ? Optional.empty()
-                    : Optional.of(new Refused(RefusalCode.QUORUM, "a full stop would start only " + started + " of " + size + " members, too few for a quorum; start the others, or remove dead members from the product"));
+                    : Optional.of(
+                            new Refused(
+                                    RefusalCode.QUORUM,
+                                    "a full stop would start only " + started + " of " + size
+                                            + " members, too few for a quorum; start the others, or remove dead members from the product"));
         }
         return quorum.map(q -> tooManyAtOnce(q, plan).or(() -> lostInTurn(in, q, plan)))
-                .orElseGet(() -> Optional.of("no node reports the voting members, so the quorum cannot be checked; see 'rota-agent observe'"))
+                .orElseGet(
+                        () -> Optional.of(
+                                "no node reports the voting members, so the quorum cannot be checked; see 'rota-agent observe'"))
                 .map(why -> new Refused(RefusalCode.QUORUM, why + ", or accept an outage with --mode full-stop"));
     }
 
     private static Optional<String> tooManyAtOnce(Quorum quorum, Plan plan) {
         int spare = quorum.size() - quorum.majority();
         return spare >= 1 && plan.maxUnavailable() > spare
-                ? Optional.of("--max-unavailable " + plan.maxUnavailable() + " would break the quorum, which needs " + quorum.majority() + " of " + quorum.size() + " members; use at most " + spare)
+                ? Optional.of("--max-unavailable " + plan.maxUnavailable() + " would break the quorum, which needs "
+                        + quorum.majority() + " of " + quorum.size() + " members; use at most " + spare)
                 : Optional.empty();
     }
 
@@ -90,13 +110,21 @@ public final class AvailabilityPlanner implements Planner {
         Quorum quorum = now;
         for (int i = 0; i < plan.batches().size(); i++) {
             List<String> turn = plan.batches().get(i).lanes().stream()
-                    .filter(lane -> lane.steps().stream().anyMatch(step -> !step.undo() && TAKES_OUT.contains(step.phase())))
+                    .filter(lane ->
+                            lane.steps().stream().anyMatch(step -> !step.undo() && TAKES_OUT.contains(step.phase())))
                     .map(Plan.Lane::node)
                     .toList();
-            boolean alreadyDown = plan.hopOf(i).firstBatch() == 0 && in.stopped().containsAll(turn);
-            Optional<String> lost = turn.isEmpty() || alreadyDown || plan.hopOf(i).mode() != Mode.SOFT ? Optional.empty() : quorum.lostWithout(turn);
+            boolean alreadyDown =
+                    plan.hopOf(i).firstBatch() == 0 && in.stopped().containsAll(turn);
+            Optional<String> lost =
+                    turn.isEmpty() || alreadyDown || plan.hopOf(i).mode() != Mode.SOFT
+                            ? Optional.empty()
+                            : quorum.lostWithout(turn);
             if (lost.isPresent()) {
-                return Optional.of(lost.get() + (quorum.up().size() < quorum.size() ? ". Start or remove the members that are down" : ". Add a member"));
+                return Optional.of(lost.get()
+                        + (quorum.up().size() < quorum.size()
+                                ? ". Start or remove the members that are down"
+                                : ". Add a member"));
             }
             quorum = quorum.with(turn);
         }

@@ -137,7 +137,9 @@ public final class ClusterSurvey {
 
     private Optional<String> changedRollback(Plan plan, String node, Survey survey) {
         Version installed = plan.member(node).version();
-        boolean upgraded = plan.operation() instanceof Operation.Upgrade && !installed.equals(plan.to()) && plan.options().selection().includes(node);
+        boolean upgraded = plan.operation() instanceof Operation.Upgrade
+                && !installed.equals(plan.to())
+                && plan.options().selection().includes(node);
         if (upgraded
                 && plan.rollbackObstacle().isEmpty()
                 && !survey.rollbackObstacle().isEmpty()) {

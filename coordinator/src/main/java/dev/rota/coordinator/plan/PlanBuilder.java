@@ -1,6 +1,5 @@
 package dev.rota.coordinator.plan;
 
-import dev.rota.coordinator.domain.plan.Safeguards;
 import dev.rota.contract.Recipe;
 import dev.rota.contract.Recipe.GateSettings;
 import dev.rota.coordinator.domain.inventory.Inventory;
@@ -9,6 +8,7 @@ import dev.rota.coordinator.domain.plan.Operation;
 import dev.rota.coordinator.domain.plan.Plan;
 import dev.rota.coordinator.domain.plan.PlannedHop;
 import dev.rota.coordinator.domain.plan.RolloutOptions;
+import dev.rota.coordinator.domain.plan.Safeguards;
 import dev.rota.coordinator.domain.plan.Turns;
 import java.time.Instant;
 import java.util.List;

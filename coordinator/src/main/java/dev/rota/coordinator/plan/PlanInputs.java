@@ -1,22 +1,20 @@
 package dev.rota.coordinator.plan;
 
-import dev.rota.coordinator.domain.NameLists;
-import java.util.function.UnaryOperator;
-import dev.rota.coordinator.domain.plan.NodeSelection;
-import java.util.function.Predicate;
-import dev.rota.coordinator.domain.inventory.Quorum;
-import dev.rota.coordinator.domain.plan.Safeguards;
-import dev.rota.coordinator.domain.inventory.Survey;
 import dev.rota.contract.Phase;
 import dev.rota.contract.Recipe;
 import dev.rota.contract.RefusalCode;
 import dev.rota.contract.Version;
+import dev.rota.coordinator.domain.NameLists;
 import dev.rota.coordinator.domain.catalogue.FailedVersion;
 import dev.rota.coordinator.domain.catalogue.Release;
 import dev.rota.coordinator.domain.inventory.Inventory;
 import dev.rota.coordinator.domain.inventory.MembershipCheck;
 import dev.rota.coordinator.domain.inventory.NodeObservation;
+import dev.rota.coordinator.domain.inventory.Quorum;
+import dev.rota.coordinator.domain.inventory.Survey;
+import dev.rota.coordinator.domain.plan.NodeSelection;
 import dev.rota.coordinator.domain.plan.Plan;
+import dev.rota.coordinator.domain.plan.Safeguards;
 import dev.rota.coordinator.notes.text.Note;
 import dev.rota.coordinator.plan.PlanResult.Refused;
 import dev.rota.coordinator.plan.path.KnownReleases;
@@ -29,6 +27,8 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
 
 /**
  * The cluster, recipe, releases, notes and observations that planners work from.
@@ -59,8 +59,32 @@ public record PlanInputs(
         List<String> absent) {
 
     /** For a whole cluster without records. */
-    public PlanInputs(Inventory.Cluster cluster, Recipe recipe, Collection<Release> releases, List<Note> notes, String notesDigest, Map<String, NodeObservation> observations, Map<Phase, Duration> measured, List<FailedVersion> failed, Instant now, String by, MonitoringInputs monitoring) {
-        this(cluster, recipe, releases, notes, notesDigest, observations, measured, failed, now, by, monitoring, Map.of(), List.of());
+    public PlanInputs(
+            Inventory.Cluster cluster,
+            Recipe recipe,
+            Collection<Release> releases,
+            List<Note> notes,
+            String notesDigest,
+            Map<String, NodeObservation> observations,
+            Map<Phase, Duration> measured,
+            List<FailedVersion> failed,
+            Instant now,
+            String by,
+            MonitoringInputs monitoring) {
+        this(
+                cluster,
+                recipe,
+                releases,
+                notes,
+                notesDigest,
+                observations,
+                measured,
+                failed,
+                now,
+                by,
+                monitoring,
+                Map.of(),
+                List.of());
     }
     /** The release of that version in the catalogue. */
     public Optional<Release> release(Version version) {
@@ -94,16 +118,25 @@ public record PlanInputs(
      * likely wrong than the product stopped, so the operator must name the nodes.
      */
     public Optional<Refused> notReady(NodeSelection selection) {
-        boolean anyRuns = observations.values().stream().anyMatch(o -> o.version().isPresent());
-        return notReady(node -> anyRuns || selection.only().contains(node), this::orExclude).or(this::mustRun);
+        boolean anyRuns =
+                observations.values().stream().anyMatch(o -> o.version().isPresent());
+        return notReady(node -> anyRuns || selection.only().contains(node), this::orExclude)
+                .or(this::mustRun);
     }
 
     /** Joining can wipe a node, so its turn cannot do without the backup and the leave. */
     private Optional<Refused> mustRun() {
-        boolean able = recipe.availability().stoppedNodes() && (!recipe.phases().containsKey(Phase.JOIN) || (recipe.worksWhileStopped(Phase.BACKUP) && recipe.worksWhileStopped(Phase.LEAVE)));
-        return stopped().stream().filter(node -> !able).findFirst().map(node -> new Refused(RefusalCode.VERSION_UNKNOWN,
-                "node " + node + " is stopped, and the recipe " + recipe.name() + " needs it running; start it, then plan again" + orExclude(node)
-                        + ". 'rota doctor " + cluster.name() + "' lists nodes that an earlier rollout stopped"));
+        boolean able = recipe.availability().stoppedNodes()
+                && (!recipe.phases().containsKey(Phase.JOIN)
+                        || (recipe.worksWhileStopped(Phase.BACKUP) && recipe.worksWhileStopped(Phase.LEAVE)));
+        return stopped().stream()
+                .filter(node -> !able)
+                .findFirst()
+                .map(node -> new Refused(
+                        RefusalCode.VERSION_UNKNOWN,
+                        "node " + node + " is stopped, and the recipe " + recipe.name()
+                                + " needs it running; start it, then plan again" + orExclude(node) + ". 'rota doctor "
+                                + cluster.name() + "' lists nodes that an earlier rollout stopped"));
     }
 
     private Optional<Refused> notReady(Predicate<String> mayBeStopped, UnaryOperator<String> alternative) {
@@ -116,14 +149,19 @@ public record PlanInputs(
             if (o == null) {
                 return Optional.of(new Refused(
                         RefusalCode.NODE_SILENT,
-                        "the agent of node " + n.name() + " does not answer; start it, then plan again" + alternative.apply(n.name())));
+                        "the agent of node " + n.name() + " does not answer; start it, then plan again"
+                                + alternative.apply(n.name())));
             }
-            if (o.version().isEmpty() && !(o.stopped() && mayBeStopped.test(n.name()) && installed(o).isPresent())) {
+            if (o.version().isEmpty()
+                    && !(o.stopped()
+                            && mayBeStopped.test(n.name())
+                            && installed(o).isPresent())) {
                 String why = o.problems().isEmpty() ? "" : " (" + String.join("; ", o.problems()) + ")";
                 return Optional.of(new Refused(
                         RefusalCode.VERSION_UNKNOWN,
                         "the product on node " + n.name() + " does not report its version" + why
-                                + "; start or repair it, then plan again" + alternative.apply(n.name()) + ". 'rota doctor "
+                                + "; start or repair it, then plan again" + alternative.apply(n.name())
+                                + ". 'rota doctor "
                                 + cluster.name() + "' lists nodes that an earlier rollout stopped"));
             }
         }
@@ -142,31 +180,55 @@ public record PlanInputs(
 
     /** The nodes whose product is stopped. */
     public List<String> stopped() {
-        return cluster.nodeNames().stream().filter(n -> Optional.ofNullable(observations.get(n)).filter(NodeObservation::stopped).isPresent()).toList();
+        return cluster.nodeNames().stream()
+                .filter(n -> Optional.ofNullable(observations.get(n))
+                        .filter(NodeObservation::stopped)
+                        .isPresent())
+                .toList();
     }
 
     /** The nodes that an operation applies to. */
     public List<Inventory.Node> selected(NodeSelection selection) {
-        return cluster.nodes().stream().filter(n -> selection.includes(n.name())).toList();
+        return cluster.nodes().stream()
+                .filter(n -> selection.includes(n.name()))
+                .toList();
     }
 
     /** The product's voting members; empty if they should be reported and no node does. */
     public Optional<Quorum> quorum() {
         SortedMap<String, String> members = new TreeMap<>();
-        cluster.nodeNames().forEach(n -> Optional.ofNullable(observations.get(n)).ifPresent(o -> members.put(n, o.member())));
+        cluster.nodeNames()
+                .forEach(n -> Optional.ofNullable(observations.get(n)).ifPresent(o -> members.put(n, o.member())));
         return Quorum.of(members, absent.size(), Safeguards.of(recipe, absent).votersListed(), observations);
     }
 
     /** The same without the excluded nodes that are down, which become {@link #absent}. */
     PlanInputs without(NodeSelection selection) {
         List<String> down = cluster.nodeNames().stream()
-                .filter(n -> !selection.includes(n) && Optional.ofNullable(observations.get(n)).flatMap(NodeObservation::version).isEmpty())
+                .filter(n -> !selection.includes(n)
+                        && Optional.ofNullable(observations.get(n))
+                                .flatMap(NodeObservation::version)
+                                .isEmpty())
                 .toList();
         SortedMap<String, NodeObservation> seen = new TreeMap<>(observations);
         down.forEach(seen::remove);
-        List<Inventory.Node> present = cluster.nodes().stream().filter(n -> !down.contains(n.name())).toList();
+        List<Inventory.Node> present =
+                cluster.nodes().stream().filter(n -> !down.contains(n.name())).toList();
         Inventory.Cluster rest = new Inventory.Cluster(cluster.name(), cluster.recipe(), present, cluster.assume());
-        return new PlanInputs(rest, recipe, releases, notes, notesDigest, seen, measured, failed, now, by, monitoring, recorded, down);
+        return new PlanInputs(
+                rest,
+                recipe,
+                releases,
+                notes,
+                notesDigest,
+                seen,
+                measured,
+                failed,
+                now,
+                by,
+                monitoring,
+                recorded,
+                down);
     }
 
     /** The running version; of a stopped node, the release on its disk, or else the one that it last ran. */

@@ -1,19 +1,19 @@
 package dev.rota.coordinator.plan;
 
-import java.util.stream.Collectors;
-import java.util.EnumSet;
-import java.util.List;
-import dev.rota.coordinator.domain.plan.Operation;
-import java.util.Optional;
 import dev.rota.contract.Phase;
-import dev.rota.coordinator.domain.plan.Plan;
 import dev.rota.contract.Recipe;
-import dev.rota.coordinator.domain.plan.Safeguards;
-import java.util.Set;
-import java.util.stream.Stream;
+import dev.rota.coordinator.domain.plan.Operation;
+import dev.rota.coordinator.domain.plan.Plan;
 import dev.rota.coordinator.domain.plan.Plan.Batch;
 import dev.rota.coordinator.domain.plan.Plan.Lane;
 import dev.rota.coordinator.domain.plan.Plan.PlannedStep;
+import dev.rota.coordinator.domain.plan.Safeguards;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Adapts the plan of a rollout in progress to another revision of its recipe. The steps and their order stay. */
 public final class RecipeChange {
@@ -37,33 +37,56 @@ public final class RecipeChange {
         if (!recipe.availability().okToStop().isEmpty() && !plan.safeguards().okToStop() && plan.maxUnavailable() > 1) {
             return Optional.of("it adds 'ok_to_stop', and the plan takes nodes out in parallel");
         }
-        return steps(batch).filter(step -> step.acts() && !plan.bySystem(step.phase(), step.undo()) && spec(step).isEmpty())
+        return steps(batch)
+                .filter(step -> step.acts()
+                        && !plan.bySystem(step.phase(), step.undo())
+                        && spec(step).isEmpty())
                 .map(step -> "it lacks the step '" + step.title() + "', which the plan still needs")
                 .findFirst();
     }
 
     /** The phases of an upgrade's recipe that the plan has no step for, and that therefore do not run. */
     public List<Phase> unplanned() {
-        Set<Phase> planned = steps(0).map(PlannedStep::phase).collect(Collectors.toCollection(() -> EnumSet.noneOf(Phase.class)));
+        Set<Phase> planned =
+                steps(0).map(PlannedStep::phase).collect(Collectors.toCollection(() -> EnumSet.noneOf(Phase.class)));
         return plan.operation() instanceof Operation.Upgrade
-                ? recipe.phases().keySet().stream().filter(p -> !planned.contains(p)).toList()
+                ? recipe.phases().keySet().stream()
+                        .filter(p -> !planned.contains(p))
+                        .toList()
                 : List.of();
     }
 
     /** The plan with the new revision's time limits, gate and requirements. A quorum is never dropped. */
     public Plan plan() {
         List<Batch> batches = plan.batches().stream()
-                .map(b -> new Batch(b.title(), b.lanes().stream().map(this::adapted).toList(), b.safePoint()))
+                .map(b -> new Batch(
+                        b.title(), b.lanes().stream().map(this::adapted).toList(), b.safePoint()))
                 .toList();
-        Recipe.GateSettings gate = recipe.modules().filter(m -> plan.reload().isPresent()).map(Recipe.Modules::gate).orElse(recipe.gate());
-        Safeguards safeguards = Safeguards.of(plan.safeguards().quorum() ? recipe.withQuorum() : recipe, plan.safeguards().absent());
+        Recipe.GateSettings gate = recipe.modules()
+                .filter(m -> plan.reload().isPresent())
+                .map(Recipe.Modules::gate)
+                .orElse(recipe.gate());
+        Safeguards safeguards = Safeguards.of(
+                plan.safeguards().quorum() ? recipe.withQuorum() : recipe,
+                plan.safeguards().absent());
         return plan.withRecipe(recipe.digest(), batches, plan.options().gate().applyTo(gate), safeguards);
     }
 
     private Lane adapted(Lane lane) {
-        return new Lane(lane.node(), lane.steps().stream()
-                .map(step -> spec(step).map(s -> new PlannedStep(step.phase(), s.on(), s.within(), true, step.estimate(), step.back(), step.undo())).orElse(step))
-                .toList());
+        return new Lane(
+                lane.node(),
+                lane.steps().stream()
+                        .map(step -> spec(step)
+                                .map(s -> new PlannedStep(
+                                        step.phase(),
+                                        s.on(),
+                                        s.within(),
+                                        true,
+                                        step.estimate(),
+                                        step.back(),
+                                        step.undo()))
+                                .orElse(step))
+                        .toList());
     }
 
     private Optional<Recipe.PhaseSpec> spec(PlannedStep step) {
@@ -75,10 +98,14 @@ public final class RecipeChange {
         }
         return plan.reload().isPresent()
                 ? recipe.modules().flatMap(m -> m.phase(step.phase(), step.back()))
-                : recipe.phase(step.phase(), step.back()).filter(s -> !step.undo() || !s.undo().isEmpty());
+                : recipe.phase(step.phase(), step.back())
+                        .filter(s -> !step.undo() || !s.undo().isEmpty());
     }
 
     private Stream<PlannedStep> steps(int firstBatch) {
-        return plan.batches().stream().skip(Math.max(0, firstBatch)).flatMap(b -> b.lanes().stream()).flatMap(l -> l.steps().stream());
+        return plan.batches().stream()
+                .skip(Math.max(0, firstBatch))
+                .flatMap(b -> b.lanes().stream())
+                .flatMap(l -> l.steps().stream());
     }
 }

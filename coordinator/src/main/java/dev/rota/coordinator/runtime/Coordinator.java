@@ -1,7 +1,5 @@
 package dev.rota.coordinator.runtime;
 
-import dev.rota.coordinator.runtime.planning.Finalizations;
-import dev.rota.coordinator.runtime.planning.RecipeAdoption;
 import dev.rota.contract.Recipes;
 import dev.rota.coordinator.domain.inventory.Inventory;
 import dev.rota.coordinator.ledger.CoordinatorState;
@@ -61,10 +59,12 @@ import dev.rota.coordinator.runtime.monitoring.LoopChecks;
 import dev.rota.coordinator.runtime.monitoring.Prober;
 import dev.rota.coordinator.runtime.notification.Announcements;
 import dev.rota.coordinator.runtime.notification.Notifier;
+import dev.rota.coordinator.runtime.planning.Finalizations;
 import dev.rota.coordinator.runtime.planning.PlanCreation;
 import dev.rota.coordinator.runtime.planning.PlanPreconditions;
 import dev.rota.coordinator.runtime.planning.PlanStaleness;
 import dev.rota.coordinator.runtime.planning.PlannerFactory;
+import dev.rota.coordinator.runtime.planning.RecipeAdoption;
 import dev.rota.coordinator.runtime.planning.RolloutCommands;
 import dev.rota.coordinator.runtime.planning.WaitingPlans;
 import dev.rota.coordinator.runtime.quorum.MemberChanges;
@@ -198,7 +198,8 @@ public final class Coordinator implements AutoCloseable {
         this.clocks = new ClockSkewMonitor(addresses.own(), clock);
         LiveNodes nodes = new LiveNodes(inventory, clock, clocks);
         this.agents = nodes::of;
-        ClusterRecipes revisions = new ClusterRecipes(recipes, agents::node, cluster -> outside.of(cluster).quorum());
+        ClusterRecipes revisions = new ClusterRecipes(
+                recipes, agents::node, cluster -> outside.of(cluster).quorum());
         this.revisions = revisions;
         this.agentQueries = new AgentQueries(links, loop, replica::term);
         Supplier<CoordinatorState> committed = replica::state;
@@ -342,8 +343,8 @@ public final class Coordinator implements AutoCloseable {
 
     /** Runs scripts whenever this member leads, until it is closed. Call once. */
     public void startScripts(PlanCreation operations) {
-        ScriptRunner runner =
-                new ScriptRunner(state, config, proposer, post, rollouts, operations, questions, announcements, clock, clocks);
+        ScriptRunner runner = new ScriptRunner(
+                state, config, proposer, post, rollouts, operations, questions, announcements, clock, clocks);
         ticks.subscribe(runner::look);
         var unused = watchers.watch(id -> runner.changed());
     }

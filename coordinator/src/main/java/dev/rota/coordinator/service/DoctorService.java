@@ -163,7 +163,8 @@ public final class DoctorService {
         for (RepairPlanner.Kept k : done.kept()) {
             b.addLeft(problem(Doctor.finding(cluster, k.compensation(), Optional.of(k.why()))));
         }
-        List<Problem> others = new ArrayList<>(Futures.unchecked(() -> diagnose(cluster)).getProblemsList());
+        List<Problem> others =
+                new ArrayList<>(Futures.unchecked(() -> diagnose(cluster)).getProblemsList());
         done.rollout().ifPresent(r -> doctor.beyond(r).forEach(f -> others.add(problem(f))));
         for (Problem p : others) {
             boolean listed = b.getLeftList().stream()

@@ -71,13 +71,15 @@ public final class PlanService {
                 RequestGate.authorize(caller, Role.ADMIN);
             }
             PlanRequest given = PlanRequests.read(q);
-            PlanDefaults inherited = InheritedDefaults.of(q, config.checks(q.getCluster()).defaults());
+            PlanDefaults inherited =
+                    InheritedDefaults.of(q, config.checks(q.getCluster()).defaults());
             PlanRequest request = given.with(inherited.applyTo(given.options()));
             gate.requireFeatureLevel(request.options());
             return gate.respond(
                     new DefaultsPlanner(operations, inherited)
                             .plan(q.getRequestId(), request, by)
-                            .exceptionallyCompose(failure -> CompletableFuture.failedFuture(DefaultsViews.named(failure, inherited))),
+                            .exceptionallyCompose(
+                                    failure -> CompletableFuture.failedFuture(DefaultsViews.named(failure, inherited))),
                     plan -> view(plan, q.getDryRun()).toBuilder()
                             .addAllFromDefaults(DefaultsViews.used(inherited, plan))
                             .build());

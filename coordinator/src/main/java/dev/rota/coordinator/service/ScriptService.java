@@ -100,15 +100,18 @@ public final class ScriptService {
                 throw usage("the --once value must be at most " + MAX_ONCE + " characters, such as a date");
             }
             ScriptRequests written = ScriptRequests.read(q.getScript());
-            ScriptRequests read = written.withDefaults(cluster -> config.checks(cluster).defaults());
+            ScriptRequests read =
+                    written.withDefaults(cluster -> config.checks(cluster).defaults());
             for (Script.Step step : read.steps().values()) {
                 if (step.task() instanceof Task.Operation o) {
                     gate.requireFeatureLevel(o.request().options());
                 }
             }
-            // The digest covers the script as written, so that a change of the defaults does not make it another script.
+            // The digest covers the script as written, so that a change of the defaults does not make it another
+            // script.
             String digest = ScriptCodec.address(written.script()).digest();
-            Script script = keepingFinishedSteps(read.script().withDigest(digest).once(q.getOnce()));
+            Script script =
+                    keepingFinishedSteps(read.script().withDigest(digest).once(q.getOnce()));
             Optional<Run> repeated = scripts.repeated(q.getRequestId(), script);
             if (repeated.isPresent() && !q.getCheck()) {
                 return CompletableFuture.completedFuture(begun(repeated.get()));

@@ -3,11 +3,8 @@ package dev.rota.coordinator.codec;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.rota.coordinator.ledger.CoordinatorStateMachine;
-import dev.rota.contract.RefusalCode;
-import dev.rota.coordinator.fixture.Vault;
-import java.util.EnumSet;
 import dev.rota.contract.Phase;
+import dev.rota.contract.RefusalCode;
 import dev.rota.contract.Version;
 import dev.rota.coordinator.codec.domain.CalendarCodecTest;
 import dev.rota.coordinator.domain.StepKey;
@@ -34,6 +31,8 @@ import dev.rota.coordinator.fixture.Installations;
 import dev.rota.coordinator.fixture.PlanRequests;
 import dev.rota.coordinator.fixture.Plans;
 import dev.rota.coordinator.fixture.Situation;
+import dev.rota.coordinator.fixture.Vault;
+import dev.rota.coordinator.ledger.CoordinatorStateMachine;
 import dev.rota.coordinator.ledger.Entry;
 import dev.rota.coordinator.plan.OperationRequest;
 import dev.rota.coordinator.plan.PlanResult;
@@ -50,6 +49,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.util.Arrays;
+import java.util.EnumSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -305,11 +305,16 @@ class EntryCodecTest {
 
     @Test
     void anAdoptedRecipeIsStoredOnlyFromLevelSeven() {
-        Entry adopted = new Entry.RolloutChanged("q", "r1", 3, new Event.RecipeAdopted(Vault.of(3).plan(), "ann", "fixed", Situation.T0));
+        Entry adopted = new Entry.RolloutChanged(
+                "q", "r1", 3, new Event.RecipeAdopted(Vault.of(3).plan(), "ann", "fixed", Situation.T0));
 
         assertThat(EntryCodec.decode(EntryCodec.record(adopted))).isEqualTo(adopted);
-        assertThat(JournalState.empty().decide(adopted, CoordinatorStateMachine::apply).outcome())
-                .isInstanceOfSatisfying(CoordinatorStateMachine.Outcome.Rejected.class, r -> assertThat(r.code()).isEqualTo(RefusalCode.FEATURE_LEVEL));
+        assertThat(JournalState.empty()
+                        .decide(adopted, CoordinatorStateMachine::apply)
+                        .outcome())
+                .isInstanceOfSatisfying(
+                        CoordinatorStateMachine.Outcome.Rejected.class,
+                        r -> assertThat(r.code()).isEqualTo(RefusalCode.FEATURE_LEVEL));
     }
 
     /** These bytes are in journals already: a later version adds a file of its own and must still read this one. */

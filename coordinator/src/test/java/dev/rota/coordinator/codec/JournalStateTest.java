@@ -128,9 +128,11 @@ class JournalStateTest {
 
     @Test
     void aSnapshotHoldsTheMemberListOfAClusterOnce() throws IOException {
-        List<String> members = IntStream.range(0, 1_000).mapToObj(i -> "member-" + i).toList();
+        List<String> members =
+                IntStream.range(0, 1_000).mapToObj(i -> "member-" + i).toList();
         SortedMap<String, RecordedNode> recorded = new TreeMap<>();
-        members.forEach(m -> recorded.put(m, new RecordedNode(Version.parse("1.0"), "", "", members, Situation.T0, "", "")));
+        members.forEach(
+                m -> recorded.put(m, new RecordedNode(Version.parse("1.0"), "", "", members, Situation.T0, "", "")));
         CoordinatorState state = CoordinatorState.empty().withClusterFacts(new ClusterFacts(new TreeMap<>(), recorded));
 
         byte[] snapshot = RecordedHistory.snapshot(state);

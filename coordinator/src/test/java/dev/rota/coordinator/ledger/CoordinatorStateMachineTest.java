@@ -111,7 +111,8 @@ class CoordinatorStateMachineTest {
         for (int i = 0; i < 21; i++) {
             Plan plan = first.withId("p" + i);
             apply(new Entry.PlanMade("", plan));
-            RolloutState ended = RolloutState.start("r" + i, plan, "ann", T0).with(new RolloutStatus.Aborted("ann", T0));
+            RolloutState ended =
+                    RolloutState.start("r" + i, plan, "ann", T0).with(new RolloutStatus.Aborted("ann", T0));
             state = CoordinatorStateMachine.withRollout(state, ended);
         }
 

@@ -1,25 +1,24 @@
 package dev.rota.coordinator.plan;
 
-import dev.rota.coordinator.ledger.CoordinatorStateMachine;
-import dev.rota.coordinator.ledger.Entry;
-import java.util.stream.IntStream;
-import dev.rota.coordinator.codec.JournalState;
-import java.util.List;
-import java.util.Map;
-import dev.rota.coordinator.domain.Mode;
-import dev.rota.contract.Phase;
-import dev.rota.coordinator.domain.plan.Plan;
-import dev.rota.contract.RefusalCode;
-import dev.rota.coordinator.plan.maintenance.RestartPlanner;
-import dev.rota.coordinator.fixture.Situation;
-import java.util.stream.Stream;
-import dev.rota.coordinator.domain.inventory.Survey;
-import org.junit.jupiter.api.Test;
-import dev.rota.coordinator.fixture.Vault;
-import dev.rota.contract.Version;
-
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.rota.contract.Phase;
+import dev.rota.contract.RefusalCode;
+import dev.rota.contract.Version;
+import dev.rota.coordinator.codec.JournalState;
+import dev.rota.coordinator.domain.Mode;
+import dev.rota.coordinator.domain.inventory.Survey;
+import dev.rota.coordinator.domain.plan.Plan;
+import dev.rota.coordinator.fixture.Situation;
+import dev.rota.coordinator.fixture.Vault;
+import dev.rota.coordinator.ledger.CoordinatorStateMachine;
+import dev.rota.coordinator.ledger.Entry;
+import dev.rota.coordinator.plan.maintenance.RestartPlanner;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
 
 class AvailabilityPlannerTest {
     private static List<String> titles(Plan plan) {
@@ -27,7 +26,11 @@ class AvailabilityPlannerTest {
     }
 
     private static List<Phase> turn(Plan plan, String node) {
-        return plan.batches().stream().flatMap(b -> b.lane(node).stream()).flatMap(l -> l.steps().stream()).map(Plan.PlannedStep::phase).toList();
+        return plan.batches().stream()
+                .flatMap(b -> b.lane(node).stream())
+                .flatMap(l -> l.steps().stream())
+                .map(Plan.PlannedStep::phase)
+                .toList();
     }
 
     private static Situation withVoters(Situation s, String... voters) {
@@ -46,7 +49,9 @@ class AvailabilityPlannerTest {
         for (int size = 2; size <= 7; size++) {
             for (int down = 0; down <= size - 2; down++) {
                 for (int atOnce = 1; atOnce < size - down; atOnce++) {
-                    String[] excluded = IntStream.rangeClosed(1, down).mapToObj(i -> "n" + i).toArray(String[]::new);
+                    String[] excluded = IntStream.rangeClosed(1, down)
+                            .mapToObj(i -> "n" + i)
+                            .toArray(String[]::new);
                     Situation s = Vault.of(size).bounds(atOnce, 1).ask(Vault.excluding(excluded));
                     Stream.of(excluded).forEach(s::silent);
 
@@ -66,13 +71,18 @@ class AvailabilityPlannerTest {
 
     @Test
     void aProductThatIsAskedTakesItsNodesOutOneAtATime() {
-        assertThat(titles(Vault.of(5).recipeText(Vault::asking).bounds(2, 1).plan())).hasSize(5);
+        assertThat(titles(Vault.of(5).recipeText(Vault::asking).bounds(2, 1).plan()))
+                .hasSize(5);
     }
 
     @Test
     void aDeadMemberThatIsNotInTheInventoryCountsAgainstTheQuorum() {
         assertRefused(withVoters(Vault.of(3), "n1", "n2", "n3", "old"), RefusalCode.QUORUM, "needs 3 of 4 members");
-        assertThat(withVoters(Vault.of(4), "n1", "n2", "n3", "n4", "old").plan().evidence().warnings()).anyMatch(w -> w.contains("vault@old"));
+        assertThat(withVoters(Vault.of(4), "n1", "n2", "n3", "n4", "old")
+                        .plan()
+                        .evidence()
+                        .warnings())
+                .anyMatch(w -> w.contains("vault@old"));
     }
 
     @Test
@@ -90,7 +100,9 @@ class AvailabilityPlannerTest {
         Plan plan = Vault.of(3).mode(Mode.FULL_STOP).plan();
 
         assertThat(titles(plan)).containsSubsequence("stop n3", "install", "start all", "verify", "undrain");
-        assertThat(plan.batches().get(titles(plan).indexOf("start all")).lanes()).hasSize(3).allMatch(lane -> lane.steps().size() == 1);
+        assertThat(plan.batches().get(titles(plan).indexOf("start all")).lanes())
+                .hasSize(3)
+                .allMatch(lane -> lane.steps().size() == 1);
     }
 
     @Test
@@ -102,7 +114,8 @@ class AvailabilityPlannerTest {
 
     @Test
     void aFullStopCannotSpareARunningNode() {
-        assertRefused(Vault.of(3).mode(Mode.FULL_STOP).ask(Vault.excluding("n2")), RefusalCode.SELECTION, "n2 is excluded");
+        assertRefused(
+                Vault.of(3).mode(Mode.FULL_STOP).ask(Vault.excluding("n2")), RefusalCode.SELECTION, "n2 is excluded");
     }
 
     @Test
@@ -113,7 +126,8 @@ class AvailabilityPlannerTest {
 
     @Test
     void onlyTheSelectedNodesHaveSteps() {
-        Plan plan = Vault.of(3).recipeText(Vault::finalizing).ask(Vault.only("n2")).plan();
+        Plan plan =
+                Vault.of(3).recipeText(Vault::finalizing).ask(Vault.only("n2")).plan();
 
         assertThat(titles(plan)).containsExactly("upgrade n2");
         assertThat(plan.members()).hasSize(3);
@@ -145,8 +159,10 @@ class AvailabilityPlannerTest {
         Plan plan = stopped(Vault.of(3), "n3").plan();
 
         assertThat(titles(plan)).containsExactly("upgrade n3", "upgrade n1", "upgrade n2");
-        assertThat(turn(plan, "n3")).containsExactly(Phase.STOP, Phase.INSTALL, Phase.START, Phase.VERIFY, Phase.UNDRAIN);
-        assertThat(plan.evidence().warnings()).contains("n3 is stopped at 1.0 and will be started; its turn omits backup, drain");
+        assertThat(turn(plan, "n3"))
+                .containsExactly(Phase.STOP, Phase.INSTALL, Phase.START, Phase.VERIFY, Phase.UNDRAIN);
+        assertThat(plan.evidence().warnings())
+                .contains("n3 is stopped at 1.0 and will be started; its turn omits backup, drain");
     }
 
     @Test
@@ -158,7 +174,10 @@ class AvailabilityPlannerTest {
 
     @Test
     void aStoppedNodeDoesNotChangeSharedDataThatHasNoBackup() {
-        assertRefused(stopped(Vault.of(3), "n3").recipeText(t -> t + "shared_data: true\n"), RefusalCode.BACKUP_NEEDED, "--exclude n3");
+        assertRefused(
+                stopped(Vault.of(3), "n3").recipeText(t -> t + "shared_data: true\n"),
+                RefusalCode.BACKUP_NEEDED,
+                "--exclude n3");
     }
 
     @Test
@@ -171,8 +190,14 @@ class AvailabilityPlannerTest {
 
     @Test
     void aStoppedNodeIsRefusedIfTheRecipeSaysSoOrItsTurnCouldWipeIt() {
-        assertRefused(stopped(Vault.of(3), "n3").recipeText(t -> t + "while_stopped: refuse\n"), RefusalCode.VERSION_UNKNOWN, "needs it running");
-        assertRefused(stopped(Situation.of("shop", "1.0", "1.1", "n1", "n2", "n3"), "n3"), RefusalCode.VERSION_UNKNOWN, "needs it running");
+        assertRefused(
+                stopped(Vault.of(3), "n3").recipeText(t -> t + "while_stopped: refuse\n"),
+                RefusalCode.VERSION_UNKNOWN,
+                "needs it running");
+        assertRefused(
+                stopped(Situation.of("shop", "1.0", "1.1", "n1", "n2", "n3"), "n3"),
+                RefusalCode.VERSION_UNKNOWN,
+                "needs it running");
     }
 
     @Test
@@ -191,7 +216,9 @@ class AvailabilityPlannerTest {
         Situation s = Vault.of(3).recipeText(Vault::finalizing);
 
         assertThat(titles(s.plan())).endsWith("upgrade n3", "finalize");
-        assertThat(titles(s.ask(r -> r.with(r.options().withDeferFinalize(true))).plan())).endsWith("upgrade n3");
+        assertThat(titles(
+                        s.ask(r -> r.with(r.options().withDeferFinalize(true))).plan()))
+                .endsWith("upgrade n3");
     }
 
     @Test
@@ -204,9 +231,14 @@ class AvailabilityPlannerTest {
                 plain.ask(Vault.only("n1")));
 
         assertThat(situations).allSatisfy(s -> {
-            JournalState old = JournalState.empty().decide(new Entry.InventoryDeclared(s.inventory()), CoordinatorStateMachine::apply).next();
-            assertThat(old.decide(new Entry.PlanMade("", s.plan()), CoordinatorStateMachine::apply).outcome())
-                    .isInstanceOfSatisfying(CoordinatorStateMachine.Outcome.Rejected.class, r -> assertThat(r.code()).isEqualTo(RefusalCode.FEATURE_LEVEL));
+            JournalState old = JournalState.empty()
+                    .decide(new Entry.InventoryDeclared(s.inventory()), CoordinatorStateMachine::apply)
+                    .next();
+            assertThat(old.decide(new Entry.PlanMade("", s.plan()), CoordinatorStateMachine::apply)
+                            .outcome())
+                    .isInstanceOfSatisfying(
+                            CoordinatorStateMachine.Outcome.Rejected.class,
+                            r -> assertThat(r.code()).isEqualTo(RefusalCode.FEATURE_LEVEL));
         });
     }
 }

@@ -71,14 +71,19 @@ public final class Shop implements AutoCloseable {
 
     /** With an edited recipe, and these settings for the cluster. */
     public Shop(Path directory, UnaryOperator<String> edit, ClusterChecks settings) throws Exception {
-        this(directory, EventLoops.engine(), edit.apply(RECIPE), new ExternalMonitoring(ExternalMonitoring.none().checks(), Map.of("chat", settings)));
+        this(
+                directory,
+                EventLoops.engine(),
+                edit.apply(RECIPE),
+                new ExternalMonitoring(ExternalMonitoring.none().checks(), Map.of("chat", settings)));
     }
 
     Shop(Path directory, ScheduledExecutorService loop) throws Exception {
         this(directory, loop, RECIPE, ExternalMonitoring.none());
     }
 
-    private Shop(Path directory, ScheduledExecutorService loop, String recipe, ExternalMonitoring settings) throws Exception {
+    private Shop(Path directory, ScheduledExecutorService loop, String recipe, ExternalMonitoring settings)
+            throws Exception {
         Files.writeString(directory.resolve("shop.yaml"), recipe);
         CoordinatorTest.Relay relay = new CoordinatorTest.Relay();
         coordinator = new Coordinator(

@@ -54,7 +54,8 @@ final class ClusterDefaultsTest {
 
     @BeforeEach
     void start(@TempDir Path directory) throws Exception {
-        shop = new Shop(directory, UnaryOperator.identity(), new ClusterChecks(Optional.empty(), List.of(), false, STORED));
+        shop = new Shop(
+                directory, UnaryOperator.identity(), new ClusterChecks(Optional.empty(), List.of(), false, STORED));
         api = ShopCalls.api(shop);
     }
 
@@ -68,7 +69,9 @@ final class ClusterDefaultsTest {
     }
 
     private Plan plan(CreatePlanRequest.Builder request) {
-        return api.plans().create(OPERATOR, request.setRequestId("plan").build()).join();
+        return api.plans()
+                .create(OPERATOR, request.setRequestId("plan").build())
+                .join();
     }
 
     @Test
@@ -108,7 +111,8 @@ final class ClusterDefaultsTest {
 
     @Test
     void aFullStopDropsDefaultCanariesButRefusesExplicitOnes() {
-        assertThatThrownBy(() -> plan(chat().setRestart(true).setMode("full-stop").setCanaryCount(1)))
+        assertThatThrownBy(
+                        () -> plan(chat().setRestart(true).setMode("full-stop").setCanaryCount(1)))
                 .hasMessageContaining("no canaries");
 
         assertThat(plan(chat().setRestart(true).setMode("full-stop")).getFromDefaultsList())
@@ -136,14 +140,16 @@ final class ClusterDefaultsTest {
 
         assertThat(STORED.withoutInapplicable(options, "NO_WAY_BACK"))
                 .hasValueSatisfying(o -> assertThat(o.failure().then()).isEqualTo(Then.HOLD));
-        assertThat(PlanDefaults.NONE.withoutInapplicable(options, "NO_WAY_BACK")).isEmpty();
+        assertThat(PlanDefaults.NONE.withoutInapplicable(options, "NO_WAY_BACK"))
+                .isEmpty();
         assertThat(STORED.withoutInapplicable(options, "QUORUM")).isEmpty();
     }
 
     @Test
     void anOperationInheritsOnlyTheOptionsThatSuitIt() {
         PlanDefaults rollback = InheritedDefaults.of(chat().setRollbackOf("r").build(), STORED);
-        PlanDefaults reload = InheritedDefaults.of(chat().setReload(ModuleChoice.getDefaultInstance()).build(), STORED);
+        PlanDefaults reload = InheritedDefaults.of(
+                chat().setReload(ModuleChoice.getDefaultInstance()).build(), STORED);
 
         assertThat(rollback.maxUnavailable()).isPresent();
         assertThat(rollback.canaries()).isEmpty();
@@ -151,7 +157,8 @@ final class ClusterDefaultsTest {
         assertThat(rollback.deferFinalize()).isFalse();
         assertThat(reload.canaries()).isPresent();
         assertThat(reload.maxUnavailable()).isEmpty();
-        assertThat(InheritedDefaults.of(chat().setTo("2.0").build(), STORED).deferFinalize()).isTrue();
+        assertThat(InheritedDefaults.of(chat().setTo("2.0").build(), STORED).deferFinalize())
+                .isTrue();
     }
 
     @Test
@@ -159,19 +166,28 @@ final class ClusterDefaultsTest {
         shop.coordinator().startScripts(shop.operations());
         Script script = Script.newBuilder()
                 .setName("nightly")
-                .addSteps(ScriptStep.newBuilder().setOperation(chat().setRestart(true).addNodes("n2")))
-                .addSteps(ScriptStep.newBuilder().setOperation(chat().setRestart(true).setNoCanary(true).setMaxUnavailable(1)))
+                .addSteps(ScriptStep.newBuilder()
+                        .setOperation(chat().setRestart(true).addNodes("n2")))
+                .addSteps(ScriptStep.newBuilder()
+                        .setOperation(chat().setRestart(true).setNoCanary(true).setMaxUnavailable(1)))
                 .build();
 
         ScriptAnswer answer = api.scripts()
-                .run(OPERATOR, RunScriptRequest.newBuilder().setRequestId("run").setScript(script).build())
+                .run(
+                        OPERATOR,
+                        RunScriptRequest.newBuilder()
+                                .setRequestId("run")
+                                .setScript(script)
+                                .build())
                 .join();
 
         assertThat(answer.getProblemsList()).isEmpty();
         GetRunRequest run = GetRunRequest.newBuilder().setRun("nightly").build();
-        await().untilAsserted(() -> assertThat(api.scripts().get(OPERATOR, run).join().getState()).isEqualTo("succeeded"));
+        await().untilAsserted(() ->
+                assertThat(api.scripts().get(OPERATOR, run).join().getState()).isEqualTo("succeeded"));
         assertThat(shop.coordinator().state().inOrder())
-                .extracting(r -> r.plan().options().failure().retries() + " " + r.plan().maxUnavailable())
+                .extracting(r ->
+                        r.plan().options().failure().retries() + " " + r.plan().maxUnavailable())
                 .containsExactly("3 2", "3 1");
     }
 }

@@ -112,7 +112,10 @@ class DoctorServiceTest {
         calls.shop().disconnect("n2");
 
         RepairResult result = calls.stub()
-                .repair(RepairRequest.newBuilder().setRequestId(calls.id()).setCluster("chat").build());
+                .repair(RepairRequest.newBuilder()
+                        .setRequestId(calls.id())
+                        .setCluster("chat")
+                        .build());
 
         assertThat(result.getLeftList()).extracting(Problem::getNode).containsExactly("n2");
     }

@@ -136,8 +136,11 @@ class ExplainTest {
         assertThat(why("n3").getEvidence(0)).isEqualTo("n3 holds up rollout r1");
         assertThat(why("n2").getEvidence(0)).isEqualTo("rollout r1 is held because of n3, not n2");
         assertThat(why("n2").getNode()).isEqualTo("n3");
-        assertThat(harness.stub().listNodes(ListNodesRequest.getDefaultInstance()).getNodesList())
-                .filteredOn(node -> node.getProblemsList().contains("it holds up rollout r1: rota why " + node.getName()))
+        assertThat(harness.stub()
+                        .listNodes(ListNodesRequest.getDefaultInstance())
+                        .getNodesList())
+                .filteredOn(
+                        node -> node.getProblemsList().contains("it holds up rollout r1: rota why " + node.getName()))
                 .extracting(Node::getName)
                 .containsExactly("n3");
     }

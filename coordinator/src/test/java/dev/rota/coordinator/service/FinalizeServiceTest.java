@@ -117,10 +117,17 @@ final class FinalizeServiceTest {
 
         shop.coordinator()
                 .agentEvents()
-                .connected("n1", Hello.newBuilder().setRecipe("shop").setRecipeDigest("f".repeat(64)).build());
+                .connected(
+                        "n1",
+                        Hello.newBuilder()
+                                .setRecipe("shop")
+                                .setRecipeDigest("f".repeat(64))
+                                .build());
         shop.settle();
 
-        assertThat(get(held).getHold().getAnswersList()).extracting(Answer::getName).containsExactly("adopt-recipe", "abort");
+        assertThat(get(held).getHold().getAnswersList())
+                .extracting(Answer::getName)
+                .containsExactly("adopt-recipe", "abort");
         for (String subject : List.of("chat", "n2", held.getId())) {
             ExplainRequest why = ExplainRequest.newBuilder().setSubject(subject).build();
             assertThat(api.status().explain(VIEWER, why).join().getAnswersList())
@@ -135,7 +142,10 @@ final class FinalizeServiceTest {
     }
 
     private CreatePlanRequest.Builder upgrade() {
-        return CreatePlanRequest.newBuilder().setRequestId(id()).setCluster("chat").setTo("2.0");
+        return CreatePlanRequest.newBuilder()
+                .setRequestId(id())
+                .setCluster("chat")
+                .setTo("2.0");
     }
 
     private Plan plan(CreatePlanRequest.Builder request) {
@@ -143,7 +153,10 @@ final class FinalizeServiceTest {
     }
 
     private Rollout run(Plan plan, String state) {
-        ApplyPlanRequest apply = ApplyPlanRequest.newBuilder().setRequestId(id()).setPlanId(plan.getId()).build();
+        ApplyPlanRequest apply = ApplyPlanRequest.newBuilder()
+                .setRequestId(id())
+                .setPlanId(plan.getId())
+                .build();
         return reached(api.rollouts().apply(OPERATOR, apply).join(), state);
     }
 
@@ -153,21 +166,39 @@ final class FinalizeServiceTest {
 
     private Rollout get(Rollout rollout) {
         return api.rollouts()
-                .get(VIEWER, GetRolloutRequest.newBuilder().setRollout(rollout.getId()).build())
+                .get(
+                        VIEWER,
+                        GetRolloutRequest.newBuilder()
+                                .setRollout(rollout.getId())
+                                .build())
                 .join();
     }
 
     private Cluster status() {
-        return api.status().getStatus(VIEWER, GetStatusRequest.getDefaultInstance()).join().getClusters(0);
+        return api.status()
+                .getStatus(VIEWER, GetStatusRequest.getDefaultInstance())
+                .join()
+                .getClusters(0);
     }
 
     private CompletableFuture<Rollout> finalizeAs(Identity caller, Rollout upgrade) {
         return api.rollouts()
-                .finalizeUpgrade(caller, FinalizeRolloutRequest.newBuilder().setRequestId(id()).setRollout(upgrade.getId()).build());
+                .finalizeUpgrade(
+                        caller,
+                        FinalizeRolloutRequest.newBuilder()
+                                .setRequestId(id())
+                                .setRollout(upgrade.getId())
+                                .build());
     }
 
     private CompletableFuture<Rollout> adopt(Identity caller, Rollout rollout, String reason) {
         return api.rollouts()
-                .adoptRecipe(caller, AdoptRecipeRequest.newBuilder().setRequestId(id()).setRollout(rollout.getId()).setReason(reason).build());
+                .adoptRecipe(
+                        caller,
+                        AdoptRecipeRequest.newBuilder()
+                                .setRequestId(id())
+                                .setRollout(rollout.getId())
+                                .setReason(reason)
+                                .build());
     }
 }

@@ -73,7 +73,11 @@ final class PlanServiceTest {
         asked(Role.OPERATOR, some.toBuilder().clearTo().setRollbackOf("r").build(), "cannot be used for a rollback");
         asked(
                 Role.OPERATOR,
-                PLAN.toBuilder().clearTo().setRestart(true).setDeferFinalize(true).build(),
+                PLAN.toBuilder()
+                        .clearTo()
+                        .setRestart(true)
+                        .setDeferFinalize(true)
+                        .build(),
                 "only be used for an upgrade");
         asked(Role.OPERATOR, some.toBuilder().setDeferFinalize(true).build(), "NOT_FOUND");
     }

@@ -139,15 +139,14 @@ final class Agent {
     private void observe(Observe ask) {
         later(1 + world.schedule().random(150), () -> {
             if (up) {
-                toCoordinator(c -> c.host.coordinator()
-                        .agentEvents()
-                        .observation(node, observation(ask)));
+                toCoordinator(c -> c.host.coordinator().agentEvents().observation(node, observation(ask)));
             }
         });
     }
 
     private Observation observation(Observe ask) {
-        Observation plain = Observations.toWire(ask.getRequestId(), world.product().observe(node));
+        Observation plain =
+                Observations.toWire(ask.getRequestId(), world.product().observe(node));
         return world.consensus().map(c -> c.observe(node, ask, plain)).orElse(plain);
     }
 

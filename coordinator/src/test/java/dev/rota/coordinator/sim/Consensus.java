@@ -1,18 +1,18 @@
 package dev.rota.coordinator.sim;
 
-import java.util.EnumSet;
-import java.util.List;
-import dev.rota.coordinator.domain.Mode;
-import dev.rota.coordinator.rollout.state.NodeState;
-import java.util.Optional;
 import dev.rota.contract.Phase;
-import dev.rota.coordinator.rollout.state.RolloutState;
-import java.util.Set;
-import java.util.SortedSet;
+import dev.rota.coordinator.domain.Mode;
 import dev.rota.coordinator.domain.StepKey;
-import java.util.TreeSet;
+import dev.rota.coordinator.rollout.state.NodeState;
+import dev.rota.coordinator.rollout.state.RolloutState;
 import dev.rota.wire.agent.v1.Observation;
 import dev.rota.wire.agent.v1.Observe;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedSet;
+import java.util.TreeSet;
 
 /**
  * What a quorum product adds to {@link Product}: members that die and return, a leader that moves, and a time after each start in which
@@ -71,7 +71,9 @@ final class Consensus {
                 syncingUntilMs = n.runs() ? syncingUntilMs : schedule.nowMs() + schedule.random(60_000);
             }
             case FINALIZE -> {
-                if (!product.nodes().stream().allMatch(m -> m.running.equals(Optional.of(product.hop(key).to())))) {
+                if (!product.nodes().stream()
+                        .allMatch(m ->
+                                m.running.equals(Optional.of(product.hop(key).to())))) {
                     throw new Breach("18 finalize only on the target", key.toString());
                 }
             }
@@ -88,8 +90,14 @@ final class Consensus {
         if (r.plan().safeguards().okToStop() && schedule.nowMs() < syncingUntilMs) {
             throw new Breach("the product is asked before a stop", n.name + " is drained while it is needed");
         }
-        boolean othersWait = r.plan().batches().stream().skip(r.batch() + 1L).filter(b -> b.has(Phase.STOP)).flatMap(b -> b.lanes().stream()).anyMatch(l -> !r.leftOut(l.node()));
-        boolean settled = r.amendments().stream().filter(a -> a.batch() == r.batch()).count() >= 3 || r.plan().maxUnavailable() > 1;
+        boolean othersWait = r.plan().batches().stream()
+                .skip(r.batch() + 1L)
+                .filter(b -> b.has(Phase.STOP))
+                .flatMap(b -> b.lanes().stream())
+                .anyMatch(l -> !r.leftOut(l.node()));
+        boolean settled =
+                r.amendments().stream().filter(a -> a.batch() == r.batch()).count() >= 3
+                        || r.plan().maxUnavailable() > 1;
         if (n.name.equals(leader) && othersWait && !settled && n.unhealthyUntilMs == 0) {
             throw new Breach("the leader goes last", n.name + " leads and is drained");
         }
@@ -104,12 +112,15 @@ final class Consensus {
 
     /** No check can foresee what happens between a gate's observation and its stop, so nothing is disturbed then. */
     private boolean quiet() {
-        return world.rollout().nodes().values().stream().allMatch(s -> s instanceof NodeState.Waiting || (s instanceof NodeState.Working w && QUIET.contains(w.phase())))
+        return world.rollout().nodes().values().stream()
+                        .allMatch(s -> s instanceof NodeState.Waiting
+                                || (s instanceof NodeState.Working w && QUIET.contains(w.phase())))
                 && !world.rollout().status().ended();
     }
 
     private void disturb(StepKey key) {
-        if (key.phase() != Phase.DRAIN && (schedule.chance(30) || !up(product.node(leader.isEmpty() ? key.node() : leader)))) {
+        if (key.phase() != Phase.DRAIN
+                && (schedule.chance(30) || !up(product.node(leader.isEmpty() ? key.node() : leader)))) {
             elect();
         }
         if (deaths > 0 && schedule.chance(20)) {
@@ -128,15 +139,21 @@ final class Consensus {
         reportedDown.remove(node);
         if (!up(product.node(node))) {
             reportedDown.add(node);
-            return b.clearRunningVersion().setHealthy(false).setMembersKnown(false).build();
+            return b.clearRunningVersion()
+                    .setHealthy(false)
+                    .setMembersKnown(false)
+                    .build();
         }
-        List<String> running = product.nodes().stream().filter(this::up).map(n -> n.member).toList();
+        List<String> running =
+                product.nodes().stream().filter(this::up).map(n -> n.member).toList();
         b.addAllMembers(running).setHealthy(plain.getHealthy() && majority(running.size()));
         if (ask.getMaster() && !leader.isEmpty()) {
             b.setMaster(product.node(leader).member);
         }
         if (ask.getVoters()) {
-            b.setVotersKnown(true).addAllVoters(product.nodes().stream().map(n -> n.member).toList()).addAllVoters(strangers);
+            b.setVotersKnown(true)
+                    .addAllVoters(product.nodes().stream().map(n -> n.member).toList())
+                    .addAllVoters(strangers);
         }
         if (ask.getOkToStop()) {
             b.setStopObjection(schedule.nowMs() < syncingUntilMs ? "a replica is catching up" : "");

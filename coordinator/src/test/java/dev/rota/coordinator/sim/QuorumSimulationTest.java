@@ -2,15 +2,15 @@ package dev.rota.coordinator.sim;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.rota.coordinator.domain.Mode;
+import dev.rota.coordinator.domain.plan.FailurePolicy.Then;
+import dev.rota.coordinator.fixture.Situation;
+import dev.rota.coordinator.fixture.Vault;
 import java.util.List;
 import java.util.Map;
-import dev.rota.coordinator.domain.Mode;
 import java.util.Set;
-import dev.rota.coordinator.fixture.Situation;
-import org.junit.jupiter.api.Test;
-import dev.rota.coordinator.fixture.Vault;
-import dev.rota.coordinator.domain.plan.FailurePolicy.Then;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 
 /** Upgrades of a product with a quorum, while members die, the leader moves, and agents and coordinators fail. */
 class QuorumSimulationTest {
@@ -33,7 +33,8 @@ class QuorumSimulationTest {
 
     private static Setup stranger() {
         Situation s = Vault.of(4).recipeText(Vault::listingVoters);
-        Map.copyOf(s.inputs().observations()).forEach((node, o) -> s.see(node, Vault.answering(o, "n4", "", "n1", "n2", "n3", "n4", "gone")));
+        Map.copyOf(s.inputs().observations())
+                .forEach((node, o) -> s.see(node, Vault.answering(o, "n4", "", "n1", "n2", "n3", "n4", "gone")));
         return new Setup(Scenario.of("stranger", s.plan(), s), List.of("vault@gone"));
     }
 
@@ -58,9 +59,13 @@ class QuorumSimulationTest {
 
     @Test
     void withoutTheQuorumRuleAFullStopNeverComesBack() {
-        Setup unguarded = setup("unguarded", Vault.of(3).recipeText(t -> t.replace("quorum: majority\n", "")).mode(Mode.FULL_STOP));
+        Setup unguarded = setup(
+                "unguarded",
+                Vault.of(3).recipeText(t -> t.replace("quorum: majority\n", "")).mode(Mode.FULL_STOP));
 
-        assertThat(run(unguarded, unguarded.scenario(), 1, 0)).startsWith("unguarded-3, seed 1: ends: still").doesNotContain("begins r1/n1.start");
+        assertThat(run(unguarded, unguarded.scenario(), 1, 0))
+                .startsWith("unguarded-3, seed 1: ends: still")
+                .doesNotContain("begins r1/n1.start");
     }
 
     private static void check(List<Long> seeds) {
@@ -74,8 +79,10 @@ class QuorumSimulationTest {
     }
 
     private static String run(Setup setup, Scenario s, long seed, int faults) {
-        Operator.Habits habits = new Operator.Habits(seed % 5 == 0 ? 10 : 0, seed % 7 == 0 ? 5 : 0, seed % 13 < 5 ? 70 : 0);
-        World world = new World(s, seed, schedule -> Chaos.random(s.plan().mode(), schedule, faults), Set.of(), habits).withQuorum(2, setup.strangers());
+        Operator.Habits habits =
+                new Operator.Habits(seed % 5 == 0 ? 10 : 0, seed % 7 == 0 ? 5 : 0, seed % 13 < 5 ? 70 : 0);
+        World world = new World(s, seed, schedule -> Chaos.random(s.plan().mode(), schedule, faults), Set.of(), habits)
+                .withQuorum(2, setup.strangers());
         try {
             world.run();
             return "";

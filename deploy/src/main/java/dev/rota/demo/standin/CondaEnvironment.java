@@ -56,8 +56,8 @@ public final class CondaEnvironment {
         String client = Stream.of("micromamba", "mamba", "conda")
                 .filter(CondaEnvironment::isOnPath)
                 .findFirst()
-                .orElseThrow(() -> new Unavailable(
-                        specification + " comes from conda-forge, and neither micromamba, mamba nor conda is on the PATH"));
+                .orElseThrow(() -> new Unavailable(specification
+                        + " comes from conda-forge, and neither micromamba, mamba nor conda is on the PATH"));
         System.err.println("  conda-forge: fetching " + specification);
         run(List.of("rm", "-rf", prefix.toString())).orThrow("removing " + prefix);
         Processes.Outcome outcome = run(List.of(

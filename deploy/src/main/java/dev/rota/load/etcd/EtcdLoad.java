@@ -81,7 +81,10 @@ public final class EtcdLoad implements AutoCloseable {
     private void write(int writer) {
         try {
             for (long n = 0; !stopping.await(PAUSE_MS, TimeUnit.MILLISECONDS); n++) {
-                put(writer, encode(prefix + writer + "/" + n), encode(UUID.randomUUID().toString()));
+                put(
+                        writer,
+                        encode(prefix + writer + "/" + n),
+                        encode(UUID.randomUUID().toString()));
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();

@@ -111,7 +111,9 @@ public final class InstalledReleases {
     /** The releases that can be installed without an artifact, lowest first: intact package sets, or directories to link to. */
     public List<String> rollbackVersions() throws IOException {
         Optional<String> name = packageName();
-        return (name.isPresent() ? packageSets(name.get()) : ReleaseLinks.of(context).available())
+        return (name.isPresent()
+                        ? packageSets(name.get())
+                        : ReleaseLinks.of(context).available())
                 .stream().sorted().map(Version::text).toList();
     }
 

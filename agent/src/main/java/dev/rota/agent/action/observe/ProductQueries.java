@@ -55,10 +55,12 @@ public final class ProductQueries {
 
     /** The voting members that the product is configured with, dead ones included. */
     SortedSet<String> voters(Deadline deadline) throws ActionFailure, InterruptedException {
-        return names(context.recipe().availability().voters().orElseThrow(() -> noQuery("voters")), deadline, "the voters");
+        return names(
+                context.recipe().availability().voters().orElseThrow(() -> noQuery("voters")), deadline, "the voters");
     }
 
-    private SortedSet<String> names(Recipe.Query query, Deadline deadline, String what) throws ActionFailure, InterruptedException {
+    private SortedSet<String> names(Recipe.Query query, Deadline deadline, String what)
+            throws ActionFailure, InterruptedException {
         Matcher found = ask(query, deadline, what);
         SortedSet<String> members = new TreeSet<>();
         while (found.find()) {

@@ -2,11 +2,11 @@ package dev.rota.agent.action.observe;
 
 import dev.rota.agent.action.api.ActionFailure;
 import dev.rota.agent.action.api.Deadline;
+import dev.rota.agent.action.api.StepContext;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedSet;
-import dev.rota.agent.action.api.StepContext;
 
 /** The questions that precede a stop: who votes, and whether the product can spare this node. */
 public final class StopChecks {
@@ -25,15 +25,19 @@ public final class StopChecks {
             return new Voters(Optional.empty(), Optional.empty());
         }
         try {
-            return new Voters(Optional.of(new ProductQueries(context).voters(Deadline.in(LIMIT, context.clock()))), Optional.empty());
+            return new Voters(
+                    Optional.of(new ProductQueries(context).voters(Deadline.in(LIMIT, context.clock()))),
+                    Optional.empty());
         } catch (ActionFailure e) {
-            return new Voters(Optional.empty(), Optional.of(ProductObserver.cut("voters: " + e.message(), MAX_PROBLEM)));
+            return new Voters(
+                    Optional.empty(), Optional.of(ProductObserver.cut("voters: " + e.message(), MAX_PROBLEM)));
         }
     }
 
     /** The {@code ok_to_stop} conditions that do not hold; empty if all do. */
     public static String objection(StepContext context) throws InterruptedException {
-        List<String> missing = new ConditionEvaluator(context).allMissing(context.recipe().availability().okToStop(), Deadline.in(LIMIT, context.clock()));
+        List<String> missing = new ConditionEvaluator(context)
+                .allMissing(context.recipe().availability().okToStop(), Deadline.in(LIMIT, context.clock()));
         return ProductObserver.cut(String.join("; ", missing), MAX_OBJECTION);
     }
 }

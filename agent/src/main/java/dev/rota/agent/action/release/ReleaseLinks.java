@@ -43,7 +43,8 @@ public final class ReleaseLinks {
         values.put(Values.RELEASE_VERSION, ANY_VERSION);
         return new ReleaseLinks(context.recipe().phases().values().stream()
                 .flatMap(phase -> phase.actions().stream())
-                .filter(action -> action.work() instanceof Work.Link && context.values().applies(action))
+                .filter(action ->
+                        action.work() instanceof Work.Link && context.values().applies(action))
                 .map(action -> (Work.Link) action.work())
                 .filter(link -> Template.names(link.target()).contains(Values.RELEASE_VERSION)
                         && values.keySet().containsAll(Template.names(link.link() + link.target())))
@@ -95,7 +96,8 @@ public final class ReleaseLinks {
     void exposeAdopted() throws IOException {
         for (Link link : links) {
             Optional<Adopted> adopted = link.adopted();
-            if (adopted.isPresent() && !link.releases().containsKey(adopted.get().version())) {
+            if (adopted.isPresent()
+                    && !link.releases().containsKey(adopted.get().version())) {
                 Path alias = link.targetOf(adopted.get().version());
                 if (!FileTrees.exists(alias)) {
                     Files.createDirectories(alias.resolveSibling(".").normalize());

@@ -38,7 +38,8 @@ public final class RemoveAction implements Action<Work.Remove> {
                 throw new ActionFailure(StepCode.BAD_PATH, path + " is too close to the root to be removed");
             }
             if (work.keep() > 0) {
-                removed += removeOld(path, work.keep(), ReleaseLinks.of(task.context()).inUse());
+                removed += removeOld(
+                        path, work.keep(), ReleaseLinks.of(task.context()).inUse());
             } else if (FileTrees.exists(path)) {
                 FileTrees.delete(path);
                 removed++;

@@ -100,7 +100,8 @@ public final class UnpackAction implements Action<Work.Unpack> {
             }
             FileSystemSync.sync(parent);
             if (foreign) {
-                // The artifact's digest must describe the files, so an adopted release is set aside instead of being reused.
+                // The artifact's digest must describe the files, so an adopted release is set aside instead of being
+                // reused.
                 Files.move(to, to.resolveSibling(to.getFileName() + ".before-rota"));
             }
             FileTrees.replace(fresh, to);

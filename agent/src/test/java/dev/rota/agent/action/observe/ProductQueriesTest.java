@@ -29,9 +29,8 @@ class ProductQueriesTest {
 
     @Test
     void aThousandMembersWithLongNamesAreAllReported() throws ActionFailure, IOException, InterruptedException {
-        List<String> names = IntStream.range(1000, 2000)
-                .mapToObj(i -> "n".repeat(250) + i)
-                .toList();
+        List<String> names =
+                IntStream.range(1000, 2000).mapToObj(i -> "n".repeat(250) + i).toList();
         bench.file("members", String.join("\n".repeat(500), names));
         assertThat(queries.members(bench.deadline())).containsExactlyElementsOf(names);
     }

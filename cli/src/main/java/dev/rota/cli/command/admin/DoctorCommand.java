@@ -110,7 +110,8 @@ public final class DoctorCommand extends RemoteCommand {
         if (done != ExitCode.DONE) {
             return done;
         }
-        Diagnosis remaining = client.diagnose(DiagnoseRequest.newBuilder().setCluster(cluster).build());
+        Diagnosis remaining =
+                client.diagnose(DiagnoseRequest.newBuilder().setCluster(cluster).build());
         if (remaining.getProblemsList().isEmpty()) {
             return ExitCode.DONE;
         }

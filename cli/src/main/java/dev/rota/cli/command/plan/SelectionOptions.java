@@ -20,7 +20,8 @@ final class SelectionOptions {
             names = "--exclude",
             paramLabel = "NODE",
             split = ",",
-            description = "Leave out these nodes, comma-separated. They may be down, and then count against the quorum.")
+            description =
+                    "Leave out these nodes, comma-separated. They may be down, and then count against the quorum.")
     @Nullable List<String> exclude;
 
     boolean given() {

@@ -64,8 +64,9 @@ final class UpgradeOptions {
     @Option(
             names = "--defer-finalize",
             negatable = true,
-            description = "Leave the recipe's irreversible finalize phase to 'rota rollouts finalize', so that a rollback"
-                    + " stays possible until then.")
+            description =
+                    "Leave the recipe's irreversible finalize phase to 'rota rollouts finalize', so that a rollback"
+                            + " stays possible until then.")
     @Nullable Boolean deferFinalize;
 
     @Mixin

@@ -176,13 +176,18 @@ public final class ControlCommands {
     @Command(
             name = "adopt-recipe",
             header = "Switch a held or paused rollout to the current recipe.",
-            description = "A rollout keeps the recipe revision it was planned with. After you have installed a corrected"
-                    + " recipe on the coordinators and the agents, this switches the rollout to it, and records your"
-                    + " name and reason. A failed step is retried with the new recipe. Admins only.",
+            description =
+                    "A rollout keeps the recipe revision it was planned with. After you have installed a corrected"
+                            + " recipe on the coordinators and the agents, this switches the rollout to it, and records your"
+                            + " name and reason. A failed step is retried with the new recipe. Admins only.",
             footerHeading = "%nExamples:%n",
             footer = "  rota rollouts adopt-recipe chat --reason 'corrected the start command'")
     public static final class AdoptRecipe extends RolloutsCommand.OneRollout {
-        @Option(names = "--reason", required = true, paramLabel = "TEXT", description = "What changed in the recipe, and why.")
+        @Option(
+                names = "--reason",
+                required = true,
+                paramLabel = "TEXT",
+                description = "What changed in the recipe, and why.")
         String reason = "";
 
         public AdoptRecipe(CommandContext context) {
@@ -192,7 +197,8 @@ public final class ControlCommands {
         @Override
         public void validate() {
             if (reason.isBlank()) {
-                throw CommandFailure.of(ExitCode.USAGE, "--reason must not be empty", "see rota help rollouts adopt-recipe");
+                throw CommandFailure.of(
+                        ExitCode.USAGE, "--reason must not be empty", "see rota help rollouts adopt-recipe");
             }
         }
 

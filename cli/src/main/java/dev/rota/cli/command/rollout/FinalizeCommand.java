@@ -78,7 +78,8 @@ public final class FinalizeCommand extends RemoteCommand {
                 .filter(id -> !id.isEmpty())
                 .findFirst()
                 .orElse(name);
-        return client.rollout(GetRolloutRequest.newBuilder().setRollout(reference).build());
+        return client.rollout(
+                GetRolloutRequest.newBuilder().setRollout(reference).build());
     }
 
     /** Returns {@code DONE} if the operator confirms, otherwise the command's exit code. */

@@ -19,9 +19,14 @@ public final class SafeguardsView {
         String names = Abbreviations.names(scope.getLeftOutList(), complete);
         String down = scope.getAbsentList().equals(scope.getLeftOutList())
                 ? " (down)"
-                : scope.getAbsentCount() == 0 ? "" : " (down: " + Abbreviations.names(scope.getAbsentList(), complete) + ")";
-        return names + down
-                + (scope.getLeftOutCount() == 1 ? ": not changed, stays on its version" : ": not changed, stay on their version");
+                : scope.getAbsentCount() == 0
+                        ? ""
+                        : " (down: " + Abbreviations.names(scope.getAbsentList(), complete) + ")";
+        return names
+                + down
+                + (scope.getLeftOutCount() == 1
+                        ? ": not changed, stays on its version"
+                        : ": not changed, stay on their version");
     }
 
     /** The checks that precede each turn of a soft hop; empty if there are none. */
@@ -43,8 +48,12 @@ public final class SafeguardsView {
     static void addFinalize(Plan plan, Text text) {
         switch (plan.getFinalization()) {
             case "planned" ->
-                text.field("finalize", "the point of no return: runs once, when every node runs " + plan.getTo(), Tone.WARN);
-            case "deferred" -> text.field("finalize", "deferred: 'rota rollouts finalize' will be the point of no return");
+                text.field(
+                        "finalize",
+                        "the point of no return: runs once, when every node runs " + plan.getTo(),
+                        Tone.WARN);
+            case "deferred" ->
+                text.field("finalize", "deferred: 'rota rollouts finalize' will be the point of no return");
             case "waiting" ->
                 text.field("finalize", "not in this plan: it waits until the nodes left out run " + plan.getTo());
             default -> {}

@@ -32,7 +32,11 @@ public final class LiveView {
         lines.add(title(rollout, page));
         lines.add(progress(rollout, page));
         lines.add("");
-        List<NodeProgress> shown = busiest(rollout, Math.max(FEWEST_NODES, rows - (rollout.hasBarred() ? 10 : 8) - Math.min(1, rollout.getAmendmentsCount())));
+        List<NodeProgress> shown = busiest(
+                rollout,
+                Math.max(
+                        FEWEST_NODES,
+                        rows - (rollout.hasBarred() ? 10 : 8) - Math.min(1, rollout.getAmendmentsCount())));
         lines.addAll(nodes(shown, page).lines(page));
         int hidden = rollout.getNodesCount() - shown.size();
         if (hidden > 0) {

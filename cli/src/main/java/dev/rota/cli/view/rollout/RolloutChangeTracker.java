@@ -70,7 +70,11 @@ public final class RolloutChangeTracker {
         rollout.getAmendmentsList().stream()
                 .skip(amendments)
                 .forEach(a -> changes.add(new RolloutChange(
-                        TimeFormat.instant(a.getAt()), "-", "plan", "amended", TextWidth.printable(RolloutView.amendment(a)))));
+                        TimeFormat.instant(a.getAt()),
+                        "-",
+                        "plan",
+                        "amended",
+                        TextWidth.printable(RolloutView.amendment(a)))));
         amendments = rollout.getAmendmentsCount();
         changes.sort(ENDS_BEFORE_BEGINNINGS);
         if (!rollout.getState().equals(state)) {

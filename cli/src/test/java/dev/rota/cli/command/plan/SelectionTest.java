@@ -85,12 +85,18 @@ final class SelectionTest {
 
     @Test
     void aScriptStepSelectsNodesAndOverridesDeferral(@TempDir Path directory) throws IOException {
-        rota.operator.coordinators(Samples.coordinators().toBuilder().setFeatureLevel(7).build());
+        rota.operator.coordinators(
+                Samples.coordinators().toBuilder().setFeatureLevel(7).build());
 
-        Harness.Result result = run(directory, "upgrade: {cluster: chat, to: 24.02, nodes: [n1, n2], defer-finalize: false}");
+        Harness.Result result =
+                run(directory, "upgrade: {cluster: chat, to: 24.02, nodes: [n1, n2], defer-finalize: false}");
 
         assertThat(result.exitCode()).as(result.err()).isZero();
-        CreatePlanRequest step = rota.operator.request(RunScriptRequest.class).getScript().getSteps(0).getOperation();
+        CreatePlanRequest step = rota.operator
+                .request(RunScriptRequest.class)
+                .getScript()
+                .getSteps(0)
+                .getOperation();
         assertThat(step.getNodesList()).containsExactly("n1", "n2");
         assertThat(step.hasDeferFinalize()).isTrue();
         assertThat(step.getDeferFinalize()).isFalse();
@@ -98,9 +104,11 @@ final class SelectionTest {
 
     @Test
     void aScriptWithASelectionIsNotSentToAnOlderCoordinator(@TempDir Path directory) throws IOException {
-        rota.operator.coordinators(Samples.coordinators().toBuilder().clearFeatureLevel().build());
+        rota.operator.coordinators(
+                Samples.coordinators().toBuilder().clearFeatureLevel().build());
 
-        assertThat(run(directory, "restart: {cluster: chat, exclude: n3}").exitCode()).isEqualTo(3);
+        assertThat(run(directory, "restart: {cluster: chat, exclude: n3}").exitCode())
+                .isEqualTo(3);
         assertThat(rota.operator.requests()).noneMatch(RunScriptRequest.class::isInstance);
     }
 

@@ -22,8 +22,10 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** {@code rota rollouts finalize} and {@code adopt-recipe}, and what is shown of partial and amended rollouts. */
 final class FinalizeTest {
-    private static final Rollout PENDING =
-            Samples.succeeded().toBuilder().setId("chat-7").setFinalization("pending").build();
+    private static final Rollout PENDING = Samples.succeeded().toBuilder()
+            .setId("chat-7")
+            .setFinalization("pending")
+            .build();
     private static final Amendment ADOPTED = Amendment.newBuilder()
             .setKind("RECIPE_ADOPTED")
             .setBy("root")
@@ -58,7 +60,8 @@ final class FinalizeTest {
 
         assertThat(result.exitCode()).as(result.err()).isZero();
         assertThat(result.out()).containsSubsequence("point of no return", "rollout chat-8 succeeded");
-        assertThat(rota.operator.request(FinalizeRolloutRequest.class).getRollout()).isEqualTo("chat-7");
+        assertThat(rota.operator.request(FinalizeRolloutRequest.class).getRollout())
+                .isEqualTo("chat-7");
         assertThat(rota.operator.requests())
                 .filteredOn(GetRolloutRequest.class::isInstance)
                 .extracting(request -> ((GetRolloutRequest) request).getRollout())
@@ -93,7 +96,11 @@ final class FinalizeTest {
         "reload, rota reload chat --from chat-7"
     })
     void theLastLineOfAPartialRolloutNamesTheRemainingNodes(String operation, String next) {
-        rota.operator.rollout(PENDING.toBuilder().clearFinalization().setOperation(operation).addRemaining("n3").build());
+        rota.operator.rollout(PENDING.toBuilder()
+                .clearFinalization()
+                .setOperation(operation)
+                .addRemaining("n3")
+                .build());
 
         assertThat(rota.line("rollouts show chat").lines()).last().isEqualTo("Succeeded without n3. Next: " + next);
     }
@@ -111,16 +118,19 @@ final class FinalizeTest {
 
     @Test
     void adoptionNeedsAReasonAndTheAdminRole() {
-        assertThat(rota.line("rollouts adopt-recipe chat --reason", " ").exitCode()).isEqualTo(2);
+        assertThat(rota.line("rollouts adopt-recipe chat --reason", " ").exitCode())
+                .isEqualTo(2);
         rota.operator.failing(io.grpc.Status.PERMISSION_DENIED, "");
-        assertThat(rota.line("rollouts adopt-recipe chat --reason fixed").exitCode()).isEqualTo(8);
+        assertThat(rota.line("rollouts adopt-recipe chat --reason fixed").exitCode())
+                .isEqualTo(8);
     }
 
     @Test
     void watchingReportsAnAmendmentOnce() {
         Rollout amended = Samples.started().toBuilder().addAmendments(ADOPTED).build();
         rota.operator.rollout(amended);
-        rota.operator.watchEnds(amended, Samples.succeeded().toBuilder().addAmendments(ADOPTED).build());
+        rota.operator.watchEnds(
+                amended, Samples.succeeded().toBuilder().addAmendments(ADOPTED).build());
 
         assertThat(rota.line("rollouts watch chat").lines())
                 .filteredOn(line -> line.matches(".* plan +amended .*fixed start.*"))

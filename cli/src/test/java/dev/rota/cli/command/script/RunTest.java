@@ -116,7 +116,8 @@ class RunTest {
                                         .setOperation(plan("files")
                                                 .setRestart(true)
                                                 .setMode("full-stop")
-                                                .setMaxUnavailable(1).setMaxUnavailablePercent(30))
+                                                .setMaxUnavailable(1)
+                                                .setMaxUnavailablePercent(30))
                                         .setGoOn(true))
                                 .addSteps(ScriptStep.newBuilder().setWaitMs(600_000))
                                 .addSteps(ScriptStep.newBuilder().setManual("Tell the helpdesk")))
@@ -124,8 +125,7 @@ class RunTest {
     }
 
     private static CreatePlanRequest.Builder plan(String cluster) {
-        return CreatePlanRequest.newBuilder()
-                .setCluster(cluster);
+        return CreatePlanRequest.newBuilder().setCluster(cluster);
     }
 
     @Test

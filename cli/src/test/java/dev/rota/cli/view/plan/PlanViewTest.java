@@ -97,7 +97,8 @@ class PlanViewTest {
                 .setOkToStop(true)
                 .setFinalization(finalization)
                 .addFromDefaults("canary: 1")
-                .setScope(NodeScope.newBuilder().addLeftOut("n4").addLeftOut("n5").addAbsent("n5"));
+                .setScope(
+                        NodeScope.newBuilder().addLeftOut("n4").addLeftOut("n5").addAbsent("n5"));
 
         assertThat(summary(plan).lines())
                 .contains(

@@ -80,8 +80,10 @@ final class HopCodec {
     }
 
     static WayBackRecord encode(RollbackPath w) {
-        WayBackRecord.Builder b =
-                WayBackRecord.newBuilder().setReadsNewerData(w.readsNewerData()).setWhileMixed(w.whileMixed()).setObstacle(w.obstacle());
+        WayBackRecord.Builder b = WayBackRecord.newBuilder()
+                .setReadsNewerData(w.readsNewerData())
+                .setWhileMixed(w.whileMixed())
+                .setObstacle(w.obstacle());
         w.steps().forEach(step -> b.addSteps(PlanCodec.encode(step)));
         w.artifact().ifPresent(a -> b.setArtifact(PlanCodec.encode(a)));
         return b.build();
@@ -92,7 +94,7 @@ final class HopCodec {
                 r.getStepsList().stream().map(PlanCodec::decode).toList(),
                 r.hasArtifact() ? Optional.of(PlanCodec.decode(r.getArtifact())) : Optional.empty(),
                 r.getReadsNewerData(),
- r.getWhileMixed(),
+                r.getWhileMixed(),
                 r.getObstacle());
     }
 

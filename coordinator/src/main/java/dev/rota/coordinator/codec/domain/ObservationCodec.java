@@ -70,8 +70,8 @@ public final class ObservationCodec {
                 o.getRollbackObstacle(),
                 o.getRollbackVersionsList().stream()
                         .flatMap(v -> Version.tryParse(v).stream())
-.toList(),
- Version.tryParse(o.getInstalledVersion())));
+                        .toList(),
+                Version.tryParse(o.getInstalledVersion())));
     }
 
     /**

@@ -1,11 +1,11 @@
 package dev.rota.coordinator.codec.domain;
 
-import dev.rota.coordinator.domain.plan.NodeSelection;
 import dev.rota.coordinator.domain.Mode;
 import dev.rota.coordinator.domain.monitoring.MonitoringPolicy;
 import dev.rota.coordinator.domain.plan.Canaries;
 import dev.rota.coordinator.domain.plan.CountOrPercent;
 import dev.rota.coordinator.domain.plan.FailurePolicy;
+import dev.rota.coordinator.domain.plan.NodeSelection;
 import dev.rota.coordinator.domain.plan.Plan;
 import dev.rota.coordinator.domain.plan.RolloutOptions;
 import dev.rota.coordinator.domain.plan.Turns;
@@ -93,7 +93,9 @@ final class OptionsCodec {
             b.setOversight(MonitoringPolicyCodec.encode(p.monitoring()));
         }
         p.binding().ifPresent(w -> b.setBinding(CalendarCodec.encode(w)));
-        return b.addAllOnlyNodes(p.selection().only()).addAllExcludedNodes(p.selection().excluded()).setDeferFinalize(p.deferFinalize());
+        return b.addAllOnlyNodes(p.selection().only())
+                .addAllExcludedNodes(p.selection().excluded())
+                .setDeferFinalize(p.deferFinalize());
     }
 
     static RolloutOptions decode(PlanRecord r) {
@@ -123,8 +125,8 @@ final class OptionsCodec {
                 p.getMixedLimitMs() == 0 ? RolloutOptions.DEFAULT_MIXED_LIMIT : Duration.ofMillis(p.getMixedLimitMs()),
                 p.hasOversight() ? MonitoringPolicyCodec.decode(p.getOversight()) : MonitoringPolicy.none(),
                 p.hasBinding() ? Optional.of(CalendarCodec.decode(p.getBinding())) : Optional.empty(),
- new NodeSelection(p.getOnlyNodesList(), p.getExcludedNodesList()),
- p.getDeferFinalize());
+                new NodeSelection(p.getOnlyNodesList(), p.getExcludedNodesList()),
+                p.getDeferFinalize());
     }
 
     static Turns decode(TurnsRecord r) {

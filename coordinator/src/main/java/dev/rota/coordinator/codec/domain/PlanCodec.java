@@ -1,6 +1,5 @@
 package dev.rota.coordinator.codec.domain;
 
-import dev.rota.coordinator.domain.plan.Safeguards;
 import com.google.protobuf.CodedOutputStream;
 import com.google.protobuf.MessageLite;
 import dev.rota.contract.Phase;
@@ -12,13 +11,14 @@ import dev.rota.coordinator.domain.plan.Evidence;
 import dev.rota.coordinator.domain.plan.Plan;
 import dev.rota.coordinator.domain.plan.PlannedHop;
 import dev.rota.coordinator.domain.plan.RollbackPath;
+import dev.rota.coordinator.domain.plan.Safeguards;
 import dev.rota.wire.journal.v1.ArtifactRecord;
 import dev.rota.wire.journal.v1.BatchRecord;
 import dev.rota.wire.journal.v1.LaneRecord;
 import dev.rota.wire.journal.v1.MemberRecord;
 import dev.rota.wire.journal.v1.PlanRecord;
-import dev.rota.wire.journal.v1.SafeguardsRecord;
 import dev.rota.wire.journal.v1.PlannedStepRecord;
+import dev.rota.wire.journal.v1.SafeguardsRecord;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.security.MessageDigest;
@@ -95,7 +95,13 @@ public final class PlanCodec {
     }
 
     private static SafeguardsRecord encode(Safeguards s) {
-        return SafeguardsRecord.newBuilder().setQuorum(s.quorum()).setVotersListed(s.votersListed()).setOkToStop(s.okToStop()).setFinalizes(s.finalizes()).addAllAbsent(s.absent()).build();
+        return SafeguardsRecord.newBuilder()
+                .setQuorum(s.quorum())
+                .setVotersListed(s.votersListed())
+                .setOkToStop(s.okToStop())
+                .setFinalizes(s.finalizes())
+                .addAllAbsent(s.absent())
+                .build();
     }
 
     private static Safeguards decode(SafeguardsRecord r) {

@@ -1,6 +1,5 @@
 package dev.rota.coordinator.codec.rollout;
 
-import dev.rota.coordinator.rollout.state.Amendment;
 import dev.rota.coordinator.codec.domain.CalendarCodec;
 import dev.rota.coordinator.codec.domain.EvidenceCodec;
 import dev.rota.coordinator.codec.domain.ObservationCodec;
@@ -9,6 +8,7 @@ import dev.rota.coordinator.codec.domain.StepCodec;
 import dev.rota.coordinator.codec.domain.TimeCodec;
 import dev.rota.coordinator.domain.calendar.CalendarAdmission;
 import dev.rota.coordinator.domain.plan.Plan;
+import dev.rota.coordinator.rollout.state.Amendment;
 import dev.rota.coordinator.rollout.state.NodeFacts;
 import dev.rota.coordinator.rollout.state.NodeRollback;
 import dev.rota.coordinator.rollout.state.NodeState;
@@ -58,7 +58,13 @@ public final class RolloutCodec {
         MonitoringStateCodec.encode(s.monitoring()).ifPresent(b::setOverseen);
         s.rollbacks().forEach((node, t) -> b.addBack(NodeRollbackCodec.encode(node, t)));
         s.skipped().forEach(skip -> b.addSkipped(NodeRollbackCodec.encode(skip)));
-        s.amendments().forEach(a -> b.addAmendments(AmendmentRecord.newBuilder().setKind(a.kind().name()).setBatch(a.batch()).setBy(a.by()).setAtUs(TimeCodec.micros(a.at())).setSentence(a.sentence())));
+        s.amendments()
+                .forEach(a -> b.addAmendments(AmendmentRecord.newBuilder()
+                        .setKind(a.kind().name())
+                        .setBatch(a.batch())
+                        .setBy(a.by())
+                        .setAtUs(TimeCodec.micros(a.at()))
+                        .setSentence(a.sentence())));
         s.compensations().forEach(c -> b.addCompensations(CompensationCodec.encode(c)));
         if (!s.admission().equals(CalendarAdmission.FREE)) {
             b.setAdmission(CalendarCodec.encode(s.admission()));
@@ -103,11 +109,18 @@ public final class RolloutCodec {
 
     /** A rollout's record that also holds its plan. */
     public static RolloutRecord encodeAmended(RolloutState s, int plan) {
-        return encode(s, plan).toBuilder().setAmendedPlan(PlanCodec.encode(s.plan())).build();
+        return encode(s, plan).toBuilder()
+                .setAmendedPlan(PlanCodec.encode(s.plan()))
+                .build();
     }
 
     private static Amendment decode(AmendmentRecord r) {
-        return new Amendment(Amendment.Kind.valueOf(r.getKind()), r.getBatch(), r.getBy(), TimeCodec.instant(r.getAtUs()), r.getSentence());
+        return new Amendment(
+                Amendment.Kind.valueOf(r.getKind()),
+                r.getBatch(),
+                r.getBy(),
+                TimeCodec.instant(r.getAtUs()),
+                r.getSentence());
     }
 
     public static FactsRecord encode(NodeFacts f) {

@@ -15,11 +15,13 @@ public final class MembershipCheck {
     /** One sentence for each node that lists other members than the cluster's nodes; nodes that list none are passed over. */
     public static List<String> disagreements(Inventory.Cluster cluster, Map<String, NodeObservation> view) {
         TreeSet<String> expected = new TreeSet<>();
-        cluster.nodeNames().forEach(n -> observed(view, n).filter(o -> !o.stopped()).ifPresent(o -> expected.add(o.member())));
+        cluster.nodeNames()
+                .forEach(n -> observed(view, n).filter(o -> !o.stopped()).ifPresent(o -> expected.add(o.member())));
         MemberListCache<Optional<MemberMismatch>> compared = new MemberListCache<>();
         List<String> sentences = new ArrayList<>();
         for (String node : cluster.nodeNames()) {
-            Optional<List<String>> listed = observed(view, node).filter(o -> !o.stopped()).flatMap(NodeObservation::members);
+            Optional<List<String>> listed =
+                    observed(view, node).filter(o -> !o.stopped()).flatMap(NodeObservation::members);
             listed.flatMap(list -> compared.computeIfAbsent(list, l -> missing(expected, new TreeSet<>(l))))
                     .ifPresent(mismatch -> sentences.add(mismatch.sentence(node)));
         }
@@ -27,7 +29,9 @@ public final class MembershipCheck {
     }
 
     private static Optional<MemberMismatch> missing(SortedSet<String> expected, SortedSet<String> listed) {
-        return listed.containsAll(expected) ? Optional.empty() : Optional.of(MemberMismatch.of(expected, listed, Set.of()));
+        return listed.containsAll(expected)
+                ? Optional.empty()
+                : Optional.of(MemberMismatch.of(expected, listed, Set.of()));
     }
 
     /** Whether a node is alone: others list their members, and neither do they list it nor it them. */

@@ -77,8 +77,38 @@ public record NodeObservation(
     }
 
     /** An observation without the answers that precede a stop. */
-    public NodeObservation(String node, Instant at, String member, Optional<Version> version, String artifactSha256, boolean healthy, String unhealthyReason, Optional<List<String>> members, Optional<SortedMap<String, String>> replicas, long diskFreeBytes, List<String> problems, long productMs, Optional<String> master, Optional<Survey> survey) {
-        this(node, at, member, version, artifactSha256, healthy, unhealthyReason, members, replicas, diskFreeBytes, problems, productMs, master, survey, Optional.empty(), Optional.empty());
+    public NodeObservation(
+            String node,
+            Instant at,
+            String member,
+            Optional<Version> version,
+            String artifactSha256,
+            boolean healthy,
+            String unhealthyReason,
+            Optional<List<String>> members,
+            Optional<SortedMap<String, String>> replicas,
+            long diskFreeBytes,
+            List<String> problems,
+            long productMs,
+            Optional<String> master,
+            Optional<Survey> survey) {
+        this(
+                node,
+                at,
+                member,
+                version,
+                artifactSha256,
+                healthy,
+                unhealthyReason,
+                members,
+                replicas,
+                diskFreeBytes,
+                problems,
+                productMs,
+                master,
+                survey,
+                Optional.empty(),
+                Optional.empty());
     }
 
     /** Whether the product shows no sign of life: it reports no version and fails its health check. */
@@ -100,6 +130,10 @@ public record NodeObservation(
                 replicas,
                 diskFreeBytes,
                 problems,
-                ms, master, survey, voters, stopObjection);
+                ms,
+                master,
+                survey,
+                voters,
+                stopObjection);
     }
 }

@@ -2,12 +2,12 @@ package dev.rota.coordinator.domain.inventory;
 
 import java.util.ArrayList;
 import java.util.Collection;
-import java.util.stream.Collectors;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SortedSet;
 import java.util.TreeSet;
+import java.util.stream.Collectors;
 
 /**
  * The voting members of a product, and the nodes that are known to be up among them. A member that Rota cannot observe counts as down.
@@ -27,7 +27,8 @@ public record Quorum(int size, SortedSet<String> voting, SortedSet<String> up, S
      * @param votersListed whether the nodes report the voting members; otherwise the member lists and the inventory stand in
      * @return empty if the voting members should be reported and no node does
      */
-    public static Optional<Quorum> of(Map<String, String> members, int absent, boolean votersListed, Map<String, NodeObservation> view) {
+    public static Optional<Quorum> of(
+            Map<String, String> members, int absent, boolean votersListed, Map<String, NodeObservation> view) {
         SortedSet<String> listed = new TreeSet<>();
         List<String> previous = List.of();
         for (String node : members.keySet()) {
@@ -49,7 +50,9 @@ public record Quorum(int size, SortedSet<String> voting, SortedSet<String> up, S
             boolean first = unobserved.remove(member);
             if (first || !votersListed) {
                 voting.add(node);
-                if (Optional.ofNullable(view.get(node)).filter(NodeObservation::healthy).isPresent()) {
+                if (Optional.ofNullable(view.get(node))
+                        .filter(NodeObservation::healthy)
+                        .isPresent()) {
                     up.add(node);
                 }
             }
@@ -84,12 +87,13 @@ public record Quorum(int size, SortedSet<String> voting, SortedSet<String> up, S
         if (unnamed > 0) {
             down.add(unnamed + " excluded");
         }
-        return Optional.of("the quorum needs " + majority() + " of " + size + " members, and only " + left.size() + " would be up without " + names(nodes)
-                + (down.isEmpty() ? "" : "; down: " + names(down)));
+        return Optional.of("the quorum needs " + majority() + " of " + size + " members, and only " + left.size()
+                + " would be up without " + names(nodes) + (down.isEmpty() ? "" : "; down: " + names(down)));
     }
 
     private static String names(Collection<String> all) {
         int shown = 5;
-        return all.stream().limit(shown).collect(Collectors.joining(", ")) + (all.size() > shown ? " and " + (all.size() - shown) + " more" : "");
+        return all.stream().limit(shown).collect(Collectors.joining(", "))
+                + (all.size() > shown ? " and " + (all.size() - shown) + " more" : "");
     }
 }

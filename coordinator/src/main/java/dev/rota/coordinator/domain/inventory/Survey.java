@@ -1,10 +1,10 @@
 package dev.rota.coordinator.domain.inventory;
 
-import java.util.Optional;
 import dev.rota.contract.Version;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 
 /**
@@ -32,7 +32,12 @@ public record Survey(
     }
 
     /** Of a node that cannot tell which release is on its disk. */
-    public Survey(Map<String, String> facts, List<String> warnings, String error, String rollbackObstacle, List<Version> rollbackVersions) {
+    public Survey(
+            Map<String, String> facts,
+            List<String> warnings,
+            String error,
+            String rollbackObstacle,
+            List<Version> rollbackVersions) {
         this(facts, warnings, error, rollbackObstacle, rollbackVersions, Optional.empty());
     }
 }

@@ -297,12 +297,29 @@ public record Plan(
         return copy(id, digest, newBatches, newGate, turns, newSafeguards, options);
     }
 
-    private Plan copy(String newId, String digest, List<Batch> newBatches, GateSettings newGate, Turns newTurns, Safeguards newSafeguards, RolloutOptions newOptions) {
+    private Plan copy(
+            String newId,
+            String digest,
+            List<Batch> newBatches,
+            GateSettings newGate,
+            Turns newTurns,
+            Safeguards newSafeguards,
+            RolloutOptions newOptions) {
         return new Plan(
                 newId,
                 operation,
                 cluster,
-                product, digest, hops, members, newBatches, newGate, newTurns, membersCompared, replicasCompared, newSafeguards, evidence,
+                product,
+                digest,
+                hops,
+                members,
+                newBatches,
+                newGate,
+                newTurns,
+                membersCompared,
+                replicasCompared,
+                newSafeguards,
+                evidence,
                 newOptions,
                 basis,
                 createdAt,

@@ -14,7 +14,11 @@ import java.util.Optional;
  * @param obstacle why that release cannot be installed again; empty when no node reported an obstacle
  */
 public record RollbackPath(
-        List<Plan.PlannedStep> steps, Optional<Release.ArtifactRef> artifact, boolean readsNewerData, boolean whileMixed, String obstacle) {
+        List<Plan.PlannedStep> steps,
+        Optional<Release.ArtifactRef> artifact,
+        boolean readsNewerData,
+        boolean whileMixed,
+        String obstacle) {
     /** Nothing is known. */
     public static final RollbackPath NONE = new RollbackPath(List.of(), Optional.empty(), false);
 

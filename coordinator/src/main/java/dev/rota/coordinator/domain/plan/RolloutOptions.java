@@ -74,39 +74,112 @@ public record RolloutOptions(
     /** With another failure policy. */
     public RolloutOptions with(FailurePolicy other) {
         return new RolloutOptions(
-                mode, gate, maxUnavailable, minServing, canaries, other, mixedLimit, monitoring, binding, selection, deferFinalize);
+                mode,
+                gate,
+                maxUnavailable,
+                minServing,
+                canaries,
+                other,
+                mixedLimit,
+                monitoring,
+                binding,
+                selection,
+                deferFinalize);
     }
 
     /** With other monitoring. */
     public RolloutOptions with(MonitoringPolicy other) {
         return new RolloutOptions(
-                mode, gate, maxUnavailable, minServing, canaries, failure, mixedLimit, other, binding, selection, deferFinalize);
+                mode,
+                gate,
+                maxUnavailable,
+                minServing,
+                canaries,
+                failure,
+                mixedLimit,
+                other,
+                binding,
+                selection,
+                deferFinalize);
     }
 
     /** Bound to a window. */
     public RolloutOptions with(WindowBinding other) {
         return new RolloutOptions(
-                mode, gate, maxUnavailable, minServing, canaries, failure, mixedLimit, monitoring, Optional.of(other), selection, deferFinalize);
+                mode,
+                gate,
+                maxUnavailable,
+                minServing,
+                canaries,
+                failure,
+                mixedLimit,
+                monitoring,
+                Optional.of(other),
+                selection,
+                deferFinalize);
     }
 
     /** Bound to no window. */
     public RolloutOptions unbound() {
         return new RolloutOptions(
-                mode, gate, maxUnavailable, minServing, canaries, failure, mixedLimit, monitoring, Optional.empty(), selection, deferFinalize);
+                mode,
+                gate,
+                maxUnavailable,
+                minServing,
+                canaries,
+                failure,
+                mixedLimit,
+                monitoring,
+                Optional.empty(),
+                selection,
+                deferFinalize);
     }
 
     /** With other availability bounds. */
     public RolloutOptions withBounds(CountOrPercent unavailable, CountOrPercent serving) {
-        return new RolloutOptions(mode, gate, unavailable, serving, canaries, failure, mixedLimit, monitoring, binding, selection, deferFinalize);
+        return new RolloutOptions(
+                mode,
+                gate,
+                unavailable,
+                serving,
+                canaries,
+                failure,
+                mixedLimit,
+                monitoring,
+                binding,
+                selection,
+                deferFinalize);
     }
 
     /** For other nodes. */
     public RolloutOptions with(NodeSelection other) {
-        return new RolloutOptions(mode, gate, maxUnavailable, minServing, canaries, failure, mixedLimit, monitoring, binding, other, deferFinalize);
+        return new RolloutOptions(
+                mode,
+                gate,
+                maxUnavailable,
+                minServing,
+                canaries,
+                failure,
+                mixedLimit,
+                monitoring,
+                binding,
+                other,
+                deferFinalize);
     }
 
     /** With the finalize phase deferred, or not. */
     public RolloutOptions withDeferFinalize(boolean defer) {
-        return new RolloutOptions(mode, gate, maxUnavailable, minServing, canaries, failure, mixedLimit, monitoring, binding, selection, defer);
+        return new RolloutOptions(
+                mode,
+                gate,
+                maxUnavailable,
+                minServing,
+                canaries,
+                failure,
+                mixedLimit,
+                monitoring,
+                binding,
+                selection,
+                defer);
     }
 }

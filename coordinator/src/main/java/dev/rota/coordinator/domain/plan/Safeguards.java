@@ -1,8 +1,8 @@
 package dev.rota.coordinator.domain.plan;
 
-import java.util.List;
 import dev.rota.contract.Phase;
 import dev.rota.contract.Recipe;
+import java.util.List;
 
 /**
  * The product's requirements that a rollout enforces.
@@ -13,7 +13,8 @@ import dev.rota.contract.Recipe;
  * @param finalizes the recipe has a finalize phase
  * @param absent excluded nodes that were down at planning; they are not among the plan's members
  */
-public record Safeguards(boolean quorum, boolean votersListed, boolean okToStop, boolean finalizes, List<String> absent) {
+public record Safeguards(
+        boolean quorum, boolean votersListed, boolean okToStop, boolean finalizes, List<String> absent) {
     /** No requirements. */
     public static final Safeguards NONE = new Safeguards(false, false, false, false, List.of());
 

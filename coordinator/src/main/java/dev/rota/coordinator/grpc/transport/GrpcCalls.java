@@ -158,7 +158,9 @@ public final class GrpcCalls {
         if (!e.leader().isEmpty()) {
             trailers.put(LeaderRedirect.LEADER, e.leader());
         }
-        return status(e.kind()).withDescription(fitted(String.valueOf(e.getMessage()))).asRuntimeException(trailers);
+        return status(e.kind())
+                .withDescription(fitted(String.valueOf(e.getMessage())))
+                .asRuntimeException(trailers);
     }
 
     /** Omits the middle of a message that a client would reject. Its end usually holds the advice. */

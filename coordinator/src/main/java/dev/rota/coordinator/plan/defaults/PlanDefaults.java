@@ -79,7 +79,8 @@ public record PlanDefaults(
         if (RefusalCode.NO_WAY_BACK.matches(refusalCode)
                 && failure.then() != FailurePolicy.Then.HOLD
                 && onFailure.equals(Optional.of(failure.then()))) {
-            return Optional.of(o.with(new FailurePolicy(failure.retries(), failure.backoff(), FailurePolicy.Then.HOLD)));
+            return Optional.of(
+                    o.with(new FailurePolicy(failure.retries(), failure.backoff(), FailurePolicy.Then.HOLD)));
         }
         return Optional.empty();
     }

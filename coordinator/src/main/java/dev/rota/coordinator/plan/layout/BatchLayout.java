@@ -1,24 +1,24 @@
 package dev.rota.coordinator.plan.layout;
 
-import dev.rota.coordinator.domain.NameLists;
-import java.util.Comparator;
-import java.util.stream.Stream;
 import dev.rota.contract.OperationKind;
 import dev.rota.contract.Phase;
 import dev.rota.contract.Recipe;
 import dev.rota.contract.Recipe.FullStop;
 import dev.rota.contract.Recipe.On;
 import dev.rota.contract.Recipe.PhaseSpec;
+import dev.rota.coordinator.domain.NameLists;
 import dev.rota.coordinator.domain.plan.Patch;
 import dev.rota.coordinator.domain.plan.Plan.Batch;
 import dev.rota.coordinator.domain.plan.Plan.Lane;
 import dev.rota.coordinator.domain.plan.Plan.PlannedStep;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /** Arranges nodes and phases into batches for soft and full-stop mode. */
 public final class BatchLayout {
@@ -69,7 +69,8 @@ public final class BatchLayout {
 
     /** One turn after the other; the nodes of a turn side by side. */
     public static List<Batch> soft(Recipe recipe, List<List<String>> turns, Estimates estimates, Scope scope) {
-        BatchLayout l = new BatchLayout(recipe, turns.stream().flatMap(List::stream).toList(), estimates, scope);
+        BatchLayout l =
+                new BatchLayout(recipe, turns.stream().flatMap(List::stream).toList(), estimates, scope);
         l.prepare();
         for (List<String> turn : turns) {
             l.some(l.kind.label() + " " + NameLists.text(turn), turn, SOFT_TURN, true);
@@ -106,15 +107,16 @@ public final class BatchLayout {
         all("catch up", List.of(Phase.RESTORE), false);
         if (recipe.availability().quorum()) {
             // No member becomes healthy, and some do not finish starting, until a majority runs.
-            List<String> together = Stream.concat(Stream.of(firstUp), others.stream()).toList();
+            List<String> together =
+                    Stream.concat(Stream.of(firstUp), others.stream()).toList();
             some("start all", together, List.of(Phase.START), false);
             some("verify", together, List.of(Phase.VERIFY), false);
         } else {
             turn("start " + firstUp, firstUp, List.of(Phase.START, Phase.VERIFY), false);
-        some("start the others", others, List.of(Phase.START), false);
-        if (!others.isEmpty()) {
-            all("verify", List.of(Phase.VERIFY), false);
-        }
+            some("start the others", others, List.of(Phase.START), false);
+            if (!others.isEmpty()) {
+                all("verify", List.of(Phase.VERIFY), false);
+            }
         }
         all("undrain", List.of(Phase.UNDRAIN), false);
         finish();
@@ -165,7 +167,9 @@ public final class BatchLayout {
     }
 
     private List<String> runningFirst() {
-        return nodes.stream().sorted(Comparator.comparing(scope.stopped()::contains)).toList();
+        return nodes.stream()
+                .sorted(Comparator.comparing(scope.stopped()::contains))
+                .toList();
     }
 
     private void migrate(String firstUp) {
@@ -202,7 +206,8 @@ public final class BatchLayout {
                 phases.stream()
                         .filter(p -> has(p) || p == Phase.VERIFY)
                         .filter(p -> p != Phase.MIGRATE || mayMigrate(node))
- .filter(p -> recipe.worksWhileStopped(p) || !scope.stopped().contains(node))
+                        .filter(p ->
+                                recipe.worksWhileStopped(p) || !scope.stopped().contains(node))
                         .map(this::step)
                         .toList());
     }

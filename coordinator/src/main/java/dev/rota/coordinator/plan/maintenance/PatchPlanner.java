@@ -1,6 +1,5 @@
 package dev.rota.coordinator.plan.maintenance;
 
-import dev.rota.coordinator.domain.plan.NodeSelection;
 import dev.rota.contract.Phase;
 import dev.rota.contract.Recipe;
 import dev.rota.contract.Recipe.PhaseSpec;
@@ -8,6 +7,7 @@ import dev.rota.contract.RefusalCode;
 import dev.rota.coordinator.domain.inventory.Inventory;
 import dev.rota.coordinator.domain.inventory.ObservedModule;
 import dev.rota.coordinator.domain.inventory.ObservedModules;
+import dev.rota.coordinator.domain.plan.NodeSelection;
 import dev.rota.coordinator.domain.plan.Patch;
 import dev.rota.coordinator.domain.plan.Patch.Reboot;
 import dev.rota.coordinator.domain.plan.Reason;
@@ -70,7 +70,8 @@ public final class PatchPlanner {
             OperationRequest.Patch choice,
             SortedMap<String, ObservedModules> seen) {
         PatchPlanner planner = new PatchPlanner(in, choice, seen);
-        Optional<Refused> refused = ReloadPlanBuilder.unlisted(in.selected(request.options().selection()), seen, "packages", "which packages it could update")
+        Optional<Refused> refused = ReloadPlanBuilder.unlisted(
+                        in.selected(request.options().selection()), seen, "packages", "which packages it could update")
                 .or(planner::tooMany);
         if (refused.isPresent()) {
             return refused.get();

@@ -1,7 +1,5 @@
 package dev.rota.coordinator.plan.maintenance;
 
-import dev.rota.coordinator.plan.AvailabilityWarnings;
-import dev.rota.coordinator.plan.PlanBasis;
 import dev.rota.contract.Phase;
 import dev.rota.contract.Recipe;
 import dev.rota.contract.Recipe.FullStop;
@@ -23,6 +21,8 @@ import dev.rota.coordinator.domain.plan.Reason.Code;
 import dev.rota.coordinator.domain.plan.Reload;
 import dev.rota.coordinator.domain.plan.RollbackNote;
 import dev.rota.coordinator.domain.plan.RollbackPath;
+import dev.rota.coordinator.plan.AvailabilityWarnings;
+import dev.rota.coordinator.plan.PlanBasis;
 import dev.rota.coordinator.plan.PlanBuilder;
 import dev.rota.coordinator.plan.PlanInputs;
 import dev.rota.coordinator.plan.PlanRequest;
@@ -65,7 +65,8 @@ public final class RestartPlanner {
         this.request = request;
         this.patching = patching;
         this.recipe = patching.map(Patching::recipe).orElse(in.recipe());
-        this.nodes = patching.map(Patching::nodes).orElse(in.selected(request.options().selection()));
+        this.nodes = patching.map(Patching::nodes)
+                .orElse(in.selected(request.options().selection()));
         this.operation = patching.<Operation>map(Patching::patch).orElseGet(Operation.Restart::new);
         this.staying = new SameVersionPlan(in, request);
         this.bounds =
@@ -104,7 +105,12 @@ public final class RestartPlanner {
         FullStop strategy = BatchLayout.strategy(recipe, nodes.size());
         List<TurnOrder.Turn> turns = stop
                 ? TurnOrder.fullStop(in, nodes)
-                : TurnOrder.soft(in, request.options().canaries(), nodes, bounds.atOnce(in.cluster().nodes().size()), false);
+                : TurnOrder.soft(
+                        in,
+                        request.options().canaries(),
+                        nodes,
+                        bounds.atOnce(in.cluster().nodes().size()),
+                        false);
         List<List<String>> order = turns.stream().map(TurnOrder.Turn::nodes).toList();
         BatchLayout.Scope scope = new BatchLayout.Scope(operation.kind(), in.stopped(), false);
         List<Batch> batches = stop
@@ -118,7 +124,7 @@ public final class RestartPlanner {
         return new Planned(PlanBuilder.of(in, request, in::member)
                 .turns(places.turns())
                 .evidence(Evidence.of(byHand(batches), warnings))
- .basis(PlanBasis.stopped(in.stopped()))
+                .basis(PlanBasis.stopped(in.stopped()))
                 .build(operation, List.of(hop(stop, strategy)), batches));
     }
 

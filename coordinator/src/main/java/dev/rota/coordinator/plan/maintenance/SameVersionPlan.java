@@ -30,7 +30,9 @@ final class SameVersionPlan {
 
     /** What keeps the cluster from being planned for. */
     Optional<Refused> refused(boolean needsProduct) {
-        return (needsProduct ? in.notReady() : in.notReady(request.options().selection())).or(() -> MonitoringPlanner.refused(in, request)).or(this::mixed);
+        return (needsProduct ? in.notReady() : in.notReady(request.options().selection()))
+                .or(() -> MonitoringPlanner.refused(in, request))
+                .or(this::mixed);
     }
 
     private Optional<Refused> mixed() {
@@ -63,7 +65,8 @@ final class SameVersionPlan {
 
     /** What all nodes run from; without a name where that is no release of the catalogue, without a digest where they differ or it is not known. */
     ArtifactRef artifact() {
-        List<String> digests = nodes().stream().map(Inventory.Node::name)
+        List<String> digests = nodes().stream()
+                .map(Inventory.Node::name)
                 .flatMap(n -> Optional.ofNullable(in.observations().get(n)).stream())
                 .map(NodeObservation::artifactSha256)
                 .distinct()

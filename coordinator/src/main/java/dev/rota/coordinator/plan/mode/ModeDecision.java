@@ -1,11 +1,11 @@
 package dev.rota.coordinator.plan.mode;
 
-import dev.rota.coordinator.domain.inventory.Inventory;
 import dev.rota.contract.PathRule;
 import dev.rota.contract.PathRule.By;
 import dev.rota.contract.Version;
 import dev.rota.coordinator.domain.Mode;
 import dev.rota.coordinator.domain.catalogue.Release;
+import dev.rota.coordinator.domain.inventory.Inventory;
 import dev.rota.coordinator.domain.inventory.NodeObservation;
 import dev.rota.coordinator.domain.plan.Reason;
 import dev.rota.coordinator.domain.plan.Reason.Code;
@@ -107,7 +107,9 @@ public record ModeDecision(Mode mode, List<Reason> reasons) {
         Reason general = notClustered(in);
         boolean onlyStopped = in.recipe().clustered()
                 && in.observations().values().stream().anyMatch(NodeObservation::healthy)
-                && in.selected(request.options().selection()).stream().map(Inventory.Node::name).allMatch(in.stopped()::contains);
+                && in.selected(request.options().selection()).stream()
+                        .map(Inventory.Node::name)
+                        .allMatch(in.stopped()::contains);
         return onlyStopped ? new Reason(Code.NOT_CLUSTERED, "the selected nodes are already stopped", false) : general;
     }
 

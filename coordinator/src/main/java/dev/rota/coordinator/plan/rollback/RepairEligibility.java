@@ -51,7 +51,9 @@ final class RepairEligibility {
     }
 
     static long running(Inputs in) {
-        return in.observations().values().stream().filter(o -> o.version().isPresent()).count();
+        return in.observations().values().stream()
+                .filter(o -> o.version().isPresent())
+                .count();
     }
 
     static int majority(Inputs in) {

@@ -117,8 +117,9 @@ public final class RepairPlanner {
         List<Lane> starts = lanes(true);
         long running = RepairEligibility.running(in) + starts.size();
         if (running < RepairEligibility.majority(in)) {
-            String why = "only " + running + " of " + in.cluster().nodes().size() + " nodes would run, and the quorum needs "
-                    + RepairEligibility.majority(in) + ": repair the others too, or roll back the rollout";
+            String why =
+                    "only " + running + " of " + in.cluster().nodes().size() + " nodes would run, and the quorum needs "
+                            + RepairEligibility.majority(in) + ": repair the others too, or roll back the rollout";
             in.leftOver().stream()
                     .filter(c -> Compensation.TAKES_OUT.contains(c.phase()))
                     .filter(c -> returning.stream().anyMatch(lane -> lane.node().equals(c.node())))
@@ -137,7 +138,9 @@ public final class RepairPlanner {
         return returning.stream()
                 .map(lane -> new Lane(
                         lane.node(),
-                        lane.steps().stream().filter(s -> (s.phase() == Phase.START) == start).toList()))
+                        lane.steps().stream()
+                                .filter(s -> (s.phase() == Phase.START) == start)
+                                .toList()))
                 .filter(lane -> !lane.steps().isEmpty())
                 .toList();
     }

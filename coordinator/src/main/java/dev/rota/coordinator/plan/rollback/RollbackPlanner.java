@@ -69,12 +69,17 @@ public final class RollbackPlanner {
         this.shrunk = last.filter(h ->
                         h.mode() == Mode.FULL_STOP || request.options().mode().equals(Optional.of(Mode.FULL_STOP)))
                 .flatMap(h -> ShrunkCluster.of(in, past.departed()));
-        this.interrupted = shrunk.isEmpty() && last.filter(this::leftMembersDown).isPresent();
+        this.interrupted =
+                shrunk.isEmpty() && last.filter(this::leftMembersDown).isPresent();
         Map<String, Version> installed = new TreeMap<>(past.left());
         // A node whose installation failed may have either release, so it gets the old one like an upgraded node.
-        past.hops().stream().reduce((a, b) -> b).ifPresent(done -> in.cluster().nodeNames().stream()
-                .filter(n -> shrunk.isPresent() || interrupted || done.changed().contains(n))
-                .forEach(n -> installed.putIfAbsent(n, done.hop().to())));
+        past.hops().stream()
+                .reduce((a, b) -> b)
+                .ifPresent(done -> in.cluster().nodeNames().stream()
+                        .filter(n -> shrunk.isPresent()
+                                || interrupted
+                                || done.changed().contains(n))
+                        .forEach(n -> installed.putIfAbsent(n, done.hop().to())));
         this.standing = new InstalledVersions(in, installed);
         this.putBack = new RecoveryPlanBuilder(in, request, standing, loss);
         this.bounds =
@@ -107,7 +112,9 @@ public final class RollbackPlanner {
                 new Inventory.Cluster(
                         in.cluster().name(),
                         in.cluster().recipe(),
-                        in.cluster().nodes().stream().filter(n -> !down.contains(n.name())).toList(),
+                        in.cluster().nodes().stream()
+                                .filter(n -> !down.contains(n.name()))
+                                .toList(),
                         in.cluster().assume()),
                 in.recipe(),
                 in.releases(),
@@ -130,9 +137,11 @@ public final class RollbackPlanner {
                 && hop.strategy() == FullStop.STOP_ALL
                 && past.departed().isEmpty()
                 && in.observations().keySet().containsAll(in.cluster().nodeNames())
-                && (in.observations().values().stream().anyMatch(o -> o.version().isEmpty())
+                && (in.observations().values().stream()
+                                .anyMatch(o -> o.version().isEmpty())
                         || (past.verdict().reversibility() == Reversibility.WITH_RESTORE
-                                && !MembershipCheck.disagreements(in.cluster(), in.observations()).isEmpty()));
+                                && !MembershipCheck.disagreements(in.cluster(), in.observations())
+                                        .isEmpty()));
     }
 
     private PlanResult plan() {
@@ -168,7 +177,8 @@ public final class RollbackPlanner {
                                 + " installed; there is nothing to roll back"
                                 + (standing.stopped().isEmpty()
                                         ? ""
-                                        : ". 'rota doctor " + in.cluster().name() + " --fix' starts the nodes it stopped"))
+                                        : ". 'rota doctor " + in.cluster().name()
+                                                + " --fix' starts the nodes it stopped"))
                 : putBack.refused(planned, "rolling back rollout " + past.id())
                         .<PlanResult>map(r -> r)
                         .orElseGet(() -> new Planned(putBack.whole(
@@ -204,7 +214,13 @@ public final class RollbackPlanner {
         List<ManualStep> byHand = new ArrayList<>(last.byHand());
         byHand.addAll(first.byHand());
         return new RolloutSummary.Done(
-                first.id(), first.hop().upTo(last.hop()), first.phases(), last.started(), first.backups(), byHand, first.changed());
+                first.id(),
+                first.hop().upTo(last.hop()),
+                first.phases(),
+                last.started(),
+                first.backups(),
+                byHand,
+                first.changed());
     }
 
     private Optional<Refused> noCanaries() {
@@ -315,7 +331,8 @@ public final class RollbackPlanner {
     private boolean adopted(Version version) {
         ClusterSurvey survey = in.survey();
         return past.plan().members().stream()
-                        .anyMatch(m -> m.version().equals(version) && m.artifactSha256().isEmpty())
+                        .anyMatch(m -> m.version().equals(version)
+                                && m.artifactSha256().isEmpty())
                 && in.cluster().nodeNames().stream().allMatch(n -> survey.keeps(n, version));
     }
 
@@ -360,7 +377,9 @@ public final class RollbackPlanner {
         if (decided.mode() == Mode.SOFT) {
             nodes = first
                     ? changed(done)
-                    : nodes.stream().filter(n -> done.changed().contains(n.name())).toList();
+                    : nodes.stream()
+                            .filter(n -> done.changed().contains(n.name()))
+                            .toList();
         }
         List<String> order = turns.of(nodes, decided.mode() == Mode.SOFT);
         List<String> detached = detached();
@@ -384,7 +403,8 @@ public final class RollbackPlanner {
         }
         List<String> outside = detached;
         if (first && interrupted && way == Reversibility.WITH_RESTORE && putBack.canShrink()) {
-            // No member serves that the others could leave through. Restoring a node's own backup also takes it out of the cluster.
+            // No member serves that the others could leave through. Restoring a node's own backup also takes it out of
+            // the cluster.
             outside = order.subList(0, order.size() - 1);
             restored.putAll(done.backups());
         }
@@ -484,7 +504,8 @@ public final class RollbackPlanner {
                 ? Optional.empty()
                 : Optional.of(new Refused(
                         verdict.code(),
-                        "rollout " + past.id() + " from " + past.plan().from() + " to " + past.plan().to() + " cannot be rolled back by Rota: " + verdict.why()
+                        "rollout " + past.id() + " from " + past.plan().from() + " to "
+                                + past.plan().to() + " cannot be rolled back by Rota: " + verdict.why()
                                 + ". Continue with the new release, or roll back with the product's own procedure"));
     }
 

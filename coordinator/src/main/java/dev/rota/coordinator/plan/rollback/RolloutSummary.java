@@ -88,7 +88,14 @@ public record RolloutSummary(
                 List<String> started,
                 SortedMap<String, RollbackSource.Backup> backups,
                 List<ManualStep> byHand) {
-            this(id, hop, phases.stream().filter(p -> p != Phase.FINALIZE).collect(Collectors.toSet()), started, backups, byHand, Set.copyOf(started));
+            this(
+                    id,
+                    hop,
+                    phases.stream().filter(p -> p != Phase.FINALIZE).collect(Collectors.toSet()),
+                    started,
+                    backups,
+                    byHand,
+                    Set.copyOf(started));
         }
 
         /** The input of {@link RollbackFeasibility#decide}. */
@@ -104,11 +111,13 @@ public record RolloutSummary(
 
     /** Whether a hop can be rolled back, provided that its old release is available. */
     public Verdict verdict(Done done, Scope scope) {
-        return verdict(hops, done, scope, hop -> RollbackFeasibility.of(plan, hop).withOldRelease());
+        return verdict(
+                hops, done, scope, hop -> RollbackFeasibility.of(plan, hop).withOldRelease());
     }
 
     /** The backups of a hop are not needed if the hop before it restores older ones. */
-    private static Verdict verdict(List<Done> hops, Done done, Scope scope, Function<PlannedHop, RollbackFeasibility> rules) {
+    private static Verdict verdict(
+            List<Done> hops, Done done, Scope scope, Function<PlannedHop, RollbackFeasibility> rules) {
         Verdict own = rules.apply(done.hop()).decide(done.progress(), scope);
         int index = hops.indexOf(done);
         if (own.code() == RefusalCode.NO_BACKUP && index > 0) {

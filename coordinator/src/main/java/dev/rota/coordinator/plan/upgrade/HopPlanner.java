@@ -1,11 +1,9 @@
 package dev.rota.coordinator.plan.upgrade;
 
-import dev.rota.coordinator.plan.AvailabilityWarnings;
-import java.util.stream.IntStream;
-import dev.rota.contract.Phase;
-import dev.rota.contract.Recipe;
 import dev.rota.contract.Change;
 import dev.rota.contract.OperationKind;
+import dev.rota.contract.Phase;
+import dev.rota.contract.Recipe;
 import dev.rota.contract.Recipe.FullStop;
 import dev.rota.contract.Recipe.GateSettings;
 import dev.rota.contract.RefusalCode;
@@ -23,6 +21,7 @@ import dev.rota.coordinator.domain.plan.Plan;
 import dev.rota.coordinator.domain.plan.PlannedHop;
 import dev.rota.coordinator.domain.plan.SqlStep;
 import dev.rota.coordinator.domain.plan.WindowBinding;
+import dev.rota.coordinator.plan.AvailabilityWarnings;
 import dev.rota.coordinator.plan.ClusterSurvey;
 import dev.rota.coordinator.plan.OperationRequest;
 import dev.rota.coordinator.plan.PlanBasis;
@@ -46,6 +45,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
+import java.util.stream.IntStream;
 
 /** Lays out a plan's hops in sequence, each with its own mode. */
 final class HopPlanner {
@@ -70,7 +70,12 @@ final class HopPlanner {
      * @param todo the selected nodes that do not run the target yet; all run the same version
      * @param partial some nodes stay behind
      */
-    HopPlanner(PlanInputs in, PlanRequest request, OperationRequest.Upgrade upgrade, List<Inventory.Node> todo, boolean partial) {
+    HopPlanner(
+            PlanInputs in,
+            PlanRequest request,
+            OperationRequest.Upgrade upgrade,
+            List<Inventory.Node> todo,
+            boolean partial) {
         this.partial = partial;
         this.in = in;
         this.request = request;
@@ -106,7 +111,8 @@ final class HopPlanner {
                                 + ", which is not in the catalogue: add it ('rota releases add "
                                 + in.recipe().name() + " " + hop.to() + " --file FILE'), then plan again");
             }
-            Optional<Refused> refused = add(hop, target.get(), hop.to().equals(hops.get(hops.size() - 1).to()));
+            Optional<Refused> refused = add(
+                    hop, target.get(), hop.to().equals(hops.get(hops.size() - 1).to()));
             if (refused.isPresent()) {
                 return refused.get();
             }
@@ -205,8 +211,11 @@ final class HopPlanner {
         FullStop strategy =
                 BatchLayout.strategy(in.recipe(), in.cluster().nodes().size());
         Estimates estimates = new Estimates(in.recipe(), in.measured(), gate);
-        boolean finalizes = !partial && hop.change() != Change.DOWNGRADE && !(last && request.options().deferFinalize());
-        BatchLayout.Scope scope = new BatchLayout.Scope(OperationKind.UPGRADE, planned.isEmpty() ? in.stopped() : List.of(), finalizes);
+        boolean finalizes = !partial
+                && hop.change() != Change.DOWNGRADE
+                && !(last && request.options().deferFinalize());
+        BatchLayout.Scope scope =
+                new BatchLayout.Scope(OperationKind.UPGRADE, planned.isEmpty() ? in.stopped() : List.of(), finalizes);
         List<Plan.Batch> work = soft
                 ? BatchLayout.soft(in.recipe(), order, estimates, scope)
                 : BatchLayout.fullStop(in.recipe(), strategy, oneByOne, estimates, scope);
@@ -220,10 +229,18 @@ final class HopPlanner {
         int first = batches.size();
 
         if (partial && !layout.steps(first).isEmpty()) {
-            return Optional.of(new Refused(RefusalCode.SELECTION, "the upgrade to " + hop.to() + " changes the shared database, so no node may stay behind; plan without --nodes and --exclude"));
+            return Optional.of(
+                    new Refused(
+                            RefusalCode.SELECTION,
+                            "the upgrade to " + hop.to()
+                                    + " changes the shared database, so no node may stay behind; plan without --nodes and --exclude"));
         }
         // Steps that are due after the last node belong to the plan that upgrades it.
-        int lastTurn = first + IntStream.range(0, own.size()).filter(i -> own.get(i).has(Phase.VERIFY)).max().orElse(0);
+        int lastTurn = first
+                + IntStream.range(0, own.size())
+                        .filter(i -> own.get(i).has(Phase.VERIFY))
+                        .max()
+                        .orElse(0);
         ManualSteps.of(in.recipe(), hop, read, decision.mode(), manual.size(), first, layout).stream()
                 .filter(step -> !partial || step.beforeBatch() <= lastTurn)
                 .forEach(manual::add);
@@ -249,18 +266,30 @@ final class HopPlanner {
     /** A stopped node may go without a backup only while other nodes or their backups hold the data that it changes. */
     private Optional<Refused> withoutBackup(List<Plan.Batch> work, boolean soft) {
         Recipe recipe = in.recipe();
-        List<String> stopped = todo.stream().map(Inventory.Node::name).filter(in.stopped()::contains).toList();
-        if (stopped.isEmpty() || !planned.isEmpty() || !recipe.phases().containsKey(Phase.BACKUP) || recipe.worksWhileStopped(Phase.BACKUP)) {
+        List<String> stopped = todo.stream()
+                .map(Inventory.Node::name)
+                .filter(in.stopped()::contains)
+                .toList();
+        if (stopped.isEmpty()
+                || !planned.isEmpty()
+                || !recipe.phases().containsKey(Phase.BACKUP)
+                || recipe.worksWhileStopped(Phase.BACKUP)) {
             return Optional.empty();
         }
-        boolean firstOnTarget = in.cluster().nodes().stream().allMatch(n -> in.version(n).equals(in.version(todo.get(0))));
+        boolean firstOnTarget =
+                in.cluster().nodes().stream().allMatch(n -> in.version(n).equals(in.version(todo.get(0))));
         boolean unprotected = soft
                 ? firstOnTarget && (recipe.dataShared() || BatchLayout.migratesOnce(recipe))
                 : !recipe.clustered() || work.stream().noneMatch(b -> b.has(Phase.BACKUP));
         String names = String.join(",", stopped);
         return unprotected
-                ? Optional.of(new Refused(RefusalCode.BACKUP_NEEDED, recipe.name() + " cannot be backed up while it is stopped, so the turn of " + names + " would change data that has no backup; start it first"
-                        + (soft ? ", or upgrade the others with --exclude " + names + " and then this one" : "")))
+                ? Optional.of(new Refused(
+                        RefusalCode.BACKUP_NEEDED,
+                        recipe.name() + " cannot be backed up while it is stopped, so the turn of " + names
+                                + " would change data that has no backup; start it first"
+                                + (soft
+                                        ? ", or upgrade the others with --exclude " + names + " and then this one"
+                                        : "")))
                 : Optional.empty();
     }
 

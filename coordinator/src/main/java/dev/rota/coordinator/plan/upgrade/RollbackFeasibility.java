@@ -93,7 +93,8 @@ public record RollbackFeasibility(
 
     /** The same once the old release can be installed after all, from the catalogue or the nodes' disks. */
     public RollbackFeasibility withOldRelease() {
-        RollbackPath open = new RollbackPath(path.steps(), path.artifact(), path.readsNewerData(), path.whileMixed(), "");
+        RollbackPath open =
+                new RollbackPath(path.steps(), path.artifact(), path.readsNewerData(), path.whileMixed(), "");
         return new RollbackFeasibility(from, to, mode, open, planned, oneWay, runsSql, holders, upgradedBefore);
     }
 
@@ -103,7 +104,8 @@ public record RollbackFeasibility(
             return this;
         }
         boolean mixed = holders.stream().anyMatch(n -> !changed.contains(n) && !upgradedBefore.contains(n));
-        RollbackPath known = new RollbackPath(path.steps(), path.artifact(), path.readsNewerData() || mixed, false, path.obstacle());
+        RollbackPath known =
+                new RollbackPath(path.steps(), path.artifact(), path.readsNewerData() || mixed, false, path.obstacle());
         return new RollbackFeasibility(from, to, mode, known, planned, oneWay, runsSql, holders, upgradedBefore);
     }
 
@@ -131,7 +133,9 @@ public record RollbackFeasibility(
         if (!reverts(Phase.RESTORE) || planned.backedUp().isEmpty()) {
             return Verdict.impossible(
                     RefusalCode.NO_WAY_BACK,
-                    "the new release may have changed the data" + (scope == Scope.NODE ? " of " + String.join(", ", progress.changed()) : "") + ", " + from + " cannot run on that data, and "
+                    "the new release may have changed the data"
+                            + (scope == Scope.NODE ? " of " + String.join(", ", progress.changed()) : "") + ", " + from
+                            + " cannot run on that data, and "
                             + (reverts(Phase.RESTORE)
                                     ? "there is no verified backup to restore"
                                     : "the recipe does not define how to restore the backup (rollback: restore)"));
@@ -144,7 +148,8 @@ public record RollbackFeasibility(
         }
         Set<String> missing = new TreeSet<>(scope == Scope.NODE ? progress.changed() : restoredNodes(progress));
         missing.removeAll(progress.backedUp());
-        boolean peerHasOne = scope != Scope.NODE && rejoins() && !progress.backedUp().isEmpty();
+        boolean peerHasOne =
+                scope != Scope.NODE && rejoins() && !progress.backedUp().isEmpty();
         return missing.isEmpty() || peerHasOne
                 ? Verdict.RESTORES
                 : Verdict.impossible(
@@ -172,7 +177,8 @@ public record RollbackFeasibility(
             return false;
         }
         boolean migrated = progress.phases().contains(Phase.MIGRATE) && !reverts(Phase.MIGRATE);
-        boolean ranOnOwnData = !rejoins() && (includesEarlier || !progress.changed().isEmpty());
+        boolean ranOnOwnData =
+                !rejoins() && (includesEarlier || !progress.changed().isEmpty());
         return oneWay || (!path.readsNewerData() && (migrated || mode == Mode.FULL_STOP || ranOnOwnData));
     }
 

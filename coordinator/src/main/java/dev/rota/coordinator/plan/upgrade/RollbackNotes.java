@@ -48,20 +48,22 @@ final class RollbackNotes {
                 .distinct()
                 .limit(MAX_CITED)
                 .toList();
-        HopProgress planned =
-                HopProgress.after(batches.stream().filter(b -> !b.has(Phase.FINALIZE)).toList());
+        HopProgress planned = HopProgress.after(
+                batches.stream().filter(b -> !b.has(Phase.FINALIZE)).toList());
         RollbackFeasibility feasibility = new RollbackFeasibility(
                 hop.from(),
                 hop.to(),
                 mode,
-                RollbackPaths.of(recipe, hop, mode, Optional.empty(), new Estimates(recipe, Map.of(), recipe.gate()), ""),
+                RollbackPaths.of(
+                        recipe, hop, mode, Optional.empty(), new Estimates(recipe, Map.of(), recipe.gate()), ""),
                 planned,
                 !oneWay.isEmpty(),
                 planned.phases().contains(Phase.CONTRACT),
                 List.copyOf(planned.changed()),
                 List.of());
         if (feasibility.path().whileMixed()) {
-            u.can("nodes can be rolled back to " + hop.from() + " with their data until the last node starts " + hop.to());
+            u.can("nodes can be rolled back to " + hop.from() + " with their data until the last node starts "
+                    + hop.to());
         } else {
             u.turn(hop, mode, feasibility.decide(planned, Scope.NODE));
         }
@@ -91,15 +93,18 @@ final class RollbackNotes {
         if (!verdict.possible()) {
             cannot("a plan with --rollback-of is refused once the data has changed: " + verdict.why());
         } else if (verdict.reversibility() == Reversibility.REVERSIBLE) {
-            can(recipe.downgradeAllowed()
-                    ? recipe.name() + " can be downgraded to " + hop.from() + " with --allow-downgrade"
-                    : "a plan with --rollback-of returns to " + hop.from() + " and keeps the data");
+            can(
+                    recipe.downgradeAllowed()
+                            ? recipe.name() + " can be downgraded to " + hop.from() + " with --allow-downgrade"
+                            : "a plan with --rollback-of returns to " + hop.from() + " and keeps the data");
         } else if (planned.phases().contains(Phase.CONTRACT)) {
-            cannot("after the contract SQL, " + hop.from()
-                    + " may not run on the database: a rollback needs a full stop and loses data written since the backup");
+            cannot(
+                    "after the contract SQL, " + hop.from()
+                            + " may not run on the database: a rollback needs a full stop and loses data written since the backup");
         } else {
-            cannot(recipe.name() + " " + hop.from()
-                    + " cannot run on newer data: a rollback needs a full stop and the backup, and loses data written since");
+            cannot(
+                    recipe.name() + " " + hop.from()
+                            + " cannot run on newer data: a rollback needs a full stop and the backup, and loses data written since");
         }
     }
 

@@ -42,7 +42,7 @@ public final class RollbackPaths {
                         .toList(),
                 artifact,
                 kept || recipe.downgradeAllowed() || (recipe.dataShared() && mode == Mode.SOFT),
- recipe.availability().rollbackWhileMixed() && mode == Mode.SOFT,
+                recipe.availability().rollbackWhileMixed() && mode == Mode.SOFT,
                 obstacle);
     }
 

@@ -26,7 +26,8 @@ public final class UpgradePlanner {
 
     /** Makes the plan that takes a cluster to the target release, or says why there can be none. */
     public static PlanResult plan(PlanInputs in, PlanRequest request, OperationRequest.Upgrade upgrade) {
-        Optional<Refused> notReady = in.notReady(request.options().selection()).or(() -> MonitoringPlanner.refused(in, request));
+        Optional<Refused> notReady =
+                in.notReady(request.options().selection()).or(() -> MonitoringPlanner.refused(in, request));
         if (notReady.isPresent()) {
             return notReady.get();
         }
@@ -47,12 +48,23 @@ public final class UpgradePlanner {
         if (mistyped.isPresent()) {
             return mistyped.get();
         }
-        List<Inventory.Node> behind = in.cluster().nodes().stream().filter(n -> !in.version(n).equals(to)).toList();
-        List<Inventory.Node> todo = behind.stream().filter(n -> request.options().selection().includes(n.name())).toList();
+        List<Inventory.Node> behind = in.cluster().nodes().stream()
+                .filter(n -> !in.version(n).equals(to))
+                .toList();
+        List<Inventory.Node> todo = behind.stream()
+                .filter(n -> request.options().selection().includes(n.name()))
+                .toList();
         boolean partial = todo.size() < behind.size() || !in.absent().isEmpty();
         if (todo.isEmpty()) {
             return new Refused(
-                    RefusalCode.ALREADY_THERE, "every " + (partial ? "selected " : "") + "node of " + in.cluster().name() + " already runs " + to + (in.stopped().isEmpty() ? "" : "; to start the stopped ones, run 'rota restart " + in.cluster().name() + " --nodes " + String.join(",", in.stopped()) + "'"));
+                    RefusalCode.ALREADY_THERE,
+                    "every " + (partial ? "selected " : "") + "node of "
+                            + in.cluster().name() + " already runs " + to
+                            + (in.stopped().isEmpty()
+                                    ? ""
+                                    : "; to start the stopped ones, run 'rota restart "
+                                            + in.cluster().name() + " --nodes " + String.join(",", in.stopped())
+                                            + "'"));
         }
         TreeSet<Version> versions = new TreeSet<>();
         behind.forEach(n -> versions.add(in.version(n)));
@@ -82,7 +94,11 @@ public final class UpgradePlanner {
                             + hops.get(MAX_HOPS - 1).to() + "'");
         }
         if (hops.size() > 1 && partial) {
-            return new Refused(RefusalCode.SELECTION, "the path to " + to + " leads via " + hops.get(0).to() + ", and no node may stay more than one hop behind; plan --to " + hops.get(0).to() + " first");
+            return new Refused(
+                    RefusalCode.SELECTION,
+                    "the path to " + to + " leads via " + hops.get(0).to()
+                            + ", and no node may stay more than one hop behind; plan --to "
+                            + hops.get(0).to() + " first");
         }
         if (hops.size() > 1 && todo.size() < in.cluster().nodes().size()) {
             return new Refused(

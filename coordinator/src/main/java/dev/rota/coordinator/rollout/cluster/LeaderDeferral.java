@@ -1,20 +1,20 @@
 package dev.rota.coordinator.rollout.cluster;
 
+import dev.rota.contract.Phase;
+import dev.rota.coordinator.domain.inventory.NodeObservation;
+import dev.rota.coordinator.domain.plan.Plan;
+import dev.rota.coordinator.domain.plan.Turns;
 import dev.rota.coordinator.rollout.state.Amendment;
+import dev.rota.coordinator.rollout.state.NodeState;
+import dev.rota.coordinator.rollout.state.RolloutState;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.stream.Collectors;
-import java.time.Instant;
 import java.util.List;
 import java.util.Map;
-import dev.rota.coordinator.domain.inventory.NodeObservation;
-import dev.rota.coordinator.rollout.state.NodeState;
 import java.util.Optional;
-import dev.rota.contract.Phase;
-import dev.rota.coordinator.domain.plan.Plan;
-import dev.rota.coordinator.rollout.state.RolloutState;
-import dev.rota.coordinator.domain.plan.Turns;
 import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
 
 /** Keeps the product's leader last: a node that leads when its turn comes trades places with the last node of the hop. */
 public final class LeaderDeferral {
@@ -24,7 +24,8 @@ public final class LeaderDeferral {
     private LeaderDeferral() {}
 
     /** The state with the turns traded, if the node leads and another one can go first. */
-    public static Optional<RolloutState> of(RolloutState s, String node, Map<String, NodeObservation> view, Instant now) {
+    public static Optional<RolloutState> of(
+            RolloutState s, String node, Map<String, NodeObservation> view, Instant now) {
         Plan plan = s.plan();
         boolean movable = leads(plan.member(node), view)
                 && !plan.operation().keepsNodesInService()
@@ -33,7 +34,10 @@ public final class LeaderDeferral {
                 && !plan.runsSql(s.hop())
                 && s.rollbacks().isEmpty()
                 && !s.changed(node)
-                && s.amendments().stream().filter(a -> a.kind() == Amendment.Kind.LEADER_DEFERRED && a.batch() == s.batch()).count() < MAX_PER_TURN;
+                && s.amendments().stream()
+                                .filter(a -> a.kind() == Amendment.Kind.LEADER_DEFERRED && a.batch() == s.batch())
+                                .count()
+                        < MAX_PER_TURN;
         for (int later = plan.endOf(s.hop()) - 1; movable && later > s.batch(); later--) {
             for (Plan.Lane lane : plan.batches().get(later).lanes()) {
                 if (interchangeable(s, node, later, lane)) {
@@ -46,7 +50,11 @@ public final class LeaderDeferral {
 
     /** A node knows best whether it leads. */
     private static boolean leads(Plan.Member member, Map<String, NodeObservation> view) {
-        return Optional.ofNullable(view.get(member.node())).filter(NodeObservation::healthy).flatMap(NodeObservation::master).filter(member.member()::equals).isPresent();
+        return Optional.ofNullable(view.get(member.node()))
+                .filter(NodeObservation::healthy)
+                .flatMap(NodeObservation::master)
+                .filter(member.member()::equals)
+                .isPresent();
     }
 
     /** Nodes that go in parallel must share a zone. */
@@ -55,13 +63,18 @@ public final class LeaderDeferral {
         if (!phases(s.lane(node)).equals(phases(other.steps())) || s.leftOut(other.node())) {
             return false;
         }
-        boolean alone = plan.batches().get(s.batch()).lanes().size() == 1 && plan.batches().get(later).lanes().size() == 1;
-        return alone || plan.member(node).zone().equals(plan.member(other.node()).zone());
+        boolean alone = plan.batches().get(s.batch()).lanes().size() == 1
+                && plan.batches().get(later).lanes().size() == 1;
+        return alone
+                || plan.member(node).zone().equals(plan.member(other.node()).zone());
     }
 
     /** A migration that runs once stays with the first turn, whichever node takes it. */
     private static List<Phase> phases(List<Plan.PlannedStep> steps) {
-        return steps.stream().map(Plan.PlannedStep::phase).filter(p -> p != Phase.MIGRATE).toList();
+        return steps.stream()
+                .map(Plan.PlannedStep::phase)
+                .filter(p -> p != Phase.MIGRATE)
+                .toList();
     }
 
     private static RolloutState traded(RolloutState s, String leader, int later, String other, Instant now) {
@@ -69,13 +82,16 @@ public final class LeaderDeferral {
         List<Plan.Batch> batches = new ArrayList<>(s.plan().batches());
         for (int index : List.of(s.batch(), later)) {
             Plan.Batch b = batches.get(index);
-            List<Plan.Lane> lanes = b.lanes().stream().map(l -> new Plan.Lane(swap.apply(l.node()), l.steps())).toList();
+            List<Plan.Lane> lanes = b.lanes().stream()
+                    .map(l -> new Plan.Lane(swap.apply(l.node()), l.steps()))
+                    .toList();
             batches.set(index, new Plan.Batch(renamed(b.title(), swap), lanes, b.safePoint()));
         }
         List<Turns.Place> order = s.plan().turns().order().stream()
                 .map(p -> p.batch() == s.batch() || p.batch() == later ? moved(p, swap, leader) : p)
                 .toList();
-        Plan plan = s.plan().reordered(batches, new Turns(order, s.plan().turns().pausesBefore()));
+        Plan plan =
+                s.plan().reordered(batches, new Turns(order, s.plan().turns().pausesBefore()));
         String sentence = leader + " is now the leader, so it trades turns with " + other;
         return s.amended(plan, new Amendment(Amendment.Kind.LEADER_DEFERRED, s.batch(), "", now, sentence))
                 .with(s.facts().notBackedUp(leader))
@@ -86,7 +102,8 @@ public final class LeaderDeferral {
     private static Turns.Place moved(Turns.Place place, UnaryOperator<String> swap, String leader) {
         String node = swap.apply(place.node());
         return node.equals(leader)
-                ? new Turns.Place(place.batch(), node, Turns.Why.MASTER, "deferred: it became the master after planning")
+                ? new Turns.Place(
+                        place.batch(), node, Turns.Why.MASTER, "deferred: it became the master after planning")
                 : new Turns.Place(place.batch(), node, place.why(), renamed(place.sentence(), swap));
     }
 

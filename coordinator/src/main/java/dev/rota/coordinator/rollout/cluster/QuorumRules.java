@@ -1,14 +1,14 @@
 package dev.rota.coordinator.rollout.cluster;
 
-import dev.rota.coordinator.rollout.state.GateProblem;
-import dev.rota.coordinator.rollout.state.HoldCode;
-import java.util.Map;
 import dev.rota.coordinator.domain.Mode;
 import dev.rota.coordinator.domain.inventory.NodeObservation;
-import java.util.Optional;
 import dev.rota.coordinator.domain.inventory.Quorum;
-import dev.rota.coordinator.rollout.state.RolloutState;
 import dev.rota.coordinator.domain.plan.Safeguards;
+import dev.rota.coordinator.rollout.state.GateProblem;
+import dev.rota.coordinator.rollout.state.HoldCode;
+import dev.rota.coordinator.rollout.state.RolloutState;
+import java.util.Map;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
@@ -20,14 +20,21 @@ public final class QuorumRules {
 
     /** Whether the current hop must keep a quorum. */
     public static boolean apply(RolloutState s) {
-        return s.plan().safeguards().quorum() && s.hop().mode() == Mode.SOFT && !s.plan().operation().keepsNodesInService() && !s.plan().operation().onlyCompensates();
+        return s.plan().safeguards().quorum()
+                && s.hop().mode() == Mode.SOFT
+                && !s.plan().operation().keepsNodesInService()
+                && !s.plan().operation().onlyCompensates();
     }
 
     /** Why the node must keep running. Nodes that are out of service count as down, because they are about to be stopped. */
     public static Optional<GateProblem> problem(RolloutState s, String node, Map<String, NodeObservation> view) {
-        boolean stopped = Optional.ofNullable(view.get(node)).filter(NodeObservation::stopped).isPresent();
+        boolean stopped = Optional.ofNullable(view.get(node))
+                .filter(NodeObservation::stopped)
+                .isPresent();
         // When no node serves, there is no quorum to lose, and a rollback must be able to stop the broken node.
-        boolean lost = (s.rollbacks().containsKey(node) || s.plan().operation().recovers()) && view.containsKey(node) && view.values().stream().noneMatch(NodeObservation::healthy);
+        boolean lost = (s.rollbacks().containsKey(node) || s.plan().operation().recovers())
+                && view.containsKey(node)
+                && view.values().stream().noneMatch(NodeObservation::healthy);
         if (!apply(s) || stopped || lost) {
             return Optional.empty();
         }
@@ -42,15 +49,21 @@ public final class QuorumRules {
     /** The invariant, from the rollout's own facts: the nodes that it takes out of service are a minority. */
     public static Optional<String> violation(RolloutState before, RolloutState after) {
         int out = after.facts().outOfService().size();
-        int all = after.plan().members().size() + after.plan().safeguards().absent().size();
+        int all = after.plan().members().size()
+                + after.plan().safeguards().absent().size();
         // A single node may be a stopped one, which only its gate can tell.
-        boolean broken = apply(after) && out > 1 && out > before.facts().outOfService().size() && all - out <= all / 2;
-        return broken ? Optional.of(out + " of " + all + " members would be out of service, which breaks the quorum") : Optional.empty();
+        boolean broken =
+                apply(after) && out > 1 && out > before.facts().outOfService().size() && all - out <= all / 2;
+        return broken
+                ? Optional.of(out + " of " + all + " members would be out of service, which breaks the quorum")
+                : Optional.empty();
     }
 
     static Optional<Quorum> observed(RolloutState s, Map<String, NodeObservation> view) {
         SortedMap<String, String> members = new TreeMap<>();
-        s.plan().members().stream().filter(m -> !s.facts().left().contains(m.node())).forEach(m -> members.put(m.node(), m.member()));
+        s.plan().members().stream()
+                .filter(m -> !s.facts().left().contains(m.node()))
+                .forEach(m -> members.put(m.node(), m.member()));
         Safeguards safeguards = s.plan().safeguards();
         return Quorum.of(members, safeguards.absent().size(), safeguards.votersListed(), view);
     }

@@ -1,13 +1,13 @@
 package dev.rota.coordinator.rollout.engine;
 
-import dev.rota.coordinator.rollout.state.Amendment;
-import dev.rota.coordinator.rollout.state.HoldCode;
-import dev.rota.coordinator.rollout.state.NodeState;
 import dev.rota.contract.MigrationFacts;
 import dev.rota.contract.RefusalCode;
+import dev.rota.coordinator.rollout.state.Amendment;
 import dev.rota.coordinator.rollout.state.Event;
+import dev.rota.coordinator.rollout.state.HoldCode;
 import dev.rota.coordinator.rollout.state.NodeFacts;
 import dev.rota.coordinator.rollout.state.NodeRollback;
+import dev.rota.coordinator.rollout.state.NodeState;
 import dev.rota.coordinator.rollout.state.NodeState.Stuck;
 import dev.rota.coordinator.rollout.state.RolloutState;
 import dev.rota.coordinator.rollout.state.RolloutStatus.Held;
@@ -182,12 +182,19 @@ final class ControlHandler {
     }
 
     static Transition recipeAdopted(RolloutState state, Event.RecipeAdopted e) {
-        if (state.status().waitsSince().isEmpty() || state.nodes().values().stream().anyMatch(NodeState.Working.class::isInstance)) {
-            return new Rejected(RefusalCode.NOT_NOW, "rollout " + state.id() + " has steps in progress; adopt the recipe once it is held or paused");
+        if (state.status().waitsSince().isEmpty()
+                || state.nodes().values().stream().anyMatch(NodeState.Working.class::isInstance)) {
+            return new Rejected(
+                    RefusalCode.NOT_NOW,
+                    "rollout " + state.id() + " has steps in progress; adopt the recipe once it is held or paused");
         }
-        RolloutState s = state.amended(e.plan(), new Amendment(Amendment.Kind.RECIPE_ADOPTED, state.batch(), e.by(), e.at(), e.sentence()));
+        RolloutState s = state.amended(
+                e.plan(), new Amendment(Amendment.Kind.RECIPE_ADOPTED, state.batch(), e.by(), e.at(), e.sentence()));
         // A retry would also renew a spent budget or override a closed window, which the admin did not ask for.
-        return new Accepted(s.status() instanceof Held h && !h.is(HoldCode.BUDGET_EXCEEDED) && !h.is(HoldCode.WINDOW_CLOSED) ? retry(s, h) : s);
+        return new Accepted(
+                s.status() instanceof Held h && !h.is(HoldCode.BUDGET_EXCEEDED) && !h.is(HoldCode.WINDOW_CLOSED)
+                        ? retry(s, h)
+                        : s);
     }
 
     private static RolloutState retry(RolloutState state, Held held) {

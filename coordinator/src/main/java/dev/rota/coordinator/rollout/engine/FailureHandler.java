@@ -75,6 +75,14 @@ final class FailureHandler {
     private static Held with(Held held, String line) {
         List<String> evidence = new ArrayList<>(held.evidence());
         evidence.add(line);
-        return new Held(held.code(), held.node(), held.phase(), held.sentence(), evidence, held.since(), held.asked(), held.faulty());
+        return new Held(
+                held.code(),
+                held.node(),
+                held.phase(),
+                held.sentence(),
+                evidence,
+                held.since(),
+                held.asked(),
+                held.faulty());
     }
 }

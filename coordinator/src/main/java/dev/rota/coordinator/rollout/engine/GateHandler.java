@@ -1,16 +1,16 @@
 package dev.rota.coordinator.rollout.engine;
 
-import dev.rota.coordinator.rollout.state.HoldCode;
-import dev.rota.coordinator.rollout.cluster.LeaderDeferral;
 import dev.rota.contract.Phase;
 import dev.rota.contract.RefusalCode;
 import dev.rota.coordinator.domain.Mode;
 import dev.rota.coordinator.domain.StepReport;
 import dev.rota.coordinator.domain.inventory.NodeObservation;
 import dev.rota.coordinator.domain.plan.Plan;
+import dev.rota.coordinator.rollout.cluster.LeaderDeferral;
 import dev.rota.coordinator.rollout.state.Event;
 import dev.rota.coordinator.rollout.state.GateProblem;
 import dev.rota.coordinator.rollout.state.GatePurpose;
+import dev.rota.coordinator.rollout.state.HoldCode;
 import dev.rota.coordinator.rollout.state.NodeFacts;
 import dev.rota.coordinator.rollout.state.NodeState;
 import dev.rota.coordinator.rollout.state.NodeState.Gating;
@@ -40,7 +40,9 @@ public final class GateHandler {
         if (e.at().isBefore(from)) {
             return new Accepted(s);
         }
-        Optional<RolloutState> deferred = g.purpose() == GatePurpose.TAKE_OUT && !(s.status() instanceof Held) ? LeaderDeferral.of(s, e.node(), e.view(), e.at()) : Optional.empty();
+        Optional<RolloutState> deferred = g.purpose() == GatePurpose.TAKE_OUT && !(s.status() instanceof Held)
+                ? LeaderDeferral.of(s, e.node(), e.view(), e.at())
+                : Optional.empty();
         if (deferred.isPresent()) {
             return new Accepted(deferred.get());
         }
@@ -62,7 +64,9 @@ public final class GateHandler {
         Gating failing = g.failing(e.at(), problems);
         RolloutState t = s.with(e.node(), failing);
         return new Accepted(
-                failsTooLong(s.plan(), failing, problems, from, e.at()) ? gateHeld(t, e.node(), failing, problems, e.at()) : t);
+                failsTooLong(s.plan(), failing, problems, from, e.at())
+                        ? gateHeld(t, e.node(), failing, problems, e.at())
+                        : t);
     }
 
     private static RolloutState gateHeld(
@@ -70,8 +74,13 @@ public final class GateHandler {
         GateProblem first = problems.get(0);
         boolean rollback = PendingEffects.rollsBack(s, node, g.step());
         String sentence = FailureText.gate(node, g.purpose(), rollback, first.sentence());
-        List<String> faulty = problems.stream().map(GateProblem::node).filter(n -> !n.isEmpty()).distinct().toList();
-        Held held = new Held(first.code().name(), node, g.phase(), sentence, g.evidence(), now, Optional.empty(), faulty);
+        List<String> faulty = problems.stream()
+                .map(GateProblem::node)
+                .filter(n -> !n.isEmpty())
+                .distinct()
+                .toList();
+        Held held =
+                new Held(first.code().name(), node, g.phase(), sentence, g.evidence(), now, Optional.empty(), faulty);
         RolloutState recorded = s.with(gateRecord(s, node, g, Map.of(), StepReport.Outcome.FAILED, now));
         return g.purpose() == GatePurpose.VERIFY
                 ? FailureHandler.failed(recorded, node, g.stuck(), held, false, now)
@@ -164,7 +173,9 @@ public final class GateHandler {
                 && !plan.oversight().blockers().isEmpty()
                 && blocked.compareTo(Engine.PERMIT_RETRY) > 0;
         Duration limit = asked ? blocked : Engine.PERMIT_RETRY;
-        return purpose == GatePurpose.TAKE_OUT && plan.safeguards().okToStop() ? longer(limit, plan.gate().retry()) : limit;
+        return purpose == GatePurpose.TAKE_OUT && plan.safeguards().okToStop()
+                ? longer(limit, plan.gate().retry())
+                : limit;
     }
 
     private static Duration longer(Duration a, Duration b) {
@@ -177,7 +188,8 @@ public final class GateHandler {
      *
      * @param from since when its failures count
      */
-    private static boolean failsTooLong(Plan plan, Gating failing, List<GateProblem> problems, Instant from, Instant now) {
+    private static boolean failsTooLong(
+            Plan plan, Gating failing, List<GateProblem> problems, Instant from, Instant now) {
         Instant since = failing.failingSince().isBefore(from) ? from : failing.failingSince();
         if (failing.purpose() != GatePurpose.TAKE_OUT
                 || (plan.oversight().blockers().isEmpty() && !plan.safeguards().okToStop())) {
@@ -189,7 +201,9 @@ public final class GateHandler {
                 .filter(t -> Duration.between(t, now).compareTo(Engine.PERMIT_RETRY) >= 0)
                 .isPresent();
         boolean objects = problems.stream().anyMatch(p -> p.code() == HoldCode.NOT_OK_TO_STOP);
-        Duration limit = objects || plan.oversight().blockers().isEmpty() ? longer(Engine.PERMIT_RETRY, plan.gate().retry()) : plan.oversight().blockedLimit();
+        Duration limit = objects || plan.oversight().blockers().isEmpty()
+                ? longer(Engine.PERMIT_RETRY, plan.gate().retry())
+                : plan.oversight().blockedLimit();
         return sick || Duration.between(since, now).compareTo(limit) >= 0;
     }
 }

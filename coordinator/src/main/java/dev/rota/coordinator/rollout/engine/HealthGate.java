@@ -1,17 +1,17 @@
 package dev.rota.coordinator.rollout.engine;
 
+import dev.rota.contract.Phase;
+import dev.rota.contract.Version;
 import dev.rota.coordinator.domain.NameLists;
 import dev.rota.coordinator.domain.inventory.MemberListCache;
 import dev.rota.coordinator.domain.inventory.MemberMismatch;
-import dev.rota.coordinator.rollout.cluster.FinalizeRules;
-import dev.rota.coordinator.rollout.cluster.QuorumRules;
-import dev.rota.coordinator.domain.plan.Safeguards;
-import dev.rota.contract.Phase;
-import dev.rota.contract.Version;
 import dev.rota.coordinator.domain.inventory.NodeObservation;
 import dev.rota.coordinator.domain.plan.FailureDomains;
 import dev.rota.coordinator.domain.plan.Plan;
 import dev.rota.coordinator.domain.plan.PlannedHop;
+import dev.rota.coordinator.domain.plan.Safeguards;
+import dev.rota.coordinator.rollout.cluster.FinalizeRules;
+import dev.rota.coordinator.rollout.cluster.QuorumRules;
 import dev.rota.coordinator.rollout.state.Event;
 import dev.rota.coordinator.rollout.state.GateProblem;
 import dev.rota.coordinator.rollout.state.GatePurpose;
@@ -95,7 +95,11 @@ final class HealthGate {
     /** A stopped node has nothing to ask, and a broken one must not veto its own rollback. */
     private void productAgrees() {
         NodeObservation own = view.get(node);
-        if (!plan.safeguards().okToStop() || plan.operation().keepsNodesInService() || own == null || own.stopped() || (cures() && !own.healthy())) {
+        if (!plan.safeguards().okToStop()
+                || plan.operation().keepsNodesInService()
+                || own == null
+                || own.stopped()
+                || (cures() && !own.healthy())) {
             return;
         }
         String objection = own.stopObjection().orElse("its agent did not evaluate the check");
@@ -106,7 +110,10 @@ final class HealthGate {
 
     private void takeOut() {
         quorum();
-        if (!plan.operation().keepsNodesInService() && Optional.ofNullable(view.get(node)).filter(NodeObservation::stopped).isEmpty()) {
+        if (!plan.operation().keepsNodesInService()
+                && Optional.ofNullable(view.get(node))
+                        .filter(NodeObservation::stopped)
+                        .isEmpty()) {
             slots();
         }
         ownAnswers();
@@ -128,7 +135,8 @@ final class HealthGate {
         if (!gone) {
             ownAnswers();
         }
-        if (members.keySet().stream().allMatch(n -> n.equals(node) || (state.passedOver(n) && !healthy(n))) && members.size() > 1) {
+        if (members.keySet().stream().allMatch(n -> n.equals(node) || (state.passedOver(n) && !healthy(n)))
+                && members.size() > 1) {
             add(HoldCode.NO_PEER, "no other member serves, so " + node + " holds the only copy of the data");
         }
         othersServe(unasked);
@@ -206,7 +214,9 @@ final class HealthGate {
     /** A node that did not serve before the start takes a slot like one that was taken out. */
     private void slots() {
         TreeSet<String> absent = new TreeSet<>(state.facts().outOfService());
-        List<String> down = members.keySet().stream().filter(n -> !n.equals(node) && excused(n)).toList();
+        List<String> down = members.keySet().stream()
+                .filter(n -> !n.equals(node) && excused(n))
+                .toList();
         List<String> blocking = down.stream().filter(n -> !state.passedOver(n)).toList();
         absent.addAll(blocking);
         absent.remove(node);
@@ -216,7 +226,7 @@ final class HealthGate {
                     HoldCode.NO_SLOT,
                     NameLists.text(absent) + (out == 1 ? " is" : " are")
                             + " already out of service, and --max-unavailable is " + plan.maxUnavailable(),
- blocking.isEmpty() ? "" : blocking.get(0));
+                    blocking.isEmpty() ? "" : blocking.get(0));
         }
         if (out == 0 && down.isEmpty()) {
             return;
@@ -229,7 +239,7 @@ final class HealthGate {
             add(
                     HoldCode.NO_SLOT,
                     "fewer than " + plan.minServing() + " nodes (--min-serving) would serve without "
- + NameLists.text(missing));
+                            + NameLists.text(missing));
         }
         SortedSet<String> domains = FailureDomains.among(plan, then);
         if (domains.size() > 1) {
@@ -248,7 +258,7 @@ final class HealthGate {
             return !healthy(n);
         }
         return known
- && o != null
+                && o != null
                 && !o.healthy()
                 && !state.facts().upgraded().contains(n)
                 && state.monitoring().known(n, HoldCode.NODE_UNHEALTHY);
@@ -289,10 +299,10 @@ final class HealthGate {
         SortedSet<String> expected = new TreeSet<>(members.values());
         SortedSet<String> either = names(optional);
         members.forEach((n, member) -> {
- if (!n.equals(node) && excused(n)) {
- either.add(member);
- }
- });
+            if (!n.equals(node) && excused(n)) {
+                either.add(member);
+            }
+        });
         if (ownOptional) {
             either.add(plan.member(node).member());
         }
@@ -317,7 +327,8 @@ final class HealthGate {
         }
     }
 
-    private Optional<MemberMismatch> mismatch(SortedSet<String> listed, SortedSet<String> expected, Set<String> either) {
+    private Optional<MemberMismatch> mismatch(
+            SortedSet<String> listed, SortedSet<String> expected, Set<String> either) {
         return listed.equals(expected) || agrees(without(listed, either), without(expected, either))
                 ? Optional.empty()
                 : Optional.of(MemberMismatch.of(expected, listed, either));
@@ -404,8 +415,8 @@ final class HealthGate {
     private void versionsKnown() {
         SortedMap<String, Version> strange = new TreeMap<>();
         view.values().stream()
- .filter(o -> !state.passedOver(o.node()))
- .forEach(o -> o.version()
+                .filter(o -> !state.passedOver(o.node()))
+                .forEach(o -> o.version()
                         .filter(v -> !v.equals(hop.from()) && !v.equals(hop.to()))
                         .ifPresent(v -> strange.put(o.node(), v)));
         strange.forEach((n, v) -> add(

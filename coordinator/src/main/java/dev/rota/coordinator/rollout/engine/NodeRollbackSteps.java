@@ -97,7 +97,8 @@ public final class NodeRollbackSteps {
             return Optional.of(
                     "the recipe does not define how " + node + " reloads its previous modules (modules: rollback)");
         }
-        boolean inService = facts.upgraded().contains(node) && !facts.outOfService().contains(node);
+        boolean inService =
+                facts.upgraded().contains(node) && !facts.outOfService().contains(node);
         if (inService && !finalizing() && state.rollbacks().values().stream().noneMatch(NodeRollback::all)) {
             return Optional.of(node + " is already upgraded and back in service");
         }
@@ -117,9 +118,12 @@ public final class NodeRollbackSteps {
         if (finalizing()) {
             phases.add(Phase.FINALIZE);
         }
-        List<String> started = state.plan().members().stream().map(Plan.Member::node).filter(n -> state.begun(n, Phase.START)).toList();
+        List<String> started = state.plan().members().stream()
+                .map(Plan.Member::node)
+                .filter(n -> state.begun(n, Phase.START))
+                .toList();
         return RollbackFeasibility.of(state.plan(), hop)
- .given(started)
+                .given(started)
                 .decide(new HopProgress(phases, Set.of(node), facts.backedUp()), Scope.NODE);
     }
 

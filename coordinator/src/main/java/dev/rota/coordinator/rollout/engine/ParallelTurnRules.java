@@ -64,7 +64,8 @@ public final class ParallelTurnRules {
             return Optional.empty();
         }
         // The usual case in a wide batch, and much cheaper than the search below.
-        Optional<String> changing = lanes(s).filter(n -> !n.equals(node) && changesMembers(s.node(n))).findFirst();
+        Optional<String> changing = lanes(s).filter(n -> !n.equals(node) && changesMembers(s.node(n)))
+                .findFirst();
         if (changing.isPresent()) {
             return changing;
         }
@@ -117,7 +118,10 @@ public final class ParallelTurnRules {
 
     /** Whether the node is about to go out of service, so that nobody should count on its help. */
     static boolean isLeaving(NodeState state) {
-        return state instanceof Gating g && (g.purpose() == GatePurpose.TAKE_OUT || g.purpose() == GatePurpose.LEAVE || g.purpose() == GatePurpose.STOP);
+        return state instanceof Gating g
+                && (g.purpose() == GatePurpose.TAKE_OUT
+                        || g.purpose() == GatePurpose.LEAVE
+                        || g.purpose() == GatePurpose.STOP);
     }
 
     /**

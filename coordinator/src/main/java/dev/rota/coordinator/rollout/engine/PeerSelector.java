@@ -1,8 +1,8 @@
 package dev.rota.coordinator.rollout.engine;
 
-import dev.rota.coordinator.rollout.state.HoldCode;
 import dev.rota.contract.Phase;
 import dev.rota.coordinator.domain.plan.Plan;
+import dev.rota.coordinator.rollout.state.HoldCode;
 import dev.rota.coordinator.rollout.state.RolloutState;
 import java.util.ArrayList;
 import java.util.List;
@@ -54,6 +54,7 @@ final class PeerSelector {
 
     /** Gates do not require these nodes to serve. */
     private static boolean mayBeDown(RolloutState state, String node) {
-        return state.leftOut(node) || (state.passedOver(node) && state.monitoring().known(node, HoldCode.NODE_UNHEALTHY));
+        return state.leftOut(node)
+                || (state.passedOver(node) && state.monitoring().known(node, HoldCode.NODE_UNHEALTHY));
     }
 }

@@ -1,7 +1,5 @@
 package dev.rota.coordinator.rollout.engine;
 
-import dev.rota.coordinator.rollout.cluster.FinalizeRules;
-import dev.rota.coordinator.rollout.cluster.QuorumRules;
 import dev.rota.contract.Phase;
 import dev.rota.coordinator.domain.Compensation;
 import dev.rota.coordinator.domain.Mode;
@@ -11,6 +9,8 @@ import dev.rota.coordinator.domain.plan.FailureDomains;
 import dev.rota.coordinator.domain.plan.Plan;
 import dev.rota.coordinator.domain.plan.PlannedHop;
 import dev.rota.coordinator.plan.layout.PlanSegment;
+import dev.rota.coordinator.rollout.cluster.FinalizeRules;
+import dev.rota.coordinator.rollout.cluster.QuorumRules;
 import dev.rota.coordinator.rollout.state.GatePurpose;
 import dev.rota.coordinator.rollout.state.NodeFacts;
 import dev.rota.coordinator.rollout.state.NodeRollback;
@@ -141,14 +141,19 @@ public final class SafetyRules {
         return QuorumRules.violation(before, after)
                 .flatMap(why -> broken(16, after, why))
                 .or(() -> begun(before, after, Phase.STOP)
-                        .filter(n -> QuorumRules.apply(after) && before.facts().member(n) && !(before.node(n) instanceof Gating))
-                        .map(n -> new Violation(16, n, Phase.STOP, "rule 16: " + n + " would stop without a check of the quorum"))
+                        .filter(n -> QuorumRules.apply(after)
+                                && before.facts().member(n)
+                                && !(before.node(n) instanceof Gating))
+                        .map(n -> new Violation(
+                                16, n, Phase.STOP, "rule 16: " + n + " would stop without a check of the quorum"))
                         .findFirst());
     }
 
     private static Optional<Violation> finalizedOnce(RolloutState before, RolloutState after) {
         return begun(before, after, Phase.FINALIZE)
-                .flatMap(n -> FinalizeRules.violation(before, n).map(why -> new Violation(18, n, Phase.FINALIZE, "rule 18: " + n + " would finalize " + why)).stream())
+                .flatMap(n -> FinalizeRules.violation(before, n)
+                        .map(why -> new Violation(18, n, Phase.FINALIZE, "rule 18: " + n + " would finalize " + why))
+                        .stream())
                 .findFirst();
     }
 
@@ -327,7 +332,8 @@ public final class SafetyRules {
             String n = e.getKey();
             boolean turned =
                     after.rollbacks().containsKey(n) && !before.rollbacks().containsKey(n);
-            boolean traded = after.amendments().size() > before.amendments().size() && before.lane(n).isEmpty();
+            boolean traded = after.amendments().size() > before.amendments().size()
+                    && before.lane(n).isEmpty();
             boolean anew = traded || (waited && !before.facts().outOfService().contains(n));
             if (sameBatch
                     && !turned

@@ -1,16 +1,16 @@
 package dev.rota.coordinator.rollout.engine;
 
-import dev.rota.coordinator.rollout.state.HoldCode;
-import java.util.List;
-import dev.rota.coordinator.rollout.state.NodeState;
 import dev.rota.contract.Phase;
 import dev.rota.coordinator.domain.Mode;
+import dev.rota.coordinator.rollout.state.HoldCode;
+import dev.rota.coordinator.rollout.state.NodeState;
 import dev.rota.coordinator.rollout.state.NodeState.Stuck;
 import dev.rota.coordinator.rollout.state.RolloutState;
 import dev.rota.coordinator.rollout.state.RolloutStatus.Held;
 import dev.rota.coordinator.rollout.state.Skip;
 import java.time.Instant;
 import java.util.EnumSet;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
@@ -33,7 +33,11 @@ public final class SkipRules {
         }
         List<String> faulty = faultyOthers(s, node, stuck);
         if (faulty.isEmpty()) {
-            return turnObstacle(s, node, node + " has already been changed, so its turn needs the " + stuck.phase().label() + " step");
+            return turnObstacle(
+                    s,
+                    node,
+                    node + " has already been changed, so its turn needs the "
+                            + stuck.phase().label() + " step");
         }
         if (s.status() instanceof Held h && h.is(HoldCode.QUORUM)) {
             return Optional.of("the quorum needs " + String.join(", ", faulty));
@@ -42,20 +46,36 @@ public final class SkipRules {
             return Optional.of("too few nodes would serve without " + String.join(", ", faulty));
         }
         return faulty.stream()
-                .flatMap(n -> turnObstacle(s, n, n + " has already been changed; repair it, or abort and plan again with --exclude " + n).stream())
+                .flatMap(
+                        n -> turnObstacle(
+                                s,
+                                n,
+                                n + " has already been changed; repair it, or abort and plan again with --exclude " + n)
+                                .stream())
                 .findFirst();
     }
 
     /** Whether skipping gets the rollout further. It does not if the next node's gate would fail for the same reason. */
     public static boolean helps(RolloutState s, String node, Stuck stuck) {
-        boolean clusterWide = stuck.gate().isPresent() && !stepOnly(s, node, stuck) && s.status() instanceof Held h && h.faulty().isEmpty();
-        boolean moreTurns = s.plan().batches().subList(s.batch() + 1, s.plan().batches().size()).stream().anyMatch(b -> b.has(Phase.VERIFY));
+        boolean clusterWide = stuck.gate().isPresent()
+                && !stepOnly(s, node, stuck)
+                && s.status() instanceof Held h
+                && h.faulty().isEmpty();
+        boolean moreTurns = s
+                .plan()
+                .batches()
+                .subList(s.batch() + 1, s.plan().batches().size())
+                .stream()
+                .anyMatch(b -> b.has(Phase.VERIFY));
         return obstacle(s, node, stuck).isEmpty() && !(clusterWide && moreTurns);
     }
 
     /** The other nodes that fail this node's gate. */
     static List<String> faultyOthers(RolloutState s, String node, Stuck stuck) {
-        return stuck.gate().isPresent() && s.status() instanceof Held h && !h.faulty().contains(node) && !stepOnly(s, node, stuck)
+        return stuck.gate().isPresent()
+                        && s.status() instanceof Held h
+                        && !h.faulty().contains(node)
+                        && !stepOnly(s, node, stuck)
                 ? h.faulty()
                 : List.of();
     }
@@ -84,11 +104,14 @@ public final class SkipRules {
     }
 
     /** Goes on without. */
-    static RolloutState skip(RolloutState state, String node, Stuck stuck, List<String> faulty, String by, Instant now) {
+    static RolloutState skip(
+            RolloutState state, String node, Stuck stuck, List<String> faulty, String by, Instant now) {
         RolloutState s = state;
         if (!faulty.isEmpty()) {
             for (String other : faulty) {
-                s = s.leftOut(other) ? s : s.with(new Skip(other, stuck.phase(), true, by, now)).with(other, new NodeState.Waiting());
+                s = s.leftOut(other)
+                        ? s
+                        : s.with(new Skip(other, stuck.phase(), true, by, now)).with(other, new NodeState.Waiting());
             }
             return s.with(node, stuck.retry());
         }
@@ -100,12 +123,14 @@ public final class SkipRules {
     public static String effect(RolloutState s, String node, Stuck stuck) {
         List<String> faulty = faultyOthers(s, node, stuck);
         if (!faulty.isEmpty()) {
-            return "continue without " + String.join(", ", faulty) + (faulty.size() == 1 ? ", which stays" : ", which stay") + " unchanged";
+            return "continue without " + String.join(", ", faulty)
+                    + (faulty.size() == 1 ? ", which stays" : ", which stay") + " unchanged";
         }
         if (stuck.phase() == Phase.FINALIZE) {
             return s.plan().endOf(s.hop()) == s.plan().batches().size()
                     ? "continue without finalizing; 'rota rollouts finalize " + s.id() + "' does it later"
-                    : "continue with the next hop; only after you have finalized " + s.hop().to() + " yourself";
+                    : "continue with the next hop; only after you have finalized "
+                            + s.hop().to() + " yourself";
         }
         if (stuck.phase().runsSql()) {
             return "continue; only after you have run the remaining statements of this step yourself";

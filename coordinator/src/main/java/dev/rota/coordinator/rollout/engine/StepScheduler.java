@@ -1,13 +1,13 @@
 package dev.rota.coordinator.rollout.engine;
 
-import dev.rota.coordinator.rollout.cluster.FinalizeRules;
-import dev.rota.coordinator.rollout.cluster.QuorumRules;
 import dev.rota.contract.Phase;
 import dev.rota.coordinator.domain.Mode;
 import dev.rota.coordinator.domain.plan.ManualStep;
 import dev.rota.coordinator.domain.plan.Plan;
 import dev.rota.coordinator.domain.plan.Plan.Batch;
 import dev.rota.coordinator.domain.plan.Plan.PlannedStep;
+import dev.rota.coordinator.rollout.cluster.FinalizeRules;
+import dev.rota.coordinator.rollout.cluster.QuorumRules;
 import dev.rota.coordinator.rollout.state.GatePurpose;
 import dev.rota.coordinator.rollout.state.HoldCode;
 import dev.rota.coordinator.rollout.state.NodeRollback;
@@ -215,7 +215,9 @@ final class StepScheduler {
     }
 
     private static boolean nothingToDo(RolloutState s, String node, PlannedStep step) {
-        return step.undo() ? !Compensations.open(s, node, step.phase()) : step.phase() == Phase.FINALIZE && FinalizeRules.withheld(s);
+        return step.undo()
+                ? !Compensations.open(s, node, step.phase())
+                : step.phase() == Phase.FINALIZE && FinalizeRules.withheld(s);
     }
 
     /** Ends the rollout before its last batch, once what can be undone at any time is undone. */
@@ -270,7 +272,8 @@ final class StepScheduler {
         return switch (step.phase()) {
             case LEAVE -> Optional.of(GatePurpose.LEAVE);
             case JOIN -> Optional.of(GatePurpose.JOIN);
-            case STOP -> QuorumRules.apply(s) && s.facts().member(node) ? Optional.of(GatePurpose.STOP) : Optional.empty();
+            case STOP ->
+                QuorumRules.apply(s) && s.facts().member(node) ? Optional.of(GatePurpose.STOP) : Optional.empty();
             case FINALIZE -> Optional.of(GatePurpose.FINALIZE);
             case VERIFY -> step.acts() ? Optional.empty() : Optional.of(GatePurpose.VERIFY);
             default -> Optional.empty();

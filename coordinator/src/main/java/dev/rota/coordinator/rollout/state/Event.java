@@ -1,12 +1,12 @@
 package dev.rota.coordinator.rollout.state;
 
-import dev.rota.coordinator.domain.plan.Plan;
 import dev.rota.coordinator.domain.StepKey;
 import dev.rota.coordinator.domain.StepReport;
 import dev.rota.coordinator.domain.calendar.CalendarAdmission;
 import dev.rota.coordinator.domain.inventory.NodeObservation;
 import dev.rota.coordinator.domain.monitoring.ExternalCheckResults;
 import dev.rota.coordinator.domain.monitoring.ProbeSpan;
+import dev.rota.coordinator.domain.plan.Plan;
 import java.time.Instant;
 import java.util.Collections;
 import java.util.List;

@@ -52,7 +52,8 @@ public record GateTrace(int flips, List<Change> changes, Optional<Instant> sickS
     GateTrace and(Instant at, List<GateProblem> problems) {
         List<String> lines =
                 problems.stream().limit(PROBLEMS).map(GateProblem::sentence).toList();
-        boolean sick = problems.stream().anyMatch(p -> p.code() != HoldCode.BLOCKED && p.code() != HoldCode.NOT_OK_TO_STOP);
+        boolean sick =
+                problems.stream().anyMatch(p -> p.code() != HoldCode.BLOCKED && p.code() != HoldCode.NOT_OK_TO_STOP);
         Optional<Instant> since = sick ? sickSince.or(() -> Optional.of(at)) : Optional.empty();
         if (!changes.isEmpty() && changes.get(changes.size() - 1).problems().equals(lines)) {
             return new GateTrace(flips, changes, since);

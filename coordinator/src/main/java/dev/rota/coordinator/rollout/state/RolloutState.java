@@ -209,7 +209,8 @@ public record RolloutState(
     /** How often the phase of the node was started before that batch, as far as it was ever done since. */
     public int attemptsBefore(int firstBatch, String node, Phase phase) {
         return historyOf(node).stream()
-                .filter(r -> r.batch() < firstBatch && r.phase() == phase && r.gate().isEmpty())
+                .filter(r ->
+                        r.batch() < firstBatch && r.phase() == phase && r.gate().isEmpty())
                 .mapToInt(StepRecord::attempt)
                 .max()
                 .orElse(0);

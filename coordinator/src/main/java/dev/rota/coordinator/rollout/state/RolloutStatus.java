@@ -86,7 +86,14 @@ public sealed interface RolloutStatus {
         }
 
         /** With no node at fault. */
-        public Held(String code, String node, Phase phase, String sentence, List<String> evidence, Instant since, Optional<Stopping> asked) {
+        public Held(
+                String code,
+                String node,
+                Phase phase,
+                String sentence,
+                List<String> evidence,
+                Instant since,
+                Optional<Stopping> asked) {
             this(code, node, phase, sentence, evidence, since, asked, List.of());
         }
 

@@ -35,7 +35,8 @@ public final class StepRecords extends AbstractList<StepRecord> implements Rando
         for (StepRecord r : more) {
             longer[next++] = r;
             List<StepRecord> earlier = index.getOrDefault(r.node(), List.of());
-            index = index.plus(r.node(), Stream.concat(earlier.stream(), Stream.of(r)).toList());
+            index = index.plus(
+                    r.node(), Stream.concat(earlier.stream(), Stream.of(r)).toList());
         }
         return new StepRecords(longer, index);
     }

@@ -1,15 +1,15 @@
 package dev.rota.coordinator.runtime.agents;
 
-import java.util.function.Predicate;
-import dev.rota.coordinator.explain.RecipeStatus;
 import dev.rota.contract.Recipe;
 import dev.rota.contract.Recipes;
 import dev.rota.coordinator.domain.inventory.Inventory.Cluster;
 import dev.rota.coordinator.domain.plan.Patch;
 import dev.rota.coordinator.domain.plan.Plan;
+import dev.rota.coordinator.explain.RecipeStatus;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /** Chooses the revision of a recipe for a cluster whose agents may belong to different releases of Rota. Thread-safe. */
@@ -40,7 +40,9 @@ public final class ClusterRecipes {
         Optional<String> without = members.stream()
                 .filter(name -> {
                     LiveNode node = nodes.apply(name);
-                    return node.connected() && !node.recipeDigest().equals(plan.recipeDigest()) && !node.recipeRevisions().contains(plan.recipeDigest());
+                    return node.connected()
+                            && !node.recipeDigest().equals(plan.recipeDigest())
+                            && !node.recipeRevisions().contains(plan.recipeDigest());
                 })
                 .findFirst();
         if (without.isEmpty()) {

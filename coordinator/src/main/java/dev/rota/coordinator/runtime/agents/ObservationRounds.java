@@ -74,7 +74,11 @@ public final class ObservationRounds {
     }
 
     /** The same with further questions. The node {@code stopping}, unless that is empty, is also asked whether it may be stopped. */
-    public void start(Collection<String> nodes, Observe.Builder what, String stopping, Consumer<SortedMap<String, NodeObservation>> done) {
+    public void start(
+            Collection<String> nodes,
+            Observe.Builder what,
+            String stopping,
+            Consumer<SortedMap<String, NodeObservation>> done) {
         long id = ++lastRequest;
         nodes.stream().findFirst().map(revision).ifPresent(what::setRecipeDigest);
         CoordinatorMessage ask = CoordinatorMessage.newBuilder()
@@ -86,7 +90,11 @@ public final class ObservationRounds {
         open.put(id, round);
         boolean last = nodes.isEmpty();
         for (String node : nodes) {
-            CoordinatorMessage own = node.equals(stopping) ? ask.toBuilder().setObserve(ask.getObserve().toBuilder().setOkToStop(true)).build() : ask;
+            CoordinatorMessage own = node.equals(stopping)
+                    ? ask.toBuilder()
+                            .setObserve(ask.getObserve().toBuilder().setOkToStop(true))
+                            .build()
+                    : ask;
             last |= !links.send(node, own) && round.without(node);
         }
         if (last) {

@@ -384,10 +384,11 @@ public final class Dispatcher {
         } else if (look.purpose() == GatePurpose.TAKE_OUT) {
             blockers.ask(rollout, answers -> takeOut(rollout, look, nodes, answers));
         } else if (look.purpose() == GatePurpose.VERIFY || look.purpose() == GatePurpose.STOP) {
-            sharedRounds.observe(look, done -> looks.start(nodes, questions(rollout, look), "", done), (asked, view) -> {
-                recent.seen(look, asked, view);
-                looked(rollout, look, view, List.of());
-            });
+            sharedRounds.observe(
+                    look, done -> looks.start(nodes, questions(rollout, look), "", done), (asked, view) -> {
+                        recent.seen(look, asked, view);
+                        looked(rollout, look, view, List.of());
+                    });
         } else {
             looks.start(nodes, questions(rollout, look), "", view -> looked(rollout, look, view, List.of()));
         }
@@ -398,7 +399,9 @@ public final class Dispatcher {
             RolloutState rollout, Effect.ObserveGate look, List<String> nodes, List<BlockerResult> answers) {
         boolean connected = nodes.stream().allMatch(links::connected);
         boolean asksProduct = rollout.plan().safeguards().okToStop();
-        Optional<SortedMap<String, NodeObservation>> seen = connected && !asksProduct && gates.containsKey(look) ? recent.forGate(look, clock.now()) : Optional.empty();
+        Optional<SortedMap<String, NodeObservation>> seen = connected && !asksProduct && gates.containsKey(look)
+                ? recent.forGate(look, clock.now())
+                : Optional.empty();
         if (seen.isPresent()) {
             takeOutInTurn(rollout, look, seen.get(), answers);
         } else if (asksProduct) {

@@ -108,7 +108,8 @@ public final class Doctor {
                     .flatMap(n -> down(cluster.name(), n).or(() -> unobserved(cluster.name(), n)).stream())
                     .forEach(all::add);
         }
-        if (repairs.hasQuorum(cluster) && active.filter(r -> r.status().waitsSince().isEmpty()).isEmpty()) {
+        if (repairs.hasQuorum(cluster)
+                && active.filter(r -> r.status().waitsSince().isEmpty()).isEmpty()) {
             QuorumDoctor.finding(cluster, view(cluster)).ifPresent(all::add);
         }
         return List.copyOf(all);
@@ -125,13 +126,19 @@ public final class Doctor {
         List<Finding> all = new ArrayList<>();
         repair.compensations().stream()
                 .filter(c -> Compensation.TAKES_OUT.contains(c.phase()) && !repaired.contains(c.node()))
-                .forEach(c -> all.add(finding(plan.cluster(), c, Optional.of("wait until rollout " + repair.id() + " has ended"))));
-        boolean restoresQuorum = plan.safeguards().quorum() && plan.batches().stream().anyMatch(b -> b.has(Phase.START));
+                .forEach(c -> all.add(
+                        finding(plan.cluster(), c, Optional.of("wait until rollout " + repair.id() + " has ended"))));
+        boolean restoresQuorum =
+                plan.safeguards().quorum() && plan.batches().stream().anyMatch(b -> b.has(Phase.START));
         for (Plan.Member member : plan.members()) {
             String node = member.node();
             LiveNode live = agents.node(node);
-            boolean recovers = restoresQuorum && live.connected() && live.observation().flatMap(NodeObservation::version).isPresent();
-            if (!repaired.contains(node) && !recovers && all.stream().noneMatch(f -> f.node().equals(node))) {
+            boolean recovers = restoresQuorum
+                    && live.connected()
+                    && live.observation().flatMap(NodeObservation::version).isPresent();
+            if (!repaired.contains(node)
+                    && !recovers
+                    && all.stream().noneMatch(f -> f.node().equals(node))) {
                 down(plan.cluster(), node).ifPresent(all::add);
             }
         }

@@ -14,7 +14,9 @@ final class QuorumDoctor {
     /** A node without an observation may still serve, so it puts the quorum at risk but does not prove its loss. */
     static Optional<Doctor.Finding> finding(Inventory.Cluster cluster, Map<String, NodeObservation> view) {
         List<String> missing = cluster.nodeNames().stream()
-                .filter(n -> Optional.ofNullable(view.get(n)).filter(NodeObservation::healthy).isEmpty())
+                .filter(n -> Optional.ofNullable(view.get(n))
+                        .filter(NodeObservation::healthy)
+                        .isEmpty())
                 .toList();
         int total = cluster.nodes().size();
         int majority = total / 2 + 1;

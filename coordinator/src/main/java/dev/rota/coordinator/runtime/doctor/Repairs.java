@@ -135,7 +135,8 @@ public final class Repairs {
     }
 
     boolean hasQuorum(Inventory.Cluster cluster) {
-        return config.recipes().find(cluster.recipe()).isPresent() && revisions.product(cluster).availability().quorum();
+        return config.recipes().find(cluster.recipe()).isPresent()
+                && revisions.product(cluster).availability().quorum();
     }
 
     /** All compensations of a node go together: it is not put back while it is outside the cluster. */

@@ -150,7 +150,8 @@ public final class DriftMonitor {
     private static Set<String> down(Inventory.Cluster cluster, Function<String, LiveNode> live) {
         return cluster.nodeNames().stream()
                 .map(live)
-                .filter(n -> !n.connected() || n.observation().flatMap(NodeObservation::version).isEmpty())
+                .filter(n -> !n.connected()
+                        || n.observation().flatMap(NodeObservation::version).isEmpty())
                 .map(n -> n.observation().map(NodeObservation::member).orElse(Drift.UNNAMED))
                 .collect(Collectors.toUnmodifiableSet());
     }

@@ -1,29 +1,29 @@
 package dev.rota.coordinator.runtime.planning;
 
-import dev.rota.coordinator.port.Clock;
-import dev.rota.coordinator.runtime.loop.ClusterConfig;
-import dev.rota.coordinator.runtime.agents.ClusterObserver;
-import dev.rota.coordinator.runtime.agents.ClusterRecipes;
-import java.util.concurrent.CompletableFuture;
+import dev.rota.contract.Recipe;
+import dev.rota.contract.RefusalCode;
+import dev.rota.coordinator.codec.domain.PlanCodec;
+import dev.rota.coordinator.domain.inventory.Inventory;
+import dev.rota.coordinator.domain.inventory.NodeObservation;
+import dev.rota.coordinator.domain.plan.Plan;
 import dev.rota.coordinator.ledger.Entry;
 import dev.rota.coordinator.ledger.Finalization;
-import dev.rota.coordinator.plan.maintenance.FinalizePlanner;
-import dev.rota.coordinator.domain.inventory.Inventory;
-import java.util.List;
-import java.util.Map;
 import dev.rota.coordinator.plan.MonitoringInputs;
-import dev.rota.coordinator.domain.inventory.NodeObservation;
-import java.util.Optional;
-import dev.rota.coordinator.domain.plan.Plan;
-import dev.rota.coordinator.codec.domain.PlanCodec;
 import dev.rota.coordinator.plan.PlanInputs;
 import dev.rota.coordinator.plan.PlanResult;
-import dev.rota.coordinator.runtime.loop.Proposer;
-import dev.rota.contract.Recipe;
-import dev.rota.coordinator.runtime.loop.Refusal;
-import dev.rota.contract.RefusalCode;
+import dev.rota.coordinator.plan.maintenance.FinalizePlanner;
+import dev.rota.coordinator.port.Clock;
 import dev.rota.coordinator.rollout.state.RolloutState;
+import dev.rota.coordinator.runtime.agents.ClusterObserver;
+import dev.rota.coordinator.runtime.agents.ClusterRecipes;
+import dev.rota.coordinator.runtime.loop.ClusterConfig;
+import dev.rota.coordinator.runtime.loop.Proposer;
+import dev.rota.coordinator.runtime.loop.Refusal;
 import dev.rota.coordinator.runtime.loop.StateReader;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 
 /** Starts the rollout that runs a pending finalize phase. Thread-safe. */
 public final class Finalizations {
@@ -36,7 +36,15 @@ public final class Finalizations {
     private final RolloutCommands rollouts;
     private final Clock clock;
 
-    public Finalizations(StateReader state, ClusterConfig config, ClusterRecipes revisions, Proposer proposer, ClusterObserver observer, PlanPreconditions preconditions, RolloutCommands rollouts, Clock clock) {
+    public Finalizations(
+            StateReader state,
+            ClusterConfig config,
+            ClusterRecipes revisions,
+            Proposer proposer,
+            ClusterObserver observer,
+            PlanPreconditions preconditions,
+            RolloutCommands rollouts,
+            Clock clock) {
         this.state = state;
         this.config = config;
         this.revisions = revisions;
@@ -52,11 +60,12 @@ public final class Finalizations {
         return proposer.prepare(() -> rollouts.repeated(requestId), () -> {
             RolloutState upgrade = pending(rolloutRef);
             Inventory.Cluster cluster = config.cluster(upgrade.plan().cluster());
-            return () -> observer.survey(cluster).thenCompose(seen -> proposer.submit(() -> rollouts.repeated(requestId), () -> {
-                Plan plan = plan(cluster, pending(upgrade.id()), seen.nodes(), by);
-                proposer.propose(new Entry.PlanMade("", plan));
-                return rollouts.start(requestId, plan, List.of(), by);
-            }));
+            return () -> observer.survey(cluster)
+                    .thenCompose(seen -> proposer.submit(() -> rollouts.repeated(requestId), () -> {
+                        Plan plan = plan(cluster, pending(upgrade.id()), seen.nodes(), by);
+                        proposer.propose(new Entry.PlanMade("", plan));
+                        return rollouts.start(requestId, plan, List.of(), by);
+                    }));
         });
     }
 
@@ -65,16 +74,33 @@ public final class Finalizations {
         preconditions.notBusy(rollout.plan().cluster());
         Finalization progress = Finalization.of(state.get(), rollout);
         if (progress != Finalization.PENDING) {
-            throw new Refusal(Refusal.Kind.REFUSED, RefusalCode.NOT_FINALIZABLE, "rollout " + rollout.id()
-                    + (progress == Finalization.DONE ? " is already finalized" : " has nothing to finalize: its recipe has no finalize phase, or the cluster does not run what it installed"));
+            throw new Refusal(
+                    Refusal.Kind.REFUSED,
+                    RefusalCode.NOT_FINALIZABLE,
+                    "rollout " + rollout.id()
+                            + (progress == Finalization.DONE
+                                    ? " is already finalized"
+                                    : " has nothing to finalize: its recipe has no finalize phase, or the cluster does not run what it installed"));
         }
         return rollout;
     }
 
-    private Plan plan(Inventory.Cluster cluster, RolloutState upgrade, Map<String, NodeObservation> view, String by) throws Refusal {
+    private Plan plan(Inventory.Cluster cluster, RolloutState upgrade, Map<String, NodeObservation> view, String by)
+            throws Refusal {
         Recipe recipe = revisions.product(cluster);
         preconditions.recipesMatch(cluster, recipe.digest());
-        PlanInputs in = new PlanInputs(cluster, recipe, state.get().releasesOf(cluster.recipe()), List.of(), "", view, Map.of(), List.of(), clock.now(), by, new MonitoringInputs(Optional.empty(), List.of(), Optional.empty()));
+        PlanInputs in = new PlanInputs(
+                cluster,
+                recipe,
+                state.get().releasesOf(cluster.recipe()),
+                List.of(),
+                "",
+                view,
+                Map.of(),
+                List.of(),
+                clock.now(),
+                by,
+                new MonitoringInputs(Optional.empty(), List.of(), Optional.empty()));
         PlanResult result = FinalizePlanner.plan(in, upgrade.id(), upgrade.hop());
         if (result instanceof PlanResult.Refused refused) {
             throw Refusal.of(refused);

@@ -1,10 +1,7 @@
 package dev.rota.coordinator.runtime.planning;
 
-import dev.rota.coordinator.plan.AvailabilityPlanner;
-import java.util.Map;
-import java.util.TreeMap;
-import dev.rota.contract.Version;
 import dev.rota.contract.Recipe;
+import dev.rota.contract.Version;
 import dev.rota.coordinator.codec.domain.PlanCodec;
 import dev.rota.coordinator.domain.inventory.Inventory;
 import dev.rota.coordinator.domain.plan.Plan;
@@ -13,6 +10,7 @@ import dev.rota.coordinator.ledger.CoordinatorState;
 import dev.rota.coordinator.ledger.Entry;
 import dev.rota.coordinator.ledger.FailedVersions;
 import dev.rota.coordinator.notes.text.Note;
+import dev.rota.coordinator.plan.AvailabilityPlanner;
 import dev.rota.coordinator.plan.MonitoringInputs;
 import dev.rota.coordinator.plan.PlanBasis;
 import dev.rota.coordinator.plan.PlanInputs;
@@ -31,7 +29,9 @@ import dev.rota.coordinator.runtime.loop.Refusal;
 import dev.rota.coordinator.runtime.loop.StateReader;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
@@ -106,7 +106,12 @@ public final class PlanCreation {
     private CompletableFuture<PlannerFactory.Prepared> prepare(Inventory.Cluster cluster, PlanRequest request) {
         try {
             return planners.apply(revisions.system(cluster.nodeNames()))
-                    .prepare(state.get(), cluster, revisions.product(cluster), request.operation(), request.options().selection());
+                    .prepare(
+                            state.get(),
+                            cluster,
+                            revisions.product(cluster),
+                            request.operation(),
+                            request.options().selection());
         } catch (Refusal e) {
             return CompletableFuture.failedFuture(e);
         }
@@ -126,7 +131,9 @@ public final class PlanCreation {
         ClusterChecks checks = config.checks(cluster.name());
         Instant now = clock.now();
         Map<String, Version> recorded = new TreeMap<>();
-        cluster.nodeNames().forEach(n -> Optional.ofNullable(s.clusterFacts().recorded().get(n)).ifPresent(r -> recorded.put(n, r.version())));
+        cluster.nodeNames()
+                .forEach(n -> Optional.ofNullable(s.clusterFacts().recorded().get(n))
+                        .ifPresent(r -> recorded.put(n, r.version())));
         PlanResult result = new AvailabilityPlanner(kind.planner(s))
                 .plan(
                         new PlanInputs(
@@ -141,8 +148,8 @@ public final class PlanCreation {
                                 now,
                                 by,
                                 new MonitoringInputs(checks.probePlan(), checks.blockerPlans(), seen.probeFailure()),
- recorded,
- List.of()),
+                                recorded,
+                                List.of()),
                         request);
         if (result instanceof PlanResult.Refused no) {
             throw Refusal.of(no);

@@ -1,6 +1,5 @@
 package dev.rota.coordinator.runtime.planning;
 
-import dev.rota.coordinator.explain.RecipeStatus;
 import dev.rota.contract.Recipe;
 import dev.rota.contract.Recipes;
 import dev.rota.contract.RefusalCode;
@@ -9,6 +8,7 @@ import dev.rota.coordinator.domain.inventory.Inventory;
 import dev.rota.coordinator.domain.inventory.NodeObservation;
 import dev.rota.coordinator.domain.plan.Plan;
 import dev.rota.coordinator.domain.plan.PlannedHop;
+import dev.rota.coordinator.explain.RecipeStatus;
 import dev.rota.coordinator.ledger.PendingCompensations;
 import dev.rota.coordinator.rollout.state.RolloutState;
 import dev.rota.coordinator.runtime.agents.AgentRegistry;
@@ -162,7 +162,9 @@ public final class PlanPreconditions {
                 .basis(plan, view, modules)
                 .or(() -> staleness.configured(plan))
                 .or(() -> staleness.nodes(plan, view));
-        if (changed.isEmpty() && !plan.safeguards().quorum() && config.checks(plan.cluster()).quorum()) {
+        if (changed.isEmpty()
+                && !plan.safeguards().quorum()
+                && config.checks(plan.cluster()).quorum()) {
             changed = Optional.of("cluster " + plan.cluster() + " now has a quorum");
         }
         if (changed.isPresent()) {
@@ -199,7 +201,11 @@ public final class PlanPreconditions {
 
     /** Whether the agents can still run a rollout's revision of the recipe. */
     RecipeStatus recipeStatus(RolloutState rollout) {
-        return config.inventory().cluster(rollout.plan().cluster()).filter(cluster -> !rollout.status().ended()).map(cluster -> revisions.status(cluster, rollout.plan())).orElse(RecipeStatus.AVAILABLE);
+        return config.inventory()
+                .cluster(rollout.plan().cluster())
+                .filter(cluster -> !rollout.status().ended())
+                .map(cluster -> revisions.status(cluster, rollout.plan()))
+                .orElse(RecipeStatus.AVAILABLE);
     }
 
     /** The release may be planned for. */

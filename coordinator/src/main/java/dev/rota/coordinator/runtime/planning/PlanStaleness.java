@@ -78,14 +78,18 @@ public final class PlanStaleness {
             return Optional.of("cluster " + plan.cluster() + " no longer exists");
         }
         List<String> absent = plan.safeguards().absent();
-        if (!cluster.get().nodeNames().stream().filter(n -> !absent.contains(n)).toList().equals(plan.members().stream().map(Plan.Member::node).toList())) {
+        if (!cluster.get().nodeNames().stream()
+                .filter(n -> !absent.contains(n))
+                .toList()
+                .equals(plan.members().stream().map(Plan.Member::node).toList())) {
             return Optional.of("the cluster's nodes are now " + cluster.get().nodeNames());
         }
         ClusterChecks checks = config.checks(plan.cluster());
         boolean alike = plan.oversight().probe().equals(checks.probePlan())
                 && plan.oversight().blockers().equals(checks.blockerPlans());
         return cluster.get().nodes().stream()
-                .filter(n -> !absent.contains(n.name()) && !n.zone().equals(plan.member(n.name()).zone()))
+                .filter(n -> !absent.contains(n.name())
+                        && !n.zone().equals(plan.member(n.name()).zone()))
                 .map(n -> "node " + n.name() + " is " + (n.zone().isEmpty() ? "in no zone" : "in zone " + n.zone())
                         + " now")
                 .findFirst()
@@ -106,7 +110,9 @@ public final class PlanStaleness {
                 })
                 .findFirst()
                 .or(() -> plan.safeguards().absent().stream()
-                        .filter(n -> Optional.ofNullable(view.get(n)).flatMap(NodeObservation::version).isPresent())
+                        .filter(n -> Optional.ofNullable(view.get(n))
+                                .flatMap(NodeObservation::version)
+                                .isPresent())
                         .map(n -> "excluded node " + n + " was down and is running again")
                         .findFirst())
                 .or(() -> new ClusterSurvey(

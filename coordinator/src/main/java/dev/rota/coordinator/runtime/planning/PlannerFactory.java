@@ -1,6 +1,5 @@
 package dev.rota.coordinator.runtime.planning;
 
-import dev.rota.coordinator.domain.plan.NodeSelection;
 import dev.rota.contract.OperationKind;
 import dev.rota.contract.Recipe;
 import dev.rota.contract.RefusalCode;
@@ -11,6 +10,7 @@ import dev.rota.coordinator.domain.catalogue.Release;
 import dev.rota.coordinator.domain.catalogue.Release.ArtifactRef;
 import dev.rota.coordinator.domain.inventory.Inventory;
 import dev.rota.coordinator.domain.inventory.ObservedModules;
+import dev.rota.coordinator.domain.plan.NodeSelection;
 import dev.rota.coordinator.domain.plan.Reload;
 import dev.rota.coordinator.history.MeasuredDurations;
 import dev.rota.coordinator.history.RolloutHistory;
@@ -92,7 +92,12 @@ public final class PlannerFactory {
      * @throws Refusal if the request names a release, rollout, backup or archive that cannot be used
      */
     public CompletableFuture<Prepared> prepare(
-            CoordinatorState state, Inventory.Cluster cluster, Recipe recipe, OperationRequest request, NodeSelection selection) throws Refusal {
+            CoordinatorState state,
+            Inventory.Cluster cluster,
+            Recipe recipe,
+            OperationRequest request,
+            NodeSelection selection)
+            throws Refusal {
         return request.accept(new Preparation(state, cluster, recipe, selection));
     }
 
@@ -120,7 +125,8 @@ public final class PlannerFactory {
         private final List<String> selected;
 
         Preparation(CoordinatorState state, Inventory.Cluster cluster, Recipe recipe, NodeSelection selection) {
-            this.selected = cluster.nodeNames().stream().filter(selection::includes).toList();
+            this.selected =
+                    cluster.nodeNames().stream().filter(selection::includes).toList();
             this.state = state;
             this.cluster = cluster;
             this.recipe = recipe;

@@ -1,23 +1,23 @@
 package dev.rota.coordinator.runtime.planning;
 
-import dev.rota.coordinator.port.Clock;
-import dev.rota.coordinator.runtime.loop.ClusterConfig;
-import dev.rota.coordinator.runtime.agents.ClusterRecipes;
-import java.util.stream.Collectors;
-import java.util.concurrent.CompletableFuture;
-import dev.rota.coordinator.ledger.Entry;
-import dev.rota.coordinator.rollout.state.Event;
-import dev.rota.coordinator.domain.inventory.Inventory;
-import java.util.Optional;
 import dev.rota.contract.Phase;
-import dev.rota.coordinator.runtime.loop.Proposer;
 import dev.rota.contract.Recipe;
-import dev.rota.coordinator.plan.RecipeChange;
-import dev.rota.coordinator.explain.RecipeStatus;
-import dev.rota.coordinator.runtime.loop.Refusal;
 import dev.rota.contract.RefusalCode;
+import dev.rota.coordinator.domain.inventory.Inventory;
+import dev.rota.coordinator.explain.RecipeStatus;
+import dev.rota.coordinator.ledger.Entry;
+import dev.rota.coordinator.plan.RecipeChange;
+import dev.rota.coordinator.port.Clock;
+import dev.rota.coordinator.rollout.state.Event;
 import dev.rota.coordinator.rollout.state.RolloutState;
+import dev.rota.coordinator.runtime.agents.ClusterRecipes;
+import dev.rota.coordinator.runtime.loop.ClusterConfig;
+import dev.rota.coordinator.runtime.loop.Proposer;
+import dev.rota.coordinator.runtime.loop.Refusal;
 import dev.rota.coordinator.runtime.loop.StateReader;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.Collectors;
 
 /** Lets a rollout continue with a recipe that was corrected after planning. Thread-safe. */
 public final class RecipeAdoption {
@@ -31,7 +31,14 @@ public final class RecipeAdoption {
     private final RolloutCommands rollouts;
     private final Clock clock;
 
-    public RecipeAdoption(StateReader state, ClusterConfig config, ClusterRecipes revisions, Proposer proposer, PlanPreconditions preconditions, RolloutCommands rollouts, Clock clock) {
+    public RecipeAdoption(
+            StateReader state,
+            ClusterConfig config,
+            ClusterRecipes revisions,
+            Proposer proposer,
+            PlanPreconditions preconditions,
+            RolloutCommands rollouts,
+            Clock clock) {
         this.state = state;
         this.config = config;
         this.revisions = revisions;
@@ -51,28 +58,47 @@ public final class RecipeAdoption {
         return proposer.submit(() -> rollouts.repeated(requestId), () -> {
             RolloutState rollout = state.rollout(rolloutRef);
             if (rollout.status().ended()) {
-                throw new Refusal(Refusal.Kind.REFUSED, RefusalCode.ENDED, "rollout " + rollout.id() + " has already ended; a new plan uses the current recipe");
+                throw new Refusal(
+                        Refusal.Kind.REFUSED,
+                        RefusalCode.ENDED,
+                        "rollout " + rollout.id() + " has already ended; a new plan uses the current recipe");
             }
             Inventory.Cluster cluster = config.cluster(rollout.plan().cluster());
             Recipe recipe = revisions.product(cluster);
             preconditions.recipesMatch(cluster, recipe.digest());
             RecipeChange change = change(rollout, recipe);
             String unplanned = change.unplanned().stream().map(Phase::label).collect(Collectors.joining(", "));
-            String sentence = "recipe " + recipe.name() + " " + rollout.plan().recipeDigest().substring(0, SHORT_DIGEST) + " replaced by " + recipe.digest().substring(0, SHORT_DIGEST) + ": " + reason
+            String sentence = "recipe " + recipe.name() + " "
+                    + rollout.plan().recipeDigest().substring(0, SHORT_DIGEST) + " replaced by "
+                    + recipe.digest().substring(0, SHORT_DIGEST) + ": " + reason
                     + (unplanned.isEmpty() ? "" : " (not in the plan, so not run: " + unplanned + ")");
-            proposer.propose(new Entry.RolloutChanged(requestId, rollout.id(), rollout.revision(), new Event.RecipeAdopted(change.plan(), by, sentence, clock.now())));
+            proposer.propose(new Entry.RolloutChanged(
+                    requestId,
+                    rollout.id(),
+                    rollout.revision(),
+                    new Event.RecipeAdopted(change.plan(), by, sentence, clock.now())));
             return state.rollout(rollout.id());
         });
     }
 
     private static RecipeChange change(RolloutState rollout, Recipe recipe) throws Refusal {
         if (recipe.digest().equals(rollout.plan().recipeDigest())) {
-            throw new Refusal(Refusal.Kind.REFUSED, RefusalCode.NOTHING_CHANGED, "rollout " + rollout.id() + " already uses the current recipe " + recipe.name() + "; install the corrected file on the coordinators and agents, and restart them");
+            throw new Refusal(
+                    Refusal.Kind.REFUSED,
+                    RefusalCode.NOTHING_CHANGED,
+                    "rollout " + rollout.id() + " already uses the current recipe " + recipe.name()
+                            + "; install the corrected file on the coordinators and agents, and restart them");
         }
         RecipeChange change = new RecipeChange(rollout.plan(), recipe);
-        Optional<String> obstacle = recipe.name().equals(rollout.plan().product()) ? change.obstacle(rollout.batch()) : Optional.of("the plan is for " + rollout.plan().product());
+        Optional<String> obstacle = recipe.name().equals(rollout.plan().product())
+                ? change.obstacle(rollout.batch())
+                : Optional.of("the plan is for " + rollout.plan().product());
         if (obstacle.isPresent()) {
-            throw new Refusal(Refusal.Kind.REFUSED, RefusalCode.RECIPE_UNFIT, "rollout " + rollout.id() + " cannot continue with recipe " + recipe.name() + ": " + obstacle.get() + "; correct the recipe, or abort and plan again");
+            throw new Refusal(
+                    Refusal.Kind.REFUSED,
+                    RefusalCode.RECIPE_UNFIT,
+                    "rollout " + rollout.id() + " cannot continue with recipe " + recipe.name() + ": " + obstacle.get()
+                            + "; correct the recipe, or abort and plan again");
         }
         return change;
     }

@@ -1,6 +1,5 @@
 package dev.rota.coordinator.runtime.planning;
 
-import dev.rota.coordinator.explain.RecipeStatus;
 import dev.rota.contract.RefusalCode;
 import dev.rota.coordinator.codec.domain.ReloadCodec;
 import dev.rota.coordinator.codec.domain.StepCodec;
@@ -8,6 +7,7 @@ import dev.rota.coordinator.domain.inventory.Inventory;
 import dev.rota.coordinator.domain.monitoring.BaselineProblem;
 import dev.rota.coordinator.domain.plan.Plan;
 import dev.rota.coordinator.domain.plan.Reload;
+import dev.rota.coordinator.explain.RecipeStatus;
 import dev.rota.coordinator.ledger.Entry;
 import dev.rota.coordinator.plan.PlanBasis;
 import dev.rota.coordinator.port.Clock;
@@ -147,9 +147,16 @@ public final class RolloutCommands {
 
     /** Refuses an answer whose step every agent would refuse. */
     private void requireRecipe(RolloutState rollout, Event event) throws Refusal {
-        boolean runsSteps = event instanceof Event.Controlled c && c.control() != Event.Control.ABORT && c.control() != Event.Control.PAUSE;
+        boolean runsSteps = event instanceof Event.Controlled c
+                && c.control() != Event.Control.ABORT
+                && c.control() != Event.Control.PAUSE;
         if (runsSteps && preconditions.recipeStatus(rollout).equals(RecipeStatus.REPLACED)) {
-            throw new Refusal(Refusal.Kind.REFUSED, RefusalCode.RECIPE_DIFFERS, "recipe " + rollout.plan().product() + " has changed since rollout " + rollout.id() + " was planned; an admin can continue with 'rota rollouts adopt-recipe " + rollout.id() + " --reason TEXT'");
+            throw new Refusal(
+                    Refusal.Kind.REFUSED,
+                    RefusalCode.RECIPE_DIFFERS,
+                    "recipe " + rollout.plan().product() + " has changed since rollout " + rollout.id()
+                            + " was planned; an admin can continue with 'rota rollouts adopt-recipe " + rollout.id()
+                            + " --reason TEXT'");
         }
     }
 

@@ -119,7 +119,11 @@ public final class ScriptControl {
             }
             if (step.task() instanceof Task.Operation o && possible(number, o, changed.isEmpty(), found)) {
                 if (changed.add(o.cluster())) {
-                    planned.put(number, new DefaultsPlanner(plans, config.checks(o.cluster()).defaults()).plan("", o.request().dry(), by));
+                    planned.put(
+                            number,
+                            new DefaultsPlanner(
+                                            plans, config.checks(o.cluster()).defaults())
+                                    .plan("", o.request().dry(), by));
                 } else {
                     found.remarks()
                             .put(

@@ -14,16 +14,22 @@ public final class InheritedDefaults {
     /** The part of {@code stored} that applies to the request. */
     public static PlanDefaults of(CreatePlanRequest q, PlanDefaults stored) {
         OperationKind kind = PlanRequests.kinds(q).get(0);
-        // The operations that scripts can run are those that an operator chooses freely; the others recover from a failure.
+        // The operations that scripts can run are those that an operator chooses freely; the others recover from a
+        // failure.
         boolean routine = kind.scriptable();
         boolean takesTurns = kind != OperationKind.RELOAD && kind != OperationKind.RESTORE;
         GateOverrides gate = stored.gate();
         return new PlanDefaults(
                 // A default must not refuse a rollback that needs a full stop.
-                when(takesTurns && q.getMode().isEmpty(), stored.mode()).filter(mode -> routine || mode == Mode.FULL_STOP),
-                when(takesTurns && q.getMaxUnavailable() == 0 && q.getMaxUnavailablePercent() == 0, stored.maxUnavailable()),
+                when(takesTurns && q.getMode().isEmpty(), stored.mode())
+                        .filter(mode -> routine || mode == Mode.FULL_STOP),
+                when(
+                        takesTurns && q.getMaxUnavailable() == 0 && q.getMaxUnavailablePercent() == 0,
+                        stored.maxUnavailable()),
                 when(takesTurns && q.getMinServing() == 0 && q.getMinServingPercent() == 0, stored.minServing()),
-                when(routine && q.getCanaryCount() == 0 && q.getCanariesCount() == 0 && !q.getNoCanary(), stored.canaries()),
+                when(
+                        routine && q.getCanaryCount() == 0 && q.getCanariesCount() == 0 && !q.getNoCanary(),
+                        stored.canaries()),
                 new GateOverrides(
                         when(!q.hasGateWaitMs(), gate.initial()),
                         when(!q.hasGateStableMs(), gate.stable()),

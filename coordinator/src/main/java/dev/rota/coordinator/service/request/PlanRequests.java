@@ -66,7 +66,8 @@ public final class PlanRequests {
             throw usage("a plan must be exactly one of: upgrade, rollback, restore, restart, patch or reload");
         }
         if (selectsNodes(q) && (kinds.contains(OperationKind.ROLLBACK) || kinds.contains(OperationKind.RESTORE))) {
-            throw usage("--nodes and --exclude cannot be used for a " + kinds.get(0).label());
+            throw usage(
+                    "--nodes and --exclude cannot be used for a " + kinds.get(0).label());
         }
         if (q.getDeferFinalize() && !kinds.contains(OperationKind.UPGRADE)) {
             throw usage("--defer-finalize can only be used for an upgrade");

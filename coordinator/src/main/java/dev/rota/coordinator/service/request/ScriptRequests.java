@@ -83,8 +83,10 @@ public record ScriptRequests(
     public ScriptRequests withDefaults(Function<String, PlanDefaults> byCluster) {
         SortedMap<Integer, Script.Step> filled = new TreeMap<>(steps);
         steps.forEach((number, step) -> step.operation().ifPresent(o -> {
-            PlanDefaults inherited = InheritedDefaults.of(sent.getSteps(number - 1).getOperation(), byCluster.apply(o.cluster()));
-            Task task = new Task.Operation(o.request().with(inherited.applyTo(o.request().options())));
+            PlanDefaults inherited =
+                    InheritedDefaults.of(sent.getSteps(number - 1).getOperation(), byCluster.apply(o.cluster()));
+            Task task = new Task.Operation(
+                    o.request().with(inherited.applyTo(o.request().options())));
             filled.put(number, new Script.Step(step.title(), task, step.goesOn(), step.onlyIf()));
         }));
         return new ScriptRequests(sent, filled, problems);

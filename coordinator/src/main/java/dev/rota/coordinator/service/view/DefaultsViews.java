@@ -13,7 +13,11 @@ import java.util.List;
 /** Lists the cluster defaults that a plan uses, as the configuration spells them. */
 public final class DefaultsViews {
     private static final List<RefusalCode> CAUSED_BY_OPTIONS = List.of(
-            RefusalCode.SOFT_FORBIDDEN, RefusalCode.SELECTION, RefusalCode.CANARY, RefusalCode.QUORUM, RefusalCode.MIN_SERVING);
+            RefusalCode.SOFT_FORBIDDEN,
+            RefusalCode.SELECTION,
+            RefusalCode.CANARY,
+            RefusalCode.QUORUM,
+            RefusalCode.MIN_SERVING);
 
     private DefaultsViews() {}
 
@@ -30,7 +34,8 @@ public final class DefaultsViews {
         inherited.gate().stable().ifPresent(time -> used.add("stable: " + Units.format(time)));
         inherited.gate().retry().ifPresent(time -> used.add("gate-retry: " + Units.format(time)));
         inherited.gate().every().ifPresent(time -> used.add("gate-every: " + Units.format(time)));
-        inherited.onFailure()
+        inherited
+                .onFailure()
                 .filter(then -> then == plan.options().failure().then())
                 .ifPresent(then -> used.add("on-failure: " + then.label()));
         inherited.retries().ifPresent(retries -> used.add("retries: " + retries));
@@ -51,7 +56,9 @@ public final class DefaultsViews {
                 .filter(code -> code.matches(refusal.code()))
                 .findFirst()
                 .<Throwable>map(code -> new Refusal(
-                        refusal.kind(), code, refusal.getMessage() + " (from the cluster's defaults: " + String.join(", ", options) + ")"))
+                        refusal.kind(),
+                        code,
+                        refusal.getMessage() + " (from the cluster's defaults: " + String.join(", ", options) + ")"))
                 .orElse(failure);
     }
 

@@ -149,7 +149,9 @@ public final class ExplanationViews {
         }
         standstill(b);
         modules.explain(b, bad == 0);
-        Finalization.pending(state.get(), c.name()).ifPresent(r -> b.addEvidence("the upgrade " + r.id() + " is not finalized; see 'rota rollouts show " + r.id() + "'"));
+        Finalization.pending(state.get(), c.name())
+                .ifPresent(r -> b.addEvidence(
+                        "the upgrade " + r.id() + " is not finalized; see 'rota rollouts show " + r.id() + "'"));
         lastRollout(c, b);
         newestPlan(c, b);
         return b.build();

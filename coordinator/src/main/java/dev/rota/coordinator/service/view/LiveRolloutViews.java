@@ -35,7 +35,10 @@ public final class LiveRolloutViews {
     public Rollout rollout(RolloutState s) {
         Finalization finalization = Finalization.of(state.get(), s);
         Rollout.Builder b = RolloutViews.rollout(s, clock.now(), agents).toBuilder()
-                .setFinalization(finalization == Finalization.NONE ? "" : finalization.name().toLowerCase(Locale.ROOT));
+                .setFinalization(
+                        finalization == Finalization.NONE
+                                ? ""
+                                : finalization.name().toLowerCase(Locale.ROOT));
         if (b.hasHold() && !recipes.status(s).available()) {
             WaitExplanation why = why(s);
             b.getHoldBuilder()
@@ -67,7 +70,8 @@ public final class LiveRolloutViews {
                 .addEvidence(
                         atFault
                                 ? node + " holds up rollout " + s.id()
-                                : "rollout " + s.id() + " is held because of " + String.join(", ", faulty) + ", not " + node)
+                                : "rollout " + s.id() + " is held because of " + String.join(", ", faulty) + ", not "
+                                        + node)
                 .addAllEvidence(why.getEvidenceList())
                 .build();
     }
@@ -94,6 +98,7 @@ public final class LiveRolloutViews {
                 .map(answer -> answer.effect() + ": " + answer.command())
                 .findFirst()
                 .orElse("see: rota why " + s.id());
-        return Optional.of(StepCode.RECIPE_MISMATCH.name() + ": recipe " + s.plan().product() + " has changed since planning; " + next);
+        return Optional.of(StepCode.RECIPE_MISMATCH.name() + ": recipe "
+                + s.plan().product() + " has changed since planning; " + next);
     }
 }

@@ -108,7 +108,8 @@ public final class PlanViews {
         return NodeScope.newBuilder()
                 .addAllNodes(selection.only())
                 .addAllExclude(selection.excluded())
-                .addAllLeftOut(Stream.concat(unselected, absent.stream()).sorted().toList())
+                .addAllLeftOut(
+                        Stream.concat(unselected, absent.stream()).sorted().toList())
                 .addAllAbsent(absent)
                 .build();
     }

@@ -113,11 +113,12 @@ public final class RolloutViews {
                     .addAllAnswers(answers(why.answers()));
         }
         rollback(s).ifPresent(b::setRollback);
-        s.amendments().forEach(a -> b.addAmendmentsBuilder()
-                .setKind(a.kind().name())
-                .setBy(a.by())
-                .setAt(TimeCodec.timestamp(a.at()))
-                .setSentence(a.sentence()));
+        s.amendments()
+                .forEach(a -> b.addAmendmentsBuilder()
+                        .setKind(a.kind().name())
+                        .setBy(a.by())
+                        .setAt(TimeCodec.timestamp(a.at()))
+                        .setSentence(a.sentence()));
         p.members().forEach(m -> b.addNodes(node(s, m.node())));
         Map<String, TransferProgress> transfers = TransferViews.of(s, agents);
         for (NodeProgress.Builder node : b.getNodesBuilderList()) {

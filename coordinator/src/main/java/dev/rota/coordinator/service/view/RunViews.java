@@ -114,9 +114,7 @@ public final class RunViews {
     }
 
     private Optional<Rollout> rollout(Run r) {
-        return r.work()
-                .flatMap(w -> state.get().rollout(w.rollout()))
-                .map(rollouts::rollout);
+        return r.work().flatMap(w -> state.get().rollout(w.rollout())).map(rollouts::rollout);
     }
 
     private static String state(Run r, Optional<Rollout> rollout, boolean held, boolean barred) {

@@ -56,36 +56,34 @@ class LeaderOnlyTest {
 
     private static final Map<String, Consumer<OperatorBlockingStub>> CHANGES = Map.of(
             "plan",
-                    s -> s.createPlan(CreatePlanRequest.newBuilder()
-                            .setRequestId("q")
-                            .setTo("1")
-                            .build()),
+            s -> s.createPlan(
+                    CreatePlanRequest.newBuilder().setRequestId("q").setTo("1").build()),
             "apply",
-                    s -> s.applyPlan(
-                            ApplyPlanRequest.newBuilder().setRequestId("q").build()),
+            s -> s.applyPlan(ApplyPlanRequest.newBuilder().setRequestId("q").build()),
             "control",
-                    s -> s.controlRollout(ControlRolloutRequest.newBuilder()
-                            .setRequestId("q")
-                            .setControl(RolloutControl.ROLLOUT_CONTROL_PAUSE)
-                            .build()),
+            s -> s.controlRollout(ControlRolloutRequest.newBuilder()
+                    .setRequestId("q")
+                    .setControl(RolloutControl.ROLLOUT_CONTROL_PAUSE)
+                    .build()),
             "confirm",
-                    s -> s.controlRollout(ControlRolloutRequest.newBuilder()
-                            .setRequestId("q")
-                            .setControl(RolloutControl.ROLLOUT_CONTROL_CONFIRM)
-                            .build()),
+            s -> s.controlRollout(ControlRolloutRequest.newBuilder()
+                    .setRequestId("q")
+                    .setControl(RolloutControl.ROLLOUT_CONTROL_CONFIRM)
+                    .build()),
             "finalize",
-            s -> s.finalizeRollout(FinalizeRolloutRequest.newBuilder().setRequestId("q").build()),
+            s -> s.finalizeRollout(
+                    FinalizeRolloutRequest.newBuilder().setRequestId("q").build()),
             "withdraw",
-                    s -> s.withdrawRelease(WithdrawReleaseRequest.newBuilder()
-                            .setRequestId("q")
-                            .setVersion("1")
-                            .setReason("bad")
-                            .build()),
+            s -> s.withdrawRelease(WithdrawReleaseRequest.newBuilder()
+                    .setRequestId("q")
+                    .setVersion("1")
+                    .setReason("bad")
+                    .build()),
             "remove",
-                    s -> s.removeRelease(RemoveReleaseRequest.newBuilder()
-                            .setRequestId("q")
-                            .setVersion("1")
-                            .build()));
+            s -> s.removeRelease(RemoveReleaseRequest.newBuilder()
+                    .setRequestId("q")
+                    .setVersion("1")
+                    .build()));
 
     @TempDir
     Path directory;

@@ -83,7 +83,8 @@ public final class OperatorHarness implements AutoCloseable {
         this(directory, cluster.inventory(), cluster.recipes(), coordinator -> {});
     }
 
-    private OperatorHarness(Path directory, Inventory inventory, Recipes recipes, Consumer<Coordinator> first) throws Exception {
+    private OperatorHarness(Path directory, Inventory inventory, Recipes recipes, Consumer<Coordinator> first)
+            throws Exception {
         artifacts = directory.resolve("artifacts");
         DirectoryArtifactStore store = DirectoryArtifactStore.open(artifacts);
         coordinator = new Coordinator(

@@ -45,7 +45,8 @@ class RecoveryTest {
     /** The words of {@code traits} switch recipe features on. */
     private static Situation cluster(String traits, String running, String wanted) {
         return Situation.of("desk", running, wanted, "n1", "n2", "n3").recipeText(text -> {
-            String recipe = traits.contains("migrate") ? text : text.replaceAll("(?s)  migrate:.*?  start:", "  start:");
+            String recipe =
+                    traits.contains("migrate") ? text : text.replaceAll("(?s)  migrate:.*?  start:", "  start:");
             return recipe
                     + "  backup: {do: [{archive: {paths: [/srv/desk], to: '${backup.dir}/d.tar.gz'}}]}\n"
                     + (traits.contains("joins") ? "  leave" + HTTP + "  join" + HTTP : "")
@@ -90,7 +91,8 @@ class RecoveryTest {
     private static List<String> batches(Plan plan, Phase phase) {
         return plan.batches().stream()
                 .filter(b -> b.has(phase))
-                .map(b -> String.join(" ", b.lanes().stream().map(Plan.Lane::node).sorted().toList()))
+                .map(b -> String.join(
+                        " ", b.lanes().stream().map(Plan.Lane::node).sorted().toList()))
                 .toList();
     }
 
@@ -127,17 +129,20 @@ class RecoveryTest {
             s.mode(Mode.FULL_STOP);
         }
         PlanResult result = rollback(s, d, Drive.ID);
-        String description = point + ": " + said.sentence() + " / " + (result instanceof PlanResult.Refused r ? r : "planned");
+        String description =
+                point + ": " + said.sentence() + " / " + (result instanceof PlanResult.Refused r ? r : "planned");
         if (result instanceof PlanResult.Refused refused) {
             assertThat(said.sentence())
                     .as(description)
-                    .matches(refused.code().equals("NOTHING_TO_TAKE_BACK")
-                            ? "(not needed|possible, but only needed if).*"
-                            : "not possible.*");
+                    .matches(
+                            refused.code().equals("NOTHING_TO_TAKE_BACK")
+                                    ? "(not needed|possible, but only needed if).*"
+                                    : "not possible.*");
             return;
         }
         Plan plan = planned(result);
-        boolean restores = plan.hops().get(0).rollbackOf().filter(RollbackSource::restores).isPresent();
+        boolean restores =
+                plan.hops().get(0).rollbackOf().filter(RollbackSource::restores).isPresent();
         assertThat(said.sentence()).as(description).startsWith("possible");
         assertThat(said.reversibility())
                 .as(description)
@@ -149,8 +154,11 @@ class RecoveryTest {
         Drive d = upgrade("", Mode.SOFT).until(r -> r.status().ended());
 
         assertThat(RollbackFeasibility.afterEachBatch(d.rollout().plan())).endsWith(Reversibility.IRREVERSIBLE);
-        assertThat(RolloutHistory.sentence(d.state(), d.rollout())).startsWith("not possible").contains("1.0 cannot run on that data");
-        assertThat(((PlanResult.Refused) rollback(now("", d), d, Drive.ID)).code()).isEqualTo("NO_WAY_BACK");
+        assertThat(RolloutHistory.sentence(d.state(), d.rollout()))
+                .startsWith("not possible")
+                .contains("1.0 cannot run on that data");
+        assertThat(((PlanResult.Refused) rollback(now("", d), d, Drive.ID)).code())
+                .isEqualTo("NO_WAY_BACK");
     }
 
     @Test
@@ -175,7 +183,11 @@ class RecoveryTest {
 
     @Test
     void thePlanNamesThePointOfNoReturn() {
-        assertThat(cluster("downgrade finalize", "1.0", "1.1").plan().hops().get(0).undo())
+        assertThat(cluster("downgrade finalize", "1.0", "1.1")
+                        .plan()
+                        .hops()
+                        .get(0)
+                        .undo())
                 .anyMatch(note -> !note.possible() && note.sentence().startsWith("finalize is the point of no return"));
     }
 
@@ -190,7 +202,8 @@ class RecoveryTest {
 
         finish(d, "r3", second);
         Situation after = cluster("downgrade", "1.0", "1.0").catalogue("1.1").runs("n1", "1.1");
-        assertThat(batches(planned(rollback(after, d, Drive.ID)), Phase.INSTALL)).containsExactly("n1");
+        assertThat(batches(planned(rollback(after, d, Drive.ID)), Phase.INSTALL))
+                .containsExactly("n1");
     }
 
     @Test
@@ -198,7 +211,15 @@ class RecoveryTest {
         Drive d = abort(upgrade("downgrade", Mode.SOFT), "n2", Phase.VERIFY);
         RolloutSummary all = RolloutHistory.of(d.state(), d.rollout());
         RolloutSummary past = new RolloutSummary(
-                all.id(), all.plan(), all.state(), all.later(), all.hops(), all.left(), all.halfChangedBy(), all.departed(), Set.of("n3"));
+                all.id(),
+                all.plan(),
+                all.state(),
+                all.later(),
+                all.hops(),
+                all.left(),
+                all.halfChangedBy(),
+                all.departed(),
+                Set.of("n3"));
         Situation s = now("downgrade", d).silent("n3");
 
         Plan plan = planned(RollbackPlanner.plan(s.inputs(), s.request(), past, new DataLossPolicy(false, false)));
@@ -211,15 +232,18 @@ class RecoveryTest {
     void onlyChangedNodesGetTheirBackupRestored() {
         Drive d = abort(upgrade("restore", Mode.SOFT), "n1", Phase.START);
 
-        assertThat(batches(planned(rollback(now("restore", d), d, Drive.ID)), Phase.RESTORE)).containsExactly("n1");
+        assertThat(batches(planned(rollback(now("restore", d), d, Drive.ID)), Phase.RESTORE))
+                .containsExactly("n1");
     }
 
     @Test
     void anAdoptedReleaseIsPreferredToTheCatalogue() {
         Drive d = upgrade("downgrade", Mode.SOFT).until(r -> r.status().ended());
-        Situation s = now("downgrade", d).surveyed(new Survey(Map.of(), List.of(), "", "", List.of(Version.parse("1.0"))));
+        Situation s =
+                now("downgrade", d).surveyed(new Survey(Map.of(), List.of(), "", "", List.of(Version.parse("1.0"))));
 
-        assertThat(planned(rollback(s, d, Drive.ID)).hops().get(0).usesLocalRelease()).isTrue();
+        assertThat(planned(rollback(s, d, Drive.ID)).hops().get(0).usesLocalRelease())
+                .isTrue();
     }
 
     @Test
@@ -230,7 +254,8 @@ class RecoveryTest {
 
         assertThat(batches(plan, Phase.START)).containsExactly("n1 n2 n3");
         assertThat(plan.batches()).noneMatch(b -> b.has(Phase.START) && b.has(Phase.VERIFY));
-        assertThat(finish(d, "r2", plan).state().clusterFacts().leftOver("chat")).isEmpty();
+        assertThat(finish(d, "r2", plan).state().clusterFacts().leftOver("chat"))
+                .isEmpty();
     }
 
     @Test
@@ -242,7 +267,8 @@ class RecoveryTest {
 
         assertThat(batches(plan, Phase.START).get(0)).isEqualTo(stopped.get(2));
         assertThat(batches(plan, Phase.JOIN)).isEmpty();
-        assertThat(finish(d, "r2", plan).state().clusterFacts().leftOver("chat")).isEmpty();
+        assertThat(finish(d, "r2", plan).state().clusterFacts().leftOver("chat"))
+                .isEmpty();
     }
 
     @Test
@@ -254,7 +280,8 @@ class RecoveryTest {
         assertThat(batches(plan, Phase.LEAVE)).isEmpty();
         assertThat(batches(plan, Phase.RESTORE)).containsExactly("n1", "n2", "n3");
         assertThat(batches(plan, Phase.JOIN)).containsExactly("n1", "n2");
-        assertThat(finish(d, "r2", plan).state().clusterFacts().leftOver("chat")).isEmpty();
+        assertThat(finish(d, "r2", plan).state().clusterFacts().leftOver("chat"))
+                .isEmpty();
     }
 
     private static RepairPlanner.Result repair(Situation s, Drive d) {
@@ -273,14 +300,19 @@ class RecoveryTest {
     }
 
     private static Situation allDown(String traits) {
-        return cluster(traits, "1.1", "1.0").catalogue("1.1").stopped("n1").stopped("n2").stopped("n3");
+        return cluster(traits, "1.1", "1.0")
+                .catalogue("1.1")
+                .stopped("n1")
+                .stopped("n2")
+                .stopped("n3");
     }
 
     @Test
     void aRepairStartsAQuorumTogether() {
         Drive d = abort(upgrade("quorum migrate", Mode.FULL_STOP), "n3", Phase.START);
 
-        Plan plan = PlanCodec.address(repair(allDown("quorum migrate"), d).plan().orElseThrow());
+        Plan plan =
+                PlanCodec.address(repair(allDown("quorum migrate"), d).plan().orElseThrow());
 
         assertThat(plan.to().text()).isEqualTo("1.1");
         assertThat(d.next("r2", plan).rollout().nodes().values())
@@ -308,12 +340,14 @@ class RecoveryTest {
     @Test
     void aRunningMemberWithoutQuorumIsVerifiedWithTheStartedOnes() {
         Drive d = abort(upgrade("quorum", Mode.FULL_STOP), "n3", Phase.STOP);
-        Situation s = cluster("quorum", "1.0", "1.1").stopped("n1").stopped("n2").unready("n3");
+        Situation s =
+                cluster("quorum", "1.0", "1.1").stopped("n1").stopped("n2").unready("n3");
 
         Plan plan = repair(s, d).plan().orElseThrow();
 
         assertThat(batches(plan, Phase.START)).containsExactly("n1 n2");
         assertThat(batches(plan, Phase.VERIFY)).containsExactly("n1 n2 n3");
-        assertThat(repair(s.silent("n2").silent("n3"), d).kept()).anyMatch(k -> k.why().contains("the quorum needs 2"));
+        assertThat(repair(s.silent("n2").silent("n3"), d).kept())
+                .anyMatch(k -> k.why().contains("the quorum needs 2"));
     }
 }

@@ -501,10 +501,8 @@ class RollbackPlannerTest {
         assertThat(RollbackFeasibility.afterEachBatch(soft)).containsOnly(Reversibility.REVERSIBLE);
         Plan stop = fullStop().before().plan();
         PlannedHop hop = stop.hops().get(0);
-        assertThat(Verdicts.after(stop, hop, Set.of(Phase.STOP, Phase.INSTALL)))
-                .isEqualTo(Reversibility.REVERSIBLE);
-        assertThat(Verdicts.after(stop, hop, Set.of(Phase.STOP, Phase.START)))
-                .isEqualTo(Reversibility.WITH_RESTORE);
+        assertThat(Verdicts.after(stop, hop, Set.of(Phase.STOP, Phase.INSTALL))).isEqualTo(Reversibility.REVERSIBLE);
+        assertThat(Verdicts.after(stop, hop, Set.of(Phase.STOP, Phase.START))).isEqualTo(Reversibility.WITH_RESTORE);
         assertThat(RollbackFeasibility.afterEachBatch(stop))
                 .startsWith(Reversibility.REVERSIBLE)
                 .endsWith(Reversibility.WITH_RESTORE);

@@ -2,46 +2,46 @@ package dev.rota.coordinator.rollout.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.rota.coordinator.domain.plan.Reversibility;
-import dev.rota.coordinator.plan.upgrade.RollbackFeasibility;
-import java.util.Map;
-import dev.rota.coordinator.ledger.PendingCompensations;
-import dev.rota.coordinator.domain.inventory.Survey;
-import dev.rota.contract.Version;
-import dev.rota.coordinator.rollout.state.Amendment;
-import dev.rota.coordinator.domain.plan.Canaries;
-import dev.rota.coordinator.ledger.CoordinatorStateMachine;
-import dev.rota.coordinator.fixture.Drive;
-import java.time.Duration;
-import dev.rota.coordinator.rollout.state.Effect;
-import dev.rota.coordinator.rollout.engine.Engine;
-import dev.rota.coordinator.ledger.Entry;
-import dev.rota.coordinator.rollout.state.Event;
-import dev.rota.coordinator.ledger.Finalization;
-import dev.rota.coordinator.plan.maintenance.FinalizePlanner;
-import dev.rota.coordinator.codec.JournalState;
-import java.util.List;
-import dev.rota.coordinator.domain.inventory.NodeObservation;
-import dev.rota.coordinator.rollout.state.NodeState;
-import dev.rota.coordinator.rollout.engine.PendingEffects;
 import dev.rota.contract.Phase;
-import dev.rota.coordinator.domain.plan.Plan;
-import dev.rota.coordinator.codec.domain.PlanCodec;
-import dev.rota.coordinator.plan.PlanResult;
 import dev.rota.contract.Recipe;
-import dev.rota.coordinator.plan.RecipeChange;
+import dev.rota.contract.Version;
+import dev.rota.coordinator.codec.JournalState;
+import dev.rota.coordinator.codec.domain.PlanCodec;
+import dev.rota.coordinator.domain.StepReport.Outcome;
+import dev.rota.coordinator.domain.inventory.NodeObservation;
+import dev.rota.coordinator.domain.inventory.Survey;
+import dev.rota.coordinator.domain.plan.Canaries;
+import dev.rota.coordinator.domain.plan.Plan;
+import dev.rota.coordinator.domain.plan.Reversibility;
 import dev.rota.coordinator.explain.RecipeStatus;
+import dev.rota.coordinator.explain.WaitExplanation;
+import dev.rota.coordinator.fixture.Drive;
+import dev.rota.coordinator.fixture.Situation;
+import dev.rota.coordinator.fixture.Vault;
+import dev.rota.coordinator.ledger.CoordinatorStateMachine;
+import dev.rota.coordinator.ledger.Entry;
+import dev.rota.coordinator.ledger.Finalization;
+import dev.rota.coordinator.ledger.PendingCompensations;
+import dev.rota.coordinator.plan.PlanResult;
+import dev.rota.coordinator.plan.RecipeChange;
+import dev.rota.coordinator.plan.maintenance.FinalizePlanner;
+import dev.rota.coordinator.plan.upgrade.RollbackFeasibility;
+import dev.rota.coordinator.rollout.engine.Engine;
+import dev.rota.coordinator.rollout.engine.PendingEffects;
+import dev.rota.coordinator.rollout.state.Amendment;
+import dev.rota.coordinator.rollout.state.Effect;
+import dev.rota.coordinator.rollout.state.Event;
+import dev.rota.coordinator.rollout.state.Event.Control;
+import dev.rota.coordinator.rollout.state.NodeState;
 import dev.rota.coordinator.rollout.state.RolloutState;
 import dev.rota.coordinator.rollout.state.RolloutStatus;
-import dev.rota.coordinator.fixture.Situation;
-import java.util.SortedMap;
 import dev.rota.coordinator.rollout.state.StepRecord;
-import org.junit.jupiter.api.Test;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.SortedMap;
 import java.util.function.UnaryOperator;
-import dev.rota.coordinator.fixture.Vault;
-import dev.rota.coordinator.explain.WaitExplanation;
-import dev.rota.coordinator.domain.StepReport.Outcome;
-import dev.rota.coordinator.rollout.state.Event.Control;
+import org.junit.jupiter.api.Test;
 
 /** Rollouts in which members die, the leader moves, or the recipe is corrected. */
 class ImperfectClusterTest {
@@ -64,14 +64,19 @@ class ImperfectClusterTest {
     }
 
     private static List<String> answers(Drive d) {
-        return WaitExplanation.answers(d.rollout()).stream().map(WaitExplanation.Answer::name).toList();
+        return WaitExplanation.answers(d.rollout()).stream()
+                .map(WaitExplanation.Answer::name)
+                .toList();
     }
 
     /** Runs to the end, with every view edited. */
     private static Drive finish(Drive d, UnaryOperator<SortedMap<String, NodeObservation>> view) {
         for (int i = 0; i < 500 && d.rollout().status() instanceof RolloutStatus.Running; i++) {
             d.wait(Duration.ofSeconds(1));
-            String busy = d.rollout().nodes().keySet().stream().filter(n -> !(d.rollout().node(n) instanceof NodeState.Waiting)).findFirst().orElseThrow();
+            String busy = d.rollout().nodes().keySet().stream()
+                    .filter(n -> !(d.rollout().node(n) instanceof NodeState.Waiting))
+                    .findFirst()
+                    .orElseThrow();
             if (d.rollout().node(busy) instanceof NodeState.Gating) {
                 d.look(busy, view);
             } else {
@@ -82,7 +87,10 @@ class ImperfectClusterTest {
     }
 
     private static List<String> nodesOf(Drive d, Phase phase) {
-        return d.rollout().history().stream().filter(r -> r.phase() == phase && r.gate().isEmpty()).map(StepRecord::node).toList();
+        return d.rollout().history().stream()
+                .filter(r -> r.phase() == phase && r.gate().isEmpty())
+                .map(StepRecord::node)
+                .toList();
     }
 
     @Test
@@ -92,7 +100,9 @@ class ImperfectClusterTest {
         fails(d, "n1", dead("n3"));
 
         assertThat(d.held().code()).isEqualTo("QUORUM");
-        assertThat(d.held().sentence()).isEqualTo("n1 cannot be stopped: the quorum needs 2 of 3 members, and only 1 would be up without n1; down: n3");
+        assertThat(d.held().sentence())
+                .isEqualTo(
+                        "n1 cannot be stopped: the quorum needs 2 of 3 members, and only 1 would be up without n1; down: n3");
         assertThat(nodesOf(d, Phase.STOP)).isEmpty();
         assertThat(answers(d)).containsExactly("retry", "rollback", "abort");
     }
@@ -108,8 +118,10 @@ class ImperfectClusterTest {
 
     @Test
     void skipPassesOverTheDeadMemberAndWithholdsFinalize() {
-        Drive d = fails(Drive.of(Vault.of(5).recipeText(Vault::finalizing)).untilGating("n1", Phase.DRAIN), "n1", dead("n4"));
-        assertThat(WaitExplanation.answers(d.rollout())).anyMatch(a -> a.name().equals("skip") && a.effect().contains("without n4"));
+        Drive d = fails(
+                Drive.of(Vault.of(5).recipeText(Vault::finalizing)).untilGating("n1", Phase.DRAIN), "n1", dead("n4"));
+        assertThat(WaitExplanation.answers(d.rollout()))
+                .anyMatch(a -> a.name().equals("skip") && a.effect().contains("without n4"));
 
         finish(d.control(Control.SKIP), dead("n4"));
 
@@ -122,7 +134,8 @@ class ImperfectClusterTest {
     @Test
     void anExcludedNodeThatDiesStillCountsAgainstTheQuorumAndTheMinimum() {
         Drive quorum = Drive.of(Vault.of(3).ask(Vault.excluding("n3"))).untilGating("n1", Phase.DRAIN);
-        Drive minimum = Drive.of(Situation.of("desk", "1.0", "1.1", "n1", "n2").ask(Vault.excluding("n2"))).untilGating("n1", Phase.STOP);
+        Drive minimum = Drive.of(Situation.of("desk", "1.0", "1.1", "n1", "n2").ask(Vault.excluding("n2")))
+                .untilGating("n1", Phase.STOP);
 
         assertThat(fails(quorum, "n1", dead("n3")).held().code()).isEqualTo("QUORUM");
         assertThat(fails(minimum, "n1", dead("n2")).held().code()).isEqualTo("NO_SLOT");
@@ -130,7 +143,9 @@ class ImperfectClusterTest {
 
     @Test
     void anExcludedNodeWhoseAgentIsGoneDoesNotBlockTheOthers() {
-        Drive d = finish(Drive.of(Vault.of(5).recipeText(Vault::finalizing).silent("n2").ask(Vault.excluding("n2"))), view -> view);
+        Drive d = finish(
+                Drive.of(Vault.of(5).recipeText(Vault::finalizing).silent("n2").ask(Vault.excluding("n2"))),
+                view -> view);
 
         assertThat(d.rollout().status()).isInstanceOf(RolloutStatus.Succeeded.class);
         assertThat(nodesOf(d, Phase.INSTALL)).containsExactly("n1", "n3", "n4", "n5");
@@ -139,8 +154,13 @@ class ImperfectClusterTest {
 
     @Test
     void aNodeThatAnAbortLeftStoppedCanBeUpgradedWithoutARepair() {
-        Drive d = Drive.of(Vault.of(3)).untilWorking("n1", Phase.INSTALL).answer("n1", Outcome.FAILED).control(Control.ABORT);
-        Situation stopped = Vault.of(3).stopped("n1").surveyed("n1", new Survey(Map.of(), List.of(), "", "", List.of(), Version.tryParse("1.0")));
+        Drive d = Drive.of(Vault.of(3))
+                .untilWorking("n1", Phase.INSTALL)
+                .answer("n1", Outcome.FAILED)
+                .control(Control.ABORT);
+        Situation stopped = Vault.of(3)
+                .stopped("n1")
+                .surveyed("n1", new Survey(Map.of(), List.of(), "", "", List.of(), Version.tryParse("1.0")));
 
         assertThat(PendingCompensations.refusal(d.state(), Vault.of(3).plan())).isPresent();
         assertThat(PendingCompensations.refusal(d.state(), stopped.plan())).isEmpty();
@@ -154,7 +174,8 @@ class ImperfectClusterTest {
         Drive second = Drive.of(s).untilWorking("n2", Phase.START).answer("n2", Outcome.FAILED);
         Drive last = Drive.of(s).untilWorking("n3", Phase.START).answer("n3", Outcome.FAILED);
 
-        assertThat(RollbackFeasibility.afterEachBatch(s.plan())).containsExactly(Reversibility.REVERSIBLE, Reversibility.REVERSIBLE, Reversibility.IRREVERSIBLE);
+        assertThat(RollbackFeasibility.afterEachBatch(s.plan()))
+                .containsExactly(Reversibility.REVERSIBLE, Reversibility.REVERSIBLE, Reversibility.IRREVERSIBLE);
         assertThat(answers(last)).containsExactly("retry", "abort");
         finish(second.control(Control.ROLLBACK_ALL), view -> view);
         assertThat(second.rollout().status()).isInstanceOf(RolloutStatus.RolledBack.class);
@@ -167,15 +188,29 @@ class ImperfectClusterTest {
 
         assertThat(nodesOf(d, Phase.STOP)).containsExactly("n3", "n2", "n1");
         assertThat(nodesOf(d, Phase.BACKUP)).containsExactly("n1", "n3", "n2", "n1");
-        assertThat(d.rollout().plan().batches()).extracting(Plan.Batch::title).containsExactly("upgrade n3", "upgrade n2", "upgrade n1");
-        assertThat(d.rollout().amendments()).extracting(Amendment::sentence).containsExactly("n1 is now the leader, so it trades turns with n3");
+        assertThat(d.rollout().plan().batches())
+                .extracting(Plan.Batch::title)
+                .containsExactly("upgrade n3", "upgrade n2", "upgrade n1");
+        assertThat(d.rollout().amendments())
+                .extracting(Amendment::sentence)
+                .containsExactly("n1 is now the leader, so it trades turns with n3");
     }
 
     @Test
     void aLeaderThatIsAlwaysTheNextNodeDoesNotStallTheRollout() {
         Drive d = Drive.of(Vault.of(3));
 
-        finish(d, view -> saying(d.rollout().currentBatch().orElseThrow().lanes().get(0).node(), "").apply(view));
+        finish(
+                d,
+                view -> saying(
+                                d.rollout()
+                                        .currentBatch()
+                                        .orElseThrow()
+                                        .lanes()
+                                        .get(0)
+                                        .node(),
+                                "")
+                        .apply(view));
 
         assertThat(nodesOf(d, Phase.STOP)).containsExactlyInAnyOrder("n1", "n2", "n3");
     }
@@ -190,7 +225,8 @@ class ImperfectClusterTest {
     @Test
     void anAmendedPlanSurvivesReplayAndSnapshots() {
         Drive d = finish(Drive.of(Vault.of(3).leads("n3")), saying("n1", ""));
-        JournalState leader = JournalState.empty().apply(JournalState.activation()).next();
+        JournalState leader =
+                JournalState.empty().apply(JournalState.activation()).next();
         JournalState follower = leader;
 
         for (Entry entry : d.entries()) {
@@ -213,14 +249,16 @@ class ImperfectClusterTest {
 
         assertThat(d.held().code()).isEqualTo("NOT_OK_TO_STOP");
         assertThat(d.held().sentence()).endsWith("queue q has no spare replica");
-        assertThat(finish(d.control(Control.RETRY), saying("n3", "")).rollout().status()).isInstanceOf(RolloutStatus.Succeeded.class);
+        assertThat(finish(d.control(Control.RETRY), saying("n3", "")).rollout().status())
+                .isInstanceOf(RolloutStatus.Succeeded.class);
     }
 
     @Test
     void aCheckThatWasNotEvaluatedIsNoPermission() {
         Drive d = Drive.of(Vault.of(3).recipeText(Vault::asking)).untilGating("n1", Phase.DRAIN);
 
-        assertThat(d.look("n1").wait(Duration.ofMinutes(2)).look("n1").held().code()).isEqualTo("NOT_OK_TO_STOP");
+        assertThat(d.look("n1").wait(Duration.ofMinutes(2)).look("n1").held().code())
+                .isEqualTo("NOT_OK_TO_STOP");
     }
 
     @Test
@@ -237,14 +275,21 @@ class ImperfectClusterTest {
 
     @Test
     void aDeferredFinalizeRunsAsItsOwnRolloutWithTheVersionsOfTheUpgrade() {
-        Situation s = Vault.of(3).recipeText(Vault::finalizing).ask(r -> r.with(r.options().withDeferFinalize(true)));
+        Situation s = Vault.of(3)
+                .recipeText(Vault::finalizing)
+                .ask(r -> r.with(r.options().withDeferFinalize(true)));
         Drive d = finish(Drive.of(s), view -> view);
         RolloutState upgrade = d.rollout();
         assertThat(Finalization.pending(d.state(), "chat")).contains(upgrade);
         s.runs("n1", "1.1").runs("n2", "1.1");
-        assertThat(FinalizePlanner.plan(s.inputs(), upgrade.id(), upgrade.hop())).isInstanceOfSatisfying(PlanResult.Refused.class, no -> assertThat(no.sentence()).contains("n3 runs 1.0"));
+        assertThat(FinalizePlanner.plan(s.inputs(), upgrade.id(), upgrade.hop()))
+                .isInstanceOfSatisfying(
+                        PlanResult.Refused.class,
+                        no -> assertThat(no.sentence()).contains("n3 runs 1.0"));
 
-        Plan plan = ((PlanResult.Planned) FinalizePlanner.plan(s.runs("n3", "1.1").inputs(), upgrade.id(), upgrade.hop())).plan();
+        Plan plan = ((PlanResult.Planned)
+                        FinalizePlanner.plan(s.runs("n3", "1.1").inputs(), upgrade.id(), upgrade.hop()))
+                .plan();
         finish(d.next("r2", PlanCodec.address(plan)), view -> view);
 
         assertThat(plan.path()).isEqualTo(upgrade.plan().path());
@@ -256,17 +301,22 @@ class ImperfectClusterTest {
     @Test
     void anAdoptedRecipeIsRecordedAndRetriesTheFailedStep() {
         Drive d = Drive.of(Vault.of(3)).untilWorking("n1", Phase.START).answer("n1", Outcome.FAILED);
-        assertThat(WaitExplanation.answers(d.rollout(), RecipeStatus.REPLACED)).extracting(WaitExplanation.Answer::name).containsExactly("adopt-recipe", "abort");
+        assertThat(WaitExplanation.answers(d.rollout(), RecipeStatus.REPLACED))
+                .extracting(WaitExplanation.Answer::name)
+                .containsExactly("adopt-recipe", "abort");
         Recipe fixed = Situation.recipe("vault", t -> t.replace("within: 30s", "within: 90s"));
 
-        d.send(new Event.RecipeAdopted(new RecipeChange(d.rollout().plan(), fixed).plan(), "root", "slow start", d.now()));
+        d.send(new Event.RecipeAdopted(
+                new RecipeChange(d.rollout().plan(), fixed).plan(), "root", "slow start", d.now()));
 
         assertThat(d.rollout().plan().recipeDigest()).isEqualTo(fixed.digest());
         assertThat(d.rollout().amendments()).extracting(Amendment::by).containsExactly("root");
-        assertThat(PendingEffects.of(d.rollout())).singleElement().isInstanceOfSatisfying(Effect.RunStep.class, step -> {
-            assertThat(step.key().attempt()).isEqualTo(2);
-            assertThat(step.within()).isEqualTo(Duration.ofSeconds(90));
-        });
+        assertThat(PendingEffects.of(d.rollout()))
+                .singleElement()
+                .isInstanceOfSatisfying(Effect.RunStep.class, step -> {
+                    assertThat(step.key().attempt()).isEqualTo(2);
+                    assertThat(step.within()).isEqualTo(Duration.ofSeconds(90));
+                });
     }
 
     @Test
@@ -277,6 +327,8 @@ class ImperfectClusterTest {
         d.send(new Event.RecipeAdopted(d.rollout().plan(), "root", "why", d.now()));
 
         assertThat(d.rejection()).isEqualTo("NOT_NOW");
-        assertThat(new RecipeChange(d.rollout().plan(), shorter).obstacle(d.rollout().batch())).hasValueSatisfying(why -> assertThat(why).contains("'backup'"));
+        assertThat(new RecipeChange(d.rollout().plan(), shorter)
+                        .obstacle(d.rollout().batch()))
+                .hasValueSatisfying(why -> assertThat(why).contains("'backup'"));
     }
 }

@@ -88,7 +88,8 @@ class LargeClusterTest {
     @Test
     void lanesThatShareObservationsCountEachOtherAgainstTheQuorum() {
         Cluster cluster = new Cluster(30, 14, QUORUM);
-        cluster.members = Stream.concat(cluster.members.stream(), Stream.of("w", "x", "y", "z", "zz", "zzz")).toList();
+        cluster.members = Stream.concat(cluster.members.stream(), Stream.of("w", "x", "y", "z", "zz", "zzz"))
+                .toList();
 
         cluster.until(() -> cluster.mostStopped > 0);
 
@@ -183,7 +184,10 @@ class LargeClusterTest {
 
         @Override
         public boolean send(String node, CoordinatorMessage message) {
-            answers.add(message.hasObserve() ? () -> observe(node, message.getObserve()) : () -> run(node, message.getRunStep()));
+            answers.add(
+                    message.hasObserve()
+                            ? () -> observe(node, message.getObserve())
+                            : () -> run(node, message.getRunStep()));
             return true;
         }
 

@@ -20,7 +20,9 @@ class QuorumDoctorTest {
         }
         PlanInputs in = s.inputs();
 
-        assertThat(QuorumDoctor.finding(in.cluster(), in.observations()).map(Doctor.Finding::code).orElse(""))
+        assertThat(QuorumDoctor.finding(in.cluster(), in.observations())
+                        .map(Doctor.Finding::code)
+                        .orElse(""))
                 .isEqualTo(code);
     }
 }
