@@ -8,6 +8,7 @@ import dev.rota.coordinator.rollout.engine.FailedMigrations;
 import dev.rota.coordinator.rollout.engine.NodeRollbackSteps;
 import dev.rota.coordinator.rollout.engine.SkipRules;
 import dev.rota.coordinator.rollout.engine.WindowCloseRules;
+import dev.rota.coordinator.rollout.state.HoldCode;
 import dev.rota.coordinator.rollout.state.NodeRollback;
 import dev.rota.coordinator.rollout.state.NodeState.Stuck;
 import dev.rota.coordinator.rollout.state.RolloutState;
@@ -44,6 +45,7 @@ public final class HoldAnswers {
                     "rollback", backwards(s, stuck) + andTheOthers(s, false), "rota rollouts rollback " + id));
             if (!othersToGoBack(s).isEmpty()
                     && !alreadyAll(s)
+                    && !othersAreDown(s, stuck)
                     && s.hop().rollbackPath().obstacle().isEmpty()) {
                 answers.add(new Answer(
                         "rollback-all",
@@ -100,6 +102,12 @@ public final class HoldAnswers {
                 ? "; then end the rollout"
                 : "; then roll back " + NameLists.text(others) + (others.size() == 1 ? "" : ", one at a time")
                         + "; then end the rollout";
+    }
+
+    /** No further node could pass its take-out gate. */
+    private static boolean othersAreDown(RolloutState s, SortedMap<String, Stuck> stuck) {
+        return s.status() instanceof RolloutStatus.Held h
+                && (h.is(HoldCode.QUORUM) || !stuck.keySet().containsAll(h.faulty()));
     }
 
     private static boolean alreadyAll(RolloutState s) {

@@ -103,7 +103,9 @@ public final class Drift {
         int index = r.plan().hops().indexOf(hop);
         Instant at = r.status().endedAt().orElseThrow();
         for (Plan.Member m : r.plan().members()) {
-            if (!facts.serving(m.node())) {
+            boolean rollingBack =
+                    r.rollbacks().containsKey(m.node()) && !facts.verified().contains(m.node());
+            if (!facts.serving(m.node()) || rollingBack) {
                 recorded.remove(m.node());
             } else if (facts.upgraded().contains(m.node())) {
                 recorded.put(m.node(), proven(r, hop, at));

@@ -32,7 +32,9 @@ public record MixedVersions(Instant since, Duration limit) {
         long versions =
                 fresh.plan().members().stream().map(m -> m.version()).distinct().count();
         return versions < 2
-                ? Optional.empty()
+                ? of(s, fresh.plan().cluster())
+                        .map(MixedVersions::since)
+                        .filter(since -> !fresh.plan().safeguards().absent().isEmpty())
                 : of(s, fresh.plan().cluster()).map(MixedVersions::since).or(() -> Optional.of(fresh.startedAt()));
     }
 

@@ -36,6 +36,12 @@ snapshot() {
     fail "the snapshot does not match its checksum"
 }
 
+health() {
+  ctl endpoint health && return
+  [ -n "$(candidates)" ] || fail "etcd is not running"
+  return 1
+}
+
 leads() { answers 2>/dev/null | grep -q ' true$'; }
 
 term() { answers | cut -d ' ' -f 3; }
@@ -56,7 +62,7 @@ transferred() { ! leads || [ "$(term)" != "$(cat "$1")" ] || [ -z "$(successor)"
 case $1 in
   survey) survey ;;
   version) answers ;;
-  health) ctl endpoint health ;;
+  health) health ;;
   voters) voters ;;
   members) running ;;
   flatten) flatten "$2" etcd ;;

@@ -53,7 +53,14 @@ public final class SafeguardsView {
                         "the point of no return: runs once, when every node runs " + plan.getTo(),
                         Tone.WARN);
             case "deferred" ->
-                text.field("finalize", "deferred: 'rota rollouts finalize' will be the point of no return");
+                text.field(
+                        "finalize",
+                        "deferred: 'rota rollouts finalize' will be the point of no return"
+                                + (plan.getBatchesList().stream()
+                                                .anyMatch(b ->
+                                                        b.getReversibility().equals("irreversible"))
+                                        ? "; deferring it does not keep a rollback possible"
+                                        : ""));
             case "waiting" ->
                 text.field("finalize", "not in this plan: it waits until the nodes left out run " + plan.getTo());
             default -> {}

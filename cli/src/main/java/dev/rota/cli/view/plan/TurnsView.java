@@ -47,7 +47,7 @@ final class TurnsView {
     static String bounds(Plan plan) {
         return "at most " + nodes(plan.getMaxUnavailable()) + " out of service"
                 + asked(plan.getMaxUnavailableAsked()) + ", at least " + plan.getMinServing() + " serving"
-                + asked(plan.getMinServingAsked());
+                + asked(plan.getMinServingAsked()) + (plan.getQuorum() ? " and never less than a majority" : "");
     }
 
     private static String asked(String percent) {

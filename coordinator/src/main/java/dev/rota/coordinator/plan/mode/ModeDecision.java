@@ -140,7 +140,7 @@ public record ModeDecision(Mode mode, List<Reason> reasons) {
                     true);
         }
         if (rule.kind() != PathRule.Kind.CONSECUTIVE_FOR_SOFT) {
-            return new Reason(Code.PATH_SKIPS, passes(in.recipe().name(), rule.kind(), hop), false);
+            return new Reason(Code.PATH_SKIPS, passes(in.recipe().name(), rule, hop), false);
         }
         Version from = hop.from();
         Version to = hop.to();
@@ -172,9 +172,12 @@ public record ModeDecision(Mode mode, List<Reason> reasons) {
                 !known);
     }
 
-    private static String passes(String product, PathRule.Kind kind, Hop hop) {
-        return switch (kind) {
-            case DIRECT, CONSECUTIVE_FOR_SOFT -> product + " can upgrade from any release to any later one";
+    private static String passes(String product, PathRule rule, Hop hop) {
+        return switch (rule.kind()) {
+            case DIRECT, CONSECUTIVE_FOR_SOFT ->
+                rule.steppingStones().isEmpty() && rule.banned().isEmpty()
+                        ? product + " can upgrade from any release to any later one"
+                        : "the hop skips no release that " + product + " requires";
             case EVERY_RELEASE -> product + " requires every release, and none is skipped";
             case EVERY_MAJOR -> product + " requires every major release, and none is skipped";
             case CHAIN_MIGRATIONS ->

@@ -143,6 +143,10 @@ final class HopPlanner {
         List<Inventory.Node> nodes = allStop ? in.selected(request.options().selection()) : todo;
         warnings.addAll(survey.warnings(nodes));
         warnings.addAll(AvailabilityWarnings.of(in, nodes, true));
+        if (request.options().deferFinalize() && !in.recipe().phases().containsKey(Phase.FINALIZE)) {
+            warnings.add(
+                    "--defer-finalize has no effect: the recipe " + in.recipe().name() + " has no finalize phase");
+        }
         return new Evidence(
                 findings.stream().distinct().limit(Evidence.MAX_FINDINGS).toList(),
                 manual,

@@ -121,7 +121,10 @@ public final class GateHandler {
                 .filter(m -> t.facts().upgraded().contains(m.node())
                         || t.versionBefore(m.node()).equals(t.hop().to()))
                 .count();
-        boolean mixed = there > 0 && there < t.plan().members().size();
+        // An absent node is not known to run the target.
+        boolean absentBehind = !t.plan().safeguards().absent().isEmpty()
+                && (t.mixedSince().isPresent() || !t.hop().from().equals(t.hop().to()));
+        boolean mixed = there > 0 && (there < t.plan().members().size() || absentBehind);
         Optional<Instant> begins = t.hop().mode() == Mode.SOFT ? Optional.of(now) : Optional.empty();
         return t.withMixedSince(mixed ? t.mixedSince().or(() -> begins) : Optional.empty());
     }

@@ -184,7 +184,7 @@ final class HealthGate {
             add(HoldCode.NODE_UNHEALTHY, notServing(node, own), node);
         }
         members.keySet().stream()
-                .filter(n -> !n.equals(node) && !elsewhere.contains(n) && !view.containsKey(n) && !state.passedOver(n))
+                .filter(n -> !n.equals(node) && !elsewhere.contains(n) && !view.containsKey(n) && !excused(n))
                 .forEach(this::silent);
         SortedSet<String> optional = new TreeSet<>(elsewhere);
         if (plan.operation().onlyCompensates()) {
@@ -193,6 +193,14 @@ final class HealthGate {
             optional.remove(node);
         }
         membersAgree(false, elsewhere, optional);
+        if (!problems.isEmpty() && own.healthy() && QuorumRules.apply(state)) {
+            // Names the members that have died meanwhile, so that an operator can skip them.
+            members.keySet().stream()
+                    .filter(n -> !elsewhere.contains(n) && !excused(n))
+                    .flatMap(n -> Optional.ofNullable(view.get(n)).stream())
+                    .filter(o -> !o.healthy())
+                    .forEach(o -> add(HoldCode.NODE_UNHEALTHY, notServing(o.node(), o), o.node()));
+        }
     }
 
     /**
@@ -253,8 +261,12 @@ final class HealthGate {
     /** Does not serve, and the rollout expects that: it is excluded or skipped, or was down at the start and has not had its turn. */
     private boolean excused(String n) {
         NodeObservation o = view.get(n);
-        // A repair brings back what it can, whatever the other nodes do.
-        if (state.passedOver(n) || plan.operation().onlyCompensates()) {
+        // A repair, or a rollback that restores a member of a quorum, must not wait for other nodes that are down.
+        boolean restoresMember = back
+                && QuorumRules.apply(state)
+                && state.node(node) instanceof Gating g
+                && g.purpose() == GatePurpose.VERIFY;
+        if (state.passedOver(n) || plan.operation().onlyCompensates() || restoresMember) {
             return !healthy(n);
         }
         return known

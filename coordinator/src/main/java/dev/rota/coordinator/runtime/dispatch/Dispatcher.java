@@ -378,7 +378,6 @@ public final class Dispatcher {
         List<String> nodes =
                 rollout.plan().members().stream().map(Plan.Member::node).toList();
         boolean connected = nodes.stream().allMatch(links::connected);
-        Instant now = clock.now();
         if (settledTerm < term && !connected) {
             gate.next = schedule(rollout, look, FIRST_PAUSE);
         } else if (look.purpose() == GatePurpose.TAKE_OUT) {

@@ -230,7 +230,14 @@ public final class Doctor {
                         live.connected() ? Optional.empty() : live.lastSeen(),
                         "",
                         false,
-                        "repair it manually; rota why " + node + " shows the details"));
+                        "repair it manually; rota why " + node + " shows the details"
+                                + (live.connected()
+                                                && live.observation()
+                                                        .filter(NodeObservation::stopped)
+                                                        .isPresent()
+                                        ? ". If it is only stopped, start it, or try: rota restart " + cluster
+                                                + " --nodes " + node
+                                        : "")));
     }
 
     /** Drift and membership problems cannot be detected on a node whose queries fail. */

@@ -95,7 +95,8 @@ public final class DriftAcceptance {
                         o == null ? RefusalCode.NODE_SILENT : RefusalCode.VERSION_UNKNOWN,
                         "the version of " + n + " is unknown: "
                                 + (o == null ? "its agent does not respond" : "the product does not report it")
-                                + "; start it and try again");
+                                + "; start it and try again"
+                                + (nodes.size() > 1 ? ", or accept single nodes with 'rota nodes accept NODE'" : ""));
             }
             recorded.put(n, Drift.record(o, agents.node(n).recipeDigest(), now, by, reason));
         }

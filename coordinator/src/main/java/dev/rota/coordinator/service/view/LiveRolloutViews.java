@@ -70,8 +70,8 @@ public final class LiveRolloutViews {
                 .addEvidence(
                         atFault
                                 ? node + " holds up rollout " + s.id()
-                                : "rollout " + s.id() + " is held because of " + String.join(", ", faulty) + ", not "
-                                        + node)
+                                : "rollout " + s.id() + " is held because of " + String.join(", ", faulty)
+                                        + (s.passedOver(node) ? "" : ", not " + node))
                 .addAllEvidence(why.getEvidenceList())
                 .build();
     }

@@ -9,6 +9,7 @@ import dev.rota.coordinator.codec.JournalState;
 import dev.rota.coordinator.codec.domain.PlanCodec;
 import dev.rota.coordinator.domain.StepReport.Outcome;
 import dev.rota.coordinator.domain.inventory.NodeObservation;
+import dev.rota.coordinator.domain.inventory.RecordedNode;
 import dev.rota.coordinator.domain.inventory.Survey;
 import dev.rota.coordinator.domain.plan.Canaries;
 import dev.rota.coordinator.domain.plan.Plan;
@@ -21,6 +22,7 @@ import dev.rota.coordinator.fixture.Vault;
 import dev.rota.coordinator.ledger.CoordinatorStateMachine;
 import dev.rota.coordinator.ledger.Entry;
 import dev.rota.coordinator.ledger.Finalization;
+import dev.rota.coordinator.ledger.MixedVersions;
 import dev.rota.coordinator.ledger.PendingCompensations;
 import dev.rota.coordinator.plan.PlanResult;
 import dev.rota.coordinator.plan.RecipeChange;
@@ -40,6 +42,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.Test;
 
@@ -47,7 +50,7 @@ import org.junit.jupiter.api.Test;
 class ImperfectClusterTest {
     private static UnaryOperator<SortedMap<String, NodeObservation>> dead(String node) {
         return view -> {
-            view.computeIfPresent(node, (n, o) -> Vault.dead(o));
+            view.replaceAll((n, o) -> n.equals(node) ? Vault.dead(o) : Vault.notListing(o, node));
             return view;
         };
     }
@@ -105,6 +108,34 @@ class ImperfectClusterTest {
                         "n1 cannot be stopped: the quorum needs 2 of 3 members, and only 1 would be up without n1; down: n3");
         assertThat(nodesOf(d, Phase.STOP)).isEmpty();
         assertThat(answers(d)).containsExactly("retry", "rollback", "abort");
+        assertThat(finish(d.control(Control.ROLLBACK), dead("n3")).rollout().status())
+                .isInstanceOf(RolloutStatus.RolledBack.class);
+    }
+
+    @Test
+    void aRollbackOfAllNodesIsNotOfferedWithoutAQuorumAndItsAbortLeavesNoFalseRecord() {
+        Drive d = fails(Drive.of(Vault.of(3)).untilGating("n2", Phase.DRAIN), "n2", dead("n3"));
+        assertThat(answers(d)).doesNotContain("rollback-all");
+        d.apply(new Entry.NodesRecorded(
+                d.state().inventory(),
+                new TreeMap<>(Map.of(
+                        "n1", new RecordedNode(Version.parse("1.0"), "", "", List.of(), Situation.T0, "", "")))));
+
+        fails(d.control(Control.ROLLBACK_ALL), "n1", dead("n3")).control(Control.ABORT);
+
+        assertThat(d.rollout().status().ended()).isTrue();
+        assertThat(d.state().clusterFacts().recorded()).doesNotContainKey("n1");
+    }
+
+    @Test
+    void aMemberThatDiesDuringAnotherNodesHealthGateCanBeSkipped() {
+        Drive d = Drive.of(Vault.of(5)).untilGating("n1", Phase.VERIFY);
+
+        d.look("n1", dead("n4")).wait(Duration.ofMinutes(2)).look("n1", dead("n4"));
+
+        assertThat(d.held().faulty()).containsExactly("n4");
+        assertThat(finish(d.control(Control.SKIP), dead("n4")).rollout().status())
+                .isInstanceOf(RolloutStatus.Succeeded.class);
     }
 
     @Test
@@ -149,6 +180,7 @@ class ImperfectClusterTest {
 
         assertThat(d.rollout().status()).isInstanceOf(RolloutStatus.Succeeded.class);
         assertThat(nodesOf(d, Phase.INSTALL)).containsExactly("n1", "n3", "n4", "n5");
+        assertThat(MixedVersions.of(d.state(), "chat")).isPresent();
         assertThat(nodesOf(d, Phase.FINALIZE)).isEmpty();
     }
 
