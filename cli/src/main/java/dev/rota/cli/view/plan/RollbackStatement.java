@@ -2,7 +2,6 @@ package dev.rota.cli.view.plan;
 
 import dev.rota.cli.view.layout.Text;
 import dev.rota.contract.OperationKind;
-import dev.rota.contract.Phase;
 import dev.rota.wire.operator.v1.Batch;
 import dev.rota.wire.operator.v1.Plan;
 import dev.rota.wire.operator.v1.Undo;
@@ -48,7 +47,7 @@ final class RollbackStatement {
         Optional<Batch> irreversible = first(plan, "irreversible");
         boolean finalizes = irreversible.stream()
                 .flatMap(batch -> batch.getLanesList().stream())
-                .anyMatch(lane -> lane.getPhasesList().contains(Phase.FINALIZE.label()));
+                .anyMatch(lane -> lane.getPhasesList().contains("finalize"));
         if (irreversible.isPresent() && !finalizes) {
             return "not possible with Rota once the batch '"
                     + irreversible.get().getTitle() + "' starts";
