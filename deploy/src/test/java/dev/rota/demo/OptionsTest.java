@@ -120,7 +120,7 @@ class OptionsTest {
                         .operation())
                 .isEqualTo(Options.Operation.UPGRADE);
         assertThat(Options.parse(List.of("--product", "rabbitmq")).operation()).isEqualTo(Options.Operation.RESTART);
-        assertThatThrownBy(() -> Options.parse(List.of("--product", "rabbitmq", "--fail", "start@1")))
+        assertThatThrownBy(() -> Options.parse(List.of("--product", "rabbitmq", "--to", "3.13.7", "--fail", "start@1")))
                 .isInstanceOf(Options.Misuse.class)
                 .hasMessage("--fail is not available for rabbitmq");
     }
