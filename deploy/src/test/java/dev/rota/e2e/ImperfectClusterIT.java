@@ -71,14 +71,13 @@ class ImperfectClusterIT {
         for (String node : scene.product().nodes()) {
             scene.rota().startAgent(node);
         }
-        await().atMost(Scene.LONG)
-                .until(() -> Json.list(
-                                Json.parse(rota(scene, Scene.DONE, "nodes", scene.cluster(), "--output", "json")),
-                                "nodes")
-                        .asList()
-                        .stream()
-                        .allMatch(
-                                node -> node.getAsJsonObject().get("connected").getAsBoolean()));
+        await().atMost(Scene.LONG).until(() -> {
+            Outcome nodes = scene.rota().rota("nodes", scene.cluster(), "--output", "json");
+            return nodes.exit() == Scene.DONE
+                    && Json.list(Json.parse(nodes.output()), "nodes").asList().stream()
+                            .allMatch(node ->
+                                    node.getAsJsonObject().get("connected").getAsBoolean());
+        });
     }
 
     private static String rota(Scene scene, int exit, String... words) throws IOException, InterruptedException {
