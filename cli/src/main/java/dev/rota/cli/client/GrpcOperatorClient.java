@@ -74,7 +74,9 @@ import dev.rota.wire.operator.v1.UploadedModules;
 import dev.rota.wire.operator.v1.Window;
 import dev.rota.wire.operator.v1.WindowPreview;
 import dev.rota.wire.operator.v1.WithdrawReleaseRequest;
+import io.grpc.MethodDescriptor;
 import io.grpc.StatusRuntimeException;
+import io.grpc.stub.ClientCalls;
 import io.grpc.stub.StreamObserver;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -97,6 +99,11 @@ final class GrpcOperatorClient implements OperatorClient {
         this.endpoints = endpoints;
         this.timeout = timeout;
         this.afterClose = afterClose;
+    }
+
+    @Override
+    public <Q, A> A call(MethodDescriptor<Q, A> method, Q request) {
+        return call(stub -> ClientCalls.blockingUnaryCall(stub.getChannel(), method, stub.getCallOptions(), request));
     }
 
     @Override

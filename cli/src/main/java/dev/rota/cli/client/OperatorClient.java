@@ -66,6 +66,7 @@ import dev.rota.wire.operator.v1.UploadedModules;
 import dev.rota.wire.operator.v1.Window;
 import dev.rota.wire.operator.v1.WindowPreview;
 import dev.rota.wire.operator.v1.WithdrawReleaseRequest;
+import io.grpc.MethodDescriptor;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -75,6 +76,9 @@ import java.util.List;
  * makes this safe. Every call has a time limit and reports errors as {@code CommandFailure}.
  */
 public interface OperatorClient extends AutoCloseable {
+    /** Calls a unary method of any of the coordinator's services. */
+    <Q, A> A call(MethodDescriptor<Q, A> method, Q request);
+
     Status status();
 
     NodeList nodes(ListNodesRequest request);

@@ -190,4 +190,9 @@ final class EntryEncoder implements Entry.Visitor<EntryRecord.Builder> {
     public EntryRecord.Builder visit(Entry.RolloutChanged e) {
         return EntryRecord.newBuilder().setRolloutChanged(EntryCodec.encode(e));
     }
+
+    @Override
+    public EntryRecord.Builder visit(Entry.RegistryChanged e) {
+        throw new IllegalArgumentException("a change of the registry is stored only as an outcome");
+    }
 }

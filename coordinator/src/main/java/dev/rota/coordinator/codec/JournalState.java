@@ -148,6 +148,7 @@ public final class JournalState {
         return entry instanceof Entry.PlanMade
                 || entry instanceof Entry.InventoryDeclared
                 || entry instanceof Entry.NodesRecorded
+                || entry instanceof Entry.RegistryChanged
                 || entry instanceof Entry.NotesImported;
     }
 

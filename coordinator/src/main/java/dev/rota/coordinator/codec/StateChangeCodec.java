@@ -78,6 +78,9 @@ public final class StateChangeCodec {
                     .forEach(r -> put.addRuns(RunCodec.encode(r)));
             put.setRunsBegun(after.runs().begun());
         }
+        if (!Deltas.same(before.registry(), after.registry())) {
+            b.setRegistry(RegistryCodec.diff(before.registry(), after.registry()));
+        }
         return b.build();
     }
 
@@ -111,7 +114,8 @@ public final class StateChangeCodec {
                 Deltas.apply(s.coordinators(), put.coordinators(), change.getRemovedCoordinatorsList()),
                 apply(s.clusterFacts(), put.clusterFacts(), change),
                 change.getPut().hasCalendar() ? put.calendar() : s.calendar(),
-                apply(s.runs(), put.runs(), change.getRemovedRunsList()));
+                apply(s.runs(), put.runs(), change.getRemovedRunsList()),
+                RegistryCodec.apply(s.registry(), change.getRegistry()));
     }
 
     private static ClusterFacts apply(ClusterFacts before, ClusterFacts put, StateChangeRecord change) {

@@ -17,6 +17,7 @@ import dev.rota.coordinator.domain.inventory.RecordedNode;
 import dev.rota.coordinator.domain.plan.Plan;
 import dev.rota.coordinator.ledger.ClusterFacts;
 import dev.rota.coordinator.ledger.CoordinatorState;
+import dev.rota.coordinator.ledger.Registry;
 import dev.rota.coordinator.rollout.state.RolloutState;
 import dev.rota.coordinator.script.Run;
 import dev.rota.coordinator.script.Runs;
@@ -94,6 +95,9 @@ final class StateCodec {
             part().addRuns(RunCodec.encode(run)).build().writeTo(out);
         }
         part().setRunsBegun(s.runs().begun()).build().writeTo(out);
+        if (!s.registry().equals(Registry.EMPTY)) {
+            part().setRegistry(RegistryCodec.diff(Registry.EMPTY, s.registry())).build().writeTo(out);
+        }
         out.flush();
     }
 
@@ -162,7 +166,8 @@ final class StateCodec {
                 coordinators,
                 new ClusterFacts(CompensationCodec.decode(r.getLeftOverList()), recorded),
                 CalendarCodec.decode(r.getCalendar()),
-                new Runs(r.getRunsList().stream().map(RunCodec::decode).toList(), r.getRunsBegun()));
+                new Runs(r.getRunsList().stream().map(RunCodec::decode).toList(), r.getRunsBegun()),
+                RegistryCodec.apply(Registry.EMPTY, r.getRegistry()));
     }
 
     static StoredReleaseRecord encode(Release r) {

@@ -32,6 +32,7 @@ import java.util.function.Consumer;
  * @param clusterFacts what is known about clusters beyond their rollouts
  * @param calendar when what may be done
  * @param runs of scripts
+ * @param registry the administrative state
  */
 public record CoordinatorState(
         Inventory inventory,
@@ -46,7 +47,8 @@ public record CoordinatorState(
         SortedMap<String, String> coordinators,
         ClusterFacts clusterFacts,
         Calendar calendar,
-        Runs runs) {
+        Runs runs,
+        Registry registry) {
     /** Plans kept; older ones are forgotten, a rollout keeps its own. */
     public static final int MAX_PLANS = 200;
     /** Rollouts kept; older ended ones are forgotten. */
@@ -90,7 +92,8 @@ public record CoordinatorState(
                 new TreeMap<>(),
                 ClusterFacts.none(),
                 Calendar.empty(),
-                Runs.none());
+                Runs.none(),
+                Registry.EMPTY);
     }
 
     CoordinatorState with(Inventory declared) {
@@ -144,6 +147,11 @@ public record CoordinatorState(
     /** The same state with other runs of scripts. */
     public CoordinatorState with(Runs other) {
         return changed(d -> d.runs = other);
+    }
+
+    /** The same state with another registry. */
+    public CoordinatorState with(Registry other) {
+        return changed(d -> d.registry = other);
     }
 
     private CoordinatorState changed(Consumer<Draft> change) {
@@ -206,6 +214,7 @@ public record CoordinatorState(
         private ClusterFacts clusterFacts;
         private Calendar calendar;
         private Runs runs;
+        private Registry registry;
 
         Draft(CoordinatorState before) {
             this.inventory = before.inventory;
@@ -221,6 +230,7 @@ public record CoordinatorState(
             this.clusterFacts = before.clusterFacts;
             this.calendar = before.calendar;
             this.runs = before.runs;
+            this.registry = before.registry;
         }
 
         CoordinatorState state() {
@@ -237,7 +247,8 @@ public record CoordinatorState(
                     coordinators,
                     clusterFacts,
                     calendar,
-                    runs);
+                    runs,
+                    registry);
         }
     }
 }

@@ -154,6 +154,11 @@ public final class CoordinatorStateMachine {
         public Outcome visit(Entry.RolloutChanged e) {
             return change(s, e);
         }
+
+        @Override
+        public Outcome visit(Entry.RegistryChanged e) {
+            return accepted(s.with(e.registry()), e.requestId(), e.subject());
+        }
     }
 
     /** The answer to a request that was carried out already. */

@@ -68,6 +68,8 @@ public sealed interface Entry {
         R visit(Announced e);
 
         R visit(RolloutChanged e);
+
+        R visit(RegistryChanged e);
     }
 
     /** Calls the visitor's method for this kind. */
@@ -344,6 +346,19 @@ public sealed interface Entry {
      * @param expectedRevision of the rollout when the entry was proposed; another one means rejection
      */
     record RolloutChanged(String requestId, String rolloutId, long expectedRevision, Event event) implements Entry {
+        @Override
+        public <R> R accept(Visitor<R> visitor) {
+            return visitor.visit(this);
+        }
+    }
+
+    /**
+     * The registry was changed by a transaction, which has checked the request. Only the difference is journaled.
+     *
+     * @param subject what a repeated request is answered with
+     * @param registry derived from the state that the transaction sees
+     */
+    record RegistryChanged(String requestId, String subject, Registry registry) implements Entry {
         @Override
         public <R> R accept(Visitor<R> visitor) {
             return visitor.visit(this);

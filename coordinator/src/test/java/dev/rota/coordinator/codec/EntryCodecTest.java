@@ -293,6 +293,7 @@ class EntryCodecTest {
     void everyKindOfEntryAndEventHasASample() {
         Set<Class<?>> entries =
                 samples().values().stream().map(Object::getClass).collect(Collectors.toSet());
+        entries.add(Entry.RegistryChanged.class); // never stored as an entry
         assertThat(entries).containsExactlyInAnyOrder(Entry.class.getPermittedSubclasses());
         Set<Class<?>> events = samples().values().stream()
                 .filter(Entry.RolloutChanged.class::isInstance)

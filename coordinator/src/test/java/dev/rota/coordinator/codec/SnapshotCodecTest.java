@@ -152,7 +152,8 @@ class SnapshotCodecTest {
                 ended.coordinators(),
                 ended.clusterFacts(),
                 ended.calendar(),
-                ended.runs());
+                ended.runs(),
+                ended.registry());
 
         byte[] bytes = RecordedHistory.snapshot(most);
 

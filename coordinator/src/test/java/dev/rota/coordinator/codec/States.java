@@ -18,6 +18,7 @@ import dev.rota.coordinator.fixture.Reloads;
 import dev.rota.coordinator.fixture.Situation;
 import dev.rota.coordinator.ledger.ClusterFacts;
 import dev.rota.coordinator.ledger.CoordinatorState;
+import dev.rota.coordinator.ledger.Registry;
 import dev.rota.coordinator.rollout.state.Availability;
 import dev.rota.coordinator.rollout.state.GatePurpose;
 import dev.rota.coordinator.rollout.state.GateTrace;
@@ -143,7 +144,8 @@ final class States {
                 new TreeMap<>(Map.of("rota-1", "rota-1.example.org:7443", "rota-2", "[fd00::2]:7443")),
                 ClusterFacts.none(),
                 CalendarSamples.calendar(),
-                Runs.none());
+                Runs.none(),
+                Registry.EMPTY);
     }
 
     private static SortedMap<String, Release> releases() {

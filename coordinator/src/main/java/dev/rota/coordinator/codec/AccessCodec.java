@@ -1,0 +1,82 @@
+package dev.rota.coordinator.codec;
+
+import dev.rota.coordinator.codec.domain.TimeCodec;
+import dev.rota.coordinator.domain.access.Access;
+import dev.rota.coordinator.domain.access.JoinToken;
+import dev.rota.coordinator.domain.access.KnownCertificate;
+import dev.rota.coordinator.domain.access.Principal;
+import dev.rota.coordinator.domain.access.Revocation;
+import dev.rota.wire.journal.access.v1.AccessChangeRecord;
+import dev.rota.wire.journal.access.v1.CertificateRecord;
+import dev.rota.wire.journal.access.v1.JoinTokenRecord;
+import dev.rota.wire.journal.access.v1.PrincipalRecord;
+import dev.rota.wire.journal.access.v1.RevocationRecord;
+import java.util.Map;
+import java.util.TreeMap;
+
+/** Encodes and applies changes of tokens, known certificates and revocations. */
+final class AccessCodec {
+    private AccessCodec() {}
+
+    static AccessChangeRecord diff(Access before, Access after) {
+        AccessChangeRecord.Builder b = AccessChangeRecord.newBuilder();
+        for (JoinToken t : Deltas.diff(before.tokens(), after.tokens(), b::addRemovedTokens).values()) {
+            b.addTokensBuilder()
+                    .setSha256(t.sha256())
+                    .setPrincipal(encode(t.principal()))
+                    .setRole(t.role())
+                    .setCluster(t.cluster())
+                    .setZone(t.zone())
+                    .setBy(t.by())
+                    .setExpiresAtUs(TimeCodec.micros(t.expiresAt()))
+                    .setUsedWithKey(t.usedWithKey());
+        }
+        for (KnownCertificate c : Deltas.diff(before.certificates(), after.certificates(), b::addRemovedCertificates).values()) {
+            b.addCertificatesBuilder()
+                    .setPrincipal(encode(c.principal()))
+                    .setRole(c.role())
+                    .setIssuedAtUs(TimeCodec.micros(c.issuedAt()))
+                    .setExpiresAtUs(TimeCodec.micros(c.expiresAt()))
+                    .setRenewable(c.renewable());
+        }
+        for (Revocation r : Deltas.diff(before.revocations(), after.revocations(), b::addRemovedRevocations).values()) {
+            b.addRevocationsBuilder()
+                    .setPrincipal(encode(r.principal()))
+                    .setBy(r.by())
+                    .setReason(r.reason())
+                    .setAtUs(TimeCodec.micros(r.at()));
+        }
+        return b.build();
+    }
+
+    static Access apply(Access before, AccessChangeRecord change) {
+        Map<String, JoinToken> tokens = new TreeMap<>();
+        for (JoinTokenRecord t : change.getTokensList()) {
+            tokens.put(JoinToken.id(t.getSha256()), new JoinToken(t.getSha256(), decode(t.getPrincipal()), t.getRole(),
+                    t.getCluster(), t.getZone(), t.getBy(), TimeCodec.instant(t.getExpiresAtUs()), t.getUsedWithKey()));
+        }
+        Map<String, KnownCertificate> certificates = new TreeMap<>();
+        for (CertificateRecord c : change.getCertificatesList()) {
+            Principal principal = decode(c.getPrincipal());
+            certificates.put(principal.key(), new KnownCertificate(principal, c.getRole(),
+                    TimeCodec.instant(c.getIssuedAtUs()), TimeCodec.instant(c.getExpiresAtUs()), c.getRenewable()));
+        }
+        Map<String, Revocation> revocations = new TreeMap<>();
+        for (RevocationRecord r : change.getRevocationsList()) {
+            Principal principal = decode(r.getPrincipal());
+            revocations.put(principal.key(), new Revocation(principal, r.getBy(), r.getReason(), TimeCodec.instant(r.getAtUs())));
+        }
+        return new Access(
+                Deltas.apply(before.tokens(), tokens, change.getRemovedTokensList()),
+                Deltas.apply(before.certificates(), certificates, change.getRemovedCertificatesList()),
+                Deltas.apply(before.revocations(), revocations, change.getRemovedRevocationsList()));
+    }
+
+    private static PrincipalRecord encode(Principal p) {
+        return PrincipalRecord.newBuilder().setKind(p.kind().name()).setName(p.name()).build();
+    }
+
+    private static Principal decode(PrincipalRecord p) {
+        return new Principal(Principal.Kind.valueOf(p.getKind()), p.getName());
+    }
+}

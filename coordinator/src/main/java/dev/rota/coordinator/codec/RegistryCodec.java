@@ -1,0 +1,25 @@
+package dev.rota.coordinator.codec;
+
+import dev.rota.coordinator.ledger.Registry;
+import dev.rota.wire.journal.registry.v1.RegistryChangeRecord;
+
+/** Encodes and applies the difference between two registries. */
+final class RegistryCodec {
+    private RegistryCodec() {}
+
+    static RegistryChangeRecord diff(Registry before, Registry after) {
+        RegistryChangeRecord.Builder b = RegistryChangeRecord.newBuilder();
+        if (!Deltas.same(before.access(), after.access())) {
+            b.setAccess(AccessCodec.diff(before.access(), after.access()));
+        }
+        return b.build();
+    }
+
+    static Registry apply(Registry before, RegistryChangeRecord change) {
+        Registry after = before;
+        if (change.hasAccess()) {
+            after = after.with(AccessCodec.apply(before.access(), change.getAccess()));
+        }
+        return after;
+    }
+}

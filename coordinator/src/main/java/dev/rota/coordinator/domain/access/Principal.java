@@ -1,0 +1,27 @@
+package dev.rota.coordinator.domain.access;
+
+import java.util.Locale;
+
+/** The holder of certificates. An agent and an operator may have the same name. */
+public record Principal(Kind kind, String name) {
+    /** What holds the certificates. */
+    public enum Kind {
+        AGENT,
+        OPERATOR,
+        COORDINATOR;
+
+        public String label() {
+            return name().toLowerCase(Locale.ROOT);
+        }
+    }
+
+    /** Its key in the maps of {@link Access}. */
+    public String key() {
+        return kind.label() + "/" + name;
+    }
+
+    @Override
+    public String toString() {
+        return kind.label() + " " + name;
+    }
+}
