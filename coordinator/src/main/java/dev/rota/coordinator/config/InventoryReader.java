@@ -55,7 +55,7 @@ final class InventoryReader {
 
     private Cluster cluster(String name, YamlNode node) {
         YamlMap map = node.map();
-        map.allowOnly("recipe", "nodes", "assume", "probe", "blockers", "quorum", "defaults");
+        map.allowOnly("recipe", "nodes", "assume", "probe", "blockers", "quorum", "defaults", "approval");
         YamlNode recipe = map.require("recipe");
         YamlNode nodes = map.require("nodes");
         List<Node> members = nodes.list(this::node);
@@ -75,7 +75,10 @@ final class InventoryReader {
                         map.get("quorum").map(rule -> rule.oneOf("majority")).isPresent(),
                         map.get("defaults")
                                 .map(d -> DefaultsReader.read(d, members.size()))
-                                .orElse(PlanDefaults.NONE)));
+                                .orElse(PlanDefaults.NONE),
+                        map.get("approval")
+                                .filter(rule -> rule.oneOf("none", "required").equals("required"))
+                                .isPresent()));
         return new Cluster(name, recipe(recipe), members, assume(map.get("assume")));
     }
 

@@ -120,6 +120,7 @@ public final class Coordinator implements AutoCloseable {
     private final ScriptChecks questions;
     private final LeaderDuties duties;
     private final Trigger ticks = new Trigger();
+    private final Trigger memberTicks = new Trigger();
 
     /** {@code fatal} is told when the journal has stopped for good: the process must end. */
     public Coordinator(
@@ -277,6 +278,7 @@ public final class Coordinator implements AutoCloseable {
         Runnable tick = () -> {
             clocks.verdict();
             duties.tick();
+            memberTicks.run();
         };
         var unused = loop.scheduleWithFixedDelay(
                 EventLoops.guarded(loop, tick), EventLoops.TICK_MS, EventLoops.TICK_MS, TimeUnit.MILLISECONDS);
@@ -347,6 +349,24 @@ public final class Coordinator implements AutoCloseable {
                 state, config, proposer, post, rollouts, operations, questions, announcements, clock, clocks);
         ticks.subscribe(runner::look);
         var unused = watchers.watch(id -> runner.changed());
+    }
+
+    /** Runs {@code task} on the loop with every tick, on leaders and followers. */
+    public void onTick(Runnable task) {
+        memberTicks.subscribe(EventLoops.guarded(loop, task));
+    }
+
+    /**
+     * Runs {@code task} on every member after each committed record and restored snapshot. It runs on the journal's thread, before the
+     * proposer of the record is answered, so it must neither wait nor throw.
+     */
+    public void onCommit(Runnable task) {
+        replica.observe(task);
+    }
+
+    /** Writes to the journal. */
+    public Proposer proposer() {
+        return proposer;
     }
 
     /** The committed state. */

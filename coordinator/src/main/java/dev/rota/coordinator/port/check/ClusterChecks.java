@@ -13,11 +13,18 @@ import java.util.Optional;
  * @param probe of the service; empty: it is not probed
  * @param blockers each with a name of its own
  * @param quorum a majority of the members must stay up, whatever the recipe says
+ * @param approval a second operator must approve a plan before it is applied
  */
-public record ClusterChecks(Optional<Probe> probe, List<Blocker> blockers, boolean quorum, PlanDefaults defaults) {
+public record ClusterChecks(
+        Optional<Probe> probe, List<Blocker> blockers, boolean quorum, PlanDefaults defaults, boolean approval) {
     /** Copies the list. */
     public ClusterChecks {
         blockers = List.copyOf(blockers);
+    }
+
+    /** Without the need for approval. */
+    public ClusterChecks(Optional<Probe> probe, List<Blocker> blockers, boolean quorum, PlanDefaults defaults) {
+        this(probe, blockers, quorum, defaults, false);
     }
 
     /** Without default plan options. */

@@ -51,6 +51,11 @@ public final class ClusterConfig {
         return outside.of(cluster);
     }
 
+    /** Whether a second operator must approve the plans of a cluster. */
+    public boolean requiresApproval(String cluster) {
+        return checks(cluster).approval();
+    }
+
     /** What scripts may have run, by name. */
     public Map<String, NamedCommand> commands() {
         return outside.commands();

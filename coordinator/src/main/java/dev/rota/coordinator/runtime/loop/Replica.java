@@ -11,9 +11,11 @@ import dev.rota.coordinator.port.JournalException;
 import java.util.ArrayDeque;
 import java.util.Arrays;
 import java.util.Deque;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.BiFunction;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -43,6 +45,7 @@ public final class Replica implements Journal.Listener {
 
     private volatile JournalState committed = JournalState.empty();
     private volatile long leadsTerm;
+    private final List<Runnable> observers = new CopyOnWriteArrayList<>();
 
     /** {@code ledger} is what makes entries of the journal states; {@code changes} hears of them. */
     public Replica(
@@ -216,6 +219,12 @@ public final class Replica implements Journal.Listener {
         committed = applied.next();
         applied.skipped().ifPresent(why -> LOG.warn("journal record {} has no effect: {}", index, why));
         applied.cause().ifPresent(entry -> changes.applied(index, entry, before.state(), state()));
+        observers.forEach(Runnable::run);
+    }
+
+    /** Calls {@code observer} after each committed record and restored snapshot, on the journal's thread. */
+    public void observe(Runnable observer) {
+        observers.add(observer);
     }
 
     private static JournalState.Applied apply(JournalState before, long index, byte[] bytes) {
@@ -251,6 +260,7 @@ public final class Replica implements Journal.Listener {
     @Override
     public void restore(byte[] snapshot) {
         committed = JournalState.restore(snapshot);
+        observers.forEach(Runnable::run);
     }
 
     @Override
