@@ -40,6 +40,7 @@ import dev.rota.cli.command.script.RunCommand;
 import dev.rota.cli.exit.ExitCode;
 import dev.rota.input.CommandLines;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 import picocli.CommandLine;
@@ -48,89 +49,33 @@ import picocli.CommandLine.Model.UsageMessageSpec;
 
 /** Builds the command tree for a session and executes a command line. */
 public final class Rota {
+    private static final List<String> COMMANDS = List.of("status", "nodes", "releases", "upgrade", "plan", "patch", "reload", "restart", "apply", "rollouts", "windows", "freezes", "hold", "run", "why", "doctor", "notifications", "logs", "recipes", "coordinators", "completion", "help");
+
     private Rota() {}
 
     /** Runs one command line; returns the exit code. */
     public static int run(Session session, String version, String... arguments) {
-        return CommandLines.execute(commandLine(session, version), arguments);
+        return CommandLines.execute(commandLine(session, version, needed(arguments)), arguments);
+    }
+
+    /** Building every command by reflection takes longer than a request, so a command line that starts with one gets only that. */
+    private static List<String> needed(String... arguments) {
+        String first = arguments.length == 0 ? "" : arguments[0];
+        return COMMANDS.contains(first) && !first.equals("help") && !first.equals("completion") ? List.of(first) : COMMANDS;
     }
 
     /** The tree of commands. */
     static CommandLine commandLine(Session session, String version) {
+        return commandLine(session, version, COMMANDS);
+    }
+
+    private static CommandLine commandLine(Session session, String version, List<String> names) {
         GlobalOptions options = new GlobalOptions();
         CommandContext context = new CommandContext(session, options);
         CommandLine rota = new CommandLine(new RotaCommand(options));
-        rota.addSubcommand(new StatusCommand(context))
-                .addSubcommand(new CommandLine(new NodesCommand(context))
-                        .addSubcommand(new BackupsCommand(context))
-                        .addSubcommand(new RestoreCommand(context))
-                        .addSubcommand(new ModulesCommand(context))
-                        .addSubcommand(new AcceptCommand(context)))
-                .addSubcommand(new CommandLine(new ReleasesCommand())
-                        .addSubcommand(new AddReleaseCommand(context))
-                        .addSubcommand(new ReleasesCommand.List(context))
-                        .addSubcommand(new ReleasesCommand.Show(context))
-                        .addSubcommand(new ImportNotesCommand(context))
-                        .addSubcommand(new WithdrawCommands.Withdraw(context))
-                        .addSubcommand(new WithdrawCommands.Remove(context)))
-                .addSubcommand(new UpgradeCommand(context))
-                .addSubcommand(new CommandLine(new PlanCommand(context)).addSubcommand(new PlanCommand.Show(context)))
-                .addSubcommand(new PatchCommand(context))
-                .addSubcommand(new ReloadCommand(context))
-                .addSubcommand(new RestartCommand(context))
-                .addSubcommand(new ApplyCommand(context))
-                .addSubcommand(new CommandLine(new RolloutsCommand())
-                        .addSubcommand(new RolloutsCommand.List(context))
-                        .addSubcommand(new RolloutsCommand.Show(context))
-                        .addSubcommand(new RolloutsCommand.Report(context))
-                        .addSubcommand(new RolloutsCommand.Watch(context))
-                        .addSubcommand(new ControlCommands.Pause(context))
-                        .addSubcommand(new ControlCommands.Resume(context))
-                        .addSubcommand(new ControlCommands.Abort(context))
-                        .addSubcommand(new ControlCommands.Retry(context))
-                        .addSubcommand(new ControlCommands.Rollback(context))
-                        .addSubcommand(new ControlCommands.Skip(context))
-                        .addSubcommand(new ControlCommands.AcceptMigration(context))
-                        .addSubcommand(new ControlCommands.AdoptRecipe(context))
-                        .addSubcommand(new FinalizeCommand(context))
-                        .addSubcommand(new ControlCommands.Confirm(context)))
-                .addSubcommand(new CommandLine(new WindowsCommand(context))
-                        .addSubcommand(new WindowsCommand.List(context))
-                        .addSubcommand(new WindowsCommand.Show(context))
-                        .addSubcommand(new AddWindowCommand(context))
-                        .addSubcommand(new ImportCalendarCommand.Windows(context))
-                        .addSubcommand(new WindowsCommand.Preview(context))
-                        .addSubcommand(new WindowsCommand.Remove(context)))
-                .addSubcommand(new CommandLine(new FreezesCommand(context))
-                        .addSubcommand(new FreezesCommand.List(context))
-                        .addSubcommand(new AddFreezeCommand(context))
-                        .addSubcommand(new ImportCalendarCommand.Freezes(context))
-                        .addSubcommand(new FreezesCommand.Remove(context)))
-                .addSubcommand(new HoldCommand(context))
-                .addSubcommand(new CommandLine(new RunCommand(context))
-                        .addSubcommand(new RunCommand.Runs(context))
-                        .addSubcommand(new RunCommand.Show(context))
-                        .addSubcommand(new RunCommand.Watch(context))
-                        .addSubcommand(new RunCommand.Confirm(context))
-                        .addSubcommand(new RunCommand.Abort(context)))
-                .addSubcommand(new WhyCommand(context))
-                .addSubcommand(new DoctorCommand(context))
-                .addSubcommand(new CommandLine(new NotificationsCommand(context))
-                        .addSubcommand(new NotificationsCommand.List(context))
-                        .addSubcommand(new NotificationsCommand.Test(context)))
-                .addSubcommand(new LogsCommand(context))
-                .addSubcommand(new CommandLine(new RecipesCommand())
-                        .addSubcommand(new RecipesCommand.List(context))
-                        .addSubcommand(new RecipesCommand.Show(context))
-                        .addSubcommand(new RecipesCommand.New(context))
-                        .addSubcommand(new RecipesCommand.Lint(context)))
-                .addSubcommand(new CommandLine(new CoordinatorsCommand())
-                        .addSubcommand(new CoordinatorsCommand.List(context))
-                        .addSubcommand(new CoordinatorsCommand.Add(context))
-                        .addSubcommand(new CoordinatorsCommand.Remove(context))
-                        .addSubcommand(new CoordinatorsCommand.StepDown(context)))
-                .addSubcommand(new CompletionCommand(context))
-                .addSubcommand(new HelpCommand(context));
+        for (String name : names) {
+            rota.addSubcommand(subcommand(name, context));
+        }
         FailureReporter report = new FailureReporter(context);
         Converters.register(rota)
                 .registerConverter(CompletionCommand.Shell.class, Choices.converter(CompletionCommand.Shell.values()))
@@ -147,6 +92,83 @@ public final class Rota {
         layOutHelp(rota);
         TaskHelp.install(rota);
         return rota;
+    }
+
+    private static Object subcommand(String name, CommandContext context) {
+        return switch (name) {
+            case "status" -> new StatusCommand(context);
+            case "nodes" -> new CommandLine(new NodesCommand(context))
+                        .addSubcommand(new BackupsCommand(context))
+                        .addSubcommand(new RestoreCommand(context))
+                        .addSubcommand(new ModulesCommand(context))
+                        .addSubcommand(new AcceptCommand(context));
+            case "releases" -> new CommandLine(new ReleasesCommand())
+                        .addSubcommand(new AddReleaseCommand(context))
+                        .addSubcommand(new ReleasesCommand.List(context))
+                        .addSubcommand(new ReleasesCommand.Show(context))
+                        .addSubcommand(new ImportNotesCommand(context))
+                        .addSubcommand(new WithdrawCommands.Withdraw(context))
+                        .addSubcommand(new WithdrawCommands.Remove(context));
+            case "upgrade" -> new UpgradeCommand(context);
+            case "plan" -> new CommandLine(new PlanCommand(context)).addSubcommand(new PlanCommand.Show(context));
+            case "patch" -> new PatchCommand(context);
+            case "reload" -> new ReloadCommand(context);
+            case "restart" -> new RestartCommand(context);
+            case "apply" -> new ApplyCommand(context);
+            case "rollouts" -> new CommandLine(new RolloutsCommand())
+                        .addSubcommand(new RolloutsCommand.List(context))
+                        .addSubcommand(new RolloutsCommand.Show(context))
+                        .addSubcommand(new RolloutsCommand.Report(context))
+                        .addSubcommand(new RolloutsCommand.Watch(context))
+                        .addSubcommand(new ControlCommands.Pause(context))
+                        .addSubcommand(new ControlCommands.Resume(context))
+                        .addSubcommand(new ControlCommands.Abort(context))
+                        .addSubcommand(new ControlCommands.Retry(context))
+                        .addSubcommand(new ControlCommands.Rollback(context))
+                        .addSubcommand(new ControlCommands.Skip(context))
+                        .addSubcommand(new ControlCommands.AcceptMigration(context))
+                        .addSubcommand(new ControlCommands.AdoptRecipe(context))
+                        .addSubcommand(new FinalizeCommand(context))
+                        .addSubcommand(new ControlCommands.Confirm(context));
+            case "windows" -> new CommandLine(new WindowsCommand(context))
+                        .addSubcommand(new WindowsCommand.List(context))
+                        .addSubcommand(new WindowsCommand.Show(context))
+                        .addSubcommand(new AddWindowCommand(context))
+                        .addSubcommand(new ImportCalendarCommand.Windows(context))
+                        .addSubcommand(new WindowsCommand.Preview(context))
+                        .addSubcommand(new WindowsCommand.Remove(context));
+            case "freezes" -> new CommandLine(new FreezesCommand(context))
+                        .addSubcommand(new FreezesCommand.List(context))
+                        .addSubcommand(new AddFreezeCommand(context))
+                        .addSubcommand(new ImportCalendarCommand.Freezes(context))
+                        .addSubcommand(new FreezesCommand.Remove(context));
+            case "hold" -> new HoldCommand(context);
+            case "run" -> new CommandLine(new RunCommand(context))
+                        .addSubcommand(new RunCommand.Runs(context))
+                        .addSubcommand(new RunCommand.Show(context))
+                        .addSubcommand(new RunCommand.Watch(context))
+                        .addSubcommand(new RunCommand.Confirm(context))
+                        .addSubcommand(new RunCommand.Abort(context));
+            case "why" -> new WhyCommand(context);
+            case "doctor" -> new DoctorCommand(context);
+            case "notifications" -> new CommandLine(new NotificationsCommand(context))
+                        .addSubcommand(new NotificationsCommand.List(context))
+                        .addSubcommand(new NotificationsCommand.Test(context));
+            case "logs" -> new LogsCommand(context);
+            case "recipes" -> new CommandLine(new RecipesCommand())
+                        .addSubcommand(new RecipesCommand.List(context))
+                        .addSubcommand(new RecipesCommand.Show(context))
+                        .addSubcommand(new RecipesCommand.New(context))
+                        .addSubcommand(new RecipesCommand.Lint(context));
+            case "coordinators" -> new CommandLine(new CoordinatorsCommand())
+                        .addSubcommand(new CoordinatorsCommand.List(context))
+                        .addSubcommand(new CoordinatorsCommand.Add(context))
+                        .addSubcommand(new CoordinatorsCommand.Remove(context))
+                        .addSubcommand(new CoordinatorsCommand.StepDown(context));
+            case "completion" -> new CompletionCommand(context);
+            case "help" -> new HelpCommand(context);
+            default -> throw new IllegalArgumentException(name);
+        };
     }
 
     /** Arguments and a command's own options come before the options that all commands share. */

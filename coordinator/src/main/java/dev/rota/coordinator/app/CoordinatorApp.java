@@ -1,5 +1,7 @@
 package dev.rota.coordinator.app;
 
+import dev.rota.coordinator.app.common.ConfigOption;
+import dev.rota.coordinator.app.common.DataLayout;
 import dev.rota.coordinator.app.common.ProgramVersion;
 import dev.rota.coordinator.artifact.DirectoryArtifactStore;
 import dev.rota.coordinator.check.ExternalCheckRunner;

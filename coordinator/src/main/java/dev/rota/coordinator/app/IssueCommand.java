@@ -1,5 +1,6 @@
 package dev.rota.coordinator.app;
 
+import dev.rota.coordinator.app.common.DataLayout;
 import dev.rota.coordinator.app.common.ExitCode;
 import dev.rota.coordinator.security.Authority;
 import dev.rota.coordinator.security.Credentials;

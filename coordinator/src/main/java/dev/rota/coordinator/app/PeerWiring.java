@@ -1,5 +1,6 @@
 package dev.rota.coordinator.app;
 
+import dev.rota.coordinator.app.common.ConfigOption;
 import dev.rota.coordinator.app.common.ProgramVersion;
 import dev.rota.coordinator.config.CoordinatorConfig;
 import dev.rota.coordinator.grpc.peer.PeerChannels;

@@ -1,5 +1,7 @@
 package dev.rota.coordinator.app;
 
+import dev.rota.coordinator.app.common.ConfigOption;
+import dev.rota.coordinator.app.common.DataLayout;
 import dev.rota.coordinator.app.common.ExitCode;
 import dev.rota.coordinator.journal.storage.JournalTerm;
 import dev.rota.coordinator.port.JournalException;

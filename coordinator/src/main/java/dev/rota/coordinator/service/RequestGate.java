@@ -15,24 +15,24 @@ import java.util.concurrent.Executor;
 import java.util.function.Function;
 
 /** The steps that operator requests share: role check, read barrier, and building the response off the event loop. Thread-safe. */
-final class RequestGate {
+public final class RequestGate {
     private final ReadBarrier reads;
     private final CoordinatorMembers members;
     private final Executor executor;
 
-    RequestGate(ReadBarrier reads, CoordinatorMembers members, Executor executor) {
+    public RequestGate(ReadBarrier reads, CoordinatorMembers members, Executor executor) {
         this.reads = reads;
         this.members = members;
         this.executor = executor;
     }
 
     /** The work of a request, given the operator's name. */
-    interface Handler<T> {
+    public interface Handler<T> {
         T serve(String by) throws Refusal;
     }
 
     /** Returns the name of the caller, who must be an operator with at least that role. */
-    static String authorize(Identity caller, Role required) throws Refusal {
+    public static String authorize(Identity caller, Role required) throws Refusal {
         if (caller instanceof Identity.Operator operator && operator.role().includes(required)) {
             return operator.name();
         }
@@ -40,7 +40,7 @@ final class RequestGate {
                 Refusal.Kind.DENIED, caller + " may not do this; the role " + required.label() + " is needed");
     }
 
-    void requireLeader() throws Refusal {
+    public void requireLeader() throws Refusal {
         if (!members.leads()) {
             throw members.notLeader();
         }
@@ -61,7 +61,7 @@ final class RequestGate {
     }
 
     /** Serves a caller who has the role; any refusal fails the future. */
-    <T> CompletableFuture<T> call(Identity caller, Role role, Handler<CompletableFuture<T>> handler) {
+    public <T> CompletableFuture<T> call(Identity caller, Role role, Handler<CompletableFuture<T>> handler) {
         try {
             return handler.serve(authorize(caller, role));
         } catch (Refusal e) {
@@ -70,17 +70,17 @@ final class RequestGate {
     }
 
     /** Builds the response on a worker, because results complete on the loop or on a network thread. */
-    <A, T> CompletableFuture<T> respond(CompletableFuture<A> result, Function<A, T> view) {
+    public <A, T> CompletableFuture<T> respond(CompletableFuture<A> result, Function<A, T> view) {
         return result.thenApplyAsync(view, executor);
     }
 
     /** A linearizable read: it sees everything committed before the call. */
-    <T> CompletableFuture<T> read(Identity caller, Futures.Refusable<T> query) {
+    public <T> CompletableFuture<T> read(Identity caller, Futures.Refusable<T> query) {
         return call(caller, Role.VIEWER, by -> respond(reads.fresh(), done -> Futures.unchecked(query)));
     }
 
     /** A read that any member answers while there is no leader to redirect to. {@code view} learns whether a majority confirmed it. */
-    <T> CompletableFuture<T> readEvenIfStale(Identity caller, Function<Boolean, T> view) {
+    public <T> CompletableFuture<T> readEvenIfStale(Identity caller, Function<Boolean, T> view) {
         return call(
                 caller,
                 Role.VIEWER,

@@ -4,6 +4,7 @@ import dev.rota.coordinator.security.Identity;
 import io.grpc.Context;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
+import java.security.cert.X509Certificate;
 import java.util.Optional;
 
 /** Provides and authorizes the current caller's identity. Valid only on the thread serving the call. */
@@ -11,7 +12,14 @@ public final class Callers {
     /** Set by {@link IdentityInterceptor} for every call. */
     public static final Context.Key<Identity> IDENTITY = Context.key("rota-identity");
 
+    static final Context.Key<X509Certificate> CERTIFICATE = Context.key("rota-certificate");
+
     private Callers() {}
+
+    /** The caller's verified certificate; empty outside of a call, and for an enrolment. */
+    public static Optional<X509Certificate> certificate() {
+        return Optional.ofNullable(CERTIFICATE.get());
+    }
 
     /** The caller; empty outside of a call. */
     public static Optional<Identity> current() {

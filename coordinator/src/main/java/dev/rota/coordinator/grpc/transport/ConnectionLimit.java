@@ -1,6 +1,7 @@
 package dev.rota.coordinator.grpc.transport;
 
 import io.grpc.Attributes;
+import io.grpc.Grpc;
 import io.grpc.Metadata;
 import io.grpc.ServerCall;
 import io.grpc.ServerCallHandler;
@@ -13,6 +14,9 @@ import java.util.concurrent.atomic.AtomicInteger;
 final class ConnectionLimit extends ServerTransportFilter implements ServerInterceptor {
     private static final Attributes.Key<Boolean> OVER_LIMIT = Attributes.Key.create("rota-over-limit");
 
+    /** Strangers must not use up the connections of agents and operators. */
+    private static final Attributes.Key<Boolean> ANONYMOUS = Attributes.Key.create("rota-anonymous");
+
     private final int maximum;
     private final AtomicInteger open = new AtomicInteger();
 
@@ -22,6 +26,9 @@ final class ConnectionLimit extends ServerTransportFilter implements ServerInter
 
     @Override
     public Attributes transportReady(Attributes attributes) {
+        if (attributes.get(Grpc.TRANSPORT_ATTR_SSL_SESSION) != null && IdentityInterceptor.certificate(attributes).isEmpty()) {
+            return attributes.toBuilder().set(ANONYMOUS, true).build();
+        }
         return open.incrementAndGet() > maximum
                 ? attributes.toBuilder().set(OVER_LIMIT, true).build()
                 : attributes;
@@ -29,7 +36,9 @@ final class ConnectionLimit extends ServerTransportFilter implements ServerInter
 
     @Override
     public void transportTerminated(Attributes attributes) {
-        open.decrementAndGet();
+        if (attributes == null || attributes.get(ANONYMOUS) == null) {
+            open.decrementAndGet();
+        }
     }
 
     @Override

@@ -34,7 +34,7 @@ public final class GrpcCalls {
         reply(to, method.apply(Callers.require(), request));
     }
 
-    private static <A> void reply(StreamObserver<A> to, CompletableFuture<A> response) {
+    public static <A> void reply(StreamObserver<A> to, CompletableFuture<A> response) {
         end(to, response.thenAccept(to::onNext));
     }
 

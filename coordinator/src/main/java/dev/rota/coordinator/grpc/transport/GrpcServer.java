@@ -6,7 +6,9 @@ import dev.rota.coordinator.security.VerifiedCertificateCache;
 import dev.rota.net.TlsCredentials;
 import io.grpc.BindableService;
 import io.grpc.Server;
+import io.grpc.ServerInterceptor;
 import io.grpc.ServerInterceptors;
+import io.grpc.ServerServiceDefinition;
 import io.grpc.netty.shaded.io.grpc.netty.GrpcSslContexts;
 import io.grpc.netty.shaded.io.grpc.netty.NettyServerBuilder;
 import io.grpc.netty.shaded.io.netty.handler.ssl.ClientAuth;
@@ -17,6 +19,7 @@ import io.grpc.netty.shaded.io.netty.handler.ssl.SslProvider;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.LinkedBlockingQueue;
@@ -25,7 +28,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /**
- * Serves gRPC over TLS 1.3. Every client must present a certificate from the authority that carries a Rota identity.
+ * Serves gRPC over TLS 1.3. Every client must present a certificate from the authority that carries a Rota identity,
+ * except to enrol.
  */
 public final class GrpcServer implements AutoCloseable {
     /** Biggest message that is accepted. */
@@ -68,13 +72,20 @@ public final class GrpcServer implements AutoCloseable {
      *
      * @param listen where; port 0 takes a free one
      * @param known clients' certificates that need not be looked at again
+     * @param interceptors see each call in this order, once the caller is identified and before a stranger is refused
      * @throws IOException when the port is taken, a file cannot be read, or the key is open to others
      */
     public static GrpcServer start(
-            InetSocketAddress listen, TlsFiles tls, VerifiedCertificateCache known, List<BindableService> services)
+            InetSocketAddress listen,
+            TlsFiles tls,
+            VerifiedCertificateCache known,
+            List<BindableService> services,
+            List<ServerInterceptor> interceptors)
             throws IOException {
         PrivateFiles.requirePrivate(tls.key());
-        SslContext context = context(tls, known);
+        List<ServerServiceDefinition> definitions = services.stream().map(BindableService::bindService).toList();
+        boolean enrols = definitions.stream().anyMatch(d -> AuthenticationGuard.isOpen(d.getServiceDescriptor().getName()));
+        SslContext context = context(tls, known, enrols ? ClientAuth.OPTIONAL : ClientAuth.REQUIRE);
         ExecutorService calls = threads();
         ServerSockets sockets = new ServerSockets();
         ConnectionLimit limit = new ConnectionLimit(MAX_CONNECTIONS);
@@ -94,9 +105,10 @@ public final class GrpcServer implements AutoCloseable {
                 .maxConnectionIdle(MAX_IDLE_SECONDS, TimeUnit.SECONDS)
                 .addTransportFilter(limit);
         sockets.configure(builder);
-        // The interceptor named last is asked first.
-        services.forEach(
-                service -> builder.addService(ServerInterceptors.intercept(service, new IdentityInterceptor(), limit)));
+        List<ServerInterceptor> chain = new ArrayList<>(List.of(limit, new IdentityInterceptor()));
+        chain.addAll(interceptors);
+        chain.add(new AuthenticationGuard());
+        definitions.forEach(service -> builder.addService(ServerInterceptors.interceptForward(service, chain)));
         try {
             return new GrpcServer(builder.build().start(), calls, sockets);
         } catch (IOException e) {
@@ -107,6 +119,13 @@ public final class GrpcServer implements AutoCloseable {
                             + (e.getCause() == null ? e : e.getCause()).getMessage(),
                     e);
         }
+    }
+
+    /** Starts serving without further interceptors. */
+    public static GrpcServer start(
+            InetSocketAddress listen, TlsFiles tls, VerifiedCertificateCache known, List<BindableService> services)
+            throws IOException {
+        return start(listen, tls, known, services, List.of());
     }
 
     private static ExecutorService threads() {
@@ -128,16 +147,16 @@ public final class GrpcServer implements AutoCloseable {
      */
     public static void check(TlsFiles tls) throws IOException {
         PrivateFiles.requirePrivate(tls.key());
-        context(tls, VerifiedCertificateCache.none());
+        context(tls, VerifiedCertificateCache.none(), ClientAuth.REQUIRE);
     }
 
-    private static SslContext context(TlsFiles tls, VerifiedCertificateCache known) throws IOException {
+    private static SslContext context(TlsFiles tls, VerifiedCertificateCache known, ClientAuth clients) throws IOException {
         TlsCredentials credentials = new TlsCredentials(tls.ca(), tls.certificate(), tls.key(), Instant.now());
         credentials.verify(TlsCredentials.Usage.SERVER);
         try {
             SslContextBuilder builder = SslContextBuilder.forServer(credentials.key(), credentials.chain())
                     .trustManager(AuthorityTrust.in(tls.ca(), known))
-                    .clientAuth(ClientAuth.REQUIRE);
+                    .clientAuth(clients);
             GrpcSslContexts.configure(builder, OpenSsl.isAvailable() ? SslProvider.OPENSSL : SslProvider.JDK);
             return builder.protocols("TLSv1.3").build();
         } catch (IllegalArgumentException e) {

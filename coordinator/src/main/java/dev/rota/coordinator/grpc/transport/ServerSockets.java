@@ -21,6 +21,7 @@ final class ServerSockets implements AutoCloseable {
     private final EventLoopGroup serving =
             group("serve", Math.max(2, Runtime.getRuntime().availableProcessors()));
     private final HandshakeGate gate = new HandshakeGate();
+    private final AnonymousConnections anonymous = new AnonymousConnections();
 
     private static EventLoopGroup group(String name, int threads) {
         IoHandlerFactory handlers = Epoll.isAvailable() ? EpollIoHandler.newFactory() : NioIoHandler.newFactory();
@@ -33,13 +34,13 @@ final class ServerSockets implements AutoCloseable {
         builder.bossEventLoopGroup(accepting)
                 .workerEventLoopGroup(serving)
                 .channelFactory(this::open)
-                .addTransportFilter(gate);
+                .addTransportFilter(gate)
+                .addTransportFilter(anonymous);
     }
 
     private ServerChannel open() {
-        return Epoll.isAvailable()
-                ? gate.guard(new EpollServerSocketChannel())
-                : gate.guard(new NioServerSocketChannel());
+        ServerChannel channel = Epoll.isAvailable() ? new EpollServerSocketChannel() : new NioServerSocketChannel();
+        return anonymous.observe(gate.guard(channel));
     }
 
     /** Ends the threads; the server must have stopped before. */

@@ -1,4 +1,4 @@
-package dev.rota.coordinator.app;
+package dev.rota.coordinator.app.common;
 
 import dev.rota.coordinator.config.CoordinatorConfig;
 import dev.rota.coordinator.grpc.transport.TlsFiles;
@@ -6,7 +6,7 @@ import java.nio.file.Path;
 import picocli.CommandLine.Option;
 
 /** The option that names the configuration file. */
-final class ConfigOption {
+public final class ConfigOption {
     @Option(
             names = "--config",
             required = true,
@@ -15,17 +15,17 @@ final class ConfigOption {
     private Path file;
 
     @SuppressWarnings("NullAway.Init") // set by picocli before anything is called
-    ConfigOption() {}
+    public ConfigOption() {}
 
-    CoordinatorConfig load() {
+    public CoordinatorConfig load() {
         return CoordinatorConfig.load(file);
     }
 
-    Path file() {
+    public Path file() {
         return file;
     }
 
-    static TlsFiles tls(CoordinatorConfig config) {
+    public static TlsFiles tls(CoordinatorConfig config) {
         return new TlsFiles(
                 config.tls().ca(), config.tls().certificate(), config.tls().key());
     }

@@ -1,36 +1,36 @@
-package dev.rota.coordinator.app;
+package dev.rota.coordinator.app.common;
 
 import java.nio.file.Path;
 
 /** The paths inside the coordinator's data directory. */
-final class DataLayout {
+public final class DataLayout {
     private DataLayout() {}
 
-    static Path authority(Path data) {
+    public static Path authority(Path data) {
         return data.resolve("ca");
     }
 
-    static Path tls(Path data) {
+    public static Path tls(Path data) {
         return data.resolve("tls");
     }
 
-    static Path journal(Path data) {
+    public static Path journal(Path data) {
         return data.resolve("journal");
     }
 
-    static Path artifacts(Path data) {
+    public static Path artifacts(Path data) {
         return data.resolve("artifacts");
     }
 
-    static Path logs(Path data) {
+    public static Path logs(Path data) {
         return data.resolve("logs");
     }
 
-    static Path knownCertificates(Path data) {
+    public static Path knownCertificates(Path data) {
         return data.resolve("known-certificates");
     }
 
-    static Path notifications(Path data) {
+    public static Path notifications(Path data) {
         return data.resolve("notifications");
     }
 }
