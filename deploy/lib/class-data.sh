@@ -1,21 +1,29 @@
 #!/usr/bin/env bash
-# class-data.sh [TREE]: creates the class-data archives that the launchers of a built source tree use to start faster. It records the
-# classes that a coordinator, an agent and the CLI load in a short run on loopback.
-# The programs work without archives, so a failure is a warning. ClassDataIT fails if they are missing.
+# class-data.sh [DIR]: creates the class-data archives that the launchers use to start faster. It records the classes that a coordinator,
+# an agent and the CLI load during a rollout on loopback.
+# DIR is a built source tree (default: this one), or an installation with bin/, lib/PART/ and optionally runtime/. The tree can be moved
+# afterwards, but its jars must keep their modification times, and no jar may be newer than its archive.
+# In a source tree a failure is a warning, because the programs work without archives; ClassDataIT fails if they are missing.
 set -euo pipefail
 tree=$(cd "${1:-$(dirname "$0")/../..}" && pwd -P)
-bin=$tree/deploy/bin
-work=$(mktemp -d "$tree/cli/target/class-data.XXXXXX")
+if [ -d "$tree/lib/cli" ]; then
+    bin=$tree/bin homes=lib/PART failure=1
+    work=$(mktemp -d "$tree/class-data.XXXXXX")
+else
+    bin=$tree/deploy/bin homes=PART/target failure=0
+    work=$(mktemp -d "$tree/cli/target/class-data.XXXXXX")
+fi
 
 finish() {
     local code=$? pid
     for pid in $(jobs -pr); do kill -KILL "$pid" || true; done
     if [ "$code" != 0 ]; then
         tail -n 10 "$work"/*.log >&2 || true
-        echo "class-data: warning: the archives could not be created; the programs will start more slowly" >&2
+        echo "class-data: the archives could not be created; the programs will start more slowly" >&2
+        code=$failure
     fi
     rm -rf "$work"
-    exit 0
+    exit "$code"
 }
 trap finish EXIT
 trap 'exit 130' INT TERM
@@ -30,23 +38,56 @@ await_line() {
     done
 }
 
+# recording PART.NAME: the JVM options that write the loaded classes to PART.NAME.classes
+recording() {
+    echo "-XX:TieredStopAtLevel=1 -XX:DumpLoadedClassList=$1.classes"
+}
+
+calls=0
+rota() {
+    calls=$((calls + 1))
+    ROTA_JAVA_OPTS=$(recording "cli.$calls") timeout 120 "$bin/rota" "$@" > cli.log 2>&1
+}
+
+# dump PART PROGRAM
+dump() {
+    # Ids are local to one list, and only the classes of custom loaders need them.
+    sed '/ source: /d; s/ id: [0-9]*$//' "$1".*.classes | awk '!seen[$0]++' > "$1.list"
+    ROTA_JAVA_OPTS="-Xshare:dump -XX:SharedClassListFile=$1.list -XX:SharedArchiveFile=$1.jsa -Xmx256m -XX:MaxMetaspaceSize=256m" \
+        "$bin/$2" > "dump-$1.log" 2>&1
+    chmod 0644 "$1.jsa"
+    # Renamed once complete: the JVM ignores an outdated archive, but can crash on a partial one.
+    mv -f "$1.jsa" "$tree/${homes/PART/$1}/rota-$1.jsa"
+}
+
 cd "$work"
-# The JVM cannot record an archive while it uses one.
-rm -f "$tree"/{agent,cli,coordinator}/target/rota-*.jsa
-mkdir recipes
-cat > recipes/idle.yaml << 'END'
+for part in agent cli coordinator; do
+    rm -f "$tree/${homes/PART/$part}/rota-$part.jsa"
+done
+mkdir -p recipes product/1.0 release
+echo 1.0 > product/1.0/version
+ln -s 1.0 product/current
+echo 1.1 > release/version
+tar -czf release.tar.gz -C release version
+cat > recipes/idle.yaml << END
 format: 1
 recipe: idle
-clustered: false
 version:
-  detect: {run: [echo, "1.0"], capture: '(?<version>[0-9.]+)'}
+  detect: {run: [cat, "$work/product/current/version"], capture: '(?<version>[0-9.]+)'}
 path: {rule: direct}
-installed: /nonexistent
+members: {run: [echo, n1], each: '(?<member>\\S+)'}
+installed: "$work/product/current"
 health: [{run: ["true"]}]
+gate: {stable: 0s, retry: 20s}
 phases:
-  stop: {do: [{run: ["true"]}]}
-  install: {do: [{run: ["true"]}]}
+  stage: {do: [{fetch: artifact}, {unpack: {from: "\${artifact.file}", to: "$work/product/\${release.version}"}}]}
+  check: {do: [{run: [echo, checked]}]}
+  drain: {do: [{run: ["true"]}]}
+  stop: {do: [{run: ["true"], until: [{run: ["true"]}]}]}
+  install: {do: [{link: {path: "$work/product/current", to: "$work/product/\${release.version}"}}]}
   start: {do: [{run: ["true"]}]}
+  verify: {do: [{run: ["true"]}]}
+  undrain: {do: [{run: ["true"]}]}
 END
 cat > coordinator.yaml << END
 name: training
@@ -57,32 +98,37 @@ clusters: {idle: {recipe: idle, nodes: [{name: n1}]}}
 END
 
 export ROTA_JAVA_OPTS=-XX:TieredStopAtLevel=1
-"$bin/rota-coordinator" init --data data --name training --address 127.0.0.1 > setup.log
-ROTA_JAVA_OPTS=-XX:ArchiveClassesAtExit=coordinator.jsa "$bin/rota-coordinator" serve --config coordinator.yaml > coordinator.log 2>&1 &
+"$bin/rota-coordinator" init --data data --name training --address 127.0.0.1 > setup.log 2>&1
+ROTA_JAVA_OPTS=$(recording coordinator.serve) "$bin/rota-coordinator" serve --config coordinator.yaml > coordinator.log 2>&1 &
 coordinator=$!
-"$bin/rota-coordinator" issue agent n1 --data data --out n1 >> setup.log
-"$bin/rota-coordinator" issue operator training --role viewer --data data --out operator >> setup.log
+"$bin/rota-coordinator" issue agent n1 --data data --out n1 >> setup.log 2>&1
+"$bin/rota-coordinator" issue operator training --role admin --data data --out operator >> setup.log 2>&1
 await_line "$coordinator" coordinator.log ' serves on '
-address=$(sed -n 's/.* serves on //p' coordinator.log)
+ROTA_COORDINATOR=$(sed -n 's/.* serves on //p' coordinator.log)
+export ROTA_COORDINATOR ROTA_IDENTITY=$work/operator
 
 cat > agent.yaml << END
 node: n1
-coordinators: ["$address"]
+coordinators: ["$ROTA_COORDINATOR"]
 data: "$work/agent"
 tls: {ca: "$work/n1/ca.pem", cert: "$work/n1/cert.pem", key: "$work/n1/key.pem"}
 recipe: idle
 recipes: "$work/recipes"
 END
-ROTA_JAVA_OPTS=-XX:ArchiveClassesAtExit=agent.jsa "$bin/rota-agent" run --config agent.yaml > agent.log 2>&1 &
+ROTA_JAVA_OPTS=$(recording agent.run) "$bin/rota-agent" run --config agent.yaml > agent.log 2>&1 &
 agent=$!
-ROTA_JAVA_OPTS=-XX:ArchiveClassesAtExit=cli.jsa ROTA_COORDINATOR=$address ROTA_IDENTITY=$work/operator \
-    "$bin/rota" nodes idle --output json > cli.log 2>&1
+rota releases add idle 1.1 --file release.tar.gz
 await_line "$agent" agent.log 'connected to .*, term'
+rota plan idle --to 1.1
+rota apply "$(sed -n 's/.*rota apply \([0-9a-f]*\).*/\1/p' cli.log | tail -n 1)" --wait
+rota status
+rota nodes idle --output json
 kill "$agent" "$coordinator"
 wait "$agent" || [ $? = 143 ]
 wait "$coordinator" || [ $? = 143 ]
 
-# Renamed once complete: the JVM ignores an outdated archive, but can crash on a partial one.
-for module in agent cli coordinator; do
-    mv "$module.jsa" "$tree/$module/target/rota-$module.jsa"
-done
+dump coordinator rota-coordinator &
+coordinator=$!
+dump cli rota
+dump agent rota-agent
+wait "$coordinator"

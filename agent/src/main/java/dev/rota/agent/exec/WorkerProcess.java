@@ -2,10 +2,12 @@ package dev.rota.agent.exec;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import java.io.File;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
+import java.util.StringJoiner;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
@@ -42,7 +44,7 @@ public final class WorkerProcess {
             }
         }
         command.add("-D" + PARENT + "=" + ProcessHandle.current().pid());
-        command.addAll(List.of("-cp", System.getProperty("java.class.path"), main.getName()));
+        command.addAll(List.of("-cp", classPath(), main.getName()));
         command.addAll(arguments);
         ProcessBuilder builder = new ProcessBuilder(command).redirectErrorStream(true);
         builder.environment().keySet().removeAll(Set.of("JAVA_TOOL_OPTIONS", "JDK_JAVA_OPTIONS", "_JAVA_OPTIONS"));
@@ -60,6 +62,15 @@ public final class WorkerProcess {
         } finally {
             process.destroyForcibly().waitFor();
         }
+    }
+
+    /** The launcher names the jars through a file descriptor, which the worker does not inherit. */
+    private static String classPath() throws IOException {
+        StringJoiner entries = new StringJoiner(File.pathSeparator);
+        for (String entry : System.getProperty("java.class.path").split(File.pathSeparator, -1)) {
+            entries.add(new File(entry).getCanonicalPath());
+        }
+        return entries.toString();
     }
 
     /** Called by the worker. It polls, because a thread blocked on a pipe delays the exit of a JVM by 300 ms. */

@@ -6,7 +6,10 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -35,6 +38,24 @@ class LauncherTest {
     @Test
     void aPipeIsNotInteractive() throws IOException, InterruptedException {
         assertThat(jvmArguments("status")).contains("-Drota.interactive=false");
+    }
+
+    @Test
+    void theBundledRuntimeIsPreferredToJavaHome() throws IOException, InterruptedException {
+        Path runtime = Files.createDirectories(home.resolve("runtime/bin"));
+        Path java = Files.writeString(runtime.resolve("java"), "#!/bin/sh\necho bundled\n");
+        Files.setPosixFilePermissions(java, PosixFilePermissions.fromString("rwx------"));
+        assertThat(jvmArguments("status")).containsExactly("bundled");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"-1, false", "1, true"})
+    void anArchiveOlderThanAJarIsLeftOut(int days, boolean used) throws IOException, InterruptedException {
+        Path archive = Files.createFile(
+                Files.createDirectories(home.resolve("lib/cli")).resolve("rota-cli.jsa"));
+        Files.setLastModifiedTime(archive, FileTime.from(Instant.now().plus(days, ChronoUnit.DAYS)));
+        assertThat(jvmArguments("status").contains("-XX:SharedArchiveFile=" + archive.toRealPath()))
+                .isEqualTo(used);
     }
 
     /** Runs a copy of the launcher with a {@code java} that prints its arguments. */
