@@ -20,6 +20,7 @@ usage: hosts.sh check                        install the tools; exit with 77 if 
        hosts.sh image IMAGE                  build an image unless it is cached, and print its directory
        hosts.sh up SITE IMAGE [OPTION...] HOST...
                                              create the directory SITE and boot hosts at $subnet.11, .12, ...
+           --bare                            give the hosts neither Java nor Rota
            --bind DIR                        share DIR with every host, writable, at the same path
            --owner PID                       remove the site when this process ends
            --here                            put the bridge into the current network namespace, which must be empty
@@ -149,11 +150,10 @@ bind_programs() {
 }
 
 create_hosts() {
-    local host upper java number=10
-    java=$(bind_programs)
+    local host upper number=10
     printf '127.0.0.1 localhost\n::1 localhost\n%s.1 machine\n' "$subnet" > "$site/names"
     for host in "$@"; do
-        mkdir -p "$site/hosts/$host"/{root,upper/{etc,usr/local/bin,usr/lib/rota}}
+        mkdir -p "$site/hosts/$host"/{root,upper/etc}
         echo $((++number)) > "$site/hosts/$host/number"
         echo "$subnet.$number $host" >> "$site/names"
     done
@@ -163,6 +163,15 @@ create_hosts() {
         cp "$site/names" "$upper/etc/hosts"
         : > "$upper/etc/resolv.conf"
         tr -d - < /proc/sys/kernel/random/uuid > "$upper/etc/machine-id"
+    done
+}
+
+link_programs() {
+    local host upper java
+    java=$(bind_programs)
+    for host in "$@"; do
+        upper=$site/hosts/$host/upper
+        mkdir -p "$upper"/usr/{local/bin,lib/rota}
         ln -s "$java" /opt/rota/deploy/bin/{rota,rota-agent,rota-coordinator} "$upper/usr/local/bin/"
         ln -s /opt/rota/deploy/bin "$upper/usr/lib/rota/bin"
     done
@@ -217,7 +226,7 @@ has_booted() {
 }
 
 up() {
-    local directory=$1 name=$2 shared='' owner='' here='' root host
+    local directory=$1 name=$2 shared='' owner='' here='' bare='' root host
     shift 2
     while [[ ${1:-} == --* ]]; do
         case $1 in
@@ -232,6 +241,7 @@ up() {
                 shift
                 ;;
             --here) here=yes ;;
+            --bare) bare=yes ;;
             *) usage "unknown option $1" ;;
         esac
         shift
@@ -255,6 +265,7 @@ up() {
     mkdir -m 1777 "$site/shared"
     echo "$shared--bind=$site/shared:/shared" > "$site/binds"
     create_hosts "$@"
+    [ -n "$bare" ] || link_programs "$@"
     start_bridge "$here"
     for host in "$@"; do power_on "$host"; done
     for host in "$@"; do await "$host has booted" has_booted "$host"; done

@@ -34,7 +34,19 @@ public final class SystemdHosts implements Network, AutoCloseable {
      * @throws Unavailable if this machine cannot run them
      */
     public void up(String image, boolean outliveJvm) throws IOException, InterruptedException, Unavailable {
-        List<String> command = harness("up", image);
+        up(harness("up", image), outliveJvm);
+    }
+
+    /**
+     * Boots hosts that have neither Java nor Rota. They end with this JVM.
+     *
+     * @throws Unavailable if this machine cannot run them
+     */
+    public void upBare(String image) throws IOException, InterruptedException, Unavailable {
+        up(harness("up", image, "--bare"), false);
+    }
+
+    private void up(List<String> command, boolean outliveJvm) throws IOException, InterruptedException, Unavailable {
         if (!outliveJvm) {
             command.addAll(
                     List.of("--owner", String.valueOf(ProcessHandle.current().pid())));
