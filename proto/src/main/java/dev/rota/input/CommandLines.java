@@ -33,6 +33,11 @@ public final class CommandLines {
 
     /** Returns the exit code. Path arguments are read by {@link UserPaths}. */
     public static int execute(CommandLine program, String... arguments) {
+        String manuals = System.getProperty(Manuals.PROPERTY);
+        if (manuals != null) {
+            Manuals.write(program, Path.of(manuals));
+            return CommandLine.ExitCode.OK;
+        }
         CommandLines line = new CommandLines(program);
         try {
             for (String argument : arguments) {

@@ -1,0 +1,122 @@
+#!/usr/bin/env bash
+# Builds Rota's packages for this machine's architecture. See deploy/doc/reference/packages.md.
+set -euo pipefail
+shopt -s inherit_errexit nullglob
+umask 022
+export LC_ALL=C.UTF-8
+
+repo=$(cd "$(dirname "$0")/.." && pwd -P)
+packaging=$repo/deploy/packaging
+# shellcheck source=deploy/lib/build.sh
+. "$repo/deploy/lib/build.sh"
+# shellcheck source=deploy/packaging/tree.sh
+. "$packaging/tree.sh"
+# shellcheck source=deploy/packaging/formats.sh
+. "$packaging/formats.sh"
+
+usage() {
+    cat << END
+usage: deploy/package.sh [OPTION...] DIR
+Writes a .deb, an .rpm, a tarball, an SBOM and SHA256SUMS to DIR.
+  --only LIST        build only some of deb,rpm,tar,sbom
+  --version VERSION  label the programs and packages with another version, such as 1.0.1 or 1.1.0-rc1
+  --no-build         package the jars as they are, even if a source is newer
+  --no-class-data    omit the class-data archives: quicker to build, slower to start
+END
+}
+
+refuse() {
+    usage >&2
+    echo "package: $*" >&2
+    exit 2
+}
+
+fail() {
+    echo "package: $*" >&2
+    exit 1
+}
+
+# need PROGRAM DEBIAN_PACKAGE
+need() {
+    command -v "$1" > /dev/null && return
+    if [ "$EUID" != 0 ] || ! command -v apt-get > /dev/null; then
+        echo "package: needs $1. Install it, for example: sudo apt-get install $2" >&2
+        exit 77
+    fi
+    echo "package: installing $2 with apt-get" >&2
+    apt-get -qq update >&2
+    DEBIAN_FRONTEND=noninteractive apt-get -qq -y --no-install-recommends install "$2" >&2
+}
+
+source_version=$(sed -n 's|^  <version>\(.*\)</version>$|\1|p' "$repo/pom.xml")
+label=$source_version formats=(deb rpm tar sbom) compile=yes class_data=yes out=''
+while [ $# -gt 0 ]; do
+    case $1 in
+        --only)
+            [[ ,${2:-} =~ ^(,(deb|rpm|tar|sbom))+$ ]] || refuse "--only takes a comma-separated list of deb, rpm, tar and sbom"
+            IFS=, read -ra formats <<< "$2"
+            shift
+            ;;
+        --version)
+            [[ ${2:-} =~ ^[0-9]+(\.[0-9]+)+(-[0-9A-Za-z][0-9A-Za-z.]*)?$ ]] || refuse "--version takes a version such as 1.0.1 or 1.1.0-rc1"
+            label=$2
+            shift
+            ;;
+        --no-build) compile='' ;;
+        --no-class-data) class_data='' ;;
+        -h | --help)
+            usage
+            exit 0
+            ;;
+        -*) refuse "unknown option $1" ;;
+        *)
+            [ -z "$out" ] || refuse "name only one directory"
+            out=$1
+            ;;
+    esac
+    shift
+done
+[ -n "$out" ] || refuse "name the directory for the packages"
+mkdir -p "$out"
+[ -w "$out" ] || fail "$out is not writable"
+out=$(CDPATH='' cd "$out" && pwd -P)
+
+need_jdk || exit 77
+for format in "${formats[@]}"; do
+    case $format in
+        deb) need dpkg-deb dpkg ;;
+        rpm) need rpmbuild rpm ;;
+        sbom) need jq jq ;;
+    esac
+done
+jdk=$(readlink -f "$(command -v "${JAVA_HOME:+$JAVA_HOME/bin/}javac")")
+jdk=${jdk%/bin/javac}
+[ -x "$jdk/bin/jlink" ] || fail "the JDK in $jdk has no jlink; set JAVA_HOME to a complete JDK"
+[ -z "$compile" ] || build
+
+# All files get this time. A class-data archive is valid only while the jars keep the time that it recorded.
+SOURCE_DATE_EPOCH=${SOURCE_DATE_EPOCH:-$(git -C "$repo" log -1 --format=%ct 2> /dev/null || stat -c %Y "$repo/pom.xml")}
+export SOURCE_DATE_EPOCH
+
+cache=$repo/deploy/target/package
+mkdir -p "$cache"
+exec 9> "$cache/lock"
+flock 9
+work=$cache/work
+rm -rf "$work"
+mkdir -p "$work/out"
+trap 'rm -rf "$work"' EXIT
+trap 'exit 130' INT TERM
+
+tree=$(installation_tree)
+for format in "${formats[@]}"; do
+    "build_$format"
+done
+
+for file in "$work"/out/*; do
+    mv -f "$file" "$out/"
+    echo "$out/${file##*/}"
+done
+cd "$out"
+sha256sum rota_*.deb rota-*.rpm rota-*.tar.gz rota-*.cdx.json > SHA256SUMS
+echo "$out/SHA256SUMS"

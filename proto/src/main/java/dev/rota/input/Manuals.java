@@ -1,0 +1,36 @@
+package dev.rota.input;
+
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import picocli.AutoComplete;
+import picocli.CommandLine;
+
+/** Writes a program's man page and completion scripts for the packages, laid out like {@code /usr/share}. */
+final class Manuals {
+    /** If this system property names a directory, a program writes its manuals there instead of running a command. */
+    static final String PROPERTY = "rota.manuals";
+
+    private Manuals() {}
+
+    static void write(CommandLine program, Path share) {
+        String name = program.getCommandName();
+        String completion = AutoComplete.bash(name, program);
+        write(share.resolve("man/man1"), name + ".1", ManualPage.of(program));
+        write(share.resolve("bash-completion/completions"), name, completion);
+        // zsh runs this file at the first completion. The script only registers itself for later ones.
+        write(
+                share.resolve("zsh/site-functions"),
+                "_" + name,
+                "#compdef %s\n%s\n_bash_complete -o default -F _complete_%s\n".formatted(name, completion, name));
+    }
+
+    private static void write(Path directory, String name, String text) {
+        try {
+            Files.writeString(Files.createDirectories(directory).resolve(name), text);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+}
