@@ -50,11 +50,12 @@ final class ParameterReader {
                                     + "' is not a valid parameter name: lower-case letters, digits, _ and -, at most 32");
         }
         YamlMap declared = node.map();
-        declared.allowOnly("default", "about");
+        declared.allowOnly("default", "about", "secret");
         return new Recipe.Parameter(
                 name,
                 declared.get("default").map(templates::text),
-                declared.get("about").map(YamlNode::string).orElse(""));
+                declared.get("about").map(YamlNode::string).orElse(""),
+                declared.get("secret").map(YamlNode::bool).orElse(false));
     }
 
     /** Reports a circle once, at the parameter of it that is declared first. */

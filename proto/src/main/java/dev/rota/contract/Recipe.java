@@ -2,6 +2,9 @@ package dev.rota.contract;
 
 import dev.rota.contract.yaml.Nearest;
 import java.time.Duration;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -158,11 +161,22 @@ public record Recipe(
      * @param discover finds values for parameters that are not configured; groups {@code name} and {@code value}
      * @param survey finds facts and warnings for a plan; groups {@code name} and {@code value}
      * @param sql runs the SQL statements of a plan
+     * @param secrets where the product keeps secrets that the agent must redact
      */
-    public record Installation(Optional<Query> discover, Optional<Query> survey, Optional<PhaseSpec> sql) {
-        /** None of the three. */
-        public static final Installation NONE = new Installation(Optional.empty(), Optional.empty(), Optional.empty());
+    public record Installation(
+            Optional<Query> discover, Optional<Query> survey, Optional<PhaseSpec> sql, List<SecretFile> secrets) {
+        /** None of these. */
+        public static final Installation NONE =
+                new Installation(Optional.empty(), Optional.empty(), Optional.empty(), List.of());
     }
+
+    /**
+     * A file on the node that holds secrets.
+     *
+     * @param path a template; the file need not exist
+     * @param pattern found repeatedly, in multi-line mode; the group {@code value} is a secret
+     */
+    public record SecretFile(String path, String pattern) {}
 
     /**
      * What the cluster needs while nodes are down.
@@ -200,6 +214,7 @@ public record Recipe(
     /** The same for a cluster that is configured with a quorum. */
     public Recipe withQuorum() {
         return copy(
+                parameters,
                 phases,
                 new Availability(
                         true,
@@ -225,10 +240,25 @@ public record Recipe(
 
     /** The same with other phases. */
     public Recipe with(Map<Phase, PhaseSpec> others) {
-        return copy(others, availability);
+        return copy(parameters, others, availability);
     }
 
-    private Recipe copy(Map<Phase, PhaseSpec> others, Availability needs) {
+    /** The same, with the same digest, in which these parameters are secret too. */
+    public Recipe withSecrets(Collection<String> names) {
+        Map<String, Parameter> marked = new LinkedHashMap<>(parameters);
+        marked.replaceAll((key, p) -> names.contains(key) ? new Parameter(key, p.defaultValue(), p.about(), true) : p);
+        return copy(Collections.unmodifiableMap(marked), phases, availability);
+    }
+
+    /** The names of the secret parameters. */
+    public List<String> secretParameters() {
+        return parameters.values().stream()
+                .filter(Parameter::secret)
+                .map(Parameter::name)
+                .toList();
+    }
+
+    private Recipe copy(Map<String, Parameter> declared, Map<Phase, PhaseSpec> others, Availability needs) {
         return new Recipe(
                 name,
                 digest,
@@ -246,7 +276,7 @@ public record Recipe(
                 fullStop,
                 downgradeAllowed,
                 dataShared,
-                parameters,
+                declared,
                 environment,
                 user,
                 member,
@@ -311,8 +341,17 @@ public record Recipe(
         }
     }
 
-    /** A value the operator may set in the agent's configuration; without a default it is required. */
-    public record Parameter(String name, Optional<String> defaultValue, String about) {}
+    /**
+     * A value the operator may set in the agent's configuration; without a default it is required.
+     *
+     * @param secret the agent redacts its value
+     */
+    public record Parameter(String name, Optional<String> defaultValue, String about, boolean secret) {
+        /** A parameter that is not secret. */
+        public Parameter(String name, Optional<String> defaultValue, String about) {
+            this(name, defaultValue, about, false);
+        }
+    }
 
     /**
      * What the product's own procedure says where the release notes are silent: whether it goes node by node or stops everything.

@@ -54,6 +54,7 @@ public final class RecipeLint {
         YamlNode root = YamlDocument.parse(text, source);
         Problems problems = new Problems();
         new RecipeWarnings(recipe, root.map(), problems).find();
+        new SecretWarnings(recipe, problems).find(root.map());
         return problems.lines().stream()
                 .map(line -> finding(false, line, source))
                 .toList();

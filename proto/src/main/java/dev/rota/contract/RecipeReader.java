@@ -87,7 +87,8 @@ final class RecipeReader {
                 "scripts",
                 "discover",
                 "survey",
-                "sql");
+                "sql",
+                "secrets");
         required("format").integer(FORMAT, FORMAT);
         boolean clustered = flag("clustered", true);
         YamlMap version = required("version").map();
@@ -143,7 +144,8 @@ final class RecipeReader {
                 new Recipe.Installation(
                         root.get("discover").map(n -> queries.each(n, "name", "value")),
                         root.get("survey").map(n -> queries.each(n, "name", "value")),
-                        root.get("sql").map(new PhaseReader(templates, membersKnown, false)::readSql)),
+                        root.get("sql").map(new PhaseReader(templates, membersKnown, false)::readSql),
+                        root.get("secrets").map(n -> n.list(this::secretFile)).orElse(List.of())),
                 AvailabilityReader.read(root, templates, clustered, membersKnown));
         RecipeRules.check(recipe, root, templates.used());
         if (root.problems().isEmpty()) {
@@ -151,6 +153,14 @@ final class RecipeReader {
             scripts.ifPresent(map -> ScriptReader.refuseUnused(map, templates.used()));
         }
         return recipe;
+    }
+
+    private Recipe.SecretFile secretFile(YamlNode node) {
+        YamlMap map = node.map();
+        map.allowOnly("file", "each");
+        return new Recipe.SecretFile(
+                templates.path(map.require("file")),
+                map.get("each").map(n -> templates.pattern(n, "value")).orElse("^(?<value>.+)$"));
     }
 
     private YamlNode required(String key) {

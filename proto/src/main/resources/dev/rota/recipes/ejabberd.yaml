@@ -59,7 +59,7 @@ parameters:
   api: {default: "", about: "Base address of mod_http_api, if it must answer before a node returns to service."}
   c2s: {default: "", about: "An address (host:port) that must accept connections for the node to be healthy."}
   balancer: {default: "", about: "haproxy's statistics page (a URL) or admin socket (host:port or a path)."}
-  balancer_authorization: {default: "", about: "Authorization header for that page, such as 'Basic cm90YTpzZWNyZXQ='."}
+  balancer_authorization: {secret: true, default: "", about: "Authorization header for that page, such as 'Basic cm90YTpzZWNyZXQ='."}
   balancer_server: {default: "${node.name}", about: The node's name in haproxy.}
   c2s_backend: {default: c2s, about: haproxy's backend for XMPP clients; empty if there is none.}
   http_backend: {default: http, about: haproxy's backend for HTTP; empty if there is none.}
@@ -68,6 +68,11 @@ parameters:
   validate: {default: "yes", about: "no: skip trying the configuration and contributed modules with the staged release."}
   ignored_tables: {default: "", about: "Mnesia tables whose copies may differ, separated by spaces."}
   restarted: {default: "", about: "Modules to restart on every host after a reload, separated by spaces."}
+secrets:
+  - {file: "${state.dir}/private/cookies"}
+  - {file: "${state.dir}/private/sql-passwords"}
+  - {file: "${state.dir}/private/environment", each: '^EJABBERD_MACRO_\w*(?:PASS|SECRET|TOKEN)\w*=(?<value>.+)$'}
+  - {file: "${config_file}", each: '^[ \t]*\w*(?:password|secret): *(["'']?)(?<value>.+?)\1(?: +#.*| *)$'}
 environment:
   ROTA_WORK: "${state.dir}"
   ROTA_STATE: "${state.dir}/private"

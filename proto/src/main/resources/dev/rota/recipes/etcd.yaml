@@ -30,11 +30,13 @@ parameters:
   cert: {default: "", about: File of the client certificate.}
   key: {default: "", about: File of the client certificate's key.}
   # Optional.
-  credentials: {default: "", about: "File with the line USER:PASSWORD, if etcd's authentication is enabled."}
+  credentials: {secret: false, default: "", about: "File with the line USER:PASSWORD, if etcd's authentication is enabled."}
   root: {default: /opt/etcd, about: "Layouts tree and binary: directory of the releases; ${root}/current points to the running one."}
   command: {default: "", about: "Without a unit: a program that runs etcd in the foreground."}
   pid: {default: "", about: "Without a unit: the file with etcd's process id."}
   log: {default: "", about: "Without a unit: the file for the output of the command."}
+secrets:
+  - {file: "${credentials}", each: ':(?<value>.+)$'}
 environment:
   ROTA_LAYOUT: "${layout}"
   ROTA_BIN: "${bin}"

@@ -72,15 +72,20 @@ parameters:
   data: {default: "${root}/data", about: "Directory of uploaded files; set it to the config directory to leave them out of the backup."}
   database: {default: postgres, about: "postgres, or mysql before 11.0."}
   database_name: {default: mattermost, about: "What to dump: for PostgreSQL a connection string without the password, such as 'host=127.0.0.1 user=mmuser dbname=mattermost', for MySQL a name."}
-  database_password: {default: "${root}/config/rota-dump.secret", about: "Password file of PostgreSQL, or option file of MySQL (a section [client] with user and password)."}
+  database_password: {secret: false, default: "${root}/config/rota-dump.secret", about: "Password file of PostgreSQL, or option file of MySQL (a section [client] with user and password)."}
   check_database: {default: "yes", about: "no: skip checking the database's identity, privileges, version and size."}
   page: {default: "${url}/login", about: A page that must work before the node returns to service.}
   proxy: {default: "", about: "Program that is called with drain, drained, undrain or serves and the node's name. drained exits with 0 when the node is out of the proxy and idle, serves when it receives requests."}
-  announce: {default: "", about: "Incoming webhook that is notified before the service stops; empty for none."}
+  announce: {secret: true, default: "", about: "Incoming webhook that is notified before the service stops; empty for none."}
   cluster: {default: "no", about: "yes when high availability is switched on, with two nodes or more."}
-  token: {default: "", about: "Access token of a system administrator, to query the cluster's state."}
+  token: {secret: true, default: "", about: "Access token of a system administrator, to query the cluster's state."}
   releases: {default: "${root}.rota/releases", about: Where releases are unpacked before they are installed.}
   reloads: {default: "${root}.rota/reloads", about: Where a reload saves the plugins that it replaces.}
+secrets:
+  - {file: "${database_password}", each: '^(?:(?:[^\\:\n]|\\.)*+:){4}(?<value>.+)$'}
+  - {file: "${database_password}", each: '(?i)^[ \t]*passw(?:or)?d[ \t]*=[ \t]*(["'']?)(?<value>.+?)\1[ \t]*$'}
+  - {file: "${root}/config/config.json", each: '"DataSource": *"(?:\w+://)?[^:"]*:(?<value>[^"]+)@'}
+  - {file: "${root}/config/config.json", each: '"\w*(?:Password|Secret|SecretAccessKey|EncryptKey)": *"(?<value>(?:[^"\\]|\\.)++)"'}
 member: "${node.name}"
 members: none
 environment:

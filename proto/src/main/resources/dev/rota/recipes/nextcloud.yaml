@@ -34,11 +34,15 @@ parameters:
   data: {default: "${root}/data", about: "Directory of the users' files; the path of the directory config leaves them out of the backup."}
   database: {default: mysql, about: "mysql (also MariaDB), pgsql, or sqlite (one app server only)."}
   database_name: {default: nextcloud, about: "What to dump: for MySQL a name, for PostgreSQL a connection string without the password, such as 'host=127.0.0.1 user=nextcloud dbname=nextcloud', for SQLite the file."}
-  database_password: {default: "${root}/config/rota-dump.secret", about: "Option file of MySQL (a section [client] with user and password), or password file of PostgreSQL."}
+  database_password: {secret: false, default: "${root}/config/rota-dump.secret", about: "Option file of MySQL (a section [client] with user and password), or password file of PostgreSQL."}
   keep_apps: {default: "", about: "Third-party apps that stay enabled during an upgrade, separated by spaces, such as an authentication app."}
   releases: {default: "/var/lib/rota-nextcloud/releases", about: Where releases are unpacked before they are installed.}
   reloads: {default: "/var/lib/rota-nextcloud/reloads", about: "Where apps and backups are unpacked and copied; not shared with other nodes, and writable for the owner."}
   dump: {default: "${reloads}/rota-dump", about: "Where the database is dumped to; app servers must not share it."}
+secrets:
+  - {file: "${database_password}", each: '^(?:(?:[^\\:\n]|\\.)*+:){4}(?<value>.+)$'}
+  - {file: "${database_password}", each: '(?i)^[ \t]*passw(?:or)?d[ \t]*=[ \t]*(["'']?)(?<value>.+?)\1[ \t]*$'}
+  - {file: "${root}/config/config.php", each: '(?:password|passwordsalt|secret)["''] *=> *(["''])(?<value>(?:\\.|(?!\1).)++)\1'}
 user: "${user}"
 environment:
   ROTA_DATABASE_LIB: "${script.database-lib}"

@@ -32,6 +32,10 @@ parameters:
   command: {default: "", about: "Without a unit: a program that runs rabbitmq-server in the foreground."}
   pid: {default: "", about: "Without a unit: RabbitMQ's own pid file."}
   log: {default: "", about: "Without a unit: the file for the output of the command."}
+secrets:
+  - {file: "${state.dir}/cookie"}
+  - {file: "${state.dir}/environment", each: '^RABBITMQ_\w*(?:COOKIE|PASS|PASSWORD)=(?<value>.+)$'}
+  - {file: "${state.dir}/environment", each: '-setcookie +(?<value>\S+)'}
 environment:
   ROTA_STATE: "${state.dir}"
   ROTA_LAYOUT: "${layout}"

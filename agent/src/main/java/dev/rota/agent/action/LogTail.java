@@ -23,7 +23,8 @@ final class LogTail {
             long before = Math.max(0, Files.size(path) - BYTES);
             in.skipNBytes(before);
             String text = new String(in.readNBytes(BYTES), StandardCharsets.UTF_8);
-            return before == 0 ? text : text.substring(text.indexOf('\n') + 1);
+            int secondLine = text.indexOf('\n') + 1;
+            return before == 0 ? text : secondLine == 0 ? "..." + text : text.substring(secondLine);
         }
     }
 }

@@ -3,6 +3,7 @@ package dev.rota.agent.app;
 import dev.rota.agent.config.Settings;
 import dev.rota.agent.file.DurableFiles;
 import dev.rota.agent.job.SelfTest;
+import dev.rota.agent.secret.KnownSecrets;
 import java.io.IOException;
 import java.util.Optional;
 import java.util.concurrent.Callable;
@@ -37,6 +38,7 @@ final class CheckCommand implements Callable<Integer> {
     @Override
     public Integer call() throws IOException, InterruptedException {
         Settings settings = config.load();
+        settings.warnings().forEach(warning -> spec.commandLine().getErr().println("warning: " + warning));
         if (selfTest) {
             tryHost(settings);
             spec.commandLine().getOut().println("self-test passed in " + settings.data());
@@ -54,7 +56,7 @@ final class CheckCommand implements Callable<Integer> {
         Optional<String> problem = LogSilencer.run(() -> SelfTest.run(Wiring.offline(settings)));
         if (problem.isPresent()) {
             throw new IOException(config.file() + " is valid, but this host fails the agent's self-test in "
-                    + settings.data() + ": " + problem.get());
+                    + settings.data() + ": " + KnownSecrets.redactor().text(problem.get()));
         }
     }
 }

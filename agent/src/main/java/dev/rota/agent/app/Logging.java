@@ -1,6 +1,7 @@
 package dev.rota.agent.app;
 
 import dev.rota.agent.file.DurableFiles;
+import dev.rota.agent.secret.KnownSecrets;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
@@ -15,7 +16,7 @@ import java.util.logging.Level;
 import java.util.logging.LogRecord;
 import java.util.logging.Logger;
 
-/** Logs to standard error and, with stack traces, to five rotating 1 MB files in the data directory. */
+/** Logs to standard error and, with stack traces, to five rotating 1 MB files in the data directory. Redacts secrets. */
 final class Logging {
     private static final int FILE_BYTES = 1024 * 1024;
     private static final int FILES = 5;
@@ -64,12 +65,7 @@ final class Logging {
         @Override
         public String format(LogRecord record) {
             Instant at = record.getInstant().truncatedTo(ChronoUnit.MILLIS);
-            StringBuilder line = new StringBuilder()
-                    .append(at)
-                    .append(' ')
-                    .append(record.getLevel().getName())
-                    .append(' ')
-                    .append(formatMessage(record));
+            StringBuilder line = new StringBuilder().append(formatMessage(record));
             Throwable thrown = record.getThrown();
             if (thrown != null && traces) {
                 StringWriter trace = new StringWriter();
@@ -78,7 +74,8 @@ final class Logging {
             } else if (thrown != null) {
                 line.append(": ").append(thrown);
             }
-            return line.append('\n').toString();
+            return at + " " + record.getLevel().getName() + " "
+                    + KnownSecrets.redactor().text(line.toString()) + "\n";
         }
     }
 }

@@ -6,8 +6,8 @@ import dev.rota.agent.action.observe.Survey;
 import dev.rota.agent.config.Settings;
 import dev.rota.agent.job.ContextFactory;
 import java.io.IOException;
-import java.io.PrintWriter;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutorService;
 import picocli.CommandLine.Command;
@@ -22,6 +22,8 @@ import picocli.CommandLine.Spec;
         mixinStandardHelpOptions = true,
         description = "Observe the product once and print the result, without connecting.")
 final class ObserveCommand implements Callable<Integer> {
+    private static final Set<String> MESSAGES = Set.of("healthy", "problems");
+
     @Mixin
     private ConfigOption config;
 
@@ -42,11 +44,17 @@ final class ObserveCommand implements Callable<Integer> {
             ContextFactory contexts = Wiring.offline(settings);
             Optional<String> undiscovered = Wiring.prepareQueries(contexts);
             ProductObserver observer = new ProductObserver(contexts.observation(), pool);
-            PrintWriter out = spec.commandLine().getOut();
-            ProductObserver.describe(observer.observe(replicas, true))
-                    .forEach((name, value) -> out.println(name + ": " + value.replace("\n", "\n  ")));
+            RedactedOutput out = new RedactedOutput(spec.commandLine().getOut());
+            ProductObserver.describe(observer.observe(replicas, true)).forEach((name, value) -> {
+                String line = name + ": " + value.replace("\n", "\n  ");
+                if (MESSAGES.contains(name)) {
+                    out.println(line);
+                } else {
+                    out.printNames(line);
+                }
+            });
             StopChecks.Voters voters = StopChecks.voters(contexts.observation());
-            voters.names().ifPresent(names -> out.println("voters: " + String.join(", ", names)));
+            voters.names().ifPresent(names -> out.printNames("voters: " + String.join(", ", names)));
             voters.problem().ifPresent(out::println);
             if (!contexts.observation().recipe().availability().okToStop().isEmpty()) {
                 String objection = StopChecks.objection(contexts.observation());

@@ -14,7 +14,6 @@ import dev.rota.wire.agent.v1.StepOutcome;
 import dev.rota.wire.agent.v1.StepProgress;
 import dev.rota.wire.agent.v1.StepResult;
 import java.io.IOException;
-import java.io.PrintWriter;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -145,7 +144,7 @@ final class TryCommand implements Callable<Integer> {
     }
 
     private void show(ContextFactory contexts, PhaseTrial trial, Recipe.PhaseSpec found) throws InterruptedException {
-        PrintWriter out = spec.commandLine().getOut();
+        RedactedOutput out = new RedactedOutput(spec.commandLine().getOut());
         String where = found.on() == Recipe.On.PEER ? ", run by a serving peer" : "";
         String once = found.once() ? ", on one node of the cluster only" : "";
         out.println((undo ? "undo of " : "") + "phase " + phase + " of recipe "
@@ -156,8 +155,8 @@ final class TryCommand implements Callable<Integer> {
     }
 
     private int carryOut(ContextFactory contexts, PhaseTrial trial) throws IOException, InterruptedException {
-        PrintWriter out = spec.commandLine().getOut();
-        PrintWriter err = spec.commandLine().getErr();
+        RedactedOutput out = new RedactedOutput(spec.commandLine().getOut());
+        RedactedOutput err = new RedactedOutput(spec.commandLine().getErr());
         if (config != null) {
             List<String> busy = PhaseTrial.inProgress(
                     new DataLayout(contexts.places().data().resolveSibling("")));
@@ -182,7 +181,7 @@ final class TryCommand implements Callable<Integer> {
         }
         String spent = "commands " + result.getCommandMs() + " ms, waiting " + result.getWaitMs() + " ms";
         if (result.getOutcome() == StepOutcome.STEP_OUTCOME_DONE) {
-            new TreeMap<>(result.getFactsMap()).forEach((name, value) -> out.println(name + ": " + value));
+            new TreeMap<>(result.getFactsMap()).forEach((name, value) -> out.printNames(name + ": " + value));
             out.println("done: " + spent);
             return ExitCode.OK.code();
         }
@@ -194,7 +193,7 @@ final class TryCommand implements Callable<Integer> {
         return ExitCode.INTERNAL.code();
     }
 
-    private static void print(StepProgress progress, boolean newAction, PrintWriter out) {
+    private static void print(StepProgress progress, boolean newAction, RedactedOutput out) {
         if (newAction) {
             out.println((progress.getActionIndex() + 1) + "/" + progress.getActionCount() + " " + progress.getAction());
         }

@@ -18,6 +18,9 @@ public final class HomeParameters {
             Recipe recipe, String node, Map<String, String> configured, UnaryOperator<String> at, Problems problems) {
         Map<String, String> values = new LinkedHashMap<>(configured);
         for (Recipe.Parameter parameter : recipe.parameters().values()) {
+            if (parameter.secret()) {
+                continue;
+            }
             String name = parameter.name();
             String written =
                     configured.getOrDefault(name, parameter.defaultValue().orElse(""));

@@ -58,6 +58,22 @@ public final class HostChecks {
         }
     }
 
+    /** Warns about the secrets in a configuration file that everyone can read. An error would stop existing agents. */
+    static List<String> exposedSecrets(Path file, List<String> parameters) {
+        try {
+            if (parameters.isEmpty()
+                    || !Files.getPosixFilePermissions(file).contains(PosixFilePermission.OTHERS_READ)) {
+                return List.of();
+            }
+        } catch (IOException e) {
+            return List.of("cannot check who may read " + file + ": " + e.getMessage());
+        }
+        return parameters.stream()
+                .map(name -> file + " holds the secret '" + name + "' and can be read by every user; run 'chmod 600 "
+                        + file + "', or write " + name + ": {file: PATH}")
+                .toList();
+    }
+
     /** The certificate files can be used together, now. */
     void tls(YamlNode ca, YamlNode cert, YamlNode key, Tls tls, String node) {
         try {

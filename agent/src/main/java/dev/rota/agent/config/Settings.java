@@ -20,6 +20,7 @@ import java.util.TreeMap;
  * @param system how the host's packages are updated, with the values of that recipe's parameters
  * @param earlier earlier revisions of both recipes that accept the configured parameters, with those parameters
  * @param keepBackups of so many hops the backups are kept, at least 1
+ * @param warnings what is valid but unsafe
  */
 public record Settings(
         String node,
@@ -32,7 +33,8 @@ public record Settings(
         Handling system,
         List<Handling> earlier,
         Limits limits,
-        int keepBackups) {
+        int keepBackups,
+        List<String> warnings) {
     /** A recipe with the values of its parameters. */
     public record Handling(Recipe recipe, Map<String, String> parameters) {}
 

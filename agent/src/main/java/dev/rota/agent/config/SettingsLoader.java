@@ -14,7 +14,6 @@ import dev.rota.input.YamlFiles;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -33,10 +32,12 @@ public final class SettingsLoader {
     private static final int DEFAULT_KEEP = 3;
     private static final int MAX_KEEP = 1_000;
 
+    private final Path file;
     private final Path base;
     private final Optional<Recipe> given;
 
     private SettingsLoader(Path file, Optional<Recipe> given) {
+        this.file = file;
         this.given = given;
         this.base = Optional.ofNullable(file.toAbsolutePath().getParent()).orElse(Path.of("/"));
     }
@@ -83,19 +84,24 @@ public final class SettingsLoader {
         Limits limits = map.get("limits").map(SettingsLoader::limits).orElse(DEFAULT_LIMITS);
         int keepBackups = map.get("backups").map(SettingsLoader::keepBackups).orElse(DEFAULT_KEEP);
         Optional<Recipes> recipes = recipes(map, others);
-        Optional<Recipe> recipe = recipes.flatMap(all -> recipe(all, map));
+        ParameterValues own = new ParameterValues(map.get("parameters"), base);
+        ParameterValues ofSystem = new ParameterValues(map.get("system"), base);
+        Optional<Recipe> named = recipes.flatMap(all -> recipe(all, map));
+        Optional<Recipe> recipe = named.map(own::mark);
         Map<String, String> parameters =
-                recipe.map(r -> resolve(r, node, "parameters", map)).orElse(Map.of());
-        if (recipe.isPresent() && recipe.equals(recipes.map(Recipes::system))) {
-            map.get("system").ifPresent(own -> own.problem("with 'recipe: system', put these under 'parameters'"));
+                recipe.map(r -> resolve(r, node, own, "parameters", map)).orElse(Map.of());
+        boolean onlySystem = named.isPresent() && named.equals(recipes.map(Recipes::system));
+        if (onlySystem) {
+            map.get("system").ifPresent(key -> key.problem("with 'recipe: system', put these under 'parameters'"));
         }
-        Optional<Handling> system = recipes.map(Recipes::system)
-                .map(r ->
-                        new Handling(r, recipe.equals(Optional.of(r)) ? parameters : resolve(r, node, "system", map)));
+        Optional<Handling> system = onlySystem
+                ? recipe.map(r -> new Handling(r, parameters))
+                : recipes.map(all -> ofSystem.mark(all.system()))
+                        .map(r -> new Handling(r, resolve(r, node, ofSystem, "system", map)));
         recipe.filter(r -> parameters.keySet().containsAll(r.parameters().keySet()))
                 .ifPresent(r -> checks.user(map.at("recipe"), Settings.user(r, node, parameters), problems));
         throwAll(problems, others);
-        Map<String, String> configured = configured(recipe.orElseThrow(), node, "parameters", map);
+        Map<String, String> configured = configured(recipe.orElseThrow(), node, own, "parameters", map);
         List<Handling> earlier =
                 earlier(recipes.orElseThrow(), recipe.orElseThrow().name(), node, configured);
         if (!recipe.orElseThrow().name().equals(Recipes.SYSTEM)) {
@@ -103,7 +109,7 @@ public final class SettingsLoader {
                     recipes.orElseThrow(),
                     Recipes.SYSTEM,
                     node,
-                    configured(recipes.orElseThrow().system(), node, "system", map)));
+                    configured(system.orElseThrow().recipe(), node, ofSystem, "system", map)));
         }
         return new Settings(
                 node,
@@ -116,7 +122,8 @@ public final class SettingsLoader {
                 system.orElseThrow(),
                 List.copyOf(earlier),
                 limits,
-                keepBackups);
+                keepBackups,
+                HostChecks.exposedSecrets(file, own.inlineSecrets(recipe.orElseThrow())));
     }
 
     /** A revision that would ignore a configured parameter, or miss a required one, was not written for this installation. */
@@ -242,19 +249,16 @@ public final class SettingsLoader {
         return found;
     }
 
-    private static Map<String, String> configured(Recipe recipe, String node, String key, YamlMap map) {
-        Map<String, String> configured = new LinkedHashMap<>();
-        map.get(key)
-                .map(YamlNode::map)
-                .ifPresent(p -> p.keys()
-                        .forEach(name -> configured.put(name, p.require(name).string())));
-        return HomeParameters.expand(recipe, node, configured, positions(key, map), map.problems());
+    private static Map<String, String> configured(
+            Recipe recipe, String node, ParameterValues written, String key, YamlMap map) {
+        return HomeParameters.expand(recipe, node, written.values(), positions(key, map), map.problems());
     }
 
     /** The values of a recipe's parameters; {@code key} has those that are configured. */
-    private static Map<String, String> resolve(Recipe recipe, String node, String key, YamlMap map) {
+    private static Map<String, String> resolve(
+            Recipe recipe, String node, ParameterValues written, String key, YamlMap map) {
         return Parameters.resolve(
-                recipe, node, configured(recipe, node, key, map), positions(key, map), map.problems());
+                recipe, node, configured(recipe, node, written, key, map), positions(key, map), map.problems());
     }
 
     private static UnaryOperator<String> positions(String key, YamlMap map) {

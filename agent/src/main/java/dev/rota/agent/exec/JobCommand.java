@@ -8,6 +8,7 @@ import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -58,6 +59,14 @@ public final class JobCommand {
         // not flushed: after a loss of power the command is gone too, and its traces are not believed
         DurableFiles.directory(directory);
         make("in", command.stdin().orElse(""));
+        if (command.stdin().isPresent() && command.user().ids().isPresent()) {
+            // A command that opens /dev/stdin, as an option file for example, needs permission for the file itself.
+            Files.setAttribute(
+                    directory.resolve("in"),
+                    "unix:uid",
+                    command.user().ids().get().uid());
+        }
+        make("wrapper.err", "");
         make("out", "");
         make("out.tail", "");
         make("rc.slot", "        \n");
@@ -76,9 +85,12 @@ public final class JobCommand {
         return builder.start();
     }
 
+    /** Only for the owner: input and output may hold secrets. */
     private void make(String name, String content) throws IOException {
         try {
-            Files.createFile(directory.resolve(name));
+            Files.createFile(
+                    directory.resolve(name),
+                    PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")));
         } catch (FileAlreadyExistsException e) {
             return;
         }

@@ -1,22 +1,29 @@
 package dev.rota.agent.exec;
 
+import dev.rota.secret.Redactor;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.CharBuffer;
 import java.nio.channels.Channels;
 import java.nio.channels.SeekableByteChannel;
+import java.nio.charset.CodingErrorAction;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.regex.Pattern;
 
-/** Reads the retained output of a {@link JobCommand}: the beginning and, if truncated, the end. */
+/** Reads the retained output of a {@link JobCommand}: the beginning and, if truncated, the end. Marks every gap, for the {@link Redactor}. */
 public final class JobOutput {
     private static final Pattern END = Pattern.compile("\\x1erota-end \\d+ \\d+\\x1e");
-    private static final String CUT = "\n[... output cut ...]\n";
+    private static final String CUT = Redactor.CUT;
 
     private final Path directory;
     private long seenHead;
     private long seenTail;
+    private String seenRotation = "";
+    private byte[] incomplete = new byte[0];
 
     JobOutput(Path directory) {
         this.directory = directory;
@@ -25,12 +32,23 @@ public final class JobOutput {
     /** All that was kept; at most so many bytes of the beginning and as many of the end. */
     public String text(int maxBytes) throws IOException {
         byte[] head = read("out", 0, maxBytes);
-        byte[] older = end("out.tail.1", maxBytes);
+        long headSize = size("out");
+        byte[] rotated = end("out.tail.1", maxBytes);
+        byte[] older = rotated.length > 0 ? rotated : read("out", Math.max(head.length, headSize - maxBytes), maxBytes);
         byte[] newer = end("out.tail", maxBytes);
-        String tail = decode(older) + decode(newer);
-        boolean cut = older.length > 0;
-        String text = decode(head) + (cut ? CUT : "") + tail;
-        return END.matcher(text).replaceAll("");
+        ByteArrayOutputStream all = new ByteArrayOutputStream();
+        // The broken lines get marks of their own, since messages quote single lines.
+        byte[] cut = ("..." + CUT + "...").getBytes(StandardCharsets.UTF_8);
+        all.writeBytes(head);
+        if (rotated.length > 0 || headSize > 2L * maxBytes) {
+            all.writeBytes(cut);
+        }
+        all.writeBytes(older);
+        if (size("out.tail") > maxBytes) {
+            all.writeBytes(cut);
+        }
+        all.writeBytes(newer);
+        return END.matcher(decode(all.toByteArray())).replaceAll("");
     }
 
     /** The last part of what was kept. */
@@ -42,11 +60,34 @@ public final class JobOutput {
     /** What came since the last call, at most so many bytes; the rest is passed over with a mark. */
     public String more(int maxBytes) throws IOException {
         StringBuilder more = new StringBuilder();
+        boolean headIsComplete = size("out.tail") > 0 || !rotation().isEmpty();
         seenHead = more("out", seenHead, maxBytes, more);
-        long tailSize = size("out.tail");
-        seenTail = more(
-                "out.tail", tailSize < seenTail ? 0 : seenTail, maxBytes - Math.min(maxBytes, more.length()), more);
-        return END.matcher(more).replaceAll("");
+        if (!headIsComplete) {
+            return END.matcher(more).replaceAll("");
+        }
+        String rotation = rotation();
+        if (!rotation.equals(seenRotation)) {
+            more.append(CUT);
+            seenRotation = rotation;
+            seenTail = 0;
+        }
+        StringBuilder tail = new StringBuilder();
+        long seen = more("out.tail", seenTail, maxBytes - Math.min(maxBytes, more.length()), tail);
+        if (rotation().equals(rotation)) {
+            more.append(tail);
+            seenTail = seen;
+        }
+        return END.matcher(more).replaceAll("").replace(CUT + CUT, CUT);
+    }
+
+    /** Changes whenever the wrapper moves the tail aside. */
+    private String rotation() throws IOException {
+        try {
+            return Files.readAttributes(directory.resolve("out.tail.1"), "fileKey,size,lastModifiedTime")
+                    .toString();
+        } catch (NoSuchFileException e) {
+            return "";
+        }
     }
 
     private long more(String file, long seen, int maxBytes, StringBuilder into) throws IOException {
@@ -55,11 +96,28 @@ public final class JobOutput {
             long from = seen;
             if (size - seen > maxBytes) {
                 into.append(CUT);
+                incomplete = new byte[0];
                 from = size - Math.max(0, maxBytes - CUT.length());
             }
-            into.append(decode(read(file, from, (int) (size - from))));
+            into.append(decodeNext(read(file, from, (int) (size - from))));
         }
         return Math.max(size, seen);
+    }
+
+    /** Keeps the first bytes of a character until the others arrive. */
+    private String decodeNext(byte[] bytes) {
+        ByteBuffer in = ByteBuffer.allocate(incomplete.length + bytes.length)
+                .put(incomplete)
+                .put(bytes)
+                .flip();
+        CharBuffer out = CharBuffer.allocate(in.remaining());
+        var unused = StandardCharsets.UTF_8
+                .newDecoder()
+                .onMalformedInput(CodingErrorAction.REPLACE)
+                .decode(in, out, false);
+        incomplete = new byte[in.remaining()];
+        in.get(incomplete);
+        return out.flip().toString();
     }
 
     private byte[] end(String file, int maxBytes) throws IOException {

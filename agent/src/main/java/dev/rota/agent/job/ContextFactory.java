@@ -8,6 +8,7 @@ import dev.rota.agent.action.api.TemplateExpander;
 import dev.rota.agent.exec.RunAs;
 import dev.rota.agent.file.DurableFiles;
 import dev.rota.agent.job.store.JobId;
+import dev.rota.agent.secret.KnownSecrets;
 import dev.rota.contract.Recipe;
 import dev.rota.contract.Template;
 import dev.rota.contract.Values;
@@ -19,6 +20,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Clock;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -93,13 +96,23 @@ public record ContextFactory(
     }
 
     /**
-     * Updates the discovered parameters when that is due.
+     * Updates the discovered parameters when that is due, and the known secrets.
      *
      * @param force also if the last attempt is recent
      * @return why the last attempt failed
      */
     public Optional<String> discover(boolean force) throws InterruptedException {
-        return parameters.refresh(observation(parameters.hints()), force);
+        Optional<String> failure = parameters.refresh(observation(parameters.hints()), force);
+        KnownSecrets.add(secrets());
+        return failure;
+    }
+
+    /** The values of the secret parameters, and the secrets in the product's files as they are now. */
+    List<String> secrets() {
+        TemplateExpander values = observation().values();
+        List<String> secrets = new ArrayList<>(parameters.secretsOf(values.asMap()));
+        secrets.addAll(SecretFiles.read(recipe, values));
+        return secrets;
     }
 
     /** The context of a look at this node. */

@@ -4,11 +4,14 @@ import dev.rota.agent.action.api.Progress;
 import dev.rota.agent.job.store.JobId;
 import dev.rota.agent.step.Verdict;
 import dev.rota.contract.ProgressText;
+import dev.rota.secret.Redactor;
+import dev.rota.secret.StreamRedactor;
 import dev.rota.wire.agent.v1.ByteProgress;
 import dev.rota.wire.agent.v1.StepProgress;
 import java.util.Optional;
+import java.util.function.Supplier;
 
-/** Forwards a running step's output in bounded chunks and retains the tail for its result. */
+/** Forwards a running step's output in bounded, redacted chunks and retains the tail for its result. */
 final class JobReporter {
     private static final int MAX_PIECE = 8_192;
     private static final int MAX_ACTIVITY = 200;
@@ -19,6 +22,7 @@ final class JobReporter {
 
     private final JobId id;
     private final JobListener listener;
+    private final StreamRedactor stream;
     private final StringBuilder kept = new StringBuilder();
     private int index;
     private int count;
@@ -26,9 +30,10 @@ final class JobReporter {
     private Optional<ByteProgress> bytes = Optional.empty();
     private int samples;
 
-    JobReporter(JobId id, JobListener listener) {
+    JobReporter(JobId id, JobListener listener, Supplier<Redactor> secrets) {
         this.id = id;
         this.listener = listener;
+        this.stream = new StreamRedactor(secrets);
     }
 
     /** An action comes up; said once for each. */
@@ -43,6 +48,17 @@ final class JobReporter {
 
     /** Something to show now. */
     synchronized void output(String text) {
+        if (!text.isEmpty()) {
+            show(stream.next(text));
+        }
+    }
+
+    /** Shows the end of an action's output, which is held back while it looks like the start of a secret. */
+    synchronized void flush() {
+        show(stream.flush());
+    }
+
+    private void show(String text) {
         if (!text.isEmpty()) {
             send(text.length() <= MAX_PIECE ? text : CUT + text.substring(text.length() - MAX_PIECE + CUT.length()));
         }
@@ -60,7 +76,8 @@ final class JobReporter {
     private static ByteProgress wire(Progress.Sample sample) {
         String activity = sample.activity();
         ByteProgress.Builder wire = ByteProgress.newBuilder()
-                .setActivity(activity.substring(0, Math.min(activity.length(), MAX_ACTIVITY)))
+                .setActivity(
+                        activity.length() <= MAX_ACTIVITY ? activity : activity.substring(0, MAX_ACTIVITY - 3) + "...")
                 .setDone(sample.done())
                 .setTotal(sample.total());
         if (!sample.left().isZero()) {

@@ -95,6 +95,7 @@ final class JobRunner {
                 upToDate = true;
             }
             JobEvent event = event(state);
+            reporter.flush();
             upToDate &= !(state instanceof JobState.Working s && event instanceof JobEvent.WorkEnded)
                     || actions.leavesTraces(action(s.index()).work());
             state = moved(state, event);
@@ -231,7 +232,8 @@ final class JobRunner {
                                         .map(line -> "; last error in the log: " + line)
                                         .orElse("") + ")");
                 String seen = dead.orElseGet(missing::get).output();
-                reporter.keep(withEvidence(seen.substring(Math.max(0, seen.length() - CONDITION_TAIL)), log));
+                int excess = seen.length() - CONDITION_TAIL;
+                reporter.keep(withEvidence(excess > 0 ? "..." + seen.substring(excess) : seen, log));
                 return failed(s, StepCode.NOT_PROVEN, message, reporter.output());
             }
             if (now().isAfter(reportAt)) {

@@ -5,6 +5,7 @@ import dev.rota.agent.action.api.Deadline;
 import dev.rota.agent.action.api.StepContext;
 import dev.rota.agent.action.observe.ProductQueries;
 import dev.rota.agent.file.DurableFiles;
+import dev.rota.agent.secret.KnownSecrets;
 import dev.rota.contract.Parameters;
 import dev.rota.contract.Recipe;
 import dev.rota.contract.yaml.Problems;
@@ -14,10 +15,14 @@ import java.io.StringWriter;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Collections;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Properties;
 import java.util.TreeMap;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /**
  * The values of a recipe's parameters on this node: configured, else discovered, else the default. The last successful discovery is
@@ -34,11 +39,12 @@ public final class NodeParameters {
     private Instant attempted = Instant.EPOCH;
     private Optional<String> failure = Optional.empty();
 
-    /** Starts with nothing discovered. */
+    /** Starts with nothing discovered. The values of secret parameters are redacted from now on. */
     public NodeParameters(Recipe recipe, String node, Map<String, String> configured) {
         this.recipe = recipe;
         this.node = node;
         this.configured = Map.copyOf(configured);
+        KnownSecrets.add(secretsOf(values()));
     }
 
     /** Reads the discovery stored in an agent's data directory, if there is one. */
@@ -48,8 +54,22 @@ public final class NodeParameters {
             stored.load(new StringReader(DurableFiles.readText(file(data)).orElse("")));
             Map<String, String> values = new TreeMap<>();
             stored.forEach((name, value) -> values.put(name.toString(), value.toString()));
-            discovered = values;
+            use(values);
         }
+    }
+
+    private void use(Map<String, String> found) {
+        KnownSecrets.add(secretsOf(found));
+        discovered = found;
+        KnownSecrets.add(secretsOf(values()));
+    }
+
+    /** The values of the secret parameters among these. */
+    List<String> secretsOf(Map<String, String> values) {
+        return recipe.secretParameters().stream()
+                .map(values::get)
+                .filter(value -> value != null && !value.isBlank())
+                .toList();
     }
 
     /** A value for every parameter. */
@@ -98,10 +118,16 @@ public final class NodeParameters {
             found.keySet().retainAll(recipe.parameters().keySet());
             if (!found.equals(discovered)) {
                 store(found, context.places().data());
-                discovered = found;
+                use(found);
             }
             failure = Optional.empty();
         } catch (ActionFailure e) {
+            // The message quotes the output, which may have got as far as a secret.
+            Matcher pair = Pattern.compile(context.values().pattern(query.get().pattern()), Pattern.MULTILINE)
+                    .matcher(e.output());
+            while (pair.find()) {
+                KnownSecrets.add(secretsOf(Collections.singletonMap(pair.group("name"), pair.group("value"))));
+            }
             failure = Optional.of(e.message());
         } catch (IOException e) {
             failure = Optional.of("cannot store the discovered parameters: " + e);

@@ -1,5 +1,7 @@
 package dev.rota.agent.link;
 
+import dev.rota.agent.secret.KnownSecrets;
+import dev.rota.agent.secret.MessageRedactor;
 import dev.rota.wire.agent.v1.AgentLinkGrpc;
 import dev.rota.wire.agent.v1.AgentMessage;
 import dev.rota.wire.agent.v1.CoordinatorMessage;
@@ -48,7 +50,7 @@ final class LinkSession implements ClientResponseObserver<AgentMessage, Coordina
     void send(AgentMessage message) {
         ClientCallStreamObserver<AgentMessage> out = requests;
         if (out != null && !ended) {
-            out.onNext(message);
+            write(out, message);
         }
     }
 
@@ -56,8 +58,13 @@ final class LinkSession implements ClientResponseObserver<AgentMessage, Coordina
     void sendIfReady(AgentMessage message) {
         ClientCallStreamObserver<AgentMessage> out = requests;
         if (out != null && !ended && out.isReady()) {
-            out.onNext(message);
+            write(out, message);
         }
+    }
+
+    /** Everything that the agent reports passes through here. */
+    private static void write(ClientCallStreamObserver<AgentMessage> out, AgentMessage message) {
+        out.onNext(new MessageRedactor(KnownSecrets.redactor()).redact(message));
     }
 
     /** Ends the stream from this side. */

@@ -34,7 +34,7 @@ public record StepMeasurements(Instant startedAt, long commandMs, long waitMs, S
         SortedMap<String, String> all = new TreeMap<>(facts);
         found.forEach((name, value) -> {
             if (all.containsKey(name) || all.size() < MAX_FACTS) {
-                all.put(name, value.length() <= MAX_FACT ? value : value.substring(0, MAX_FACT));
+                all.put(name, value.length() <= MAX_FACT ? value : value.substring(0, MAX_FACT - 3) + "...");
             }
         });
         return new StepMeasurements(startedAt, commandMs + Math.max(0, spentMs), waitMs, all);

@@ -19,7 +19,8 @@ public record Verdict(Outcome outcome, StepCode code, String message, String fai
 
     /** Cuts what is too long: message and action at their end, the output at its start. */
     public Verdict {
-        failedAction = failedAction.length() <= MAX_ACTION ? failedAction : failedAction.substring(0, MAX_ACTION);
+        failedAction =
+                failedAction.length() <= MAX_ACTION ? failedAction : failedAction.substring(0, MAX_ACTION - 3) + "...";
         message = message.length() <= MAX_MESSAGE ? message : message.substring(0, MAX_MESSAGE - 3) + "...";
         output = output.length() <= MAX_OUTPUT ? output : output.substring(output.length() - MAX_OUTPUT);
     }

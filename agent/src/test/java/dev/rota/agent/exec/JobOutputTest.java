@@ -30,6 +30,29 @@ class JobOutputTest {
         assertThat(output.text(4096)).contains("turn " + (TURNS - 1) + ".");
     }
 
+    @Test
+    void aCharacterThatArrivesInTwoPiecesStaysWhole() throws IOException {
+        JobOutput output = new JobOutput(dir);
+        Files.write(dir.resolve("out"), new byte[] {'p', (byte) 0xc3});
+        assertThat(output.more(100)).isEqualTo("p");
+        Files.writeString(dir.resolve("out"), "päß");
+        assertThat(output.more(100)).isEqualTo("äß");
+    }
+
+    @Test
+    void everyGapIsMarked() throws IOException {
+        JobOutput output = new JobOutput(dir);
+        Files.writeString(dir.resolve("out"), "0123456789");
+        assertThat(output.text(5)).isEqualTo("0123456789");
+        assertThat(output.text(2)).isEqualTo("01...\n[... output cut ...]\n...89");
+
+        Files.writeString(dir.resolve("out.tail"), "ab");
+        assertThat(output.more(100)).isEqualTo("0123456789ab");
+        Files.move(dir.resolve("out.tail"), dir.resolve("out.tail.1"));
+        Files.writeString(dir.resolve("out.tail"), "wxyz");
+        assertThat(output.more(100)).isEqualTo("\n[... output cut ...]\nwxyz");
+    }
+
     private void turnTail() {
         try {
             for (int i = 0; i < TURNS; i++) {

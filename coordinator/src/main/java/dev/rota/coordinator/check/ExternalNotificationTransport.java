@@ -13,7 +13,6 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
@@ -33,8 +32,6 @@ public final class ExternalNotificationTransport implements NotificationTranspor
     private static final int THREADS_MAX = 64;
     /** Refusals that may pass; all others of the 400s mean that the same request would be refused again. */
     private static final Set<Integer> MAY_PASS = Set.of(407, 408, 425, 429);
-
-    private static final int SHORTEST_SECRET = 6;
 
     private final ThreadPoolExecutor threads = new ThreadPoolExecutor(
             0, THREADS_MAX, 30, TimeUnit.SECONDS, new SynchronousQueue<>(), ExternalNotificationTransport::thread);
@@ -93,7 +90,7 @@ public final class ExternalNotificationTransport implements NotificationTranspor
                 request,
                 timeout,
                 response -> answer.accept(receipt(to, route, response)),
-                why -> answer.accept(new Receipt(false, true, Duration.ZERO, why + route.suffix())));
+                why -> answer.accept(new Receipt(false, true, Duration.ZERO, withoutSecrets(to, why) + route.suffix())));
     }
 
     private static Receipt receipt(
@@ -113,16 +110,12 @@ public final class ExternalNotificationTransport implements NotificationTranspor
         return new Receipt(false, again, RetryAfter.delay(response.headers(), Instant.now()), withoutSecrets(to, said));
     }
 
-    /** Error pages like to repeat what was asked for; what they say is shown to everybody who may look. */
     private static String withoutSecrets(NotificationTarget.Web to, String said) {
-        List<String> secrets = new ArrayList<>(to.headers().values());
-        secrets.add(to.url().getRawPath());
-        secrets.add(to.url().getRawQuery());
-        String rest = said;
-        for (String secret : secrets) {
-            rest = secret == null || secret.length() < SHORTEST_SECRET ? rest : rest.replace(secret, "...");
-        }
-        return rest;
+        List<String> address = List.of(
+                to.url().toString(),
+                to.url().getRawPath(),
+                Objects.requireNonNullElse(to.url().getRawQuery(), ""));
+        return RequestSecrets.of(to.headers(), address).text(said);
     }
 
     private static Receipt run(NotificationTarget.Run to, Notification n, Duration timeout) {
@@ -130,7 +123,10 @@ public final class ExternalNotificationTransport implements NotificationTranspor
         NotificationFields.of(n)
                 .forEach((name, value) -> environment.put("ROTA_" + name.toUpperCase(Locale.ROOT), value));
         CheckResult a = CommandRunner.run(to.command(), environment, BuiltInTemplate.JSON.body(n), timeout);
-        return new Receipt(a.ok(), true, Duration.ZERO, a.said());
+        List<String> urls =
+                to.command().stream().filter(word -> word.contains("://")).toList();
+        return new Receipt(
+                a.ok(), true, Duration.ZERO, RequestSecrets.of(Map.of(), urls).text(a.said()));
     }
 
     @Override

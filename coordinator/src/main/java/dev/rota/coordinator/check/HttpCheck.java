@@ -6,6 +6,7 @@ import java.net.Proxy;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
@@ -22,11 +23,17 @@ final class HttpCheck {
     void ask(Check.Http check, Duration timeout, Consumer<CheckResult> answer) {
         HttpRequest.Builder request = HttpRequest.newBuilder(check.url()).GET();
         check.headers().forEach(request::header);
+        Consumer<CheckResult> redacted = result -> answer.accept(
+                result.ok()
+                        ? result
+                        : new CheckResult(
+                                false,
+                                RequestSecrets.of(check.headers(), List.of()).text(result.said())));
         web.ask(
                 request,
                 timeout,
-                response -> answer.accept(judge(check, response)),
-                why -> answer.accept(new CheckResult(false, why)));
+                response -> redacted.accept(judge(check, response)),
+                why -> redacted.accept(new CheckResult(false, why)));
     }
 
     private static CheckResult judge(Check.Http check, HttpResponse<String> response) {

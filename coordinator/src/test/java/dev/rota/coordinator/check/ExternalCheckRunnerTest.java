@@ -121,6 +121,20 @@ class ExternalCheckRunnerTest {
     }
 
     @Test
+    void aFailureShowsNoHeaderThatTheServerRepeats() {
+        server.createContext(
+                "/echo", e -> answer(e, 401, "bad token " + e.getRequestHeaders().getFirst("Authorization").substring(7)));
+        Check check = new Check.Http(
+                URI.create("http://127.0.0.1:" + server.getAddress().getPort() + "/echo"),
+                Optional.empty(),
+                Optional.empty(),
+                Check.Status.SUCCESS,
+                Map.of("Authorization", "Bearer s3cret-token"));
+
+        assertThat(ask(check, PATIENCE)).isEqualTo(new CheckResult(false, "answered with status 401: bad token ***"));
+    }
+
+    @Test
     void anHttpAddressIsWellWhenItAnswersAsItShould() {
         assertThat(ask(http("/ok"), PATIENCE)).isEqualTo(new CheckResult(true, ""));
         assertThat(ask(http("/ok", "is w.ll", "", Check.Status.SUCCESS), PATIENCE)

@@ -143,7 +143,7 @@ class ExternalNotificationTransportTest {
                 BuiltInTemplate.SLACK));
 
         assertThat(r.taken() || r.again()).isFalse();
-        assertThat(r.said()).isEqualTo("answered with status 400: no ... for ...");
+        assertThat(r.said()).isEqualTo("answered with status 400: no *** for ***");
     }
 
     @Test

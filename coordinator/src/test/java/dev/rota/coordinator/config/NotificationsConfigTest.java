@@ -60,7 +60,7 @@ class NotificationsConfigTest {
                 .containsExactly(
                         "ops: POST https://hooks.example.org/..., slack",
                         "pager: POST https://events.example.org:8443/..., own template",
-                        "sms: run /usr/local/bin/sms +49");
+                        "sms: run /usr/local/bin/sms ...");
         assertThat(all.get(0).kinds()).containsExactly(NotificationKind.HELD, NotificationKind.MISSED);
         assertThat(all.get(2).kinds()).isEqualTo(NotificationTarget.everything());
         assertThat(all.get(1).clusters()).containsExactly("chat");

@@ -167,6 +167,13 @@ through_ctl() (
   ctl "$1" </dev/null 2>&1
 )
 
+# Runs its arguments with the first line of standard input as the cookie, which thus stays off their command line.
+# shellcheck disable=SC2016 # expanded by the inner shell
+with_cookie='IFS= read -r cookie && home=$(mktemp -d) || exit 1
+  trap "rm -rf \"\$home\"" EXIT
+  trap "exit 143" INT TERM
+  printf %s "$cookie" >"$home/.erlang.cookie" && HOME=$home "$@"'
+
 # evaluate FILE [Name=value]...: on the running node. erl_call is much faster, but knows neither TLS nor IPv6.
 evaluate() (
   pid=$(vm_pid) || fail "ejabberd is not running as $ROTA_NODE"
@@ -176,10 +183,10 @@ evaluate() (
   case $ROTA_NODE in *.*) set -- -name "$ROTA_NODE" ;; *) set -- -sname "$ROTA_NODE" ;; esac
   port=$(vm_argument "$pid" -erl_epmd_port)
   [ -z "$port" ] || set -- -address "${ROTA_NODE#*@}:$port"
-  # Such a cookie is in the VM's own arguments already, so this reveals nothing.
+  set -- "$call" "$@"
   cookie=$(vm_argument "$pid" -setcookie)
-  [ -z "$cookie" ] || set -- "$@" -c "$cookie"
-  output=$(printf '%s\n' "$text" | as_user "$call" "$@" -R -e -fetch_stdout -no_result_term 2>&1) || true
+  [ -z "$cookie" ] || set -- sh -c "$with_cookie" sh "$@"
+  output=$(printf '%s\n' "$cookie${cookie:+$newline}$text" | as_user "$@" -R -e -fetch_stdout -no_result_term 2>&1) || true
   case $output in *rota:begin*) ;; *) output=$(through_ctl status "$ROTA_NODE" "$text") || true ;; esac
   answer "$output"
 )

@@ -360,6 +360,9 @@ refresh_connections() {
   if (ask_node connections) >"$scratch/answer" 2>/dev/null; then
     ! grep -Eqv '^([a-z]+-[0-9a-f]{16}(:[A-Za-z0-9+/=]*){8})?$' "$scratch/answer" || fail "cannot parse the node's SQL settings"
     sync "$scratch/answer"
+    # The agent redacts what this file holds.
+    while read -r connection; do setting 6 && echo; done <"$scratch/answer" >"$scratch/passwords"
+    mv "$scratch/passwords" "$ROTA_STATE/sql-passwords"
     mv "$scratch/answer" "$connections"
     node_runs=yes
   fi

@@ -39,6 +39,10 @@ environment=$(mktemp "$ROTA_STATE/environment.XXXXXX")
 trap 'rm -f "$environment"' EXIT
 printf '%s\n' "$variables" | grep -E '^(HOME|LD_LIBRARY_PATH|ERL_EPMD_PORT|CONTRIB_MODULES_[A-Z_]*|EJABBERD_MACRO_[A-Za-z0-9_]*)=' >"$environment" || true
 
+# The agent redacts what this file holds.
+cookies=$(vm_argument "$vm" -setcookie && as_user cat "$(field HOME "$variables")/.erlang.cookie" 2>/dev/null) || true
+[ "$cookies" = "$(cat "$ROTA_STATE/cookies" 2>/dev/null)" ] || (umask 077 && printf '%s\n' "$cookies" | store "$ROTA_STATE/cookies")
+
 : "${ROTA_NODE:=$(vm_argument "$vm" '-s?name')}"
 case $ROTA_NODE in *@*) ;; *) ROTA_NODE=$ROTA_NODE@$(uname -n | cut -d . -f 1) ;; esac
 ROTA_SPOOL=$(vm_argument "$vm" dir)

@@ -24,6 +24,8 @@ fresh=$(mktemp "$environment.XXXXXX")
 trap 'rm -f "$fresh"' EXIT
 words "$server" environ | grep -E '^(HOME|PATH|LD_LIBRARY_PATH|CONF_ENV_FILE|ERL_(EPMD_[A-Z]*|INETRC)|RABBITMQ_[A-Z_]*)=' >"$fresh"
 cmp -s "$fresh" "$environment" || { sync "$fresh" && mv -f "$fresh" "$environment"; }
+# The agent redacts the cookie.
+ln -sfn "$(variable HOME)/.erlang.cookie" "$ROTA_STATE/cookie"
 
 : "${ROTA_NODE:=$(variable RABBITMQ_NODENAME | grep @)}"
 : "${ROTA_NODE:=$(ask '[node()]')}"

@@ -78,7 +78,8 @@ public record NotificationTarget(
 
         @Override
         public String what() {
-            return "run " + String.join(" ", command);
+            // The arguments may be a webhook's URL or a token.
+            return "run " + command.stream().findFirst().orElse("") + (command.size() > 1 ? " ..." : "");
         }
     }
 

@@ -1,0 +1,164 @@
+package dev.rota.agent.secret;
+
+import dev.rota.secret.Redactor;
+import dev.rota.wire.agent.v1.AgentMessage;
+import dev.rota.wire.agent.v1.Backup;
+import dev.rota.wire.agent.v1.BackupList;
+import dev.rota.wire.agent.v1.Module;
+import dev.rota.wire.agent.v1.ModuleList;
+import dev.rota.wire.agent.v1.Observation;
+import dev.rota.wire.agent.v1.StepProgress;
+import dev.rota.wire.agent.v1.StepResult;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.function.BinaryOperator;
+import java.util.regex.Pattern;
+
+/**
+ * Removes secrets from the agent's messages. Text for people loses all of them. Names, versions and digests, which the
+ * coordinator compares, lose only distinctive ones. Ids and codes contain nothing from a recipe or product, and are kept.
+ */
+public final class MessageRedactor {
+    /** The facts of a step that the coordinator acts on. */
+    private static final Pattern STEP_FACT = Pattern.compile("(backup|migration|module|patch)\\..*");
+
+    /** A survey's value that hazards and release notes may be matched against. */
+    private static final Pattern WORDS = Pattern.compile("[\\w.,+-]*");
+
+    private final Redactor secrets;
+
+    /** Removes the secrets of that redactor. */
+    public MessageRedactor(Redactor secrets) {
+        this.secrets = secrets;
+    }
+
+    /** The message as it may be sent. */
+    public AgentMessage redact(AgentMessage message) {
+        if (secrets.isEmpty()) {
+            return message;
+        }
+        AgentMessage.Builder b = message.toBuilder();
+        return switch (message.getBodyCase()) {
+            case OBSERVATION -> b.setObservation(redact(b.getObservation())).build();
+            case PROGRESS -> b.setProgress(redact(b.getProgress())).build();
+            case RESULT -> b.setResult(redact(b.getResult())).build();
+            case BACKUPS -> b.setBackups(redact(b.getBackups())).build();
+            case MODULES -> b.setModules(redact(b.getModules())).build();
+            case HELLO, HEARTBEAT, BODY_NOT_SET -> message;
+        };
+    }
+
+    /** The result as it may be stored, logged and sent. */
+    public StepResult redact(StepResult r) {
+        if (secrets.isEmpty()) {
+            return r;
+        }
+        return r.toBuilder()
+                .setMessage(secrets.text(r.getMessage()))
+                .setOutputTail(secrets.tail(r.getOutputTail()))
+                .setFailedAction(secrets.text(r.getFailedAction()))
+                .clearFacts()
+                .putAllFacts(entries(r.getFactsMap(), (key, value) -> value(value, STEP_FACT, key)))
+                .build();
+    }
+
+    private StepProgress redact(StepProgress p) {
+        StepProgress.Builder b =
+                p.toBuilder().setAction(secrets.text(p.getAction())).setOutput(secrets.text(p.getOutput()));
+        if (p.hasBytes()) {
+            b.setBytes(
+                    p.getBytes().toBuilder().setActivity(secrets.text(p.getBytes().getActivity())));
+        }
+        return b.build();
+    }
+
+    private Observation redact(Observation o) {
+        Observation.Builder b = o.toBuilder()
+                .setMember(secrets.name(o.getMember()))
+                .setMaster(secrets.name(o.getMaster()))
+                .setRunningVersion(secrets.name(o.getRunningVersion()))
+                .setInstalledVersion(secrets.name(o.getInstalledVersion()))
+                .setArtifactSha256(secrets.name(o.getArtifactSha256()))
+                .setUnhealthyReason(secrets.text(o.getUnhealthyReason()))
+                .setSurveyError(secrets.text(o.getSurveyError()))
+                .setRollbackObstacle(secrets.text(o.getRollbackObstacle()))
+                .clearMembers()
+                .addAllMembers(names(o.getMembersList()))
+                .clearVoters()
+                .addAllVoters(names(o.getVotersList()))
+                .clearStaleModules()
+                .addAllStaleModules(names(o.getStaleModulesList()))
+                .clearRollbackVersions()
+                .addAllRollbackVersions(names(o.getRollbackVersionsList()))
+                .clearProblems()
+                .addAllProblems(texts(o.getProblemsList()))
+                .clearWarnings()
+                .addAllWarnings(texts(o.getWarningsList()))
+                .clearReplicas()
+                .putAllReplicas(entries(o.getReplicasMap(), (key, value) -> secrets.name(value)))
+                .clearFacts()
+                .putAllFacts(entries(o.getFactsMap(), (key, value) -> value(value, WORDS, value)));
+        if (o.hasStopObjection()) {
+            b.setStopObjection(secrets.text(o.getStopObjection()));
+        }
+        return b.build();
+    }
+
+    private BackupList redact(BackupList list) {
+        return list.toBuilder()
+                .clearBackups()
+                .addAllBackups(list.getBackupsList().stream().map(this::redact).toList())
+                .clearProblems()
+                .addAllProblems(texts(list.getProblemsList()))
+                .build();
+    }
+
+    private Backup redact(Backup backup) {
+        return backup.toBuilder()
+                .setVersion(secrets.name(backup.getVersion()))
+                .setPath(secrets.name(backup.getPath()))
+                .setProblem(secrets.text(backup.getProblem()))
+                .build();
+    }
+
+    private ModuleList redact(ModuleList list) {
+        return list.toBuilder()
+                .clearModules()
+                .addAllModules(list.getModulesList().stream().map(this::redact).toList())
+                .clearProblems()
+                .addAllProblems(texts(list.getProblemsList()))
+                .build();
+    }
+
+    private Module redact(Module m) {
+        return m.toBuilder()
+                .setName(secrets.name(m.getName()))
+                .setLoaded(secrets.name(m.getLoaded()))
+                .setInstalled(secrets.name(m.getInstalled()))
+                .setOffered(secrets.name(m.getOffered()))
+                .setChange(secrets.name(m.getChange()))
+                .setOwner(secrets.name(m.getOwner()))
+                .setDetail(secrets.text(m.getDetail()))
+                .build();
+    }
+
+    /** Treats a value as a name if {@code subject} matches, and otherwise as text. */
+    private String value(String value, Pattern names, String subject) {
+        return names.matcher(subject).matches() ? secrets.name(value) : secrets.text(value);
+    }
+
+    private List<String> names(List<String> names) {
+        return names.stream().map(secrets::name).toList();
+    }
+
+    private List<String> texts(List<String> texts) {
+        return texts.stream().map(secrets::text).toList();
+    }
+
+    private Map<String, String> entries(Map<String, String> entries, BinaryOperator<String> values) {
+        Map<String, String> redacted = new TreeMap<>();
+        entries.forEach((key, value) -> redacted.put(secrets.name(key), values.apply(key, value)));
+        return redacted;
+    }
+}
