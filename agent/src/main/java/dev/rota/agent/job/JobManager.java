@@ -15,6 +15,8 @@ import dev.rota.agent.job.store.JobDirectory;
 import dev.rota.agent.job.store.JobId;
 import dev.rota.agent.job.store.JobStore;
 import dev.rota.agent.job.store.TermStore;
+import dev.rota.agent.secret.KnownSecrets;
+import dev.rota.agent.secret.MessageRedactor;
 import dev.rota.agent.step.JobState;
 import dev.rota.agent.step.Outcome;
 import dev.rota.agent.step.StepMeasurements;
@@ -105,6 +107,7 @@ public final class JobManager implements AutoCloseable {
         this.moduleSteps = new ModuleSteps(stale);
         this.modules = new ModuleLister(subjects, actions, prefetcher, stale);
         subjects.writeFiles();
+        KnownSecrets.add(StepSecrets.current(subjects));
     }
 
     /** Goes on with every step that an earlier agent process left unfinished. */
@@ -228,8 +231,11 @@ public final class JobManager implements AutoCloseable {
 
     private void work(JobId id, JobDirectory directory) {
         try {
-            StepResult result = result(id, directory);
+            StepSecrets secrets = new StepSecrets(subjects, directory);
+            StepResult raw = result(id, directory, secrets);
+            StepResult result = new MessageRedactor(secrets.redactor()).redact(raw);
             record(directory, result);
+            secrets.end();
             synchronized (this) {
                 open.put(id, Optional.of(result));
             }
@@ -244,12 +250,13 @@ public final class JobManager implements AutoCloseable {
         }
     }
 
-    private StepResult result(JobId id, JobDirectory directory) throws InterruptedException {
+    private StepResult result(JobId id, JobDirectory directory, StepSecrets secrets) throws InterruptedException {
         String token = "";
         try {
             RunStep order = directory.order();
             token = order.getToken();
-            JobState.Finished end = carryOut(id, directory, order);
+            secrets.begin();
+            JobState.Finished end = carryOut(id, directory, order, new JobReporter(id, listener, secrets::redactor));
             return StepResults.of(order.getId(), token, end, contexts.clock().instant());
         } catch (IOException e) {
             if (Thread.currentThread().isInterrupted()) {
@@ -268,7 +275,7 @@ public final class JobManager implements AutoCloseable {
         }
     }
 
-    private JobState.Finished carryOut(JobId id, JobDirectory directory, RunStep order)
+    private JobState.Finished carryOut(JobId id, JobDirectory directory, RunStep order, JobReporter reporter)
             throws IOException, InterruptedException {
         ContextFactory about = subjects.of(order.getRecipe(), order.getRecipeDigest());
         Recipe recipe = about.recipe();
@@ -284,7 +291,6 @@ public final class JobManager implements AutoCloseable {
         makeBackupDirectory(context, phase, contexts.backup(order));
         Duration timeout =
                 order.getTimeoutMs() == 0 ? phase.within() : Duration.ofMillis(order.getTimeoutMs() & 0xffffffffL);
-        JobReporter reporter = new JobReporter(id, listener);
         if (order.getSqlCount() > 0) {
             // After a restart of the agent, a command may still be reading the files.
             if (directory.progress().isEmpty()) {
