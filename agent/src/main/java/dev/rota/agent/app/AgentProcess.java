@@ -17,6 +17,7 @@ import java.nio.file.Path;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
 import java.util.Optional;
 import java.util.SplittableRandom;
 import java.util.UUID;
@@ -36,8 +37,8 @@ final class AgentProcess {
     private final ContextFactory contexts;
     private final JobManager jobs;
 
-    /** Reads what an earlier run has left; connects to nothing yet. */
-    AgentProcess(Settings settings) throws IOException {
+    /** Reads what an earlier run has left; connects to nothing yet. The recipes of {@code replaced} settings stay available. */
+    AgentProcess(Settings settings, List<Settings> replaced) throws IOException {
         this.settings = settings;
         this.channels = new TlsChannels(
                 settings.tls().ca().toFile(),
@@ -59,6 +60,9 @@ final class AgentProcess {
                 Executors.newSingleThreadScheduledExecutor(r -> Wiring.daemon(r, "link")),
                 new SplittableRandom());
         StepTargets subjects = Wiring.subjects(settings, link.artifacts());
+        for (Settings before : replaced) {
+            subjects = subjects.keeping(Wiring.subjects(before, link.artifacts()));
+        }
         this.contexts = subjects.product();
         this.jobs = new JobManager(
                 subjects,
@@ -106,6 +110,20 @@ final class AgentProcess {
                     "self-test passed in {} ms",
                     Duration.between(begun, Instant.now()).toMillis());
         }
+    }
+
+    /** Whether a step is running. */
+    boolean busy() {
+        return jobs.busy();
+    }
+
+    /** Stops unless a step is running; returns whether it has stopped. */
+    boolean stopIfIdle() {
+        boolean idle = link.disconnectIfIdle().join();
+        if (idle) {
+            stop();
+        }
+        return idle;
     }
 
     /** Lets go of everything quickly; running commands go on by themselves. */

@@ -1,19 +1,21 @@
 package dev.rota.agent.app;
 
 import dev.rota.agent.config.Settings;
+import dev.rota.input.ReloadSignal;
 import java.io.IOException;
 import java.util.concurrent.Callable;
-import java.util.concurrent.CountDownLatch;
+import org.slf4j.LoggerFactory;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Spec;
 
-/** {@code rota-agent run}: connects and serves until SIGTERM or SIGINT. Steps in progress resume after a restart. */
+/** {@code rota-agent run}: connects and serves until SIGTERM or SIGINT, and reloads on SIGHUP. Steps in progress resume after a restart. */
 @Command(
         name = "run",
         mixinStandardHelpOptions = true,
-        description = "Connect to the coordinators and run their steps until stopped.")
+        description = "Connect to the coordinators and run their steps until stopped. SIGHUP reloads the"
+                + " configuration and the recipes.")
 final class RunCommand implements Callable<Integer> {
     @Mixin
     private ConfigOption config;
@@ -26,21 +28,26 @@ final class RunCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws IOException, InterruptedException {
+        ReloadSignal signal = ReloadSignal.install();
         Settings settings = config.load();
         boolean verbose = spec.commandLine().getParseResult().originalArgs().contains("--verbose");
         // held, like all of this, until the process ends
         DataLock lock = DataLock.take(settings.data());
         Logging logs = Logging.open(settings.data(), verbose);
-        AgentProcess agent = new AgentProcess(settings);
-        CountDownLatch stop = new CountDownLatch(1);
+        signal.warning().ifPresent(LoggerFactory.getLogger(RunCommand.class)::warn);
+        ReloadableAgent agent = new ReloadableAgent(settings, config::load);
         Runtime.getRuntime().addShutdownHook(new Thread(() -> {
             agent.stop();
             logs.flush();
-            stop.countDown();
         }));
-        agent.start();
-        stop.await();
-        lock.release();
-        return ExitCode.OK.code();
+        try {
+            agent.start();
+            while (true) {
+                signal.await();
+                agent.reload();
+            }
+        } finally {
+            lock.release();
+        }
     }
 }

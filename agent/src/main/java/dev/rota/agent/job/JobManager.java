@@ -441,6 +441,11 @@ public final class JobManager implements AutoCloseable {
         return history.toWire();
     }
 
+    /** Whether a step is running. */
+    public synchronized boolean busy() {
+        return !workers.isEmpty();
+    }
+
     /** Results that are not acknowledged yet. */
     public synchronized List<StepResult> unacknowledged() {
         return open.values().stream().flatMap(Optional::stream).toList();

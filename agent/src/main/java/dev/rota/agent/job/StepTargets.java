@@ -27,6 +27,17 @@ public record StepTargets(ContextFactory product, Optional<ContextFactory> syste
                 .orElse(product);
     }
 
+    /** Adds the recipes of a replaced configuration as earlier revisions, so that a rollout in progress can finish with them. */
+    public StepTargets keeping(StepTargets replaced) {
+        List<String> digests = digests();
+        List<String> names = all().stream().map(c -> c.recipe().name()).toList();
+        Stream<ContextFactory> kept = replaced.all().stream()
+                .filter(c -> names.contains(c.recipe().name())
+                        && !digests.contains(c.recipe().digest()));
+        return new StepTargets(
+                product, system, Stream.concat(earlier.stream(), kept).toList());
+    }
+
     /** Whether that is about the operating system and not about the product. */
     boolean isSystem(String recipe) {
         return system.filter(s -> s.recipe().name().equals(recipe)).isPresent()

@@ -23,6 +23,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.RejectedExecutionException;
@@ -383,13 +384,31 @@ public final class CoordinatorLink implements JobListener, AutoCloseable {
     /** Ends the connection; running steps are not touched. */
     @Override
     public void close() {
+        onThread(() -> disconnect("the agent is stopping"));
+        thread.shutdown();
+    }
+
+    /** Ends the connection for good unless a step is running. No step can begin between the check and the end. */
+    public CompletableFuture<Boolean> disconnectIfIdle() {
+        CompletableFuture<Boolean> idle = new CompletableFuture<>();
         onThread(() -> {
-            closed = true;
-            LinkSession current = session;
-            if (current != null) {
-                current.end("the agent is stopping");
+            boolean busy = jobs != null && jobs.busy();
+            try {
+                if (!busy) {
+                    disconnect("the agent is reloading its configuration");
+                }
+            } finally {
+                idle.complete(!busy);
             }
         });
-        thread.shutdown();
+        return idle;
+    }
+
+    private void disconnect(String why) {
+        closed = true;
+        LinkSession current = session;
+        if (current != null) {
+            current.end(why);
+        }
     }
 }

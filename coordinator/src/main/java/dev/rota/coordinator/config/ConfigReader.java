@@ -63,7 +63,7 @@ final class ConfigReader {
         Duration clockSkew = duration(map, "clock_skew", DEFAULT_SKEW, Duration.ofMillis(500), Duration.ofMinutes(5));
         Optional<Recipes> recipes = recipes(map);
         InventoryReader clusters = new InventoryReader(recipes);
-        Inventory inventory = clusters.read(map.require("clusters"));
+        Inventory inventory = map.get("clusters").map(clusters::read).orElse(new Inventory(List.of()));
         List<Member> coordinators = map.get("coordinators")
                 .map(list -> new CoordinatorsReader().read(list, name))
                 .orElse(List.of());

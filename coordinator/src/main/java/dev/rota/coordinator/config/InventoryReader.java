@@ -20,9 +20,9 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/** Reads clusters and their nodes. Node names must be unique across clusters. */
+/** Reads clusters and their nodes. Node names must be unique across clusters. A cluster without nodes carries only settings. */
 final class InventoryReader {
-    private static final int MAX_ZONE = 63;
+    private static final int MAX_ZONE = Node.MAX_ZONE;
 
     private final Optional<Recipes> recipes;
     private final Map<String, String> placeOfNode = new HashMap<>();
@@ -35,9 +35,6 @@ final class InventoryReader {
 
     Inventory read(YamlNode clusters) {
         YamlMap byName = clusters.map();
-        if (clusters.isMap() && byName.keys().isEmpty()) {
-            clusters.problem("no cluster is configured");
-        }
         List<Cluster> all = new ArrayList<>();
         for (String name : byName.keys()) {
             if (!Names.valid(name)) {
@@ -56,15 +53,12 @@ final class InventoryReader {
     private Cluster cluster(String name, YamlNode node) {
         YamlMap map = node.map();
         map.allowOnly("recipe", "nodes", "assume", "probe", "blockers", "quorum", "defaults", "approval");
-        YamlNode recipe = map.require("recipe");
-        YamlNode nodes = map.require("nodes");
-        List<Node> members = nodes.list(this::node);
-        if (nodes.isList() && members.isEmpty()) {
-            nodes.problem("cluster '" + name + "' has no node");
-        }
+        List<Node> members = map.get("nodes").map(list -> list.list(this::node)).orElse(List.of());
+        Optional<YamlNode> recipe = members.isEmpty() ? map.get("recipe") : Optional.of(map.require("recipe"));
         if (members.size() > ClusterLimits.MAX_NODES) {
-            nodes.problem("cluster '" + name + "' has " + members.size() + " nodes, and the limit is "
-                    + ClusterLimits.MAX_NODES + "; split it into several clusters");
+            map.require("nodes")
+                    .problem("cluster '" + name + "' has " + members.size() + " nodes, and the limit is "
+                            + ClusterLimits.MAX_NODES + "; split it into several clusters");
         }
         ClusterChecks external = ChecksReader.read(map);
         checks.put(
@@ -79,7 +73,7 @@ final class InventoryReader {
                         map.get("approval")
                                 .filter(rule -> rule.oneOf("none", "required").equals("required"))
                                 .isPresent()));
-        return new Cluster(name, recipe(recipe), members, assume(map.get("assume")));
+        return new Cluster(name, recipe.map(this::recipe).orElse(""), members, assume(map.get("assume")));
     }
 
     private static SortedMap<String, String> assume(Optional<YamlNode> node) {

@@ -145,7 +145,8 @@ final class NotificationsReader {
         for (YamlNode each : node.list()) {
             String name = each.word();
             if (!name.isEmpty() && !known.contains(name)) {
-                each.problem("unknown cluster '" + name + "'" + Nearest.hint(name, known));
+                each.problem("unknown cluster '" + name + "'" + Nearest.hint(name, known)
+                        + "; if its nodes are added at run time, list it under clusters as '" + name + ": {}'");
             }
             all.add(name);
         }

@@ -9,6 +9,7 @@ public enum DiagnosticCode {
     CHECK_FAILED,
     CLOCK_JUMPED,
     CONDITION,
+    CONFIGURATION,
     COORDINATOR,
     DRAINED,
     GATE_NOT_PASSED,

@@ -23,6 +23,9 @@ public final class Drift {
     /** Stands for a node that is down and was never observed, so that any missing member may be this one. */
     public static final String UNNAMED = "";
 
+    private static final String MORE_MEMBERS = "lists members that were not recorded: ";
+    private static final String FEWER_MEMBERS = "no longer lists members: ";
+
     private Drift() {}
 
     /**
@@ -64,11 +67,19 @@ public final class Drift {
             fewer.clear();
         }
         if (!more.isEmpty()) {
-            all.add("lists members that were not recorded: " + NameLists.text(more));
+            all.add(MORE_MEMBERS + NameLists.text(more));
         }
         if (!fewer.isEmpty()) {
-            all.add("no longer lists members: " + NameLists.text(fewer));
+            all.add(FEWER_MEMBERS + NameLists.text(fewer));
         }
+    }
+
+    /** A record without its member list and the drift from it, for a cluster whose nodes were changed on purpose. */
+    public static RecordedNode withoutMembers(RecordedNode recorded) {
+        List<String> other = recorded.drift().stream()
+                .filter(what -> !what.startsWith(MORE_MEMBERS) && !what.startsWith(FEWER_MEMBERS))
+                .toList();
+        return recorded.withMembers(List.of()).drifting(other, recorded.at());
     }
 
     /** What is not known differs from nothing. */

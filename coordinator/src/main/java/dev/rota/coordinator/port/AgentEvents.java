@@ -21,6 +21,11 @@ public interface AgentEvents {
     /** The reason to refuse the agent, in one sentence, or empty to accept it. */
     Optional<String> admit(String node, Hello hello);
 
+    /** Whether a node's agent may download artifacts. */
+    default boolean inInventory(String node) {
+        return true;
+    }
+
     /** The agent was welcomed; messages can be sent to it. */
     void connected(String node, Hello hello);
 

@@ -14,4 +14,7 @@ public interface AgentLinks {
      *     message has arrived
      */
     boolean send(String node, CoordinatorMessage message);
+
+    /** Ends the connection of a node's agent, if there is one, as if it had been refused for that reason. */
+    default void refuse(String node, String reason) {}
 }

@@ -30,8 +30,9 @@ public interface ArtifactPeers {
      * @param inventorySha256 of the clusters in its configuration
      * @param at its clock when it answered; empty where it does not say that
      * @param featureLevel the highest it supports; 0 from a version without feature levels
+     * @param reloadProblem why its last reload is not fully in force; empty if it is
      */
-    record Description(String inventorySha256, Optional<Instant> at, int featureLevel) {}
+    record Description(String inventorySha256, Optional<Instant> at, int featureLevel, String reloadProblem) {}
 
     /** Has a coordinator describe itself; fails with an {@link IOException}. */
     CompletableFuture<Description> describe(String coordinator);

@@ -7,6 +7,7 @@ import dev.rota.coordinator.runtime.agents.LiveNodes;
 import dev.rota.coordinator.runtime.agents.ObservationRounds;
 import dev.rota.coordinator.runtime.dispatch.Dispatcher;
 import dev.rota.coordinator.runtime.dispatch.StepResultReceiver;
+import dev.rota.coordinator.runtime.inventory.AgentRoster;
 import dev.rota.coordinator.runtime.loop.Replica;
 import dev.rota.wire.agent.v1.BackupList;
 import dev.rota.wire.agent.v1.Heartbeat;
@@ -26,6 +27,7 @@ final class AgentInbox implements AgentEvents {
 
     private final Replica replica;
     private final LiveNodes nodes;
+    private final AgentRoster roster;
     private final ObservationRounds looks;
     private final AgentQueries agentQueries;
     private final StepResultReceiver results;
@@ -36,6 +38,7 @@ final class AgentInbox implements AgentEvents {
     AgentInbox(
             Replica replica,
             LiveNodes nodes,
+            AgentRoster roster,
             ObservationRounds looks,
             AgentQueries agentQueries,
             StepResultReceiver results,
@@ -44,6 +47,7 @@ final class AgentInbox implements AgentEvents {
             Executor loop) {
         this.replica = replica;
         this.nodes = nodes;
+        this.roster = roster;
         this.looks = looks;
         this.agentQueries = agentQueries;
         this.results = results;
@@ -59,7 +63,12 @@ final class AgentInbox implements AgentEvents {
 
     @Override
     public Optional<String> admit(String node, Hello hello) {
-        return nodes.admit(node, hello, replica.term());
+        return roster.refusal(node, hello).or(() -> LiveNodes.termConflict(hello, replica.term()));
+    }
+
+    @Override
+    public boolean inInventory(String node) {
+        return roster.lists(node);
     }
 
     @Override

@@ -37,12 +37,16 @@ import dev.rota.coordinator.runtime.dispatch.LeadershipBarrier;
 import dev.rota.coordinator.runtime.dispatch.SilentAgentMonitor;
 import dev.rota.coordinator.runtime.dispatch.StepResultReceiver;
 import dev.rota.coordinator.runtime.doctor.CalendarDoctor;
+import dev.rota.coordinator.runtime.doctor.ConfigurationDoctor;
 import dev.rota.coordinator.runtime.doctor.Doctor;
 import dev.rota.coordinator.runtime.doctor.DriftAcceptance;
 import dev.rota.coordinator.runtime.doctor.ManualRepairs;
 import dev.rota.coordinator.runtime.doctor.Repairs;
 import dev.rota.coordinator.runtime.drift.DriftMonitor;
 import dev.rota.coordinator.runtime.drift.ModuleMonitor;
+import dev.rota.coordinator.runtime.inventory.AgentRoster;
+import dev.rota.coordinator.runtime.inventory.ConfigurationChanges;
+import dev.rota.coordinator.runtime.inventory.NodeChanges;
 import dev.rota.coordinator.runtime.loop.ClusterConfig;
 import dev.rota.coordinator.runtime.loop.CoordinatorAddresses;
 import dev.rota.coordinator.runtime.loop.CoordinatorMembers;
@@ -88,6 +92,8 @@ import java.util.function.Supplier;
 public final class Coordinator implements AutoCloseable {
     private final StateReader state;
     private final ClusterConfig config;
+    private final NodeChanges nodeChanges;
+    private final ConfigurationChanges configurationChanges;
     private final ClusterRecipes revisions;
     private final AgentRegistry agents;
     private final AgentEvents agentEvents;
@@ -168,7 +174,6 @@ public final class Coordinator implements AutoCloseable {
         this.journal = journal;
         this.logs = logs;
         this.clock = clock;
-        this.config = new ClusterConfig(inventory, recipes, outside);
         this.watchers = new Watchers();
         this.handover = new LeadershipListeners();
         this.notifications = new Notifier(clock);
@@ -186,21 +191,28 @@ public final class Coordinator implements AutoCloseable {
         this.reads = new ReadBarrier(journal, members);
         this.proposer = new Proposer(replica, journal::barrier, loop, members::notLeader);
         this.state = new StateReader(proposer::visibleState);
+        ClusterConfig config = new ClusterConfig(
+                new ClusterConfig.Settings(inventory, recipes, outside),
+                () -> proposer.visibleState().registry().inventory());
+        this.config = config;
         this.memberChanges = new MemberChanges(state, proposer, members, journal);
         this.announcements = new Announcements(proposer, clock);
 
         LoopChecks checks = new LoopChecks(outside.checks(), loop);
         RolloutProposer probeResults = new RolloutProposer(replica, proposer, id -> false);
-        Prober prober = new Prober(checks, outside::of, loop, clock, probeResults::propose, probeResults::holds);
-        BlockerPoller blockers = new BlockerPoller(checks, outside::of, clock);
+        Prober prober = new Prober(checks, config::checks, loop, clock, probeResults::propose, probeResults::holds);
+        BlockerPoller blockers = new BlockerPoller(checks, config::checks, clock);
         RolloutProposer changes = new RolloutProposer(replica, proposer, prober::flush);
         this.questions = new ScriptChecks(config, checks);
 
         this.clocks = new ClockSkewMonitor(addresses.own(), clock);
-        LiveNodes nodes = new LiveNodes(inventory, clock, clocks);
+        LiveNodes nodes = new LiveNodes(config::inventory, clock, clocks);
         this.agents = nodes::of;
+        AgentRoster roster = new AgentRoster(config, links, nodes::forget, post);
+        replica.observe(roster::committed);
+        this.nodeChanges = new NodeChanges(state, config, proposer, replica::featureLevel, nodes::instance, clock);
         ClusterRecipes revisions = new ClusterRecipes(
-                recipes, agents::node, cluster -> outside.of(cluster).quorum());
+                config::recipes, agents::node, cluster -> config.checks(cluster).quorum());
         this.revisions = revisions;
         this.agentQueries = new AgentQueries(links, loop, replica::term);
         Supplier<CoordinatorState> committed = replica::state;
@@ -208,8 +220,9 @@ public final class Coordinator implements AutoCloseable {
                 links,
                 loop,
                 post,
-                node -> inventory
+                node -> config.inventory()
                         .clusterOf(node)
+                        .filter(c -> config.missingRecipe(c).isEmpty())
                         .map(c -> revisions.observedWith(
                                 c, committed.get().active(c.name()).map(RolloutState::plan)))
                         .orElse(""));
@@ -229,9 +242,10 @@ public final class Coordinator implements AutoCloseable {
                 node -> revisions.system(List.of(node)).digest());
         StepResultReceiver results =
                 new StepResultReceiver(nodes, replica, links, logs, watchers, clock, changes::propose, post::execute);
-        this.agentEvents = new AgentInbox(replica, nodes, looks, agentQueries, results, dispatcher, reconcile, post);
+        this.agentEvents =
+                new AgentInbox(replica, nodes, roster, looks, agentQueries, results, dispatcher, reconcile, post);
         this.silentAgents = new SilentAgentMonitor(state, agents, proposer, clock);
-        this.moduleWatch = new ModuleMonitor(inventory, replica::state, agents::node, agentQueries, clock);
+        this.moduleWatch = new ModuleMonitor(config::inventory, replica::state, agents::node, agentQueries, clock);
 
         this.calendar = new CalendarChanges(state, proposer, clock);
         this.forecasts = new Forecasts(state, clock);
@@ -249,7 +263,7 @@ public final class Coordinator implements AutoCloseable {
                 state, config, agents, proposer, observer, agentQueries, prober, preconditions, admissions, clock);
         this.repairs = new Repairs(state, config, revisions, proposer, observer, preconditions, rollouts, clock);
 
-        DriftMonitor drift = new DriftMonitor(inventory, agents::node, recipes);
+        DriftMonitor drift = new DriftMonitor(config, agents::node);
         LeaderDuties duties = new LeaderDuties(
                 replica,
                 proposer,
@@ -260,10 +274,21 @@ public final class Coordinator implements AutoCloseable {
                 drift,
                 members,
                 watchers,
-                inventory,
+                config,
+                roster,
                 clock,
                 ticks);
         this.duties = duties;
+        this.configurationChanges = new ConfigurationChanges(
+                config,
+                () -> proposer.tip().orElseGet(replica::state),
+                roster,
+                () -> {
+                    members.inventory(
+                            addresses.own(), InventoryDigest.of(config.settings().inventory()));
+                    duties.configurationChanged();
+                },
+                loop);
         proposer.subscribe(duties);
         reconcile.subscribe(duties::reconcileAll);
         elected.subscribe(() -> EventLoops.execute(loop, duties::leadershipChanged));
@@ -325,7 +350,8 @@ public final class Coordinator implements AutoCloseable {
 
     /** Builds the diagnosis of clusters. */
     public Doctor newDoctor() {
-        return new Doctor(state, config, agents, silentAgents, moduleWatch, repairs, clock);
+        ConfigurationDoctor configuration = new ConfigurationDoctor(config, members);
+        return new Doctor(state, config, agents, silentAgents, moduleWatch, repairs, configuration, clock);
     }
 
     /** Builds the diagnosis of the calendar and the clocks. */
@@ -379,9 +405,19 @@ public final class Coordinator implements AutoCloseable {
         return state;
     }
 
-    /** The configured clusters. */
+    /** The effective inventory and the settings in force. */
     public ClusterConfig config() {
         return config;
+    }
+
+    /** Adds, replaces and removes nodes. */
+    public NodeChanges nodeChanges() {
+        return nodeChanges;
+    }
+
+    /** Applies a reloaded configuration. */
+    public ConfigurationChanges configurationChanges() {
+        return configurationChanges;
     }
 
     /** Chooses among the revisions of recipes. */

@@ -10,6 +10,8 @@ import dev.rota.coordinator.runtime.calendar.AdmissionScheduler;
 import dev.rota.coordinator.runtime.dispatch.Dispatcher;
 import dev.rota.coordinator.runtime.dispatch.SilentAgentMonitor;
 import dev.rota.coordinator.runtime.drift.DriftMonitor;
+import dev.rota.coordinator.runtime.inventory.AgentRoster;
+import dev.rota.coordinator.runtime.loop.ClusterConfig;
 import dev.rota.coordinator.runtime.loop.CoordinatorMembers;
 import dev.rota.coordinator.runtime.loop.Futures;
 import dev.rota.coordinator.runtime.loop.Proposer;
@@ -36,7 +38,8 @@ final class LeaderDuties implements Proposer.Listener {
     private final DriftMonitor drift;
     private final CoordinatorMembers members;
     private final Watchers watchers;
-    private final Inventory inventory;
+    private final ClusterConfig config;
+    private final AgentRoster roster;
     private final Clock clock;
     private final Runnable periodicWork;
 
@@ -50,7 +53,8 @@ final class LeaderDuties implements Proposer.Listener {
             DriftMonitor drift,
             CoordinatorMembers members,
             Watchers watchers,
-            Inventory inventory,
+            ClusterConfig config,
+            AgentRoster roster,
             Clock clock,
             Runnable periodicWork) {
         this.replica = replica;
@@ -62,7 +66,8 @@ final class LeaderDuties implements Proposer.Listener {
         this.drift = drift;
         this.members = members;
         this.watchers = watchers;
-        this.inventory = inventory;
+        this.config = config;
+        this.roster = roster;
         this.clock = clock;
         this.periodicWork = periodicWork;
     }
@@ -88,7 +93,18 @@ final class LeaderDuties implements Proposer.Listener {
                 failure -> LOG.error("cannot take over as leader: {}", Futures.reason(failure)));
     }
 
+    /** Commits the clusters of a reloaded configuration, if this member leads. */
+    void configurationChanged() {
+        if (replica.leader()) {
+            proposer.after(
+                    proposer.runNow(this::declareConfiguration),
+                    this::reconcileAll,
+                    failure -> LOG.error("cannot commit the reloaded clusters: {}", Futures.reason(failure)));
+        }
+    }
+
     private Inventory declareConfiguration() throws Refusal {
+        Inventory inventory = config.inventory();
         if (!proposer.visibleState().inventory().equals(inventory)) {
             proposer.propose(new Entry.InventoryDeclared(inventory));
         }
@@ -107,7 +123,10 @@ final class LeaderDuties implements Proposer.Listener {
         admissions.read();
         active(s -> changes.propose(s.id(), new Event.TimePassed(now)));
         reconcileAll();
-        proposer.tip().flatMap(tip -> drift.detect(tip, now)).ifPresent(this::recordDrift);
+        proposer.tip()
+                .filter(roster::matches)
+                .flatMap(tip -> drift.detect(tip, now))
+                .ifPresent(this::recordDrift);
         silentAgents.check();
         periodicWork.run();
         replica.raiseFeatureLevel(members);

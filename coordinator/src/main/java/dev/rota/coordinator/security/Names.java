@@ -1,5 +1,6 @@
 package dev.rota.coordinator.security;
 
+import dev.rota.coordinator.domain.NameRule;
 import java.util.regex.Pattern;
 
 /**
@@ -7,9 +8,9 @@ import java.util.regex.Pattern;
  */
 public final class Names {
     /** The rule in words. */
-    public static final String RULE = "1 to 63 letters, digits, '.', '_' or '-', the first a letter or digit";
+    public static final String RULE = NameRule.TEXT;
 
-    static final String PATTERN = "[A-Za-z0-9][A-Za-z0-9._-]{0,62}";
+    static final String PATTERN = NameRule.PATTERN;
     private static final Pattern VALID = Pattern.compile(PATTERN);
 
     private Names() {}

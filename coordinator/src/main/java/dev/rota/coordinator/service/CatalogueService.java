@@ -24,6 +24,7 @@ import dev.rota.wire.operator.v1.RemoveReleaseRequest;
 import dev.rota.wire.operator.v1.RemovedRelease;
 import dev.rota.wire.operator.v1.WithdrawReleaseRequest;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
 
 /** Manages releases and their notes. See {@link OperatorApi} for the contract. */
 public final class CatalogueService {
@@ -31,10 +32,11 @@ public final class CatalogueService {
     private final RequestGate gate;
     private final Catalogue catalogue;
     private final ArtifactStore artifacts;
-    private final Recipes recipes;
+    private final Supplier<Recipes> recipes;
     private final Clock clock;
 
-    CatalogueService(RequestGate gate, Catalogue catalogue, ArtifactStore artifacts, Recipes recipes, Clock clock) {
+    CatalogueService(
+            RequestGate gate, Catalogue catalogue, ArtifactStore artifacts, Supplier<Recipes> recipes, Clock clock) {
         this.gate = gate;
         this.catalogue = catalogue;
         this.artifacts = artifacts;
@@ -46,24 +48,24 @@ public final class CatalogueService {
     public Upload<AddReleaseRequest, dev.rota.wire.operator.v1.Release> add(Identity caller) throws Refusal {
         String by = RequestGate.authorize(caller, Role.OPERATOR);
         gate.requireLeader();
-        return new ReleaseUpload(gate, artifacts, catalogue, recipes, clock.now(), by);
+        return new ReleaseUpload(gate, artifacts, catalogue, recipes.get(), clock.now(), by);
     }
 
     /** Opens the upload of release notes. */
     public Upload<ImportNotesRequest, NotesImport> importNotes(Identity caller) throws Refusal {
         RequestGate.authorize(caller, Role.OPERATOR);
         gate.requireLeader();
-        return new NotesUpload(gate, artifacts, catalogue, recipes);
+        return new NotesUpload(gate, artifacts, catalogue, recipes.get());
     }
 
     /** Lists the releases and notes of one product or of all. */
     public CompletableFuture<ReleaseList> list(Identity caller, ListReleasesRequest q) {
         return gate.read(caller, () -> {
             if (!q.getProduct().isEmpty()) {
-                Requests.product(recipes, q.getProduct());
+                Requests.product(recipes.get(), q.getProduct());
             }
             ReleaseList.Builder b = ReleaseList.newBuilder();
-            for (Recipe recipe : recipes.all()) {
+            for (Recipe recipe : recipes.get().all()) {
                 if (q.getProduct().isEmpty() || recipe.name().equals(q.getProduct())) {
                     NoteIndex notes = catalogue.index(recipe.name());
                     catalogue.releases(recipe.name()).forEach(r -> b.addReleases(ReleaseViews.row(r, notes)));

@@ -95,7 +95,7 @@ class CoordinatorConfigTest {
             {name: n1}            | {name: n1}, {name: n1}     | :5:53: node 'n1' is listed twice, first at
             {name: n1}            | {name: n1, zon: a}         | unknown key 'zon'
             {name: n1}            | {name: n1?role=admin}      | is not a valid name
-            [{name: n1}]          | []                         | cluster 'chat' has no node
+            recipe: sample,       | ''                         | key 'recipe' is missing
             chat:                 | chat room:                 | :5:3: 'chat room' is not a valid name
             name: rota-1          | heartbeat: 1h              | :1:12: expected a duration
             name: rota-1          | clock_skew: 1h             | :1:13: expected a duration
@@ -136,12 +136,12 @@ class CoordinatorConfigTest {
 
     @Test
     void allMistakesAreNamedAtOnce() {
-        assertThatThrownBy(() -> load("nam: x\nlisten: x\nclusters: {}\n"))
+        assertThatThrownBy(() -> load("nam: x\nlisten: x\nclusters: []\n"))
                 .isInstanceOf(ConfigException.class)
                 .hasMessageContaining("unknown key 'nam'")
                 .hasMessageContaining("key 'data' is missing")
                 .hasMessageContaining("expected host:port")
-                .hasMessageContaining("no cluster is configured");
+                .hasMessageContaining("expected keys and values");
     }
 
     @Test

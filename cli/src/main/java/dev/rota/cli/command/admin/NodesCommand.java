@@ -15,6 +15,9 @@ import picocli.CommandLine.Parameters;
         header = "List nodes and their state.",
         customSynopsis = {
             "rota nodes [OPTIONS] [CLUSTER]",
+            "       rota nodes add [OPTIONS] CLUSTER NODE",
+            "       rota nodes replace [OPTIONS] NODE [NEW_NAME]",
+            "       rota nodes remove NODE",
             "       rota nodes backups [CLUSTER|NODE]",
             "       rota nodes restore [OPTIONS] NODE",
             "       rota nodes modules NODE|CLUSTER",

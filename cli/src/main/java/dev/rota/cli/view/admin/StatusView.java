@@ -36,8 +36,8 @@ public final class StatusView {
         text.line("");
         calendar(status, text);
         if (status.getClustersList().isEmpty()) {
-            return CoordinatorsView.problems(text.line("No clusters."), status.getCoordinatorsList())
-                    .toString();
+            text.paragraph(0, "No clusters. To add the first node, run: rota tokens create");
+            return CoordinatorsView.problems(text, status.getCoordinatorsList()).toString();
         }
         Table table = Table.of(
                 Column.left("CLUSTER"),

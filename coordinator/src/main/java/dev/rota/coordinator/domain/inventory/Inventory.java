@@ -7,7 +7,8 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * The clusters and nodes declared in the coordinator's configuration.
+ * Clusters and their nodes. In a configuration, a cluster may carry only settings and have neither nodes nor a recipe;
+ * {@link InventoryChanges#applyTo} leaves such clusters out.
  *
  * @param clusters in the order of the configuration
  */
@@ -43,7 +44,30 @@ public record Inventory(List<Cluster> clusters) {
     }
 
     /** One host with one agent; {@code zone} is its failure domain, empty if none was given. */
-    public record Node(String name, String zone) {}
+    public record Node(String name, String zone) {
+        /** The most characters in the name of a zone. */
+        public static final int MAX_ZONE = 63;
+    }
+
+    /** The node of that name. */
+    public Optional<Node> node(String name) {
+        return clusters.stream()
+                .flatMap(c -> c.nodes().stream())
+                .filter(n -> n.name().equals(name))
+                .findFirst();
+    }
+
+    /** Without one node, and without its cluster if it was the last. */
+    public Inventory without(String node) {
+        return new Inventory(clusters.stream()
+                .map(c -> new Cluster(
+                        c.name(),
+                        c.recipe(),
+                        c.nodes().stream().filter(n -> !n.name().equals(node)).toList(),
+                        c.assume()))
+                .filter(c -> !c.nodes().isEmpty())
+                .toList());
+    }
 
     /** The cluster of that name. */
     public Optional<Cluster> cluster(String name) {

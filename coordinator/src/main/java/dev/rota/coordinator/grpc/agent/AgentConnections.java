@@ -2,6 +2,7 @@ package dev.rota.coordinator.grpc.agent;
 
 import dev.rota.coordinator.port.AgentLinks;
 import dev.rota.wire.agent.v1.CoordinatorMessage;
+import io.grpc.Status;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
@@ -36,6 +37,20 @@ public final class AgentConnections implements AgentLinks {
     public boolean send(String node, CoordinatorMessage message) {
         AgentStream stream = find(node);
         return stream != null && stream.send(message);
+    }
+
+    @Override
+    public void refuse(String node, String reason) {
+        Slot slot = slots.get(node);
+        if (slot != null) {
+            // An agent that was admitted a moment ago becomes current under this lock.
+            synchronized (slot) {
+                AgentStream stream = slot.current();
+                if (stream != null) {
+                    stream.end(Status.FAILED_PRECONDITION.withDescription(reason));
+                }
+            }
+        }
     }
 
     Slot slot(String node) {

@@ -97,6 +97,11 @@ public final class AgentLinkService extends AgentLinkGrpc.AgentLinkImplBase impl
         boolean agent = false;
         try {
             agent = Callers.requireAgentOrCoordinator();
+            if (agent && !events.inInventory(Callers.requireAgent())) {
+                throw Status.FAILED_PRECONDITION
+                        .withDescription("node '" + Callers.requireAgent() + "' is not in any cluster")
+                        .asRuntimeException();
+            }
             send(request, (ServerCallStreamObserver<ArtifactChunk>) out);
         } catch (StatusRuntimeException refused) {
             out.onError(refused);

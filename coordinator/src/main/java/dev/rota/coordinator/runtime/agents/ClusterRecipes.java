@@ -10,16 +10,17 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /** Chooses the revision of a recipe for a cluster whose agents may belong to different releases of Rota. Thread-safe. */
 public final class ClusterRecipes {
-    private final Recipes recipes;
+    private final Supplier<Recipes> recipes;
     private final Function<String, LiveNode> nodes;
     private final Predicate<String> quorum;
 
     /** {@code nodes} gives what each agent reported when it connected; {@code quorum} tells the clusters configured with one. */
-    public ClusterRecipes(Recipes recipes, Function<String, LiveNode> nodes, Predicate<String> quorum) {
+    public ClusterRecipes(Supplier<Recipes> recipes, Function<String, LiveNode> nodes, Predicate<String> quorum) {
         this.quorum = quorum;
         this.recipes = recipes;
         this.nodes = nodes;
@@ -46,7 +47,11 @@ public final class ClusterRecipes {
                 })
                 .findFirst();
         if (without.isEmpty()) {
-            return RecipeStatus.AVAILABLE;
+            boolean superseded = of(plan).isEmpty()
+                    && recipes.get().find(cluster.recipe()).isPresent()
+                    && members.stream().anyMatch(name -> nodes.apply(name).connected())
+                    && lacking(product(cluster), members).isEmpty();
+            return superseded ? RecipeStatus.SUPERSEDED : RecipeStatus.AVAILABLE;
         }
         return lacking(product(cluster), members).map(RecipeStatus::differsOn).orElse(RecipeStatus.REPLACED);
     }
@@ -58,7 +63,7 @@ public final class ClusterRecipes {
 
     /** The revision that a plan was made with, if this coordinator has it. */
     public Optional<Recipe> of(Plan plan) {
-        return recipes.find(plan.product(), plan.recipeDigest());
+        return recipes.get().find(plan.product(), plan.recipeDigest());
     }
 
     /** The revision that undoes what a plan left behind: its own, as long as all agents have it. */
@@ -88,12 +93,12 @@ public final class ClusterRecipes {
     /** False if a node's agent is connected and has none of this coordinator's revisions of the product's recipe. */
     public boolean sharesRevision(Cluster cluster, String node) {
         return !nodes.apply(node).connected()
-                || recipes.revisions(cluster.recipe()).stream().anyMatch(r -> has(nodes.apply(node), r));
+                || recipes.get().revisions(cluster.recipe()).stream().anyMatch(r -> has(nodes.apply(node), r));
     }
 
     /** One warning for each earlier revision that a plan uses. */
     public List<String> warnings(Plan plan) {
-        Optional<Recipe> system = plan.patch().map(Patch::recipeDigest).flatMap(d -> recipes.find(Recipes.SYSTEM, d));
+        Optional<Recipe> system = plan.patch().map(Patch::recipeDigest).flatMap(d -> recipes.get().find(Recipes.SYSTEM, d));
         List<String> members = plan.members().stream().map(Plan.Member::node).toList();
         return Stream.concat(of(plan).stream(), system.stream())
                 .flatMap(used -> warning(used, members).stream())
@@ -102,7 +107,7 @@ public final class ClusterRecipes {
     }
 
     private Optional<String> warning(Recipe used, List<String> nodeNames) {
-        return recipes.find(used.name())
+        return recipes.get().find(used.name())
                 .filter(newest -> !newest.digest().equals(used.digest()))
                 .map(newest -> "this plan uses an earlier revision ("
                         + used.digest().substring(0, 12)
@@ -114,11 +119,11 @@ public final class ClusterRecipes {
     }
 
     private Recipe newestShared(String name, List<String> nodeNames) {
-        Recipe newest = recipes.find(name).orElseThrow(() -> new IllegalStateException("no recipe " + name));
+        Recipe newest = recipes.get().find(name).orElseThrow(() -> new IllegalStateException("no recipe " + name));
         if (lacking(newest, nodeNames).isEmpty()) {
             return newest;
         }
-        return recipes.revisions(name).stream()
+        return recipes.get().revisions(name).stream()
                 .filter(revision -> lacking(revision, nodeNames).isEmpty())
                 .findFirst()
                 .orElse(newest);
@@ -133,7 +138,7 @@ public final class ClusterRecipes {
         }
         // An agent of the first release does not report its system recipe. If this guess is wrong, it refuses the
         // request.
-        List<Recipe> all = recipes.revisions(Recipes.SYSTEM);
+        List<Recipe> all = recipes.get().revisions(Recipes.SYSTEM);
         return all.get(all.size() - 1).digest().equals(revision.digest());
     }
 }

@@ -11,16 +11,18 @@ import dev.rota.wire.agent.v1.Observation;
 import dev.rota.wire.agent.v1.StepProgress;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Supplier;
 
-/** Tracks the connection status and latest report of each configured agent. Thread-safe. */
+/** Tracks the connection status and latest report of each agent. Thread-safe. */
 public final class LiveNodes {
     private static final LiveNode UNKNOWN = LiveNode.unknown();
 
-    private final Map<String, Inventory.Cluster> clusterOfNode = new HashMap<>();
+    private final Supplier<Inventory> inventory;
+    private final Map<String, String> clusterOfNode = new ConcurrentHashMap<>();
+    private final Map<String, String> instances = new ConcurrentHashMap<>();
     private final Map<String, LiveNode> nodes = new ConcurrentHashMap<>();
     private final Map<String, AgentClock> agentClocks = new ConcurrentHashMap<>();
     private final MemberLists members = new MemberLists();
@@ -28,9 +30,14 @@ public final class LiveNodes {
     private final Clock clock;
     private final ClockSkewMonitor clocks;
 
-    /** {@code clocks} is told what time the agents say it is. */
+    /** For an inventory that never changes. */
     public LiveNodes(Inventory inventory, Clock clock, ClockSkewMonitor clocks) {
-        inventory.clusters().forEach(c -> c.nodes().forEach(n -> clusterOfNode.put(n.name(), c)));
+        this(() -> inventory, clock, clocks);
+    }
+
+    /** {@code clocks} is told what time the agents say it is. */
+    public LiveNodes(Supplier<Inventory> inventory, Clock clock, ClockSkewMonitor clocks) {
+        this.inventory = inventory;
         this.clock = clock;
         this.clocks = clocks;
     }
@@ -43,16 +50,24 @@ public final class LiveNodes {
         return agentClocks.computeIfAbsent(node, n -> new AgentClock());
     }
 
+    /** The instance id of the agent that last connected for a node, if it reported one. */
+    public Optional<String> instance(String node) {
+        return Optional.ofNullable(instances.get(node)).filter(id -> !id.isEmpty());
+    }
+
+    /** Drops everything about a node whose machine has left the inventory. */
+    public void forget(String node) {
+        nodes.remove(node);
+        instances.remove(node);
+        clusterOfNode.remove(node);
+        agentClocks.remove(node);
+        members.forget(node);
+        voters.forget(node);
+        clocks.gone(node);
+    }
+
     /** Why an agent may not connect to a coordinator of that term; empty: it may. */
-    public Optional<String> admit(String node, Hello hello, long term) {
-        Optional<Inventory.Cluster> cluster = Optional.ofNullable(clusterOfNode.get(node));
-        if (cluster.isEmpty()) {
-            return Optional.of("node '" + node + "' is not in any cluster of this coordinator's configuration");
-        }
-        if (!hello.getRecipe().equals(cluster.get().recipe())) {
-            return Optional.of("node '" + node + "' is configured for recipe '" + hello.getRecipe() + "', cluster '"
-                    + cluster.get().name() + "' runs '" + cluster.get().recipe() + "'");
-        }
+    public static Optional<String> termConflict(Hello hello, long term) {
         return hello.getHighestTerm() > term
                 ? Optional.of("the agent has seen term " + hello.getHighestTerm() + ", this coordinator is at term "
                         + term
@@ -62,6 +77,8 @@ public final class LiveNodes {
     }
 
     public void connected(String node, Hello hello) {
+        inventory.get().clusterOf(node).ifPresent(cluster -> clusterOfNode.put(node, cluster.name()));
+        instances.put(node, hello.getInstance());
         members.forget(node);
         voters.forget(node);
         Instant now = clock.now();
@@ -112,9 +129,7 @@ public final class LiveNodes {
             clockOf(node).sample(TimeCodec.instant(o.getAt()), clock.now());
             clocks.agent(node, TimeCodec.instant(o.getAt()), Duration.ZERO);
         }
-        String cluster = Optional.ofNullable(clusterOfNode.get(node))
-                .map(Inventory.Cluster::name)
-                .orElse("");
+        String cluster = clusterOfNode.getOrDefault(node, "");
         NodeObservation seen = ObservationCodec.fromWire(
                 node,
                 o,

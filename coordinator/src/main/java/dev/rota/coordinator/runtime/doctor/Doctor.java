@@ -41,6 +41,7 @@ public final class Doctor {
     private final SilentAgentMonitor silentAgents;
     private final ModuleMonitor moduleWatch;
     private final Repairs repairs;
+    private final ConfigurationDoctor configuration;
     private final Clock clock;
 
     public Doctor(
@@ -50,6 +51,7 @@ public final class Doctor {
             SilentAgentMonitor silentAgents,
             ModuleMonitor moduleWatch,
             Repairs repairs,
+            ConfigurationDoctor configuration,
             Clock clock) {
         this.state = state;
         this.config = config;
@@ -57,6 +59,7 @@ public final class Doctor {
         this.silentAgents = silentAgents;
         this.moduleWatch = moduleWatch;
         this.repairs = repairs;
+        this.configuration = configuration;
         this.clock = clock;
     }
 
@@ -260,6 +263,11 @@ public final class Doctor {
                         "see 'rota why " + node + "' and the agent's log"));
     }
 
+    /** What is wrong with the coordinators' configuration files. */
+    public List<Finding> configuration() {
+        return configuration.findings();
+    }
+
     /** What was left over in clusters that are not there any more. */
     public List<Finding> gone() {
         return state.get().clusterFacts().leftOver().entrySet().stream()
@@ -277,6 +285,10 @@ public final class Doctor {
                     .toList();
         }
         Inventory.Cluster cluster = found.get();
+        Optional<String> noRecipe = config.missingRecipe(cluster);
+        if (noRecipe.isPresent()) {
+            return open.stream().map(c -> finding(name, c, noRecipe)).toList();
+        }
         Optional<RolloutState> active = state.get().active(name);
         RepairPlanner.Result plan = repairs.plan(cluster, open, view(cluster), "");
         return open.stream()

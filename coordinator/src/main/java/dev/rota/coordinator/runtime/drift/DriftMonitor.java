@@ -9,6 +9,7 @@ import dev.rota.coordinator.ledger.CoordinatorState;
 import dev.rota.coordinator.ledger.Drift;
 import dev.rota.coordinator.ledger.Entry;
 import dev.rota.coordinator.runtime.agents.LiveNode;
+import dev.rota.coordinator.runtime.loop.ClusterConfig;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;
@@ -31,15 +32,13 @@ public final class DriftMonitor {
     /** At most one entry in this time, whatever changes. */
     static final Duration PAUSE = Duration.ofSeconds(10);
 
-    private final Inventory inventory;
-    private final Recipes recipes;
+    private final ClusterConfig config;
     private final Function<String, LiveNode> live;
     private final Map<String, Sighting> doubted = new HashMap<>();
     private Instant next = Instant.MIN;
 
-    public DriftMonitor(Inventory inventory, Function<String, LiveNode> live, Recipes recipes) {
-        this.recipes = recipes;
-        this.inventory = inventory;
+    public DriftMonitor(ClusterConfig config, Function<String, LiveNode> live) {
+        this.config = config;
         this.live = live;
     }
 
@@ -52,7 +51,7 @@ public final class DriftMonitor {
             return Optional.empty();
         }
         SortedMap<String, RecordedNode> changed = new TreeMap<>();
-        for (Inventory.Cluster c : inventory.clusters()) {
+        for (Inventory.Cluster c : config.inventory().clusters()) {
             if (s.active(c.name()).isEmpty()) {
                 first(s, c, now, changed);
                 Set<String> down = down(c, live);
@@ -100,7 +99,7 @@ public final class DriftMonitor {
         if (recorded == null || o.isEmpty() || !o.get().at().isAfter(recorded.at())) {
             return;
         }
-        List<String> drift = Drift.of(recorded, o.get(), comparedDigest(live.apply(node), recipes), down);
+        List<String> drift = Drift.of(recorded, o.get(), comparedDigest(live.apply(node), config.recipes()), down);
         if (drift.equals(recorded.drift())) {
             doubted.remove(node);
             return;

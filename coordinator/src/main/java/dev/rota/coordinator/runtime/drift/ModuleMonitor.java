@@ -35,7 +35,7 @@ public final class ModuleMonitor {
     /** Between two questions to the agents of a cluster whose nodes differ. */
     static final Duration PAUSE = Duration.ofMinutes(1);
 
-    private final Inventory inventory;
+    private final Supplier<Inventory> inventory;
     private final Supplier<CoordinatorState> state;
     private final Function<String, LiveNode> live;
     private final AgentQueries agentQueries;
@@ -44,7 +44,7 @@ public final class ModuleMonitor {
     private volatile Instant next = Instant.MIN;
 
     public ModuleMonitor(
-            Inventory inventory,
+            Supplier<Inventory> inventory,
             Supplier<CoordinatorState> state,
             Function<String, LiveNode> live,
             AgentQueries agentQueries,
@@ -91,7 +91,7 @@ public final class ModuleMonitor {
             return;
         }
         next = now.plus(PAUSE);
-        for (Inventory.Cluster c : inventory.clusters()) {
+        for (Inventory.Cluster c : inventory.get().clusters()) {
             SortedSet<String> names = new TreeSet<>();
             ReloadHistory.of(state.get(), c.name())
                     .apart()

@@ -3,52 +3,105 @@ package dev.rota.coordinator.runtime.loop;
 import dev.rota.contract.Recipes;
 import dev.rota.contract.RefusalCode;
 import dev.rota.coordinator.domain.inventory.Inventory;
+import dev.rota.coordinator.domain.inventory.InventoryChanges;
 import dev.rota.coordinator.port.check.ClusterChecks;
 import dev.rota.coordinator.port.check.ExternalMonitoring;
 import dev.rota.coordinator.port.check.NamedCommand;
 import dev.rota.coordinator.runtime.loop.Refusal.Kind;
 import java.util.Map;
+import java.util.Optional;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
-/** The clusters, recipes and external checks of this coordinator's configuration. Immutable. */
+/**
+ * The effective inventory, and the recipes and external checks of this coordinator's configuration. They change at run time, so
+ * components keep this holder instead of its contents. Thread-safe.
+ */
 public final class ClusterConfig {
-    private final Inventory inventory;
-    private final Recipes recipes;
-    private final ExternalMonitoring outside;
+    private final Supplier<InventoryChanges> changes;
+    private volatile Settings settings;
+    private volatile @Nullable Merged merged;
 
-    public ClusterConfig(Inventory inventory, Recipes recipes, ExternalMonitoring outside) {
-        this.inventory = inventory;
-        this.recipes = recipes;
-        this.outside = outside;
+    /**
+     * The reloadable part of the configuration.
+     *
+     * @param inventory as the file has it, including the clusters without nodes
+     */
+    public record Settings(Inventory inventory, Recipes recipes, ExternalMonitoring outside) {}
+
+    private record Merged(Inventory configured, InventoryChanges changes, Inventory effective) {}
+
+    /** {@code changes} gives those that the calling thread sees. */
+    public ClusterConfig(Settings settings, Supplier<InventoryChanges> changes) {
+        this.settings = settings;
+        this.changes = changes;
     }
 
-    /** The clusters of the configuration. */
+    public Settings settings() {
+        return settings;
+    }
+
+    /** Replaces the settings. Call it on the event loop, so that no transaction sees both. */
+    public void use(Settings reloaded) {
+        settings = reloaded;
+    }
+
+    /** The clusters of the configuration with the run-time changes; in a transaction, pending ones included. */
     public Inventory inventory() {
-        return inventory;
+        Inventory configured = settings.inventory();
+        InventoryChanges current = changes.get();
+        Merged last = merged;
+        if (last == null
+                || !last.configured().equals(configured)
+                || !last.changes().equals(current)) {
+            last = new Merged(configured, current, current.applyTo(configured));
+            merged = last;
+        }
+        return last.effective();
+    }
+
+    /** The run-time changes of the inventory. */
+    public InventoryChanges changes() {
+        return changes.get();
     }
 
     /** All recipes. */
     public Recipes recipes() {
-        return recipes;
+        return settings.recipes();
     }
 
-    /** The cluster of that name. */
+    /** The cluster of that name, whose recipe this coordinator has. */
     public Inventory.Cluster cluster(String name) throws Refusal {
-        return inventory
-                .cluster(name)
-                .orElseThrow(() -> new Refusal(
-                        Kind.NOT_FOUND,
-                        RefusalCode.NO_CLUSTER,
-                        "there is no cluster '" + name + "'; known clusters: "
-                                + String.join(
-                                        ", ",
-                                        inventory.clusters().stream()
-                                                .map(Inventory.Cluster::name)
-                                                .toList())));
+        Inventory inventory = inventory();
+        Optional<Inventory.Cluster> cluster = inventory.cluster(name);
+        if (cluster.isEmpty()) {
+            String known =
+                    inventory.clusters().stream().map(Inventory.Cluster::name).collect(Collectors.joining(", "));
+            throw new Refusal(
+                    Kind.NOT_FOUND,
+                    RefusalCode.NO_CLUSTER,
+                    "there is no cluster '" + name + "'; "
+                            + (known.isEmpty() ? "no node has joined yet" : "known clusters: " + known));
+        }
+        Optional<String> missing = missingRecipe(cluster.get());
+        if (missing.isPresent()) {
+            throw new Refusal(Kind.REFUSED, RefusalCode.NO_PRODUCT, missing.get());
+        }
+        return cluster.get();
+    }
+
+    /** A cluster that was created at run time may use a recipe that only another coordinator has. */
+    public Optional<String> missingRecipe(Inventory.Cluster cluster) {
+        return recipes().find(cluster.recipe()).isPresent()
+                ? Optional.empty()
+                : Optional.of("cluster " + cluster.name() + " uses recipe " + cluster.recipe()
+                        + ", which this coordinator lacks; copy it into its recipes directory and reload it");
     }
 
     /** What is configured for watching a cluster from outside. */
     public ClusterChecks checks(String cluster) {
-        return outside.of(cluster);
+        return settings.outside().of(cluster);
     }
 
     /** Whether a second operator must approve the plans of a cluster. */
@@ -58,6 +111,6 @@ public final class ClusterConfig {
 
     /** What scripts may have run, by name. */
     public Map<String, NamedCommand> commands() {
-        return outside.commands();
+        return settings.outside().commands();
     }
 }

@@ -10,6 +10,8 @@ import dev.rota.coordinator.port.NotLeaderException;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.IntSupplier;
 import java.util.function.Supplier;
@@ -22,6 +24,7 @@ public final class CoordinatorMembers implements Leadership {
     private final Map<String, Integer> supportedLevels = new ConcurrentHashMap<>();
     private final CoordinatorAddresses addresses;
     private final Map<String, String> inventories = new ConcurrentHashMap<>();
+    private final Map<String, String> reloadProblems = new ConcurrentHashMap<>();
 
     public CoordinatorMembers(
             Journal journal,
@@ -73,8 +76,38 @@ public final class CoordinatorMembers implements Leadership {
 
     /** Whether a coordinator's configuration has the clusters that are in force; empty when that is not known. */
     public Optional<Boolean> clustersAgree(String name) {
-        return Optional.ofNullable(inventories.get(name))
-                .map(digest -> digest.equals(InventoryDigest.of(state.get().inventory())));
+        String digest = inventories.get(name);
+        if (digest == null) {
+            return Optional.empty();
+        }
+        if (digest.equals(InventoryDigest.of(state.get().inventory()))) {
+            return Optional.of(true);
+        }
+        // Run-time changes and clusters without nodes make every file differ from the journal; the leader's is in force.
+        return Optional.ofNullable(inventories.get(journal.leaderName())).map(digest::equals);
+    }
+
+    /** The digest of the clusters in this coordinator's configuration. */
+    public String ownInventory() {
+        return inventories.getOrDefault(own(), "");
+    }
+
+    /** Records why a coordinator's last reload is not fully in force; empty if it is. */
+    public void reloadProblem(String name, String problem) {
+        if (problem.isEmpty()) {
+            reloadProblems.remove(name);
+        } else {
+            reloadProblems.put(name, problem);
+        }
+    }
+
+    /** The problems of the last reloads, by coordinator. */
+    public SortedMap<String, String> reloadProblems() {
+        SortedMap<String, String> problems = new TreeMap<>(reloadProblems);
+        problems.keySet()
+                .removeIf(name -> !name.equals(own())
+                        && all().stream().noneMatch(m -> m.name().equals(name) && m.connected()));
+        return problems;
     }
 
     /** A coordinator has said which clusters its configuration has. */

@@ -43,7 +43,7 @@ final class NotificationSender {
     private static final Comparator<Pending> LEAST_TRIED = Comparator.comparingInt(p -> p.attempts);
     private static final Logger LOG = LoggerFactory.getLogger(NotificationSender.class);
 
-    private final NotificationTarget target;
+    private NotificationTarget target;
     private final NotificationTransport messenger;
     private final ScheduledExecutorService loop;
     private final Clock clock;
@@ -97,6 +97,22 @@ final class NotificationSender {
 
     NotificationTarget target() {
         return target;
+    }
+
+    /** Continues with changed settings of the same target, which may have cured a failure. */
+    void reconfigure(NotificationTarget changed) {
+        if (!changed.equals(target)) {
+            target = changed;
+            waiting.values().removeIf(p -> !changed.wants(p.notice));
+            resting = false;
+            next();
+        }
+    }
+
+    /** The target is no longer configured. */
+    void retire() {
+        leads = false;
+        waiting.clear();
     }
 
     List<Notification> waiting() {

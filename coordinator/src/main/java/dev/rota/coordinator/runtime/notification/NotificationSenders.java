@@ -13,7 +13,9 @@ import dev.rota.coordinator.port.notification.NotificationTransport;
 import dev.rota.coordinator.runtime.loop.EventLoops;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.SortedSet;
@@ -39,7 +41,7 @@ final class NotificationSenders implements AutoCloseable {
     private final NotificationTransport messenger;
     private final NotificationStore store;
     private final Clock clock;
-    private final List<NotificationSender> all;
+    private List<NotificationSender> all;
 
     private NotificationId upTo;
     private Instant latest;
@@ -71,6 +73,27 @@ final class NotificationSenders implements AutoCloseable {
         this.upTo = backlog.upTo();
         this.latest = backlog.latest();
         kept.ifPresent(k -> EventLoops.execute(loop, () -> replace(k)));
+    }
+
+    /** Replaces the targets. One that keeps its name keeps its queue. */
+    void retarget(List<NotificationTarget> targets) {
+        EventLoops.execute(loop, () -> {
+            Map<String, NotificationSender> before = new TreeMap<>();
+            all.forEach(sender -> before.put(sender.target().name(), sender));
+            List<NotificationSender> after = new ArrayList<>();
+            for (NotificationTarget target : targets) {
+                NotificationSender sender = before.remove(target.name());
+                if (sender == null) {
+                    sender = new NotificationSender(target, messenger, loop, clock, store::add, this::changed);
+                    sender.leads(leads);
+                }
+                sender.reconfigure(target);
+                after.add(sender);
+            }
+            before.values().forEach(NotificationSender::retire);
+            all = after;
+            changed();
+        });
     }
 
     /** What the journal had from before this start has been told to {@link #enqueue}. */

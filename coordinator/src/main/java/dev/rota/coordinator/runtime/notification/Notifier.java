@@ -31,6 +31,7 @@ public final class Notifier implements AutoCloseable {
     private volatile Optional<NotificationSenders> senders = Optional.empty();
 
     private final Clock clock;
+    private boolean leads;
 
     public Notifier(Clock clock) {
         this.clock = clock;
@@ -49,6 +50,18 @@ public final class Notifier implements AutoCloseable {
             NotificationStore store,
             ScheduledExecutorService loop) {
         senders = Optional.of(new NotificationSenders(targets, messenger, store, clock, loop));
+    }
+
+    /** Replaces the targets of a running coordinator. The transport and the store count only for the first ones. */
+    public synchronized void reconfigure(
+            List<NotificationTarget> targets, NotificationTransport messenger, NotificationStore store) {
+        if (senders.isPresent()) {
+            senders.get().retarget(targets);
+        } else if (!targets.isEmpty()) {
+            deliver(targets, messenger, store);
+            replayed();
+            leads(leads);
+        }
     }
 
     /** Hears of an entry, as {@code CommitListener} says. */
@@ -72,7 +85,8 @@ public final class Notifier implements AutoCloseable {
     }
 
     /** From now on this coordinator leads, or does not. */
-    public void leads(boolean now) {
+    public synchronized void leads(boolean now) {
+        leads = now;
         senders.ifPresent(c -> c.leads(now));
     }
 

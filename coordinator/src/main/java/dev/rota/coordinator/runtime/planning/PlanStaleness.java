@@ -84,6 +84,14 @@ public final class PlanStaleness {
                 .equals(plan.members().stream().map(Plan.Member::node).toList())) {
             return Optional.of("the cluster's nodes are now " + cluster.get().nodeNames());
         }
+        for (String node : cluster.get().nodeNames()) {
+            if (config.changes()
+                    .replacedAt(node)
+                    .filter(at -> !plan.createdAt().isAfter(at))
+                    .isPresent()) {
+                return Optional.of("the machine of node " + node + " was replaced");
+            }
+        }
         ClusterChecks checks = config.checks(plan.cluster());
         boolean alike = plan.oversight().probe().equals(checks.probePlan())
                 && plan.oversight().blockers().equals(checks.blockerPlans());

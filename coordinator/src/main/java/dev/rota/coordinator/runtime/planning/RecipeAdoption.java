@@ -87,7 +87,7 @@ public final class RecipeAdoption {
                     Refusal.Kind.REFUSED,
                     RefusalCode.NOTHING_CHANGED,
                     "rollout " + rollout.id() + " already uses the current recipe " + recipe.name()
-                            + "; install the corrected file on the coordinators and agents, and restart them");
+                            + "; install the corrected file on the coordinators and agents, and reload them");
         }
         RecipeChange change = new RecipeChange(rollout.plan(), recipe);
         Optional<String> obstacle = recipe.name().equals(rollout.plan().product())

@@ -31,12 +31,14 @@ public final class PeerMonitor {
         this.clocks = clocks;
     }
 
-    /** Asks the others while a feature level is still to be raised, or is unknown for one of them. */
+    /** Asks the others while a feature level is still to be raised, or is unknown for one of them, or while files are not settled. */
     public void pollFeatureLevels() {
         if (members.featureLevel() < FeatureLevel.SUPPORTED
                 || members.all().stream()
                         .anyMatch(m -> m.connected()
-                                && members.supportedLevel(m.name()).isEmpty())) {
+                                && (members.supportedLevel(m.name()).isEmpty()
+                                        || !members.clustersAgree(m.name()).orElse(true)
+                                        || members.reloadProblems().containsKey(m.name())))) {
             poll();
         }
     }
@@ -54,6 +56,7 @@ public final class PeerMonitor {
                         Duration took = Duration.ofNanos(System.nanoTime() - askedNanos);
                         described.at().ifPresent(t -> clocks.coordinator(other.name(), t, took));
                         members.inventory(other.name(), described.inventorySha256());
+                        members.reloadProblem(other.name(), described.reloadProblem());
                         members.supports(other.name(), described.featureLevel());
                         tell(other.name());
                     } else {

@@ -93,7 +93,8 @@ class PeerReplicationTest {
                     },
                     transfers,
                     "1",
-                    "digest of " + name,
+                    () -> "digest of " + name,
+                    () -> "",
                     () -> NOON,
                     shared::add);
             server = GrpcServer.start(
@@ -187,7 +188,7 @@ class PeerReplicationTest {
     @Test
     void eachSaysWhichClustersItHasAndWhatTimeItIs() {
         assertThat(first.clients.describe("c2").join())
-                .isEqualTo(new ArtifactPeers.Description("digest of c2", Optional.of(NOON), 7));
+                .isEqualTo(new ArtifactPeers.Description("digest of c2", Optional.of(NOON), 7, ""));
     }
 
     @Test

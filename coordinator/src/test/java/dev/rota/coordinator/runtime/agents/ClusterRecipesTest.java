@@ -28,7 +28,7 @@ class ClusterRecipesTest {
             Drive.of(released).state().inventory().clusters().get(0);
     private final Map<String, LiveNode> nodes = new HashMap<>(Map.of("n1", upgraded(), "n2", upgraded()));
     private final ClusterRecipes revisions =
-            new ClusterRecipes(RECIPES, node -> nodes.getOrDefault(node, LiveNode.unknown()), cluster -> false);
+            new ClusterRecipes(() -> RECIPES, node -> nodes.getOrDefault(node, LiveNode.unknown()), cluster -> false);
 
     private static Recipe first(String name) {
         return RECIPES.revisions(name).get(RECIPES.revisions(name).size() - 1);

@@ -1,0 +1,56 @@
+package dev.rota.cli.command.admin;
+
+import dev.rota.cli.client.OperatorClient;
+import dev.rota.cli.command.base.CommandContext;
+import dev.rota.cli.command.base.RemoteCommand;
+import dev.rota.cli.exit.ExitCode;
+import dev.rota.cli.view.admin.InventoryChangeView;
+import dev.rota.wire.inventory.v1.AddNodeRequest;
+import dev.rota.wire.inventory.v1.NodeInventoryGrpc;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** {@code rota nodes add}: adds a node to a cluster. */
+@Command(
+        name = "add",
+        header = "Add a node to a cluster.",
+        description = "Add a node on all coordinators, so that its agent may connect. With --recipe, a missing cluster"
+                + " is created. For a node that is already in the cluster, --zone changes its zone. Refused during a"
+                + " rollout of the cluster. Requires the admin role.",
+        footerHeading = "%nExamples:%n",
+        footer = {"  rota nodes add chat n4 --zone b", "  rota nodes add queue q1 --recipe rabbitmq"})
+public final class AddNodeCommand extends RemoteCommand {
+    @Parameters(index = "0", paramLabel = "CLUSTER", description = "The cluster to add it to.")
+    String cluster = "";
+
+    @Parameters(index = "1", paramLabel = "NODE", description = "The node's name, as in its agent's certificate.")
+    String node = "";
+
+    @Option(names = "--zone", paramLabel = "ZONE", description = "The node's failure domain. Default: none.")
+    @Nullable String zone;
+
+    @Option(names = "--recipe", paramLabel = "RECIPE", description = "The recipe of a new cluster.")
+    String recipe = "";
+
+    public AddNodeCommand(CommandContext context) {
+        super(context);
+    }
+
+    @Override
+    protected ExitCode run(OperatorClient client) {
+        AddNodeRequest.Builder request = AddNodeRequest.newBuilder()
+                .setRequestId(context().requestId())
+                .setCluster(cluster)
+                .setNode(node)
+                .setRecipe(recipe);
+        if (zone != null) {
+            request.setZone(zone);
+        }
+        return context()
+                .show(
+                        client.call(NodeInventoryGrpc.getAddNodeMethod(), request.build()),
+                        InventoryChangeView::text);
+    }
+}

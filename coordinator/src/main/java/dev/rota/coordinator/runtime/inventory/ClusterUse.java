@@ -1,0 +1,87 @@
+package dev.rota.coordinator.runtime.inventory;
+
+import dev.rota.contract.RefusalCode;
+import dev.rota.coordinator.domain.inventory.Inventory;
+import dev.rota.coordinator.domain.plan.RolloutOptions;
+import dev.rota.coordinator.ledger.CoordinatorState;
+import dev.rota.coordinator.rollout.state.RolloutState;
+import dev.rota.coordinator.runtime.loop.Refusal;
+import dev.rota.coordinator.script.Run;
+import dev.rota.coordinator.script.Script;
+import dev.rota.coordinator.script.Task;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Stream;
+
+/** Finds the rollouts and script runs that a change of a cluster's nodes would disturb. */
+final class ClusterUse {
+    private ClusterUse() {}
+
+    /**
+     * Why a cluster may not change from {@code before} to {@code after}, which is empty if the cluster goes away. A run that waits for
+     * its window or has stopped plans its operations later, so it objects only to losing the cluster or a node that it names.
+     */
+    static Optional<Refusal> objection(
+            CoordinatorState state, Inventory.Cluster before, Optional<Inventory.Cluster> after) {
+        Optional<RolloutState> rollout = state.active(before.name());
+        if (rollout.isPresent()) {
+            String id = rollout.get().id();
+            return Optional.of(new Refusal(
+                    Refusal.Kind.REFUSED,
+                    RefusalCode.CLUSTER_BUSY,
+                    "the nodes of cluster " + before.name() + " cannot change while rollout " + id + " is "
+                            + rollout.get().status().label() + "; wait for its end, or abort it: rota rollouts abort "
+                            + id));
+        }
+        Set<String> leaving = new TreeSet<>(before.nodeNames());
+        after.ifPresent(cluster -> cluster.nodeNames().forEach(leaving::remove));
+        for (Run run : state.runs().unfinished()) {
+            List<Task.Operation> left = operations(run, before.name());
+            boolean needed = after.isEmpty()
+                    || run.work().isPresent()
+                    || left.stream().flatMap(ClusterUse::namedNodes).anyMatch(leaving::contains);
+            if (!left.isEmpty() && needed) {
+                return Optional.of(new Refusal(
+                        Refusal.Kind.REFUSED,
+                        RefusalCode.RUN_UNFINISHED,
+                        "the nodes of cluster " + before.name() + " cannot change while run " + run.id()
+                                + " has steps left for them; wait for its end, or abort it: rota run abort "
+                                + run.id()));
+            }
+        }
+        return Optional.empty();
+    }
+
+    /** Why no cluster of that name may be created. */
+    static Optional<Refusal> nameClash(CoordinatorState state, String cluster) {
+        return state.runs().all().stream()
+                .filter(run -> run.script().name().equals(cluster))
+                .findFirst()
+                .map(run -> new Refusal(
+                        Refusal.Kind.REFUSED,
+                        RefusalCode.NAME_TAKEN,
+                        "'" + cluster + "' is the name of the script of run " + run.id()
+                                + ", so rollout ids would clash with run ids; choose another name for the cluster"));
+    }
+
+    private static List<Task.Operation> operations(Run run, String cluster) {
+        return run.script().steps().stream()
+                .skip(run.ends().size())
+                .map(Script.Step::task)
+                .filter(Task.Operation.class::isInstance)
+                .map(Task.Operation.class::cast)
+                .filter(operation -> operation.cluster().equals(cluster))
+                .toList();
+    }
+
+    private static Stream<String> namedNodes(Task.Operation operation) {
+        RolloutOptions options = operation.request().options();
+        return Stream.of(
+                        options.selection().only(),
+                        options.selection().excluded(),
+                        options.canaries().nodes())
+                .flatMap(List::stream);
+    }
+}

@@ -1,0 +1,65 @@
+package dev.rota.coordinator.service;
+
+import dev.rota.coordinator.runtime.inventory.NodeChanges;
+import dev.rota.coordinator.runtime.loop.Refusal;
+import dev.rota.coordinator.security.Identity;
+import dev.rota.coordinator.security.Role;
+import dev.rota.coordinator.service.request.Requests;
+import dev.rota.wire.inventory.v1.AddNodeRequest;
+import dev.rota.wire.inventory.v1.InventoryChange;
+import dev.rota.wire.inventory.v1.RemoveNodeRequest;
+import dev.rota.wire.inventory.v1.ReplaceNodeRequest;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+
+/** Adds, replaces and removes nodes; admins only. See {@link OperatorApi} for the contract. */
+public final class InventoryService {
+    private final RequestGate gate;
+    private final NodeChanges changes;
+
+    InventoryService(RequestGate gate, NodeChanges changes) {
+        this.gate = gate;
+        this.changes = changes;
+    }
+
+    public CompletableFuture<InventoryChange> add(Identity caller, AddNodeRequest q) {
+        return gate.call(caller, Role.ADMIN, by -> {
+            validate(q.getRequestId(), q.getCluster(), q.getNode(), q.getRecipe());
+            Optional<String> zone = q.hasZone() ? Optional.of(q.getZone()) : Optional.empty();
+            return respond(changes.add(q.getRequestId(), q.getCluster(), q.getNode(), zone, q.getRecipe(), by));
+        });
+    }
+
+    public CompletableFuture<InventoryChange> replace(Identity caller, ReplaceNodeRequest q) {
+        return gate.call(caller, Role.ADMIN, by -> {
+            validate(q.getRequestId(), q.getNode(), q.getNewName());
+            String name = q.getNewName().isEmpty() ? q.getNode() : q.getNewName();
+            Optional<String> zone = q.hasZone() ? Optional.of(q.getZone()) : Optional.empty();
+            return respond(changes.replace(q.getRequestId(), q.getNode(), name, zone, by));
+        });
+    }
+
+    public CompletableFuture<InventoryChange> remove(Identity caller, RemoveNodeRequest q) {
+        return gate.call(caller, Role.ADMIN, by -> {
+            validate(q.getRequestId(), q.getNode());
+            return respond(changes.remove(q.getRequestId(), q.getNode(), by));
+        });
+    }
+
+    private static void validate(String requestId, String... names) throws Refusal {
+        Requests.requestId(requestId);
+        for (String name : names) {
+            Requests.text("a name", name, Requests.MAX_TEXT);
+        }
+    }
+
+    private CompletableFuture<InventoryChange> respond(CompletableFuture<NodeChanges.Result> result) {
+        return gate.respond(
+                result,
+                done -> InventoryChange.newBuilder()
+                        .setCluster(done.cluster())
+                        .addAllNodes(done.nodes())
+                        .addAllHints(done.hints())
+                        .build());
+    }
+}
