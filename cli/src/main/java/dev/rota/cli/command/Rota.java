@@ -1,12 +1,15 @@
 package dev.rota.cli.command;
 
 import dev.rota.cli.command.admin.AcceptCommand;
+import dev.rota.cli.command.admin.AddNodeCommand;
 import dev.rota.cli.command.admin.BackupsCommand;
 import dev.rota.cli.command.admin.CoordinatorsCommand;
 import dev.rota.cli.command.admin.DoctorCommand;
 import dev.rota.cli.command.admin.ModulesCommand;
 import dev.rota.cli.command.admin.NodesCommand;
 import dev.rota.cli.command.admin.NotificationsCommand;
+import dev.rota.cli.command.admin.RemoveNodeCommand;
+import dev.rota.cli.command.admin.ReplaceNodeCommand;
 import dev.rota.cli.command.admin.StatusCommand;
 import dev.rota.cli.command.base.CommandContext;
 import dev.rota.cli.command.base.GlobalOptions;
@@ -98,6 +101,9 @@ public final class Rota {
         return switch (name) {
             case "status" -> new StatusCommand(context);
             case "nodes" -> new CommandLine(new NodesCommand(context))
+                        .addSubcommand(new AddNodeCommand(context))
+                        .addSubcommand(new ReplaceNodeCommand(context))
+                        .addSubcommand(new RemoveNodeCommand(context))
                         .addSubcommand(new BackupsCommand(context))
                         .addSubcommand(new RestoreCommand(context))
                         .addSubcommand(new ModulesCommand(context))

@@ -10,6 +10,7 @@ import dev.rota.coordinator.config.CoordinatorConfig;
 import dev.rota.coordinator.grpc.agent.AgentConnections;
 import dev.rota.coordinator.grpc.agent.AgentLinkService;
 import dev.rota.coordinator.grpc.agent.AgentLinkSettings;
+import dev.rota.coordinator.grpc.operator.InventoryEndpoint;
 import dev.rota.coordinator.grpc.operator.OperatorEndpoint;
 import dev.rota.coordinator.grpc.transport.GrpcServer;
 import dev.rota.coordinator.grpc.transport.TlsFiles;
@@ -24,10 +25,12 @@ import dev.rota.coordinator.runtime.catalogue.Catalogue;
 import dev.rota.coordinator.runtime.loop.CoordinatorAddresses;
 import dev.rota.coordinator.runtime.planning.PlanCreation;
 import dev.rota.coordinator.security.VerifiedCertificateCache;
+import dev.rota.coordinator.service.OperatorApi;
 import dev.rota.coordinator.service.OperatorWiring;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -44,10 +47,12 @@ public final class CoordinatorApp implements AutoCloseable {
 
     private final ResourceStack resources;
     private final GrpcServer server;
+    private final ConfigReloader reloader;
 
-    private CoordinatorApp(ResourceStack resources, GrpcServer server) {
+    private CoordinatorApp(ResourceStack resources, GrpcServer server, ConfigReloader reloader) {
         this.resources = resources;
         this.server = server;
+        this.reloader = reloader;
     }
 
     /**
@@ -59,20 +64,20 @@ public final class CoordinatorApp implements AutoCloseable {
             throws IOException, JournalException {
         ResourceStack resources = new ResourceStack();
         try {
-            GrpcServer server = start(config, fatal, resources);
+            CoordinatorApp app = start(config, fatal, resources);
             LOG.info(
                     "coordinator {} serves on {}:{}",
                     config.name(),
                     config.listen().host(),
-                    server.port());
-            return new CoordinatorApp(resources, server);
+                    app.port());
+            return app;
         } catch (IOException | JournalException | RuntimeException e) {
             resources.close();
             throw e;
         }
     }
 
-    private static GrpcServer start(CoordinatorConfig config, Consumer<Throwable> fatal, ResourceStack resources)
+    private static CoordinatorApp start(CoordinatorConfig config, Consumer<Throwable> fatal, ResourceStack resources)
             throws IOException, JournalException {
         GrpcServer.check(ConfigOption.tls(config));
         Clock clock = new HostClock();
@@ -106,23 +111,24 @@ public final class CoordinatorApp implements AutoCloseable {
         PeerWiring peers = PeerWiring.start(config, coordinator, artifacts, watchers, clock, resources);
         Catalogue catalogue = peers.catalogue();
         AgentLinkSettings settings = AgentLinkSettings.of(
-                config.heartbeat(), config.observe(), config.inventory().nodeCount(), ProgramVersion.text());
+                config.heartbeat(), config.observe(), () -> coordinator.config().inventory().nodeCount(), ProgramVersion.text());
         AgentLinkService agentLink = new AgentLinkService(
                 agents, coordinator.agentEvents(), coordinator.members(), artifacts, peers.care()::wanted, settings);
         resources.add(coordinator.handover().onLoss(agentLink::leadershipLost));
         PlanCreation operations = coordinator.newOperations(artifacts, peers::notes, watchers);
         coordinator.startScripts(operations);
-        OperatorEndpoint operators = new OperatorEndpoint(OperatorWiring.create(
-                coordinator, operations, catalogue, artifacts, watchers, config.heartbeat(), ProgramVersion.text()));
+        OperatorApi api = OperatorWiring.create(
+                coordinator, operations, catalogue, artifacts, watchers, config.heartbeat(), ProgramVersion.text());
+        OperatorEndpoint operators = new OperatorEndpoint(api);
         TlsFiles tls = ConfigOption.tls(config);
         GrpcServer server = resources.add(GrpcServer.start(
                 address(config.listen()),
                 tls,
                 VerifiedCertificateCache.in(DataLayout.knownCertificates(config.data()), tls.ca()),
-                List.of(agentLink, operators, peers.service())));
+                List.of(agentLink, operators, new InventoryEndpoint(api.inventory()), peers.service())));
         // Closed before the server: it ends the streams the server would wait for.
         resources.add(agentLink);
-        return server;
+        return new CoordinatorApp(resources, server, new ConfigReloader(config, coordinator, messenger));
     }
 
     private static InetSocketAddress address(CoordinatorConfig.Listen listen) throws IOException {
@@ -133,6 +139,11 @@ public final class CoordinatorApp implements AutoCloseable {
         Thread thread = new Thread(task, "rota-watchers");
         thread.setDaemon(true);
         return thread;
+    }
+
+    /** Applies the file's reloadable settings and the recipes, or nothing; the log and {@code rota doctor} tell a failure. */
+    public void reload(Path file) {
+        reloader.reload(file);
     }
 
     /** The port agents and operators connect to. */

@@ -14,7 +14,6 @@ import dev.rota.coordinator.runtime.Coordinator;
 import dev.rota.coordinator.runtime.catalogue.ArtifactReconciler;
 import dev.rota.coordinator.runtime.catalogue.Catalogue;
 import dev.rota.coordinator.runtime.catalogue.MajorityReplication;
-import dev.rota.coordinator.runtime.loop.InventoryDigest;
 import dev.rota.coordinator.runtime.notification.BacklogReplicator;
 import dev.rota.coordinator.runtime.quorum.PeerMonitor;
 import java.io.IOException;
@@ -60,7 +59,8 @@ record PeerWiring(Catalogue catalogue, ArtifactReconciler care, PeerService serv
                 (from, wanted) -> hold(care, clients, artifacts, from, wanted),
                 transfers,
                 ProgramVersion.text(),
-                InventoryDigest.of(config.inventory()),
+                coordinator.members()::ownInventory,
+                () -> coordinator.members().reloadProblems().getOrDefault(config.name(), ""),
                 clock,
                 coordinator.notifications()::shared);
         return new PeerWiring(catalogue, care, service);

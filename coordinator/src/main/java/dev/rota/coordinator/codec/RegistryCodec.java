@@ -12,6 +12,9 @@ final class RegistryCodec {
         if (!Deltas.same(before.access(), after.access())) {
             b.setAccess(AccessCodec.diff(before.access(), after.access()));
         }
+        if (!Deltas.same(before.inventory(), after.inventory())) {
+            b.setInventory(InventoryChangesCodec.diff(before.inventory(), after.inventory()));
+        }
         return b.build();
     }
 
@@ -19,6 +22,9 @@ final class RegistryCodec {
         Registry after = before;
         if (change.hasAccess()) {
             after = after.with(AccessCodec.apply(before.access(), change.getAccess()));
+        }
+        if (change.hasInventory()) {
+            after = after.with(InventoryChangesCodec.apply(before.inventory(), change.getInventory()));
         }
         return after;
     }

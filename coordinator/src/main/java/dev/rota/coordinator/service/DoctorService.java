@@ -102,6 +102,7 @@ public final class DoctorService {
                 .forEach(f -> b.addProblems(problem(f)));
         if (cluster.isEmpty()) {
             calendar.general().forEach(f -> b.addProblems(problem(f)));
+            doctor.configuration().forEach(f -> b.addProblems(problem(f)));
             doctor.gone().forEach(f -> b.addProblems(problem(f)));
             members.all().forEach(c -> outOfStep(c).ifPresent(b::addProblems));
             b.addAllProblems(notifications.problems());

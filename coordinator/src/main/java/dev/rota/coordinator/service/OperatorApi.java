@@ -19,6 +19,7 @@ public record OperatorApi(
         ModuleService modules,
         ScriptService scripts,
         MembershipService coordinators,
+        InventoryService inventory,
         CalendarService calendar,
         CalendarImportService imports,
         NotificationService notifications,

@@ -63,7 +63,7 @@ public final class OperatorWiring {
         NotificationService notifications = new NotificationService(gate, c.notifications(), clock);
         return new OperatorApi(
                 new StatusService(gate, config, status, explanations),
-                new CatalogueService(gate, catalogue, artifacts, config.recipes(), clock),
+                new CatalogueService(gate, catalogue, artifacts, config::recipes, clock),
                 new PlanService(gate, state, config, c.revisions(), operations, c.forecasts(), heartbeat),
                 new RolloutService(
                         gate,
@@ -79,6 +79,7 @@ public final class OperatorWiring {
                 modules,
                 new ScriptService(gate, state, config, c.newScripts(operations), runs, streams, executor),
                 new MembershipService(gate, c.memberChanges(), coordinators),
+                new InventoryService(gate, c.nodeChanges()),
                 new CalendarService(gate, state, config, c.calendar(), new WindowPreviews(state, c.forecasts()), clock),
                 new CalendarImportService(gate, config, c.newCalendarImports(executor), clock),
                 notifications,

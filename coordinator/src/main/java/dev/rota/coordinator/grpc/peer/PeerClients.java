@@ -86,7 +86,8 @@ public final class PeerClients implements ArtifactPeers, NotificationPeers, Auto
                 .thenApply(d -> new Description(
                         d.getInventorySha256(),
                         d.hasAt() ? Optional.of(TimeCodec.instant(d.getAt())) : Optional.empty(),
-                        d.getFeatureLevel()));
+                        d.getFeatureLevel(),
+                        d.getReloadProblem()));
     }
 
     @Override

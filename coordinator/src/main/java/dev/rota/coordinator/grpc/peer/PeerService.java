@@ -22,6 +22,7 @@ import java.util.List;
 import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 
 /** The gRPC service between coordinators. Rejects all other callers. */
 public final class PeerService extends PeerGrpc.PeerImplBase {
@@ -30,6 +31,8 @@ public final class PeerService extends PeerGrpc.PeerImplBase {
     private final Holder holder;
     private final Executor executor;
     private final Description description;
+    private final Supplier<String> inventorySha256;
+    private final Supplier<String> reloadProblem;
     private final Clock clock;
     private final Consumer<NotificationBacklog> notices;
 
@@ -54,17 +57,19 @@ public final class PeerService extends PeerGrpc.PeerImplBase {
             Holder holder,
             Executor executor,
             String version,
-            String inventorySha256,
+            Supplier<String> inventorySha256,
+            Supplier<String> reloadProblem,
             Clock clock,
             Consumer<NotificationBacklog> notices) {
         this.notices = notices;
         this.holder = holder;
         this.executor = executor;
+        this.inventorySha256 = inventorySha256;
+        this.reloadProblem = reloadProblem;
         this.clock = clock;
         this.description = Description.newBuilder()
                 .setVersion(version)
                 .setFeatureLevel(FeatureLevel.SUPPORTED)
-                .setInventorySha256(inventorySha256)
                 .build();
     }
 
@@ -107,6 +112,8 @@ public final class PeerService extends PeerGrpc.PeerImplBase {
         try {
             Callers.requireCoordinator();
             to.onNext(description.toBuilder()
+                    .setInventorySha256(inventorySha256.get())
+                    .setReloadProblem(reloadProblem.get())
                     .setAt(TimeCodec.timestamp(clock.now()))
                     .build());
             to.onCompleted();
