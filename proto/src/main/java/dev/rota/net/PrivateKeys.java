@@ -18,7 +18,7 @@ import java.util.HexFormat;
 import java.util.Set;
 
 /** Decodes private keys. The JDK reads only PKCS#8 (RFC 5208), so the older formats are wrapped in it. */
-final class PrivateKeys {
+public final class PrivateKeys {
     static final String ADVICE = "use RSA, or EC with the named curve P-256 or P-384";
 
     private static final String RSA_ALGORITHM = "06092a864886f70d0101010500";
@@ -64,7 +64,7 @@ final class PrivateKeys {
         }
     }
 
-    static boolean arePair(PrivateKey key, PublicKey certified) {
+    public static boolean arePair(PrivateKey key, PublicKey certified) {
         try {
             Signature signature =
                     Signature.getInstance(key.getAlgorithm().equals("RSA") ? "SHA256withRSA" : "SHA256withECDSA");

@@ -25,16 +25,20 @@ final class ReloadableAgent {
     private static final Duration POLL = Duration.ofMillis(100);
 
     private final Supplier<Settings> loader;
-    private Settings settings;
+    private volatile Settings settings;
     private List<Settings> replaced = List.of();
     private volatile AgentProcess process;
     private boolean stopped;
 
-    /** {@code loader} reads the configuration again. Only {@link #stop} may be called from another thread. */
+    /** {@code loader} reads the configuration again. Only {@link #stop} and {@link #settings} may be called from another thread. */
     ReloadableAgent(Settings settings, Supplier<Settings> loader) throws IOException {
         this.settings = settings;
         this.loader = loader;
         this.process = new AgentProcess(settings, replaced);
+    }
+
+    Settings settings() {
+        return settings;
     }
 
     void start() throws IOException, InterruptedException {

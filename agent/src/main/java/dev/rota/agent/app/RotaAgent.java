@@ -1,6 +1,7 @@
 package dev.rota.agent.app;
 
 import dev.rota.contract.yaml.ConfigException;
+import dev.rota.enrollment.EnrollmentException;
 import dev.rota.input.CommandLines;
 import java.io.OutputStreamWriter;
 import java.io.PrintStream;
@@ -23,7 +24,7 @@ import picocli.CommandLine.Spec;
 @Command(
         name = "rota-agent",
         description = "Run the steps of a rolling upgrade on this node.",
-        subcommands = {RunCommand.class, CheckCommand.class, ObserveCommand.class, TryCommand.class},
+        subcommands = {JoinCommand.class, RunCommand.class, CheckCommand.class, ObserveCommand.class, TryCommand.class},
         mixinStandardHelpOptions = true,
         versionProvider = RotaAgent.Version.class)
 public final class RotaAgent implements Runnable {
@@ -55,7 +56,7 @@ public final class RotaAgent implements Runnable {
 
     @Override
     public void run() {
-        throw new ParameterException(spec.commandLine(), "missing command: run, check, observe or try");
+        throw new ParameterException(spec.commandLine(), "missing command: join, run, check, observe or try");
     }
 
     /** Tells users what is wrong; only {@code --verbose} shows where it comes from. */
@@ -72,7 +73,8 @@ public final class RotaAgent implements Runnable {
             if (root.verbose) {
                 e.printStackTrace(err);
             }
-            return (e instanceof ConfigException || e instanceof InvalidPathException
+            boolean refused = e instanceof EnrollmentException failure && failure.reason() != EnrollmentException.Reason.UNREACHABLE;
+            return (refused || e instanceof ConfigException || e instanceof InvalidPathException
                             ? ExitCode.USAGE
                             : ExitCode.INTERNAL)
                     .code();

@@ -42,6 +42,7 @@ final class RunCommand implements Callable<Integer> {
         }));
         try {
             agent.start();
+            Wiring.startRenewal(agent::settings);
             while (true) {
                 signal.await();
                 agent.reload();

@@ -8,7 +8,9 @@ import dev.rota.agent.file.DurableFiles;
 import dev.rota.agent.job.ContextFactory;
 import dev.rota.agent.job.NodeParameters;
 import dev.rota.agent.job.StepTargets;
+import dev.rota.agent.link.CertificateRenewal;
 import dev.rota.contract.Recipe;
+import dev.rota.enrollment.IdentityFiles;
 import java.io.IOException;
 import java.time.Clock;
 import java.util.ArrayList;
@@ -18,6 +20,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.SynchronousQueue;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
 
 /** Creates the agent's components from its settings. */
 final class Wiring {
@@ -44,6 +47,15 @@ final class Wiring {
         Thread thread = new Thread(work, name);
         thread.setDaemon(true);
         return thread;
+    }
+
+    static IdentityFiles identity(Settings settings) {
+        return new IdentityFiles(settings.tls().ca(), settings.tls().cert(), settings.tls().key());
+    }
+
+    /** Renews the certificate in the background until the process ends. */
+    static void startRenewal(Supplier<Settings> settings) {
+        daemon(new CertificateRenewal(() -> identity(settings.get()), () -> settings.get().coordinators(), Clock.systemUTC()), "renewal").start();
     }
 
     /** Contexts for an agent that is not connected. */

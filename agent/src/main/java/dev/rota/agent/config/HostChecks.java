@@ -7,6 +7,7 @@ import dev.rota.contract.yaml.YamlNode;
 import dev.rota.net.TlsCredentials;
 import dev.rota.net.TlsFileException;
 import java.io.IOException;
+import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermission;
@@ -28,10 +29,21 @@ public final class HostChecks {
     private static final int URI = 6;
 
     private final Clock clock;
+    private final boolean checksTls;
 
     /** Judges certificates by this clock. */
     public HostChecks(Clock clock) {
+        this(clock, true);
+    }
+
+    private HostChecks(Clock clock, boolean checksTls) {
         this.clock = clock;
+        this.checksTls = checksTls;
+    }
+
+    /** The checks for a node that is about to get its certificate. */
+    public static HostChecks withoutTls() {
+        return new HostChecks(Clock.systemUTC(), false);
     }
 
     /** The data directory, or the nearest directory above it that exists, can be written to. */
@@ -76,6 +88,9 @@ public final class HostChecks {
 
     /** The certificate files can be used together, now. */
     void tls(YamlNode ca, YamlNode cert, YamlNode key, Tls tls, String node) {
+        if (!checksTls) {
+            return;
+        }
         try {
             TlsCredentials credentials = new TlsCredentials(tls.ca(), tls.cert(), tls.key(), clock.instant());
             if (!KEY_MODE.containsAll(Files.getPosixFilePermissions(tls.key()))) {

@@ -1,5 +1,8 @@
 package dev.rota.cli.command;
 
+import dev.rota.cli.command.access.IdentitiesCommand;
+import dev.rota.cli.command.access.JoinCommand;
+import dev.rota.cli.command.access.TokensCommand;
 import dev.rota.cli.command.admin.AcceptCommand;
 import dev.rota.cli.command.admin.AddNodeCommand;
 import dev.rota.cli.command.admin.BackupsCommand;
@@ -52,7 +55,7 @@ import picocli.CommandLine.Model.UsageMessageSpec;
 
 /** Builds the command tree for a session and executes a command line. */
 public final class Rota {
-    private static final List<String> COMMANDS = List.of("status", "nodes", "releases", "upgrade", "plan", "patch", "reload", "restart", "apply", "rollouts", "windows", "freezes", "hold", "run", "why", "doctor", "notifications", "logs", "recipes", "coordinators", "completion", "help");
+    private static final List<String> COMMANDS = List.of("status", "nodes", "releases", "upgrade", "plan", "patch", "reload", "restart", "apply", "rollouts", "windows", "freezes", "hold", "run", "why", "doctor", "notifications", "logs", "recipes", "coordinators", "tokens", "join", "identities", "completion", "help");
 
     private Rota() {}
 
@@ -171,6 +174,14 @@ public final class Rota {
                         .addSubcommand(new CoordinatorsCommand.Add(context))
                         .addSubcommand(new CoordinatorsCommand.Remove(context))
                         .addSubcommand(new CoordinatorsCommand.StepDown(context));
+            case "tokens" -> new CommandLine(new TokensCommand())
+                    .addSubcommand(new TokensCommand.Create(context))
+                    .addSubcommand(new TokensCommand.List(context))
+                    .addSubcommand(new TokensCommand.Delete(context));
+            case "join" -> new JoinCommand(context);
+            case "identities" -> new CommandLine(new IdentitiesCommand())
+                    .addSubcommand(new IdentitiesCommand.List(context))
+                    .addSubcommand(new IdentitiesCommand.Revoke(context));
             case "completion" -> new CompletionCommand(context);
             case "help" -> new HelpCommand(context);
             default -> throw new IllegalArgumentException(name);

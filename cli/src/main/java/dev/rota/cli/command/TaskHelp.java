@@ -43,6 +43,9 @@ final class TaskHelp {
             new Task("Inspect", "status", "nodes chat"),
             new Task(
                     "Administer",
+                    "tokens create --cluster chat",
+                    "join --token TOKEN --ca-fingerprint SHA256",
+                    "identities list",
                     "coordinators list",
                     "notifications test pager",
                     "recipes lint shop.yaml",

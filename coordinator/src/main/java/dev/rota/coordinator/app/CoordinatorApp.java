@@ -27,10 +27,12 @@ import dev.rota.coordinator.runtime.planning.PlanCreation;
 import dev.rota.coordinator.security.VerifiedCertificateCache;
 import dev.rota.coordinator.service.OperatorApi;
 import dev.rota.coordinator.service.OperatorWiring;
+import io.grpc.BindableService;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -120,12 +122,16 @@ public final class CoordinatorApp implements AutoCloseable {
         OperatorApi api = OperatorWiring.create(
                 coordinator, operations, catalogue, artifacts, watchers, config.heartbeat(), ProgramVersion.text());
         OperatorEndpoint operators = new OperatorEndpoint(api);
+        AccessWiring access = AccessWiring.start(config, coordinator, peers.clients(), watchers, resources);
+        List<BindableService> services = new ArrayList<>(access.services());
+        services.addAll(List.of(agentLink, operators, new InventoryEndpoint(api.inventory()), peers.service()));
         TlsFiles tls = ConfigOption.tls(config);
         GrpcServer server = resources.add(GrpcServer.start(
                 address(config.listen()),
                 tls,
                 VerifiedCertificateCache.in(DataLayout.knownCertificates(config.data()), tls.ca()),
-                List.of(agentLink, operators, new InventoryEndpoint(api.inventory()), peers.service())));
+                services,
+                List.of(access.guard())));
         // Closed before the server: it ends the streams the server would wait for.
         resources.add(agentLink);
         return new CoordinatorApp(resources, server, new ConfigReloader(config, coordinator, messenger));

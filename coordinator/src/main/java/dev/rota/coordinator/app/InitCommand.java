@@ -2,38 +2,64 @@ package dev.rota.coordinator.app;
 
 import dev.rota.coordinator.app.common.DataLayout;
 import dev.rota.coordinator.app.common.ExitCode;
+import dev.rota.coordinator.app.common.Ownership;
 import dev.rota.coordinator.security.Authority;
+import dev.rota.enrollment.LocalHost;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
+import java.util.Objects;
 import java.util.concurrent.Callable;
+import org.bouncycastle.util.IPAddress;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
+import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Spec;
 
-/** {@code rota-coordinator init}: creates the certificate authority and the coordinator's certificate. */
+/** {@code rota-coordinator init}: creates the certificate authority, and can set up a whole coordinator. */
 @Command(
         name = "init",
         mixinStandardHelpOptions = true,
-        description = "Create a certificate authority and this coordinator's certificate. Nothing is overwritten.")
+        sortOptions = false,
+        description = {
+            "Set up the first coordinator: a certificate authority, a configuration and an admin identity. Then start"
+                    + " rota-coordinator.service. Nothing is overwritten.",
+            "With --data and without --config, only the authority and this coordinator's certificate are created."
+        })
 final class InitCommand implements Callable<Integer> {
-    @Option(names = "--data", required = true, paramLabel = "DIR", description = "The coordinator's data directory.")
-    private Path data;
+    @Option(names = "--data", paramLabel = "DIR", description = "The coordinator's data directory. Default: /var/lib/rota.")
+    private @Nullable Path data;
 
-    @Option(names = "--name", required = true, paramLabel = "NAME", description = "This coordinator's name.")
-    private String name;
+    @Option(names = "--name", paramLabel = "NAME", description = "This coordinator's name. Default: the short host name.")
+    private @Nullable String name;
 
     @Option(
             names = "--address",
-            required = true,
             arity = "1..*",
             split = ",",
             paramLabel = "HOST",
-            description = "Host names and addresses at which agents and operators reach this coordinator.")
-    private List<String> addresses;
+            description = "Host names and addresses at which agents and operators reach this coordinator; join commands use the first."
+                    + " Default: all of this host's.")
+    private @Nullable List<String> addresses;
+
+    @Option(names = "--config", paramLabel = "FILE", description = "The configuration to write. Default: /etc/rota/coordinator.yaml.")
+    private @Nullable Path config;
+
+    @Option(names = "--listen", paramLabel = "HOST:PORT", description = "Where to serve. Default: 0.0.0.0:7443.")
+    private @Nullable String listen;
+
+    @Option(names = "--admin", paramLabel = "NAME", description = "The first admin's name. Default: admin.")
+    private @Nullable String admin;
+
+    @Option(names = "--identity", paramLabel = "DIR", description = "Where to store the admin's identity. Default: ~/.config/rota/identity.")
+    private @Nullable Path identity;
+
+    @Option(names = "--no-start", description = "Do not enable and start the unit.")
+    private boolean noStart;
 
     @Spec
     private CommandSpec spec;
@@ -42,10 +68,58 @@ final class InitCommand implements Callable<Integer> {
     InitCommand() {}
 
     @Override
-    public Integer call() throws IOException {
-        Path directory = data.toAbsolutePath().normalize();
-        Authority authority = Authority.init(DataLayout.authority(directory), name, Instant::now);
-        authority.issueCoordinator(name, addresses).writeTo(DataLayout.tls(directory));
+    public Integer call() throws IOException, InterruptedException {
+        Path directory = absolute(Objects.requireNonNullElse(data, FirstSetup.SYSTEM_DATA));
+        String coordinator = name == null ? LocalHost.shortName() : name;
+        List<String> hosts = addresses == null ? FirstSetup.hostAddresses() : addresses;
+        if (data != null && config == null) {
+            if (name == null || addresses == null) {
+                throw new ParameterException(spec.commandLine(), "with --data, give --config, or --name and --address");
+            }
+            if (listen != null || admin != null || identity != null) {
+                throw new ParameterException(spec.commandLine(), "with --data, the options --listen, --admin and --identity need --config");
+            }
+            var unused = createCertificates(directory, coordinator, hosts);
+            describeManualSetup(directory, coordinator);
+        } else {
+            setUp(new FirstSetup(
+                    absolute(Objects.requireNonNullElse(config, FirstSetup.SYSTEM_CONFIG)),
+                    directory,
+                    coordinator,
+                    hosts,
+                    Objects.requireNonNullElse(listen, "0.0.0.0:7443"),
+                    Objects.requireNonNullElse(admin, "admin"),
+                    absolute(identity == null ? FirstSetup.defaultIdentity() : identity)));
+        }
+        return ExitCode.OK.code();
+    }
+
+    private void setUp(FirstSetup setup) throws IOException, InterruptedException {
+        for (String host : setup.addresses()) {
+            if (!host.matches("[A-Za-z0-9._-]+") && !IPAddress.isValidIPv6(host)) {
+                throw new IllegalArgumentException("--address '" + host + "': expected a host name or IP address, without a port");
+            }
+        }
+        setup.check();
+        setup.write(createCertificates(setup.data(), setup.name(), setup.addresses()));
+        PrintWriter out = spec.commandLine().getOut();
+        out.println("Created coordinator " + setup.name() + " at " + setup.address() + ". The configuration is " + setup.config() + ".");
+        out.println("The identity of operator " + setup.admin() + " (admin) is in " + setup.identity() + ".");
+        out.println(!noStart && setup.start()
+                ? "Enabled and started " + FirstSetup.UNIT + "."
+                : "Start it with: rota-coordinator serve --config " + setup.config());
+        out.println("Next, for each node: rota tokens create");
+    }
+
+    private static Authority createCertificates(Path directory, String coordinator, List<String> hosts) throws IOException {
+        Authority authority = Authority.init(DataLayout.authority(directory), coordinator, Instant::now);
+        authority.issueCoordinator(coordinator, hosts).writeTo(DataLayout.tls(directory));
+        Ownership.inherit(DataLayout.authority(directory));
+        Ownership.inherit(DataLayout.tls(directory));
+        return authority;
+    }
+
+    private void describeManualSetup(Path directory, String coordinator) {
         PrintWriter out = spec.commandLine().getOut();
         out.printf("""
                 Created the certificate of coordinator %1$s in %3$s and the certificate authority in %2$s.
@@ -72,8 +146,11 @@ final class InitCommand implements Callable<Integer> {
                          - {name: %1$s, address: HOST:7443, peer: HOST:7444}
                          - {name: NAME, address: HOST:7443, peer: HOST:7444}
                          - {name: NAME, address: HOST:7443, peer: HOST:7444}
-                """, name, DataLayout.authority(directory), DataLayout.tls(directory), directory);
+                """, coordinator, DataLayout.authority(directory), DataLayout.tls(directory), directory);
         out.flush();
-        return ExitCode.OK.code();
+    }
+
+    private static Path absolute(Path path) {
+        return path.toAbsolutePath().normalize();
     }
 }

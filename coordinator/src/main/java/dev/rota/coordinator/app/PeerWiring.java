@@ -26,7 +26,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Wires the communication between coordinators outside the journal. Inactive for a single coordinator. */
-record PeerWiring(Catalogue catalogue, ArtifactReconciler care, PeerService service) {
+record PeerWiring(Catalogue catalogue, ArtifactReconciler care, PeerService service, PeerClients clients) {
     private static final long LOOK_SECONDS = 1;
     private static final long COMPARE_SECONDS = 30;
     private static final Logger LOG = LoggerFactory.getLogger(PeerWiring.class);
@@ -45,8 +45,7 @@ record PeerWiring(Catalogue catalogue, ArtifactReconciler care, PeerService serv
                 coordinator.newCatalogue(artifacts, new MajorityReplication(coordinator.members(), clients));
         ArtifactReconciler care = coordinator.newArtifactCare(artifacts, clients, catalogue::forget);
         PeerMonitor configurations = new PeerMonitor(coordinator.members(), clients, coordinator.clocks());
-        ScheduledExecutorService thread = Executors.newSingleThreadScheduledExecutor(PeerWiring::daemon);
-        resources.add(thread::shutdownNow);
+        ScheduledExecutorService thread = thread(resources);
         repeat(thread, care::reconcile, LOOK_SECONDS);
         repeat(thread, configurations::poll, COMPARE_SECONDS);
         repeat(thread, configurations::pollFeatureLevels, LOOK_SECONDS);
@@ -63,7 +62,7 @@ record PeerWiring(Catalogue catalogue, ArtifactReconciler care, PeerService serv
                 () -> coordinator.members().reloadProblems().getOrDefault(config.name(), ""),
                 clock,
                 coordinator.notifications()::shared);
-        return new PeerWiring(catalogue, care, service);
+        return new PeerWiring(catalogue, care, service, clients);
     }
 
     private static void hold(
@@ -90,7 +89,14 @@ record PeerWiring(Catalogue catalogue, ArtifactReconciler care, PeerService serv
         return catalogue.notes(product);
     }
 
-    private static void repeat(ScheduledExecutorService thread, Runnable look, long seconds) {
+    /** A thread for periodic calls to other coordinators. */
+    static ScheduledExecutorService thread(ResourceStack resources) {
+        ScheduledExecutorService thread = Executors.newSingleThreadScheduledExecutor(PeerWiring::daemon);
+        resources.add(thread::shutdownNow);
+        return thread;
+    }
+
+    static void repeat(ScheduledExecutorService thread, Runnable look, long seconds) {
         var unused = thread.scheduleWithFixedDelay(
                 () -> {
                     try {

@@ -6,6 +6,7 @@ package dev.rota.coordinator.domain;
  */
 public enum DiagnosticCode {
     ABORTED,
+    CERTIFICATE_EXPIRY,
     CHECK_FAILED,
     CLOCK_JUMPED,
     CONDITION,

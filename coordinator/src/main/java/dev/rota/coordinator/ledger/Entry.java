@@ -326,6 +326,9 @@ public sealed interface Entry {
      */
     record Announced(String requestId, String cluster, String text, Instant at, Optional<SilentAgent> silent)
             implements Entry {
+        /** The start of the request id of the daily warning about certificates. */
+        public static final String CERTIFICATE_EXPIRY = "certificate-expiry/";
+
         /** What a person or a script has to say. */
         public Announced(String requestId, String cluster, String text, Instant at) {
             this(requestId, cluster, text, at, Optional.empty());

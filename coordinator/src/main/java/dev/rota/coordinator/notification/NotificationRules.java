@@ -142,7 +142,9 @@ public final class NotificationRules {
                         e.at(),
                         "rota why " + rollout));
             }
-            return one(index, e.at(), NotificationKind.ANNOUNCEMENT, clusters, e.text(), "");
+            return e.requestId().startsWith(Entry.Announced.CERTIFICATE_EXPIRY)
+                    ? one(index, e.at(), NotificationKind.CERTIFICATE_EXPIRY, clusters, e.text(), "rota doctor")
+                    : one(index, e.at(), NotificationKind.ANNOUNCEMENT, clusters, e.text(), "");
         }
         return List.of();
     }

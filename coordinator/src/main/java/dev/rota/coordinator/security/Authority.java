@@ -1,6 +1,7 @@
 package dev.rota.coordinator.security;
 
 import dev.rota.coordinator.port.Clock;
+import dev.rota.enrollment.RotaCertificates;
 import dev.rota.input.InputFiles;
 import java.io.IOException;
 import java.nio.file.FileAlreadyExistsException;
@@ -9,20 +10,21 @@ import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.security.KeyPair;
 import java.security.PrivateKey;
+import java.security.PublicKey;
 import java.security.cert.X509Certificate;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import org.bouncycastle.asn1.x509.KeyPurposeId;
 
-/** The certificate authority of one installation. Its key never leaves its directory. EC P-256 throughout. */
+/** The certificate authority of one installation. Its key stays on the coordinators. EC P-256 throughout. */
 public final class Authority {
     /** How long the certificate of an agent or operator is valid. */
     public static final Duration CLIENT_VALIDITY = Duration.ofDays(365);
 
     private static final Duration AUTHORITY_VALIDITY = Duration.ofDays(3652);
-    private static final String CERTIFICATE_FILE = "ca.pem";
-    private static final String KEY_FILE = "ca-key.pem";
+    static final String CERTIFICATE_FILE = "ca.pem";
+    static final String KEY_FILE = "ca-key.pem";
     private static final int MAX_FILE_BYTES = 1 << 20;
 
     private final X509Certificate certificate;
@@ -46,12 +48,12 @@ public final class Authority {
         Path keyFile = directory.resolve(KEY_FILE);
         PrivateFiles.requireAbsent(certificateFile, keyFile);
         try {
-            KeyPair pair = Certificates.newKey();
+            KeyPair pair = RotaCertificates.newKey();
             X509Certificate certificate =
-                    Certificates.authority("Rota CA of " + name, pair, clock.now(), AUTHORITY_VALIDITY);
+                    Certificates.authority(RotaCertificates.AUTHORITY_NAME + name, pair, clock.now(), AUTHORITY_VALIDITY);
             PrivateFiles.createDirectory(directory);
-            PrivateFiles.writePrivate(keyFile, Pem.of(pair.getPrivate()));
-            PrivateFiles.writePublic(certificateFile, Pem.of(certificate));
+            PrivateFiles.writePrivate(keyFile, RotaCertificates.pem(pair.getPrivate()));
+            PrivateFiles.writePublic(certificateFile, RotaCertificates.pem(certificate));
             return new Authority(certificate, pair.getPrivate(), clock);
         } catch (GeneralSecurityException e) {
             throw new IOException(directory + ": cannot create the certificate authority", e);
@@ -101,6 +103,25 @@ public final class Authority {
         return issue(new Identity.Operator(name, role), List.of(), clientEnd(), KeyPurposeId.id_kp_clientAuth);
     }
 
+    /** Issues a client certificate for a key that its holder generated, valid for {@link #CLIENT_VALIDITY}. Returns it as PEM. */
+    public String certify(Identity identity, PublicKey holder, Instant at) {
+        try {
+            return RotaCertificates.pem(Certificates.issue(
+                    certificate, key, identity, List.of(), holder, at, at.plus(CLIENT_VALIDITY), KeyPurposeId.id_kp_clientAuth));
+        } catch (GeneralSecurityException | IOException e) {
+            throw new IllegalStateException("cannot issue the certificate of " + identity, e);
+        }
+    }
+
+    public X509Certificate certificate() {
+        return certificate;
+    }
+
+    /** The private key as PEM, for the other coordinators only. */
+    public String keyPem() {
+        return RotaCertificates.pem(key);
+    }
+
     private Instant clientEnd() {
         return clock.now().plus(CLIENT_VALIDITY);
     }
@@ -108,10 +129,10 @@ public final class Authority {
     private Credentials issue(Identity identity, List<String> addresses, Instant end, KeyPurposeId... purposes)
             throws IOException {
         try {
-            KeyPair pair = Certificates.newKey();
+            KeyPair pair = RotaCertificates.newKey();
             X509Certificate issued =
-                    Certificates.issue(certificate, key, identity, addresses, pair, clock.now(), end, purposes);
-            return new Credentials(Pem.of(certificate), Pem.of(issued), Pem.of(pair.getPrivate()));
+                    Certificates.issue(certificate, key, identity, addresses, pair.getPublic(), clock.now(), end, purposes);
+            return new Credentials(RotaCertificates.pem(certificate), RotaCertificates.pem(issued), RotaCertificates.pem(pair.getPrivate()));
         } catch (GeneralSecurityException e) {
             throw new IOException("cannot issue the certificate of " + identity, e);
         }

@@ -1,14 +1,14 @@
 package dev.rota.coordinator.security;
 
+import dev.rota.enrollment.RotaCertificates;
 import java.io.IOException;
 import java.math.BigInteger;
 import java.security.GeneralSecurityException;
 import java.security.KeyPair;
-import java.security.KeyPairGenerator;
 import java.security.PrivateKey;
+import java.security.PublicKey;
 import java.security.SecureRandom;
 import java.security.cert.X509Certificate;
-import java.security.spec.ECGenParameterSpec;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -32,21 +32,14 @@ import org.bouncycastle.cert.jcajce.JcaX509v3CertificateBuilder;
 import org.bouncycastle.operator.OperatorCreationException;
 import org.bouncycastle.operator.jcajce.JcaContentSignerBuilder;
 
-/** Generates keys and certificates. */
+/** Generates certificates. */
 final class Certificates {
-    // Clocks of other hosts may be behind.
-    private static final Duration BACKDATED = Duration.ofMinutes(5);
+    
     private static final int SERIAL_BITS = 127;
     private static final Pattern IPV4 = Pattern.compile("\\d{1,3}(\\.\\d{1,3}){3}");
     private static final SecureRandom RANDOM = new SecureRandom();
 
     private Certificates() {}
-
-    static KeyPair newKey() throws GeneralSecurityException {
-        KeyPairGenerator generator = KeyPairGenerator.getInstance("EC");
-        generator.initialize(new ECGenParameterSpec("secp256r1"), RANDOM);
-        return generator.generateKeyPair();
-    }
 
     static X509Certificate authority(String commonName, KeyPair pair, Instant now, Duration validity)
             throws GeneralSecurityException, IOException {
@@ -65,19 +58,19 @@ final class Certificates {
             PrivateKey authorityKey,
             Identity identity,
             List<String> addresses,
-            KeyPair pair,
+            PublicKey key,
             Instant now,
             Instant end,
             KeyPurposeId... purposes)
             throws GeneralSecurityException, IOException {
         X509v3CertificateBuilder builder = new JcaX509v3CertificateBuilder(
-                authority, serial(), start(now), Date.from(end), name(identity.toString()), pair.getPublic());
+                authority, serial(), start(now), Date.from(end), name(identity.toString()), key);
         JcaX509ExtensionUtils ids = new JcaX509ExtensionUtils();
         builder.addExtension(Extension.basicConstraints, true, new BasicConstraints(false));
         builder.addExtension(Extension.keyUsage, true, new KeyUsage(KeyUsage.digitalSignature));
         builder.addExtension(Extension.extendedKeyUsage, true, new ExtendedKeyUsage(purposes));
         builder.addExtension(Extension.subjectAlternativeName, false, alternativeNames(identity, addresses));
-        builder.addExtension(Extension.subjectKeyIdentifier, false, ids.createSubjectKeyIdentifier(pair.getPublic()));
+        builder.addExtension(Extension.subjectKeyIdentifier, false, ids.createSubjectKeyIdentifier(key));
         builder.addExtension(
                 Extension.authorityKeyIdentifier, false, ids.createAuthorityKeyIdentifier(authority.getPublicKey()));
         return sign(builder, authorityKey);
@@ -102,7 +95,7 @@ final class Certificates {
     }
 
     private static Date start(Instant now) {
-        return Date.from(now.minus(BACKDATED));
+        return Date.from(now.minus(RotaCertificates.BACKDATING));
     }
 
     private static X509Certificate sign(X509v3CertificateBuilder builder, PrivateKey key)

@@ -1,5 +1,8 @@
 package dev.rota.coordinator.security;
 
+import dev.rota.coordinator.domain.access.KnownCertificate;
+import dev.rota.coordinator.domain.access.Principal;
+import dev.rota.enrollment.RotaCertificates;
 import java.security.cert.CertificateParsingException;
 import java.security.cert.X509Certificate;
 import java.util.Collection;
@@ -69,6 +72,31 @@ public sealed interface Identity {
 
     /** The URI that stands for this identity in a certificate. */
     String uri();
+
+    /** The holder, without a role. */
+    default Principal principal() {
+        if (this instanceof Agent agent) {
+            return new Principal(Principal.Kind.AGENT, agent.node());
+        }
+        return this instanceof Operator operator
+                ? new Principal(Principal.Kind.OPERATOR, operator.name())
+                : new Principal(Principal.Kind.COORDINATOR, ((Coordinator) this).name());
+    }
+
+    /** An operator's role as a word; empty for others. */
+    default String roleLabel() {
+        return this instanceof Operator operator ? operator.role().label() : "";
+    }
+
+    /** What the journal keeps of a certificate with this identity. */
+    default KnownCertificate describe(X509Certificate certificate) {
+        return new KnownCertificate(
+                principal(),
+                roleLabel(),
+                RotaCertificates.issuedAt(certificate),
+                certificate.getNotAfter().toInstant(),
+                RotaCertificates.isIssuedByRota(certificate) && !(this instanceof Coordinator));
+    }
 
     /** Reads the identity from a URI, if it is one of the three forms exactly. */
     static Optional<Identity> parse(String uri) {

@@ -1,36 +1,22 @@
 package dev.rota.coordinator.security;
 
-import java.io.ByteArrayInputStream;
+import dev.rota.enrollment.RotaCertificates;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
 import java.security.KeyFactory;
 import java.security.PrivateKey;
 import java.security.cert.CertificateException;
-import java.security.cert.CertificateFactory;
 import java.security.cert.X509Certificate;
 import java.security.spec.PKCS8EncodedKeySpec;
 import java.util.Base64;
 
-/** Encodes and decodes certificates and keys as PEM. */
+/** Decodes the PEM certificate and key of an authority. */
 final class Pem {
-    private static final Base64.Encoder BASE_64 = Base64.getMimeEncoder(64, new byte[] {'\n'});
-
     private Pem() {}
-
-    static String of(X509Certificate certificate) throws CertificateException {
-        return wrap("CERTIFICATE", certificate.getEncoded());
-    }
-
-    /** PKCS#8, not encrypted. */
-    static String of(PrivateKey key) {
-        return wrap("PRIVATE KEY", key.getEncoded());
-    }
 
     static X509Certificate certificate(String text, String source) throws IOException {
         try {
-            return (X509Certificate) CertificateFactory.getInstance("X.509")
-                    .generateCertificate(new ByteArrayInputStream(text.getBytes(StandardCharsets.US_ASCII)));
+            return RotaCertificates.parse(text);
         } catch (CertificateException e) {
             throw new IOException(source + ": not a certificate in PEM form", e);
         }
@@ -44,9 +30,5 @@ final class Pem {
         } catch (GeneralSecurityException | IllegalArgumentException e) {
             throw new IOException(source + ": not an EC key in PKCS#8 PEM form", e);
         }
-    }
-
-    private static String wrap(String label, byte[] bytes) {
-        return "-----BEGIN " + label + "-----\n" + BASE_64.encodeToString(bytes) + "\n-----END " + label + "-----\n";
     }
 }

@@ -8,6 +8,7 @@ import dev.rota.coordinator.domain.DiagnosticCode;
 import dev.rota.coordinator.domain.inventory.Inventory;
 import dev.rota.coordinator.plan.rollback.RepairPlanner;
 import dev.rota.coordinator.port.Clock;
+import dev.rota.coordinator.runtime.access.CertificateExpiry;
 import dev.rota.coordinator.runtime.agents.AgentRegistry;
 import dev.rota.coordinator.runtime.doctor.CalendarDoctor;
 import dev.rota.coordinator.runtime.doctor.Doctor;
@@ -35,6 +36,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.stream.Stream;
 
 /** Diagnoses and repairs clusters. See {@link OperatorApi} for the contract. */
 public final class DoctorService {
@@ -48,6 +50,7 @@ public final class DoctorService {
     private final Repairs repairs;
     private final Doctor doctor;
     private final CalendarDoctor calendar;
+    private final CertificateExpiry certificates;
     private final DriftAcceptance acceptance;
     private final ManualRepairs byHand;
     private final CoordinatorViews members;
@@ -63,6 +66,7 @@ public final class DoctorService {
             Repairs repairs,
             Doctor doctor,
             CalendarDoctor calendar,
+            CertificateExpiry certificates,
             DriftAcceptance acceptance,
             ManualRepairs byHand,
             CoordinatorViews members,
@@ -76,6 +80,7 @@ public final class DoctorService {
         this.repairs = repairs;
         this.doctor = doctor;
         this.calendar = calendar;
+        this.certificates = certificates;
         this.acceptance = acceptance;
         this.byHand = byHand;
         this.members = members;
@@ -97,7 +102,7 @@ public final class DoctorService {
             doctor.cluster(c).forEach(f -> b.addProblems(problem(f)));
             calendar.cluster(c).forEach(f -> b.addProblems(problem(f)));
         });
-        RunDoctor.findings(state.get().runs().unfinished()).stream()
+        Stream.concat(RunDoctor.findings(state.get().runs().unfinished()).stream(), certificates.findings().stream())
                 .filter(f -> cluster.isEmpty() || f.cluster().equals(cluster))
                 .forEach(f -> b.addProblems(problem(f)));
         if (cluster.isEmpty()) {

@@ -3,6 +3,7 @@ package dev.rota.coordinator.service;
 import dev.rota.coordinator.port.ArtifactStore;
 import dev.rota.coordinator.port.Clock;
 import dev.rota.coordinator.runtime.Coordinator;
+import dev.rota.coordinator.runtime.access.CertificateExpiry;
 import dev.rota.coordinator.runtime.catalogue.Catalogue;
 import dev.rota.coordinator.runtime.loop.ClusterConfig;
 import dev.rota.coordinator.runtime.loop.StateReader;
@@ -91,6 +92,7 @@ public final class OperatorWiring {
                         c.repairs(),
                         c.newDoctor(),
                         c.newCalendarDoctor(),
+                        new CertificateExpiry(state, c.members(), c.announcements(), clock),
                         c.newAcceptance(),
                         c.newByHand(),
                         coordinators,

@@ -7,6 +7,7 @@ import static org.awaitility.Awaitility.await;
 import dev.rota.coordinator.grpc.peer.PeerChannels;
 import dev.rota.coordinator.grpc.transport.GrpcServer;
 import dev.rota.coordinator.grpc.transport.TlsFiles;
+import dev.rota.enrollment.RotaCertificates;
 import io.grpc.ConnectivityState;
 import io.grpc.ManagedChannel;
 import java.io.IOException;
@@ -130,7 +131,7 @@ class CompanyPkiTest {
     @Test
     void anUnusableFileIsNamed() throws Exception {
         TlsFiles files = files("root", "leaf mid");
-        Files.writeString(files.key(), Pem.of(mid.getPrivate()));
+        Files.writeString(files.key(), RotaCertificates.pem(mid.getPrivate()));
         assertThatThrownBy(() -> check(files)).hasMessageContaining("key.pem is not the key of certificate");
         Files.writeString(files.key(), "-----BEGIN ENCRYPTED PRIVATE KEY-----\n");
         assertThatThrownBy(() -> check(files)).hasMessageContaining("key.pem is encrypted");
@@ -181,14 +182,14 @@ class CompanyPkiTest {
 
     private TlsFiles files(String ca, String certificate) throws Exception {
         Path own = Files.createTempDirectory(directory, "tls");
-        new Credentials(pem(ca), pem(certificate), Pem.of(leaf.getPrivate())).writeTo(own);
+        new Credentials(pem(ca), pem(certificate), RotaCertificates.pem(leaf.getPrivate())).writeTo(own);
         return new TlsFiles(own.resolve("ca.pem"), own.resolve("cert.pem"), own.resolve("key.pem"));
     }
 
     private String pem(String names) throws Exception {
         StringBuilder text = new StringBuilder();
         for (String name : names.split(" ", -1)) {
-            text.append(Pem.of(certificate(name)));
+            text.append(RotaCertificates.pem(certificate(name)));
         }
         return text.toString();
     }

@@ -114,12 +114,17 @@ public final class CommandContext {
                 session.clock().getZone());
     }
 
-    private List<Address> coordinators() {
+    /** From the options, else the environment, else the identity directory. */
+    public List<Address> coordinators() {
         if (!options.coordinators.isEmpty()) {
             return options.coordinators;
         }
         String variable = variable("ROTA_COORDINATOR");
         if (variable.isBlank()) {
+            List<Address> remembered = RememberedCoordinators.read(identity());
+            if (!remembered.isEmpty()) {
+                return remembered;
+            }
             throw CommandFailure.of(
                     ExitCode.USAGE, "no coordinator given", "pass --coordinator HOST:PORT or set ROTA_COORDINATOR");
         }
@@ -133,7 +138,8 @@ public final class CommandContext {
         }
     }
 
-    private Path identity() {
+    /** The operator's identity directory. */
+    public Path identity() {
         if (options.identity != null) {
             return options.identity;
         }

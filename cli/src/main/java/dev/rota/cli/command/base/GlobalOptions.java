@@ -26,7 +26,7 @@ public final class GlobalOptions {
             scope = ScopeType.INHERIT,
             paramLabel = "HOST:PORT",
             description = "Coordinator address. Repeat it to try several in order. Default: ROTA_COORDINATOR"
-                    + " (comma-separated).")
+                    + " (comma-separated), else those stored with the identity.")
     List<Address> coordinators = new ArrayList<>();
 
     @Option(

@@ -27,7 +27,11 @@ public abstract class RemoteCommand implements Callable<Integer> {
     public final Integer call() throws IOException, InterruptedException {
         validate();
         try (OperatorClient client = context.connect()) {
-            return run(client).code();
+            ExitCode result = run(client);
+            if (result != ExitCode.INTERRUPTED) {
+                IdentityRenewal.renewIfDue(context, client);
+            }
+            return result.code();
         }
     }
 }

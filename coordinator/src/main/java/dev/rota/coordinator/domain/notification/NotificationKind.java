@@ -30,6 +30,8 @@ public enum NotificationKind {
     ALL_RELEASED("all-released"),
     /** The leader's clock cannot be relied on. */
     CLOCK_PROBLEM("clock-problem"),
+    /** A certificate expires within 30 days. */
+    CERTIFICATE_EXPIRY("certificate-expiry"),
     /** A script has something to say. */
     ANNOUNCEMENT("announcement"),
     /** Somebody tries whether it arrives; every target takes it. */

@@ -147,7 +147,8 @@ public final class PeerClients implements ArtifactPeers, NotificationPeers, Auto
         return answer;
     }
 
-    private ManagedChannel channel(String coordinator) throws IOException {
+    /** The shared channel to a coordinator. */
+    public ManagedChannel channel(String coordinator) throws IOException {
         String address = addresses.apply(coordinator);
         if (address.isEmpty()) {
             throw new IOException("the address of coordinator '" + coordinator

@@ -1,0 +1,175 @@
+package dev.rota.agent.app;
+
+import dev.rota.agent.config.HostChecks;
+import dev.rota.agent.config.Settings;
+import dev.rota.agent.config.SettingsLoader;
+import dev.rota.agent.file.DurableFiles;
+import dev.rota.agent.file.FileTrees;
+import dev.rota.enrollment.Enrollment;
+import dev.rota.enrollment.EnrollmentException;
+import dev.rota.enrollment.IdentityFiles;
+import dev.rota.enrollment.LocalHost;
+import dev.rota.wire.enrollment.v1.IssuedCertificate;
+import dev.rota.wire.enrollment.v1.JoiningNode;
+import java.io.IOException;
+import java.nio.file.AccessDeniedException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Clock;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.concurrent.Callable;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Spec;
+
+/** {@code rota-agent join}: obtains a certificate with a token, writes the configuration and starts the agent. */
+@Command(
+        name = "join",
+        mixinStandardHelpOptions = true,
+        sortOptions = false,
+        description = {
+            "Join this node to Rota with the line that 'rota tokens create' prints.",
+            "Detects the product, makes a key, writes the configuration and starts rota-agent.service.",
+            "If the configuration exists, only the key and the certificate are replaced."
+        })
+final class JoinCommand implements Callable<Integer> {
+    private static final Path SYSTEM_CONFIG = Path.of("/etc/rota/agent.yaml");
+    private static final String UNIT = "rota-agent.service";
+
+    @Option(names = "--coordinator", required = true, split = ",", paramLabel = "HOST:PORT", description = "A coordinator. May be repeated.")
+    private List<String> coordinators;
+
+    @Option(names = "--token", required = true, paramLabel = "TOKEN", description = "The single-use join token.")
+    private String token;
+
+    @Option(names = "--ca-fingerprint", required = true, paramLabel = "SHA256", description = "The fingerprint of the coordinator's CA.")
+    private String fingerprint;
+
+    @Option(names = "--node", paramLabel = "NAME", description = "The node's name. Default: the one in the token, else the short host name.")
+    private String node = "";
+
+    @Option(names = "--recipe", paramLabel = "NAME", description = "The product's recipe. Default: that of the product that is running.")
+    private String recipe = "";
+
+    @Option(names = "--parameter", paramLabel = "NAME=VALUE", description = "A parameter of the recipe. May be repeated.")
+    private Map<String, String> parameters;
+
+    @Option(names = "--recipes", paramLabel = "DIR", description = "A directory with recipes of your own.")
+    private @Nullable Path recipes;
+
+    @Option(names = "--config", paramLabel = "FILE", description = "The configuration to write. Default: /etc/rota/agent.yaml.")
+    private Path config = SYSTEM_CONFIG;
+
+    @Option(names = "--data", paramLabel = "DIR", description = "The agent's data directory. Default: /var/lib/rota-agent.")
+    private @Nullable Path data;
+
+    @Option(names = "--no-start", description = "Do not enable and start the unit.")
+    private boolean noStart;
+
+    @Spec
+    private CommandSpec spec;
+
+    @SuppressWarnings("NullAway.Init") // set by picocli before anything is called
+    JoinCommand() {
+        parameters = new LinkedHashMap<>();
+    }
+
+    @Override
+    public Integer call() throws IOException, InterruptedException {
+        Path file = config.toAbsolutePath().normalize();
+        Enrollment enrollment = Enrollment.with(coordinators, fingerprint);
+        try {
+            if (Files.exists(file)) {
+                rejoin(enrollment, file);
+            } else {
+                join(enrollment, file);
+            }
+        } catch (AccessDeniedException e) {
+            throw new IOException(e.getFile() + ": permission denied; run this command as root", e);
+        }
+        // Checks the certificate and the configuration as the agent will.
+        var unused = SettingsLoader.load(file, new HostChecks(Clock.systemUTC()));
+        if (!noStart && file.equals(SYSTEM_CONFIG) && LocalHost.hasUnit(UNIT)) {
+            LocalHost.enableAndRestart(UNIT);
+            say("Enabled and started " + UNIT + ". 'rota nodes' shows when it is connected.");
+        } else {
+            say("Start the agent with: rota-agent run --config " + file);
+        }
+        return ExitCode.OK.code();
+    }
+
+    private void join(Enrollment enrollment, Path file) throws IOException, InterruptedException {
+        Path directory = Objects.requireNonNull(file.getParent());
+        Path dataDirectory = Objects.requireNonNullElse(data, Path.of("/var/lib/rota-agent")).toAbsolutePath().normalize();
+        Files.createDirectories(directory);
+        DurableFiles.directories(dataDirectory, DataLock.MODE);
+        ConfigDraft draft = new ConfigDraft(
+                node.isEmpty() ? LocalHost.shortName() : node,
+                coordinators,
+                dataDirectory,
+                directory.resolve(String.valueOf(file.getFileName()).replaceFirst("\\.ya?ml$", "") + "-tls"),
+                recipe,
+                Optional.ofNullable(recipes).map(path -> path.toAbsolutePath().normalize()),
+                parameters);
+        Path scratch = Files.createTempDirectory(dataDirectory, "join");
+        try {
+            Files.setPosixFilePermissions(scratch, DataLock.MODE);
+            draft = draft.withRecipe(product(new ProductDetector(scratch), draft));
+        } finally {
+            FileTrees.delete(scratch);
+        }
+        IssuedCertificate issued = enrollment.enroll(token, joining(node, draft.recipe()), IdentityFiles.in(draft.tls()));
+        IdentityFiles.replace(file, draft.joined(issued.getName(), issued.getCoordinatorsList()).yaml(), "rw-------");
+        say("Joined cluster " + issued.getCluster() + " as node " + issued.getName() + ". The configuration is " + file + ".");
+    }
+
+    private void rejoin(Enrollment enrollment, Path file) throws IOException, InterruptedException {
+        Settings settings = SettingsLoader.load(file, HostChecks.withoutTls());
+        if (!(node.isEmpty() || node.equals(settings.node()))
+                || !(recipe.isEmpty() || recipe.equals(settings.recipe().name()))
+                || !parameters.isEmpty() || recipes != null || data != null) {
+            throw invalid(file + " exists and is never overwritten; move it away, or join with only --coordinator, --token"
+                    + " and --ca-fingerprint to get a new certificate for node " + settings.node());
+        }
+        IssuedCertificate issued = enrollment.enroll(token, joining(settings.node(), settings.recipe().name()), Wiring.identity(settings));
+        say("Node " + issued.getName() + " of cluster " + issued.getCluster() + " has a new certificate. " + file + " is unchanged.");
+    }
+
+    private String product(ProductDetector detector, ConfigDraft draft) throws IOException, InterruptedException {
+        if (!recipe.isEmpty()) {
+            say(detector.version(draft)
+                    .map(version -> "Found " + recipe + " " + version + ".")
+                    .orElse("warning: " + recipe + " does not report a version; see why with 'rota-agent observe --config " + config + "'"));
+            return recipe;
+        }
+        SortedMap<String, String> found = detector.detect(draft);
+        if (found.size() != 1) {
+            throw invalid((found.isEmpty()
+                            ? "found no running product; start it, or give --recipe NAME and any --parameter NAME=VALUE"
+                                    + " that it needs ('rota recipes list'; 'rota' is for a host with only a coordinator)"
+                            : "found several products: " + String.join(", ", found.keySet()) + "; choose one with --recipe")
+                    + ". The token is still valid");
+        }
+        say("Found " + found.firstKey() + " " + found.get(found.firstKey()) + ".");
+        return found.firstKey();
+    }
+
+    private static Optional<JoiningNode> joining(String name, String recipe) throws IOException {
+        return Optional.of(JoiningNode.newBuilder().setName(name).setHostName(LocalHost.shortName()).setRecipe(recipe).build());
+    }
+
+    private static EnrollmentException invalid(String message) {
+        return new EnrollmentException(EnrollmentException.Reason.INVALID, message, null);
+    }
+
+    private void say(String line) {
+        spec.commandLine().getOut().println(line);
+    }
+}

@@ -1,0 +1,131 @@
+package dev.rota.enrollment;
+
+import dev.rota.net.CertificateChains;
+import dev.rota.net.PemFiles;
+import dev.rota.net.TlsFileException;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.channels.FileChannel;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.LinkOption;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.nio.file.StandardOpenOption;
+import java.nio.file.attribute.FileAttribute;
+import java.nio.file.attribute.PosixFileAttributeView;
+import java.nio.file.attribute.PosixFilePermission;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.security.GeneralSecurityException;
+import java.security.KeyPair;
+import java.security.cert.CertificateException;
+import java.security.cert.X509Certificate;
+import java.util.Base64;
+import java.util.Objects;
+import java.util.Set;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/** The PEM files of an agent or operator, as enrolment and renewal write them. Each file is replaced atomically. */
+public record IdentityFiles(Path ca, Path certificate, Path key) {
+    /** The file in an operator's identity directory that lists coordinators, one {@code host:port} on each line. */
+    public static final String COORDINATORS = "coordinators";
+
+    private static final Pattern PUBLIC_KEY = Pattern.compile("-----BEGIN PUBLIC KEY-----([^-]*)");
+
+    /** The files with their usual names. */
+    public static IdentityFiles in(Path directory) {
+        return new IdentityFiles(directory.resolve("ca.pem"), directory.resolve("cert.pem"), directory.resolve("key.pem"));
+    }
+
+    /** The holder's own certificate. */
+    public X509Certificate leaf() throws TlsFileException {
+        return CertificateChains.leaf(PemFiles.certificates(certificate));
+    }
+
+    /** Fails unless a new certificate could be stored. Otherwise the coordinator would record one that nobody has, and stop warning. */
+    public void requireRenewable() throws IOException {
+        Path directory = directoryOf(certificate.toRealPath());
+        if (!Files.isWritable(directory)) {
+            throw new IOException(directory + " is not writable");
+        }
+    }
+
+    /** Replaces the certificate with a new one for the same key. */
+    public void renew(String pem) throws IOException {
+        try {
+            if (!RotaCertificates.parse(pem).getPublicKey().equals(leaf().getPublicKey())) {
+                throw new IOException(certificate + " was replaced while it was being renewed");
+            }
+        } catch (CertificateException e) {
+            throw new IOException("the coordinator sent a damaged certificate", e);
+        }
+        replace(certificate.toRealPath(), pem, "rw-r--r--");
+    }
+
+    /** The public key to certify. The pair is stored before the token is used, so a repeated enrolment presents the same key. */
+    byte[] pendingKey() throws IOException {
+        if (Files.exists(pending())) {
+            Matcher stored = PUBLIC_KEY.matcher(Files.readString(pending(), StandardCharsets.ISO_8859_1));
+            if (stored.find()) {
+                return Base64.getMimeDecoder().decode(stored.group(1));
+            }
+        }
+        try {
+            KeyPair pair = RotaCertificates.newKey();
+            byte[] publicKey = pair.getPublic().getEncoded();
+            Path directory = directoryOf(key);
+            Files.createDirectories(directoryOf(directory));
+            Files.createDirectories(directory, mode("rwx------"));
+            replace(pending(), RotaCertificates.pem(pair.getPrivate()) + RotaCertificates.pem("PUBLIC KEY", publicKey), "rw-------");
+            return publicKey;
+        } catch (GeneralSecurityException e) {
+            throw new IOException("cannot generate a key: " + e.getMessage(), e);
+        }
+    }
+
+    /** Puts the pending key into use. */
+    void install(String authorities, String pem) throws IOException {
+        replace(ca, authorities, "rw-r--r--");
+        replace(certificate, pem, "rw-r--r--");
+        replace(key, RotaCertificates.pem(PemFiles.key(pending())), "rw-------");
+        Files.delete(pending());
+    }
+
+    private Path pending() {
+        return key.resolveSibling(key.getFileName() + ".pending");
+    }
+
+    /** Writes a file atomically and durably. One that exists keeps its owner. */
+    public static void replace(Path file, String text, String permissions) throws IOException {
+        Path directory = directoryOf(file);
+        Path temporary = Files.createTempFile(directory, "." + file.getFileName(), ".tmp", mode(permissions));
+        try {
+            try (FileChannel channel = FileChannel.open(temporary, StandardOpenOption.WRITE, LinkOption.NOFOLLOW_LINKS)) {
+                ByteBuffer bytes = StandardCharsets.UTF_8.encode(text);
+                while (bytes.hasRemaining()) {
+                    channel.write(bytes);
+                }
+                channel.force(true);
+            }
+            if (Files.exists(file) && !Files.getOwner(file).equals(Files.getOwner(temporary))) {
+                Files.getFileAttributeView(temporary, PosixFileAttributeView.class, LinkOption.NOFOLLOW_LINKS)
+                        .setOwner(Files.getOwner(file));
+            }
+            Files.move(temporary, file, StandardCopyOption.ATOMIC_MOVE);
+        } finally {
+            Files.deleteIfExists(temporary);
+        }
+        try (FileChannel parent = FileChannel.open(directory)) {
+            parent.force(true);
+        }
+    }
+
+    private static Path directoryOf(Path file) {
+        return Objects.requireNonNullElse(file.toAbsolutePath().getParent(), file);
+    }
+
+    private static FileAttribute<Set<PosixFilePermission>> mode(String permissions) {
+        return PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString(permissions));
+    }
+}
