@@ -111,8 +111,12 @@ final class CallFailures {
             }
             sentence = all.toString();
         }
-        return CommandFailure.passing(ExitCode.NO_COORDINATOR, sentence, last.rotaCode(), last.getCause())
+        CommandFailure failure = CommandFailure.passing(
+                        ExitCode.NO_COORDINATOR, sentence, last.rotaCode(), last.getCause())
                 .hint(ClientCredentials.diagnose(Path.of(identity)).orElseGet(() -> hint(addresses, identity)));
+        return failures.stream().anyMatch(f -> notLeader(f) && leader(f).isEmpty())
+                ? failure.hint("if a majority of the coordinators is lost for good, see: rota-coordinator recover --help")
+                : failure;
     }
 
     /** The failure with an expired or not yet valid certificate as its cause, followed by any unrelated failures. */

@@ -13,6 +13,7 @@ import dev.rota.coordinator.journal.storage.MemberIdentity;
 import dev.rota.coordinator.journal.storage.RecordLog;
 import dev.rota.coordinator.journal.storage.Roster;
 import dev.rota.coordinator.journal.storage.Snapshot;
+import dev.rota.coordinator.journal.storage.Tombstone;
 import dev.rota.coordinator.port.Journal;
 import dev.rota.coordinator.port.JournalException;
 import dev.rota.coordinator.port.NotLeaderException;
@@ -112,7 +113,7 @@ public final class RaftJournal implements Journal {
             this.raft = new SafeRaft(name, records, this);
             this.changes = new RosterChanges(name, raft, membership);
             changes.electorate();
-            this.stack = new RaftStack(name, raft, peers);
+            this.stack = new RaftStack(name, raft, peers, membership::roster);
         }
 
         @Override
@@ -202,7 +203,9 @@ public final class RaftJournal implements Journal {
             try {
                 membership.introduced(other, who);
             } catch (JournalException | IOException e) {
-                if (membership.votes() && raft.leaderName().isPresent()) {
+                if (!membership.superseded()
+                        && membership.votes()
+                        && raft.leaderName().isPresent()) {
                     // A cluster that works does not stop because of somebody else's directory.
                     LOG.error("{}", e.getMessage());
                 } else {
@@ -288,6 +291,7 @@ public final class RaftJournal implements Journal {
     }
 
     private Running open(JournalFiles files) throws Exception {
+        Tombstone.check(files, path.toString());
         boolean known = files.names().contains(MemberIdentity.FILE);
         RecordLog records = RecordLog.open(files, limits.segmentBytes());
         try {

@@ -1,5 +1,6 @@
 package dev.rota.coordinator.journal;
 
+import dev.rota.coordinator.journal.storage.Roster;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -8,6 +9,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.function.Supplier;
 import javax.net.ssl.SSLServerSocket;
 import org.jgroups.JChannel;
 import org.jgroups.protocols.FD_ALL3;
@@ -59,7 +61,7 @@ final class RaftStack implements AutoCloseable {
     private final String cluster;
     private final HandshakeTimeouts handshakes = new HandshakeTimeouts(Duration.ofMillis(CONNECT_MS + HANDSHAKE_MS));
 
-    RaftStack(String name, SafeRaft raft, Optional<JournalPeers> peers) throws Exception {
+    RaftStack(String name, SafeRaft raft, Optional<JournalPeers> peers, Supplier<Roster> roster) throws Exception {
         List<Protocol> protocols = peers.isPresent() ? replicated(name, peers.get(), handshakes) : alone();
         protocols.forEach(p -> {
             if (p instanceof GMS gms) {
@@ -73,6 +75,9 @@ final class RaftStack implements AutoCloseable {
         SafeElection election = new SafeElection(raft);
         election.voteTimeout(VOTE_MS);
         List<Protocol> all = new ArrayList<>(protocols);
+        if (peers.isPresent()) {
+            all.add(new GenerationFence(raft.getId(), roster));
+        }
         all.add(election);
         all.add(raft);
         channel = new JChannel(all);

@@ -45,7 +45,21 @@ public final class CoordinatorsView {
                 list.getLeaderName().isEmpty() ? Tone.BAD : Tone.PLAIN);
         text.field("journal", "term " + list.getTerm() + ", index " + list.getCommittedIndex() + featureLevel(list));
         text.field("reported by", TextWidth.orDash(list.getCoordinator()));
+        if (list.getLeaderName().isEmpty() && lacksMajority(list)) {
+            text.field(
+                    "next",
+                    "start a majority of the coordinators; if it is lost for good, stop the survivors and run"
+                            + " 'rota-coordinator recover' on one");
+        }
         return problems(text, list.getCoordinatorsList()).toString();
+    }
+
+    private static boolean lacksMajority(CoordinatorList list) {
+        List<Coordinator> voters = list.getCoordinatorsList().stream()
+                .filter(c -> !c.getRole().equals("learner"))
+                .toList();
+        long connected = voters.stream().filter(Coordinator::getConnected).count();
+        return !voters.isEmpty() && 2 * connected <= voters.size();
     }
 
     /** The committed level, and the coordinators that keep it from being raised. */

@@ -3,6 +3,7 @@ package dev.rota.coordinator.journal.raft;
 import dev.rota.coordinator.journal.storage.JournalFiles;
 import dev.rota.coordinator.journal.storage.MemberIdentity;
 import dev.rota.coordinator.journal.storage.Roster;
+import dev.rota.coordinator.journal.storage.Tombstone;
 import dev.rota.coordinator.port.JournalException;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -29,6 +30,8 @@ import org.slf4j.LoggerFactory;
  */
 public final class Membership {
     private static final Logger LOG = LoggerFactory.getLogger(Membership.class);
+    private static final String WITHOUT_MAJORITY = ". That needs a leader: if a majority has lost its data, stop all"
+            + " coordinators and run 'rota-coordinator recover' on one that still has it";
 
     private final String path;
     private final JournalFiles files;
@@ -39,7 +42,9 @@ public final class Membership {
 
     private MemberIdentity identity;
     /** As committed. */
-    private Roster roster;
+    private volatile Roster roster;
+
+    private boolean superseded;
 
     private String said = "";
 
@@ -67,10 +72,17 @@ public final class Membership {
     public void compareConfigured(boolean alone) throws JournalException {
         if (alone) {
             requireAlone();
+        } else if (voters().equals(List.of(identity.name())) && configured.size() > 1) {
+            LOG.warn(
+                    "journal {}: this is the only voter of the configured coordinators {}; start the others with an empty"
+                            + " journal and add them with rota coordinators add",
+                    path,
+                    String.join(", ", configured));
         } else if (newest().known() && !configured.equals(voters())) {
             LOG.warn(
                     "journal {}: the configuration lists the coordinators {}, but the members are {}; correct coordinators:"
-                            + " in the configuration, or use rota coordinators add or remove",
+                            + " in the configuration, or use rota coordinators add or remove. If a majority is lost for"
+                            + " good, stop this coordinator and run 'rota-coordinator recover'",
                     path,
                     String.join(", ", configured),
                     String.join(", ", voters()));
@@ -82,7 +94,8 @@ public final class Membership {
             throw new JournalException("journal " + path + ": belongs to the coordinators "
                     + String.join(", ", roster.voters().keySet()) + ", but the configuration lists only "
                     + identity.name()
-                    + "; list them under coordinators:, or remove them with rota coordinators remove first");
+                    + "; list them under coordinators:. While a majority runs, 'rota coordinators remove' removes one."
+                    + " If a majority is lost for good, run 'rota-coordinator recover --config FILE' on this host");
         }
     }
 
@@ -96,7 +109,12 @@ public final class Membership {
         return new Rpc.Introduction(0, identity.incarnation(), configured, roster, newest());
     }
 
-    /** Who votes, as committed. */
+    /** Whether this member has met a later generation of its cluster, and must stop. */
+    public boolean superseded() {
+        return superseded;
+    }
+
+    /** Who votes, as committed. Needs no lock. */
     public Roster roster() {
         return roster;
     }
@@ -184,6 +202,16 @@ public final class Membership {
      * @throws JournalException when this member cannot be part of that cluster
      */
     public void introduced(String name, Rpc.Introduction who) throws IOException, JournalException {
+        if (who.roster().supersedes(roster)) {
+            superseded = true;
+            throw Tombstone.write(files, path, name);
+        }
+        if (roster.supersedes(who.roster())) {
+            introduced.remove(name);
+            once("coordinator " + name + " has a journal from before the restore or recovery and is ignored; stop it,"
+                    + " move its journal directory away, start it and run rota coordinators add " + name);
+            return;
+        }
         introduced.put(name, who);
         if (roster.known()) {
             compare(name, who);
@@ -191,7 +219,9 @@ public final class Membership {
         }
         for (Map.Entry<String, Rpc.Introduction> e : introduced.entrySet()) {
             Roster theirs = e.getValue().roster();
-            if (theirs.known()) {
+            boolean outdated =
+                    introduced.values().stream().anyMatch(i -> i.roster().supersedes(theirs));
+            if (theirs.known() && !outdated) {
                 join(e.getKey(), theirs);
                 return;
             }
@@ -209,7 +239,7 @@ public final class Membership {
         if (replaced) {
             once("coordinator " + name
                     + " has reconnected with a different data directory and does not vote; remove it with rota"
-                    + " coordinators remove " + name + ", then add it again");
+                    + " coordinators remove " + name + ", then add it again" + WITHOUT_MAJORITY);
         }
     }
 
@@ -222,7 +252,7 @@ public final class Membership {
                     + " knows a coordinator " + name
                     + " with a different data directory, and its acknowledged records are missing;"
                     + " return to that directory, or replace the coordinator: rota coordinators remove " + name
-                    + ", start this one, rota coordinators add " + name);
+                    + ", start this one, rota coordinators add " + name + WITHOUT_MAJORITY);
         } else {
             once("this coordinator is not a member yet; run rota coordinators add " + name);
         }

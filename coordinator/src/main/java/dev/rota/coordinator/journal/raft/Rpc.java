@@ -76,6 +76,11 @@ public sealed interface Rpc {
         return Bytes.parse(in, from);
     }
 
+    /** Whether the bytes are those of an {@link Introduction}. */
+    static boolean isIntroduction(ByteBuffer in) {
+        return in.remaining() > 1 && in.get(in.position() + 1) == Bytes.INTRODUCTION;
+    }
+
     /** The format. */
     final class Bytes {
         private static final byte VERSION = 1;

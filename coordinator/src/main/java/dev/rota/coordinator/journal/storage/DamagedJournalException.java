@@ -8,8 +8,9 @@ public final class DamagedJournalException extends IOException {
 
     public DamagedJournalException(String message) {
         super(message
-                + "; nothing was changed. With several coordinators: replace this one (rota coordinators remove, an empty"
-                + " directory, rota coordinators add); never use an older copy, which lacks acknowledged"
-                + " records. With a single coordinator: restore the journal directory from a backup");
+                + "; nothing was changed. If the other coordinators are a majority, replace this one (rota coordinators"
+                + " remove, an empty directory, rota coordinators add); never use an older copy, which lacks acknowledged"
+                + " records. If they are not, run 'rota-coordinator recover' on one that is intact. If none is,"
+                + " restore the journal directory from a backup with 'rota-coordinator restore'");
     }
 }

@@ -10,7 +10,7 @@ public final class JournalTerm {
     /** Agents store at most 18 digits; this leaves room for all later elections. */
     private static final long MAX = 999_999_999_999_999L;
 
-    private static final String FILE = "term";
+    static final String FILE = "term";
 
     private JournalTerm() {}
 

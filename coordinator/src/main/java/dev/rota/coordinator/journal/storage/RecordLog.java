@@ -18,7 +18,7 @@ import org.slf4j.LoggerFactory;
  */
 public final class RecordLog implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(RecordLog.class);
-    private static final String FIRST = "records";
+    static final String FIRST = "records";
     private static final String LATER = FIRST + "-";
 
     private final JournalFiles files;

@@ -8,6 +8,8 @@ import java.util.Collections;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /**
  * The voting members of the journal.
@@ -15,7 +17,8 @@ import java.util.TreeMap;
  * <p>Format: version (1), then length (4) and UTF-8 bytes of each text: the cluster, then name and incarnation of each member; the
  * number of members (4) stands before the first of them.
  *
- * @param cluster made when all members started for the first time; the same for ever. Empty: not known yet
+ * @param cluster made when all members started for the first time; empty if not known yet. A restore or recovery starts a
+ *     new generation, {@code ORIGIN@GENERATION}
  * @param voters incarnations by name. A member that lost its data directory returns as a new incarnation and cannot
  *     vote, because it lost the entries it acknowledged
  */
@@ -25,6 +28,7 @@ public record Roster(String cluster, SortedMap<String, String> voters) {
 
     private static final byte VERSION = 1;
     private static final int MAX_VOTERS = 100;
+    private static final Pattern GENERATION = Pattern.compile("@(\\d{1,18})$");
 
     public Roster {
         voters = Collections.unmodifiableSortedMap(new TreeMap<>(voters));
@@ -32,6 +36,22 @@ public record Roster(String cluster, SortedMap<String, String> voters) {
 
     public boolean known() {
         return !voters.isEmpty();
+    }
+
+    /** The cluster before any restore or recovery. */
+    public static String origin(String cluster) {
+        return cluster.split("@", -1)[0];
+    }
+
+    /** The term at which the cluster was last restored or recovered; 0 if it never was. */
+    public long generation() {
+        Matcher suffix = GENERATION.matcher(cluster);
+        return suffix.find() ? Long.parseLong(suffix.group(1)) : 0;
+    }
+
+    /** Whether this is a later generation of the other's cluster. */
+    public boolean supersedes(Roster other) {
+        return origin(cluster).equals(origin(other.cluster)) && generation() > other.generation();
     }
 
     /** Whether this very member votes. */

@@ -21,7 +21,7 @@ import java.util.zip.CRC32C;
 @SuppressWarnings("ArrayRecordComponent") // identity is all that is ever compared
 public record Snapshot(long index, long term, Roster roster, byte[] state) {
     private static final byte[] MAGIC = "ROTASNP\u0001".getBytes(StandardCharsets.ISO_8859_1);
-    private static final String FILE = "snapshot";
+    static final String FILE = "snapshot";
     private static final String NEW = "snapshot.new";
 
     public byte[] toBytes() {

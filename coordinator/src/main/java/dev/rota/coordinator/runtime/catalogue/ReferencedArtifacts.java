@@ -15,11 +15,11 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Lists the artifacts that the committed state refers to and every coordinator must keep. */
-final class ReferencedArtifacts {
+public final class ReferencedArtifacts {
     private ReferencedArtifacts() {}
 
     /** By digest. */
-    static SortedMap<String, StoredArtifact> by(CoordinatorState s) {
+    public static SortedMap<String, StoredArtifact> by(CoordinatorState s) {
         SortedMap<String, StoredArtifact> all = new TreeMap<>();
         s.releases().values().forEach(r -> add(all, r.artifact()));
         s.notes()

@@ -1,0 +1,71 @@
+package dev.rota.coordinator.app.recovery;
+
+import dev.rota.contract.yaml.YamlDocument;
+import dev.rota.coordinator.app.common.ExitCode;
+import dev.rota.coordinator.codec.JournalState;
+import dev.rota.coordinator.journal.storage.Generation;
+import dev.rota.coordinator.port.JournalException;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.concurrent.Callable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Spec;
+
+/** {@code rota-coordinator restore}: sets a coordinator up from a backup, as the only voter. */
+@Command(
+        name = "restore",
+        mixinStandardHelpOptions = true,
+        description = "Set up this coordinator from a backup, as the only voter. Nothing is overwritten.")
+public final class RestoreCommand implements Callable<Integer> {
+    @Option(
+            names = "--config",
+            required = true,
+            paramLabel = "FILE",
+            description = "The coordinator's configuration file. If it does not exist, it is taken from the backup.")
+    private Path configFile;
+
+    @Option(
+            names = "--from",
+            required = true,
+            paramLabel = "FILE",
+            description = "A file written by 'rota-coordinator backup'.")
+    private Path from;
+
+    @Mixin
+    private PeerCheck peers;
+
+    @Spec
+    private CommandSpec spec;
+
+    @SuppressWarnings("NullAway.Init") // set by picocli before anything is called
+    RestoreCommand() {}
+
+    @Override
+    public Integer call() throws IOException, JournalException {
+        Backup backup = Backup.verify(from);
+        BackupManifest manifest = backup.manifest();
+        ConfigOutline config = Files.notExists(configFile)
+                ? ConfigOutline.of(configFile, YamlDocument.parse(backup.config(), from + ":" + BackupLayout.CONFIG))
+                : ConfigOutline.load(configFile);
+        Restoration restoration = Restoration.prepare(backup, config);
+        peers.requireStopped(config);
+        Instant now = Instant.now();
+        JournalState state = RecoveryHold.apply(
+                backup.state(), "rota-coordinator restore", "restored from a backup of " + manifest.createdAt(), now);
+        Generation generation = Generation.after(manifest.cluster(), manifest.term(), manifest.index(), now);
+        restoration.run(generation, state.snapshot());
+
+        PrintWriter out = spec.commandLine().getOut();
+        out.println("Restored coordinator " + config.name() + " to " + config.data()
+                + ". It is the only voter, at term " + generation.number() + ".");
+        restoration.kept().forEach(file -> out.println("Kept " + file + ", which differs from the backup."));
+        NextSteps.print(out, config, state.state(), "Changes since " + manifest.createdAt());
+        return ExitCode.OK.code();
+    }
+}

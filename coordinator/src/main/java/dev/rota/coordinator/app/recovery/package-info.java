@@ -1,0 +1,5 @@
+/** Backup, restore, and recovery from a lost majority. */
+@NullMarked
+package dev.rota.coordinator.app.recovery;
+
+import org.jspecify.annotations.NullMarked;
