@@ -4,6 +4,10 @@ import dev.rota.contract.yaml.ConfigException;
 import dev.rota.coordinator.app.common.ExitCode;
 import dev.rota.coordinator.app.common.ProgramVersion;
 import dev.rota.coordinator.app.notes.NotesCommand;
+import dev.rota.coordinator.app.recovery.BackupCommand;
+import dev.rota.coordinator.app.recovery.RecoverCommand;
+import dev.rota.coordinator.app.recovery.RestoreCommand;
+import dev.rota.coordinator.app.recovery.VerifyBackupCommand;
 import dev.rota.input.CommandLines;
 import java.io.PrintWriter;
 import java.nio.charset.StandardCharsets;
@@ -32,6 +36,10 @@ import picocli.CommandLine.Spec;
             IssueCommand.class,
             CheckCommand.class,
             ServeCommand.class,
+            BackupCommand.class,
+            VerifyBackupCommand.class,
+            RestoreCommand.class,
+            RecoverCommand.class,
             RaiseTermCommand.class,
             NotesCommand.class
         },
@@ -69,7 +77,8 @@ public final class Main implements Runnable {
     @Override
     public void run() {
         throw new ParameterException(
-                spec.commandLine(), "missing subcommand: init, issue, check, serve, raise-term or notes");
+                spec.commandLine(),
+                "missing subcommand: init, issue, check, serve, backup, verify-backup, restore, recover, raise-term or notes");
     }
 
     /** Tells users what is wrong; only {@code --verbose} shows where it comes from. */

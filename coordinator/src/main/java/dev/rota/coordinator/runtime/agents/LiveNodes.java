@@ -71,7 +71,8 @@ public final class LiveNodes {
         return hello.getHighestTerm() > term
                 ? Optional.of("the agent has seen term " + hello.getHighestTerm() + ", this coordinator is at term "
                         + term
-                        + "; is this the right coordinator, with its own data directory? If it was restored from a backup,"
+                        + "; is this the right coordinator, with its own data directory? If the cluster was restored or"
+                        + " recovered without it, stop it for good. If its own directory was restored from a copy,"
                         + " stop it and run 'rota-coordinator raise-term --config FILE " + hello.getHighestTerm() + "'")
                 : Optional.empty();
     }
