@@ -16,7 +16,7 @@ path:
     - {via: "3.13", to: ">=4.0"}
 parameters:
   api: {default: "http://127.0.0.1:15672/api", about: The node's own management API.}
-  authorization: {about: "Authorization header for it, such as 'Basic cm90YTpzZWNyZXQ='; its user needs the tag monitoring."}
+  authorization: {secret: true, about: "Authorization header for it, such as 'Basic cm90YTpzZWNyZXQ='; its user needs the tag monitoring."}
   amqp: {default: "127.0.0.1:5672", about: Where the node accepts clients.}
   erlang_node: {default: "rabbit@${node.name}", about: "The node's name in the cluster, as 'rabbitmqctl status' has it."}
   unit: {default: rabbitmq-server, about: The systemd unit.}
