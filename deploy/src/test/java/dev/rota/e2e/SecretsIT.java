@@ -126,6 +126,7 @@ class SecretsIT {
 
             rota.stopAgent("n1");
             rota.killCoordinator();
+            assertThat(snapshot(rota)).contains("denied for --password=***").doesNotContain(CORE);
             assertThat(search(rota.data())).contains("denied for --password=***");
             assertThat(search(dir.resolve("log"))).contains("denied for --password=***");
             assertThat(search(rota.jobs("n1").resolveSibling("log"))).contains("denied for --password=***");
@@ -182,6 +183,19 @@ class SecretsIT {
         return outcome.output();
     }
 
+    /** The journal is too short to have a snapshot, but a backup has one. */
+    private String snapshot(Installation rota) throws IOException, InterruptedException {
+        Path backup = dir.resolve("backup.tar");
+        Path config = dir.resolve("rota/coordinator.yaml");
+        Process process = new ProcessBuilder(
+                        rota.program("rota-coordinator"), "backup", "--config", config.toString(), "--out", backup.toString())
+                .redirectErrorStream(true)
+                .start();
+        String output = new String(process.getInputStream().readAllBytes(), UTF_8);
+        assertThat(process.waitFor()).as(output).isZero();
+        return inflated(Files.readAllBytes(backup));
+    }
+
     /** Checks every file below a directory, and returns all that was read. */
     private static String search(Path directory) throws IOException {
         StringBuilder all = new StringBuilder();
@@ -215,11 +229,15 @@ class SecretsIT {
         }
     }
 
-    /** A file's bytes, followed by every zlib stream in it, as snapshots have one. */
     private static String content(Path file) throws IOException {
         byte[] bytes = Files.readAllBytes(file);
+        return new String(bytes, ISO_8859_1) + inflated(bytes);
+    }
+
+    /** The content of every zlib stream in the bytes, which is how snapshots are stored. */
+    private static String inflated(byte[] bytes) {
         String raw = new String(bytes, ISO_8859_1);
-        StringBuilder content = new StringBuilder(raw);
+        StringBuilder content = new StringBuilder();
         for (int at = raw.indexOf("x\u009c"); at >= 0; at = raw.indexOf("x\u009c", at + 1)) {
             try (var in = new InflaterInputStream(new ByteArrayInputStream(bytes, at, bytes.length - at))) {
                 content.append(new String(in.readAllBytes(), ISO_8859_1));

@@ -18,6 +18,12 @@ final class Encodings {
 
     private static final int MIN_BASE64 = 4;
 
+    /** Base64 of a long token is wrapped at an unknown place, so it is also recognised by pieces of this length. */
+    private static final int PIECE = 8;
+
+    private static final int MIN_WRAPPED = 32;
+    private static final int MAX_WRAPPED = 1024;
+
     private Encodings() {}
 
     /** The text itself and its spellings. */
@@ -87,8 +93,18 @@ final class Encodings {
                 int from = (offset * 8 + 5) / 6;
                 int to = shifted.length * 8 / 6;
                 if (to - from >= MIN_BASE64) {
-                    all.add(encoder.encodeToString(shifted).substring(from, to));
+                    addWithPieces(encoder.encodeToString(shifted).substring(from, to), all);
                 }
+            }
+        }
+    }
+
+    private static void addWithPieces(String base64, Set<String> all) {
+        all.add(base64);
+        if (base64.length() >= MIN_WRAPPED && base64.length() <= MAX_WRAPPED) {
+            for (int at = 0; at < base64.length(); at += PIECE) {
+                int end = Math.min(at + PIECE, base64.length());
+                all.add(base64.substring(end - PIECE, end));
             }
         }
     }

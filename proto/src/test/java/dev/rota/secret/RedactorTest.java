@@ -47,6 +47,15 @@ class RedactorTest {
     }
 
     @Test
+    void masksWrappedBase64ExceptBesideTheLineBreak() {
+        String token = "glpat-" + "0123456789abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ";
+
+        String wrapped = Base64.getMimeEncoder().encodeToString(("me:" + token).getBytes(UTF_8));
+
+        assertThat(of(token).text(wrapped)).matches("bWU6\\*{3}\\w{0,7}\r\n\\w{0,7}\\*{3}.{0,3}");
+    }
+
+    @Test
     void masksThePartsOfHeadersUrlsAndKeys() {
         assertThat(of("Basic cm90YTpodW50ZXIy").text("cm90YTpodW50ZXIy is rota with hunter2"))
                 .isEqualTo("*** is rota with ***");

@@ -2,6 +2,7 @@ package dev.rota.agent.job;
 
 import dev.rota.agent.action.api.TemplateExpander;
 import dev.rota.contract.Recipe;
+import dev.rota.contract.Values;
 import dev.rota.input.InputFiles;
 import dev.rota.secret.Redactor;
 import java.io.IOException;
@@ -41,11 +42,13 @@ final class SecretFiles {
         return secrets;
     }
 
-    /** Masking a password such as the product's name would garble every path, and thereby give it away. */
+    /** Masking a password that is also part of a name or a path would garble those, and thereby give it away. */
     private static boolean isCommon(String secret, TemplateExpander values) {
-        return !Redactor.isDistinctive(secret)
-                && (secret.length() < MIN_LENGTH
-                        || values.asMap().values().stream().anyMatch(value -> value.contains(secret)));
+        return secret.length() < MIN_LENGTH
+                || values.asMap().getOrDefault(Values.NODE_MEMBER, "").contains(secret)
+                || values.asMap().values().stream()
+                        .filter(value -> value.startsWith("/") || !Redactor.isDistinctive(secret))
+                        .anyMatch(value -> value.contains(secret));
     }
 
     /** Empty if the file is absent or unreadable: a recipe lists the files of all kinds of installation. */

@@ -36,6 +36,22 @@ class RunAsTest {
     }
 
     @Test
+    void theUserCanOpenItsPrivateInputAsAFile() throws IOException {
+        assumeTrue(RunAs.agentIsRoot(), "needs root");
+        JobCommand job = new JobCommand(dir.resolve("a0"));
+        job.start(
+                new CommandLine(
+                        List.of("cat", "/dev/stdin"),
+                        Map.of(),
+                        Optional.empty(),
+                        Optional.of("[client]"),
+                        RunAs.user("nobody")),
+                4096);
+        await().until(() -> job.status() == JobCommand.Status.EXITED);
+        assertThat(job.output().text(4096)).isEqualTo("[client]");
+    }
+
+    @Test
     void rootRunsCommandsAsTheUser() throws IOException, InterruptedException {
         assumeTrue(RunAs.agentIsRoot(), "needs root");
         RunAs nobody = RunAs.user("nobody");

@@ -161,6 +161,13 @@ class StepSecretsTest {
     }
 
     @Test
+    void aPasswordThatIsPartOfAPathIsLeftAlone() throws IOException {
+        Files.writeString(dir.resolve("db.conf"), "password=" + dir.getFileName());
+
+        assertThat(run(scene("- run: [echo, \"${root}\"]\n")).getOutputTail()).contains(dir.toString());
+    }
+
+    @Test
     void aStepOfAReleasedRevisionHasItsSecretsRedacted() throws IOException {
         List<Recipe> revisions = Recipes.load(null).revisions("mattermost");
         Recipe released = revisions.get(revisions.size() - 1);
