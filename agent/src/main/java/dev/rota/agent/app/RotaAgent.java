@@ -6,6 +6,7 @@ import dev.rota.input.CommandLines;
 import java.io.OutputStreamWriter;
 import java.io.PrintStream;
 import java.io.PrintWriter;
+import java.io.StringWriter;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.InvalidPathException;
 import java.util.Optional;
@@ -67,11 +68,14 @@ public final class RotaAgent implements Runnable {
             if (e instanceof ConfigException) {
                 err.println(e.getMessage());
             } else {
-                err.println("error: " + Optional.ofNullable(e.getMessage()).orElse(e.toString()));
+                new RedactedOutput(err)
+                        .println("error: " + Optional.ofNullable(e.getMessage()).orElse(e.toString()));
             }
             RotaAgent root = command.getCommandSpec().root().commandLine().getCommand();
             if (root.verbose) {
-                e.printStackTrace(err);
+                StringWriter trace = new StringWriter();
+                e.printStackTrace(new PrintWriter(trace));
+                new RedactedOutput(err).println(trace.toString().stripTrailing());
             }
             boolean refused = e instanceof EnrollmentException failure && failure.reason() != EnrollmentException.Reason.UNREACHABLE;
             return (refused || e instanceof ConfigException || e instanceof InvalidPathException
