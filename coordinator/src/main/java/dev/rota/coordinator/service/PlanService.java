@@ -12,6 +12,7 @@ import dev.rota.coordinator.history.MeasuredDurations.Took;
 import dev.rota.coordinator.plan.PlanRequest;
 import dev.rota.coordinator.plan.defaults.PlanDefaults;
 import dev.rota.coordinator.runtime.agents.ClusterRecipes;
+import dev.rota.coordinator.runtime.approval.ApprovalPolicy;
 import dev.rota.coordinator.runtime.calendar.Forecasts;
 import dev.rota.coordinator.runtime.defaults.DefaultsPlanner;
 import dev.rota.coordinator.runtime.loop.ClusterConfig;
@@ -22,6 +23,7 @@ import dev.rota.coordinator.security.Identity;
 import dev.rota.coordinator.security.Role;
 import dev.rota.coordinator.service.request.InheritedDefaults;
 import dev.rota.coordinator.service.request.PlanRequests;
+import dev.rota.coordinator.service.view.ApprovalViews;
 import dev.rota.coordinator.service.view.DefaultsViews;
 import dev.rota.coordinator.service.view.LimitViews;
 import dev.rota.coordinator.service.view.PlanViews;
@@ -104,7 +106,7 @@ public final class PlanService {
     }
 
     /** With the limits that hold for it, and when it would be carried out. */
-    dev.rota.wire.operator.v1.Plan view(Plan plan, boolean dryRun) {
+    public dev.rota.wire.operator.v1.Plan view(Plan plan, boolean dryRun) {
         Optional<Inventory.Cluster> cluster = config.inventory().cluster(plan.cluster());
         Optional<Recipe> recipe = revisions.of(plan);
         SortedMap<Phase, Took> took = cluster.map(
@@ -112,6 +114,7 @@ public final class PlanService {
                 .orElseGet(TreeMap::new);
         var b = PlanViews.plan(plan, dryRun).toBuilder().addAllLimits(LimitViews.of(plan, recipe, took, heartbeat));
         b.addAllWarnings(revisions.warnings(plan));
+        ApprovalViews.of(plan, new ApprovalPolicy(state, config)).ifPresent(b::setApproval);
         if (plan.options().binding().isPresent()) {
             ScheduleViews.binding(plan, forecasts.of(plan)).ifPresent(b::setBinding);
         }

@@ -9,6 +9,7 @@ import dev.rota.cli.command.console.Console;
 import dev.rota.cli.exit.CommandFailure;
 import dev.rota.cli.exit.ExitCode;
 import dev.rota.cli.view.IdFormat;
+import dev.rota.cli.view.plan.ApprovalView;
 import dev.rota.wire.operator.v1.Cluster;
 import dev.rota.wire.operator.v1.Plan;
 import dev.rota.wire.operator.v1.Status;
@@ -99,7 +100,10 @@ public final class UpgradeCommand extends RemoteCommand {
         if (!context().json()) {
             context().show(client, plan, explain::preview);
         }
-        ExitCode answer = yes ? ExitCode.DONE : context().session().interrupts().guard(() -> confirm(plan));
+        // There is nothing to confirm about a plan that will be refused for want of an approval.
+        ExitCode answer = yes || ApprovalView.pending(plan)
+                ? ExitCode.DONE
+                : context().session().interrupts().guard(() -> confirm(plan));
         return answer == ExitCode.DONE
                 ? context().follow(client, ApplyCommand.start(context(), client, plan.getId(), false))
                 : answer;

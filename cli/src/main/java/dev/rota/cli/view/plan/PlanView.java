@@ -37,6 +37,9 @@ public final class PlanView {
         if (!explain) {
             text.line("Details:  rota plan show " + id + " --explain");
         }
+        if (ApprovalView.pending(plan)) {
+            text.line("Approve:  " + ApprovalView.command(plan));
+        }
         return text.line("Apply:    " + page.paint(Tone.STRONG, "rota apply " + id + " --wait"))
                 .toString();
     }
@@ -70,6 +73,7 @@ public final class PlanView {
             RollbackStatement.add(plan, text);
             SafeguardsView.addFinalize(plan, text);
         }
+        ApprovalView.add(plan, text);
         ScheduleView.add(plan, text);
         PackagesView.add(plan, text, complete);
         ModulesView.add(plan, text, complete);

@@ -44,6 +44,7 @@ public final class Proposer {
     public static final Duration COMMIT_TIMEOUT = Duration.ofSeconds(15);
 
     private final List<Listener> listeners = new CopyOnWriteArrayList<>();
+    private final List<Interceptor> interceptors = new CopyOnWriteArrayList<>();
     /** The states that pending entries will produce, oldest first. */
     private final List<CoordinatorState> pending = new ArrayList<>();
     /** Lets entries of one rollout that commit together be settled once. */
@@ -83,6 +84,12 @@ public final class Proposer {
         void transactionCommitted(CoordinatorState before, CoordinatorState after);
     }
 
+    /** Sees each entry of a transaction before it is decided, on the loop. */
+    public interface Interceptor {
+        /** Returns the entry to decide. It may first propose entries of its own, which pass the interceptors too. */
+        Entry before(Entry entry) throws Refusal;
+    }
+
     private static final class Transaction {
         private final Thread thread = Thread.currentThread();
         private final List<Runnable> effects = new ArrayList<>();
@@ -91,6 +98,7 @@ public final class Proposer {
         private CompletableFuture<Void> committed;
         private boolean wrote;
         private boolean rejected;
+        private boolean duty;
 
         Transaction(CoordinatorState before, CompletableFuture<Void> committed) {
             this.before = before;
@@ -108,6 +116,15 @@ public final class Proposer {
 
     public void subscribe(Listener listener) {
         listeners.add(listener);
+    }
+
+    public void intercept(Interceptor interceptor) {
+        interceptors.add(interceptor);
+    }
+
+    /** Whether the running transaction was started on the loop with {@link #runNow}, which no request does. */
+    public boolean runsDuty() {
+        return transaction().duty;
     }
 
     /** The state of the calling thread's transaction; without one, the committed state. */
@@ -162,7 +179,12 @@ public final class Proposer {
             throw new IllegalStateException("a transaction is already running");
         }
         CompletableFuture<T> reply = new CompletableFuture<>();
-        start(body, reply);
+        start(
+                () -> {
+                    transaction().duty = true;
+                    return body.get();
+                },
+                reply);
         return reply;
     }
 
@@ -171,8 +193,12 @@ public final class Proposer {
      *
      * @return the id of what it creates or changes
      */
-    public String propose(Entry entry) throws Refusal {
+    public String propose(Entry proposed) throws Refusal {
         Transaction t = transaction();
+        Entry entry = proposed;
+        for (Interceptor interceptor : interceptors) {
+            entry = interceptor.before(entry);
+        }
         Replica.SpeculativeResult speculative = replica.speculate(t.state, entry);
         if (speculative.outcome() instanceof Outcome.Rejected r) {
             t.rejected = true;

@@ -6,14 +6,17 @@ import dev.rota.contract.RefusalCode;
 import dev.rota.coordinator.domain.catalogue.Release;
 import dev.rota.coordinator.domain.inventory.Inventory;
 import dev.rota.coordinator.domain.inventory.NodeObservation;
+import dev.rota.coordinator.domain.plan.Operation;
 import dev.rota.coordinator.domain.plan.Plan;
 import dev.rota.coordinator.domain.plan.PlannedHop;
 import dev.rota.coordinator.explain.RecipeStatus;
+import dev.rota.coordinator.ledger.Finalization;
 import dev.rota.coordinator.ledger.PendingCompensations;
 import dev.rota.coordinator.rollout.state.RolloutState;
 import dev.rota.coordinator.runtime.agents.AgentRegistry;
 import dev.rota.coordinator.runtime.agents.ClusterRecipes;
 import dev.rota.coordinator.runtime.agents.LiveNode;
+import dev.rota.coordinator.runtime.approval.ApprovalPolicy;
 import dev.rota.coordinator.runtime.calendar.Forecasts;
 import dev.rota.coordinator.runtime.calendar.WindowBindings;
 import dev.rota.coordinator.runtime.drift.DriftMonitor;
@@ -37,6 +40,7 @@ public final class PlanPreconditions {
     private final AgentRegistry agents;
     private final PlanStaleness staleness;
     private final Forecasts forecasts;
+    private final ApprovalPolicy approvals;
 
     public PlanPreconditions(
             StateReader state,
@@ -51,6 +55,7 @@ public final class PlanPreconditions {
         this.agents = agents;
         this.staleness = staleness;
         this.forecasts = forecasts;
+        this.approvals = new ApprovalPolicy(state, config);
     }
 
     /** What would keep a plan from being applied now, as far as the nodes were seen last; empty when nothing would. */
@@ -99,7 +104,28 @@ public final class PlanPreconditions {
                 () -> WindowBindings.usable(state.get().calendar(), plan),
                 () -> fresh(plan, view, modules),
                 () -> noDrift(cluster(plan), view),
-                () -> forecasts.fits(plan));
+                () -> stillToFinalize(plan),
+                () -> forecasts.fits(plan),
+                () -> approved(plan));
+    }
+
+    /** The plan has a second operator's approval, if it needs one. */
+    void approved(Plan plan) throws Refusal {
+        approvals.check(plan);
+    }
+
+    Optional<String> missingApproval(Plan plan) {
+        return approvals.missing(plan);
+    }
+
+    /** A plan to finalize waits for its approval, during which another one may finalize the upgrade. */
+    private void stillToFinalize(Plan plan) throws Refusal {
+        if (plan.operation() instanceof Operation.Finalize
+                && Finalization.pending(state.get(), plan.cluster())
+                        .filter(upgrade -> upgrade.hop().to().equals(plan.to()))
+                        .isEmpty()) {
+            throw stale(plan, "the upgrade to " + plan.to() + " no longer awaits finalization");
+        }
     }
 
     private Inventory.Cluster cluster(Plan plan) throws Refusal {

@@ -94,8 +94,9 @@ public final class RolloutCommands {
         });
     }
 
-    /** Starts the rollout of a stored plan, inside the transaction that checked it. */
+    /** Starts the rollout of a stored plan, inside the transaction that checked it. Refuses one that lacks its approval. */
     public RolloutState start(String requestId, Plan plan, List<BaselineProblem> known, String by) throws Refusal {
+        preconditions.approved(plan);
         String id = RolloutIds.next(state.get(), plan.cluster(), agents::node);
         proposer.propose(
                 new Entry.RolloutStarted(requestId, id, plan.id(), by, clock.now(), known, admissions.of(plan)));

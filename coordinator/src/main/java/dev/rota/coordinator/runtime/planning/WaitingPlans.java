@@ -13,8 +13,8 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Rechecks applied plans that wait for the calendar. Until a node is changed, stale inputs keep the rollout from
- * starting. Confined to the event loop.
+ * Rechecks applied plans that wait for the calendar. Until a node is changed, stale inputs or a lapsed approval keep
+ * the rollout from starting. Confined to the event loop.
  */
 public final class WaitingPlans {
     /** It is looked at so often. */
@@ -49,6 +49,7 @@ public final class WaitingPlans {
             looks.put(r.id(), last);
         }
         return last.found()
+                .or(() -> preconditions.missingApproval(r.plan()))
                 .map(why -> CalendarAdmission.closed(CalendarAdmission.STALE_PLAN, why, Optional.empty()))
                 .orElse(calendar);
     }

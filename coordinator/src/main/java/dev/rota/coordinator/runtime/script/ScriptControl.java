@@ -11,6 +11,7 @@ import dev.rota.coordinator.ledger.Entry;
 import dev.rota.coordinator.plan.maintenance.ReloadPlanner;
 import dev.rota.coordinator.port.Clock;
 import dev.rota.coordinator.runtime.agents.ClusterRecipes;
+import dev.rota.coordinator.runtime.approval.ApprovalPolicy;
 import dev.rota.coordinator.runtime.calendar.AdmissionScheduler;
 import dev.rota.coordinator.runtime.calendar.WindowBindings;
 import dev.rota.coordinator.runtime.catalogue.Catalogue;
@@ -185,6 +186,7 @@ public final class ScriptControl {
         String key = "cluster";
         try {
             Inventory.Cluster cluster = config.cluster(o.cluster());
+            new ApprovalPolicy(state, config).checkScript(cluster.name(), o.kind());
             if (o.kind() == OperationKind.RELOAD
                     && revisions.product(cluster).modules().isEmpty()) {
                 var no = ReloadPlanner.noModules(cluster);

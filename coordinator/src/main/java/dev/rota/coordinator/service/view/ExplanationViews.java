@@ -242,6 +242,12 @@ public final class ExplanationViews {
         state.get()
                 .active(p.cluster())
                 .ifPresent(r -> b.addAnswers(answer("why", "show why the cluster is busy", "rota why " + r.id())));
+        if (RefusalCode.APPROVAL_REQUIRED.matches(first.code())) {
+            b.addAnswers(answer(
+                    "approve",
+                    "approve the plan, as an operator other than " + p.createdBy(),
+                    "rota plan approve " + shortId(p)));
+        }
         if (found.stream().anyMatch(h -> h.code().equals(CalendarAdmission.STALE_PLAN))) {
             b.addAnswers(answer(
                     "plan", "make a new plan from the current state", "rota plan " + p.cluster() + " --to " + p.to()));

@@ -1,0 +1,41 @@
+package dev.rota.cli.command.plan;
+
+import dev.rota.cli.client.OperatorClient;
+import dev.rota.cli.command.base.CommandContext;
+import dev.rota.cli.command.base.RemoteCommand;
+import dev.rota.cli.exit.ExitCode;
+import dev.rota.wire.operator.v1.ApprovePlanRequest;
+import dev.rota.wire.operator.v1.PlanApprovalsGrpc;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Parameters;
+
+/** {@code rota plan approve}: approves another operator's plan. */
+@Command(
+        name = "approve",
+        header = "Approve another operator's plan.",
+        description = "Approve a plan, so that it can be applied to a cluster with 'approval: required'. Review it"
+                + " first with 'rota plan show'. The approval covers exactly this plan, and lapses if your identity is"
+                + " revoked. Exits with code 8 for your own plan.",
+        footerHeading = "%nExamples:%n",
+        footer = "  rota plan approve 3f9a2c41d07e")
+public final class ApproveCommand extends RemoteCommand {
+    @Parameters(paramLabel = "PLAN", description = "The plan's id, or at least its first 6 characters.")
+    String plan = "";
+
+    @Mixin
+    ExplainOption explain = new ExplainOption();
+
+    public ApproveCommand(CommandContext context) {
+        super(context);
+    }
+
+    @Override
+    protected ExitCode run(OperatorClient client) {
+        ApprovePlanRequest request = ApprovePlanRequest.newBuilder()
+                .setRequestId(context().requestId())
+                .setPlanId(plan)
+                .build();
+        return context().show(client, client.call(PlanApprovalsGrpc.getApprovePlanMethod(), request), explain::text);
+    }
+}

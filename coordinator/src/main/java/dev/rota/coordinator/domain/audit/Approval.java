@@ -1,0 +1,15 @@
+package dev.rota.coordinator.domain.audit;
+
+import java.time.Instant;
+
+/**
+ * One operator's consent to the plan with a hash.
+ *
+ * @param recipeDigest empty for the plan itself; otherwise the consent is to continuing its rollout with this recipe
+ */
+public record Approval(String planId, String recipeDigest, String by, Instant at) {
+    /** Its key in {@link Approvals}. */
+    public String key() {
+        return planId + "/" + recipeDigest + "/" + by;
+    }
+}

@@ -1,0 +1,107 @@
+package dev.rota.coordinator.runtime.approval;
+
+import dev.rota.contract.RefusalCode;
+import dev.rota.coordinator.domain.access.Revocation;
+import dev.rota.coordinator.domain.audit.Approval;
+import dev.rota.coordinator.domain.plan.Plan;
+import dev.rota.coordinator.ledger.CoordinatorState;
+import dev.rota.coordinator.ledger.Entry;
+import dev.rota.coordinator.ledger.Registry;
+import dev.rota.coordinator.port.Clock;
+import dev.rota.coordinator.rollout.state.RolloutState;
+import dev.rota.coordinator.rollout.state.RolloutStatus;
+import dev.rota.coordinator.runtime.loop.ClusterConfig;
+import dev.rota.coordinator.runtime.loop.Proposer;
+import dev.rota.coordinator.runtime.loop.Refusal;
+import dev.rota.coordinator.runtime.loop.StateReader;
+import java.time.temporal.ChronoUnit;
+import java.util.HashSet;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+
+/** Records approvals. Thread-safe. */
+public final class ApprovalCommands {
+    private final StateReader state;
+    private final ApprovalPolicy policy;
+    private final Proposer proposer;
+    private final Clock clock;
+
+    public ApprovalCommands(StateReader state, ClusterConfig config, Proposer proposer, Clock clock) {
+        this.state = state;
+        this.policy = new ApprovalPolicy(state, config);
+        this.proposer = proposer;
+        this.clock = clock;
+    }
+
+    /** Approves a plan of another operator. Repeating it changes nothing. */
+    public CompletableFuture<Plan> approve(String planRef, String by) {
+        Optional<Revocation> known = policy.revocationOf(by);
+        return proposer.submit(() -> {
+            Plan plan = state.plan(planRef);
+            String id = ApprovalPolicy.shortId(plan);
+            if (plan.createdBy().equalsIgnoreCase(by)) {
+                throw new Refusal(
+                        Refusal.Kind.DENIED,
+                        RefusalCode.OWN_PLAN,
+                        by + " created plan " + id + " and cannot approve it; another operator must run"
+                                + " 'rota plan approve " + id + "'");
+            }
+            if (!policy.revocationOf(by).equals(known)) {
+                throw new Refusal(Refusal.Kind.DENIED, "operator " + by + " was revoked during the request");
+            }
+            if (policy.approvals(plan).stream().noneMatch(a -> a.by().equals(by) && policy.counts(a))) {
+                requireNotStarted(plan);
+                store(plan, "", by);
+            }
+            return plan;
+        });
+    }
+
+    /** A rollout that still waits for its window may need a new approval. */
+    private void requireNotStarted(Plan plan) throws Refusal {
+        for (RolloutState r : state.get().rollouts().values()) {
+            boolean waits = r.status() instanceof RolloutStatus.WaitingForCalendar && r.untouched();
+            if (r.plan().id().equals(plan.id()) && !waits) {
+                throw new Refusal(
+                        Refusal.Kind.REFUSED,
+                        RefusalCode.PLAN_APPLIED,
+                        "plan " + ApprovalPolicy.shortId(plan) + " was already applied as rollout " + r.id());
+            }
+        }
+    }
+
+    /**
+     * Requires two admins to ask for the same recipe, which changes what an approved plan runs. Call it inside the transaction that
+     * adopts the recipe. The first request is recorded and refused.
+     *
+     * @return the admin who asked first; empty if the rollout needs no approval
+     */
+    public Optional<String> seconded(RolloutState rollout, String recipeDigest, String by) throws Refusal {
+        if (!policy.required(rollout.plan())) {
+            return Optional.empty();
+        }
+        Optional<String> first = state.get().registry().approvals().of(rollout.plan().id(), recipeDigest).stream()
+                .filter(policy::counts)
+                .map(Approval::by)
+                .filter(other -> !other.equalsIgnoreCase(by))
+                .findFirst();
+        if (first.isEmpty()) {
+            store(rollout.plan(), recipeDigest, by);
+            throw ApprovalPolicy.refusal("cluster " + rollout.plan().cluster()
+                    + " requires approval: the request is recorded, and an admin other than " + by
+                    + " must also run 'rota rollouts adopt-recipe " + rollout.id() + " --reason TEXT'");
+        }
+        return first;
+    }
+
+    private void store(Plan plan, String recipeDigest, String by) throws Refusal {
+        CoordinatorState now = state.get();
+        Set<String> known = new HashSet<>(now.plans().keySet());
+        now.rollouts().values().forEach(r -> known.add(r.plan().id()));
+        Approval approval = new Approval(plan.id(), recipeDigest, by, clock.now().truncatedTo(ChronoUnit.MICROS));
+        Registry registry = now.registry();
+        proposer.propose(
+                new Entry.RegistryChanged("", plan.id(), registry.with(registry.approvals().with(approval, known))));
+    }
+}

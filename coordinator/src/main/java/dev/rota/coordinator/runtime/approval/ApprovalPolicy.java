@@ -1,0 +1,87 @@
+package dev.rota.coordinator.runtime.approval;
+
+import dev.rota.contract.OperationKind;
+import dev.rota.contract.RefusalCode;
+import dev.rota.coordinator.domain.access.Principal;
+import dev.rota.coordinator.domain.access.Revocation;
+import dev.rota.coordinator.domain.audit.Approval;
+import dev.rota.coordinator.domain.plan.Plan;
+import dev.rota.coordinator.runtime.loop.ClusterConfig;
+import dev.rota.coordinator.runtime.loop.Refusal;
+import dev.rota.coordinator.runtime.loop.StateReader;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
+
+/** Decides what needs a second operator, and whose approvals count. Thread-safe. */
+public final class ApprovalPolicy {
+    private final StateReader state;
+    private final ClusterConfig config;
+
+    public ApprovalPolicy(StateReader state, ClusterConfig config) {
+        this.state = state;
+        this.config = config;
+    }
+
+    /** A repair needs none: it only undoes the side effects of rollouts that were approved. */
+    public boolean required(Plan plan) {
+        return config.requiresApproval(plan.cluster()) && !plan.operation().onlyCompensates();
+    }
+
+    /** All approvals of a plan, oldest first. */
+    public List<Approval> approvals(Plan plan) {
+        return state.get().registry().approvals().of(plan.id(), "");
+    }
+
+    /** An approval no longer counts once its operator has been revoked, even if the name is enrolled again. */
+    public boolean counts(Approval approval) {
+        return revocationOf(approval.by())
+                .filter(revocation -> !revocation.at().isBefore(approval.at()))
+                .isEmpty();
+    }
+
+    Optional<Revocation> revocationOf(String operator) {
+        return state.get().registry().access().revocationOf(new Principal(Principal.Kind.OPERATOR, operator));
+    }
+
+    /** Refuses a plan that needs an approval and has none that counts. */
+    public void check(Plan plan) throws Refusal {
+        Optional<String> missing = missing(plan);
+        if (missing.isPresent()) {
+            throw refusal(missing.get() + "; then run 'rota apply " + shortId(plan) + " --wait'");
+        }
+    }
+
+    /** Why a plan is not approved, with the command that approves it; empty if it is, or need not be. */
+    public Optional<String> missing(Plan plan) {
+        if (!required(plan) || approvals(plan).stream().anyMatch(this::counts)) {
+            return Optional.empty();
+        }
+        String revoked = approvals(plan).stream().map(Approval::by).collect(Collectors.joining(", "));
+        return Optional.of("cluster " + plan.cluster() + " requires approval"
+                + (revoked.isEmpty() ? "" : ", and approver " + revoked + " has since been revoked")
+                + ": an operator other than " + plan.createdBy() + " must run 'rota plan approve " + shortId(plan)
+                + "'");
+    }
+
+    /** Refuses a script's operation, whose plan would be made and applied with no one to review it. */
+    public void checkScript(String cluster, OperationKind operation) throws Refusal {
+        if (config.requiresApproval(cluster)) {
+            String command = switch (operation) {
+                case UPGRADE -> "plan " + cluster + " --to VERSION";
+                case RELOAD -> "reload " + cluster + " --modules NAMES";
+                default -> operation.label() + " " + cluster;
+            };
+            throw refusal("cluster " + cluster + " requires approval, so a script cannot change it; run 'rota "
+                    + command + "', have another operator run 'rota plan approve PLAN', then run 'rota apply PLAN'");
+        }
+    }
+
+    static Refusal refusal(String sentence) {
+        return new Refusal(Refusal.Kind.REFUSED, RefusalCode.APPROVAL_REQUIRED, sentence);
+    }
+
+    static String shortId(Plan plan) {
+        return plan.id().substring(0, Math.min(12, plan.id().length()));
+    }
+}
