@@ -9,6 +9,7 @@ import java.util.Optional;
  */
 public enum RefusalCode {
     ALREADY_THERE,
+    APPROVAL_REQUIRED,
     ARTIFACT_UNKNOWN,
     ASSUMPTION,
     BACKUP_NEEDED,
@@ -81,6 +82,7 @@ public enum RefusalCode {
     OTHER_STEPS,
     OUTAGE,
     OUTSIDE_WINDOW,
+    OWN_PLAN,
     PATH_FORBIDDEN,
     PLAN_APPLIED,
     PLAN_BROKEN,

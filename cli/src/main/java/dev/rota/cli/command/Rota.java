@@ -5,6 +5,7 @@ import dev.rota.cli.command.access.JoinCommand;
 import dev.rota.cli.command.access.TokensCommand;
 import dev.rota.cli.command.admin.AcceptCommand;
 import dev.rota.cli.command.admin.AddNodeCommand;
+import dev.rota.cli.command.admin.AuditCommand;
 import dev.rota.cli.command.admin.BackupsCommand;
 import dev.rota.cli.command.admin.CoordinatorsCommand;
 import dev.rota.cli.command.admin.DoctorCommand;
@@ -31,6 +32,7 @@ import dev.rota.cli.command.catalogue.WithdrawCommands;
 import dev.rota.cli.command.option.Choices;
 import dev.rota.cli.command.option.Converters;
 import dev.rota.cli.command.plan.ApplyCommand;
+import dev.rota.cli.command.plan.ApproveCommand;
 import dev.rota.cli.command.plan.PatchCommand;
 import dev.rota.cli.command.plan.PlanCommand;
 import dev.rota.cli.command.plan.ReloadCommand;
@@ -55,7 +57,7 @@ import picocli.CommandLine.Model.UsageMessageSpec;
 
 /** Builds the command tree for a session and executes a command line. */
 public final class Rota {
-    private static final List<String> COMMANDS = List.of("status", "nodes", "releases", "upgrade", "plan", "patch", "reload", "restart", "apply", "rollouts", "windows", "freezes", "hold", "run", "why", "doctor", "notifications", "logs", "recipes", "coordinators", "tokens", "join", "identities", "completion", "help");
+    private static final List<String> COMMANDS = List.of("status", "nodes", "releases", "upgrade", "plan", "patch", "reload", "restart", "apply", "rollouts", "windows", "freezes", "hold", "run", "why", "doctor", "notifications", "audit", "logs", "recipes", "coordinators", "tokens", "join", "identities", "completion", "help");
 
     private Rota() {}
 
@@ -119,7 +121,8 @@ public final class Rota {
                         .addSubcommand(new WithdrawCommands.Withdraw(context))
                         .addSubcommand(new WithdrawCommands.Remove(context));
             case "upgrade" -> new UpgradeCommand(context);
-            case "plan" -> new CommandLine(new PlanCommand(context)).addSubcommand(new PlanCommand.Show(context));
+            case "plan" -> new CommandLine(new PlanCommand(context)).addSubcommand(new PlanCommand.Show(context))
+                        .addSubcommand(new ApproveCommand(context));
             case "patch" -> new PatchCommand(context);
             case "reload" -> new ReloadCommand(context);
             case "restart" -> new RestartCommand(context);
@@ -151,6 +154,7 @@ public final class Rota {
                         .addSubcommand(new AddFreezeCommand(context))
                         .addSubcommand(new ImportCalendarCommand.Freezes(context))
                         .addSubcommand(new FreezesCommand.Remove(context));
+            case "audit" -> new AuditCommand(context);
             case "hold" -> new HoldCommand(context);
             case "run" -> new CommandLine(new RunCommand(context))
                         .addSubcommand(new RunCommand.Runs(context))

@@ -40,7 +40,7 @@ final class TaskHelp {
                     "hold --all 'storage failure'",
                     "doctor chat --fix"),
             new Task("Schedule", "windows show sunday", "freezes list"),
-            new Task("Inspect", "status", "nodes chat"),
+            new Task("Inspect", "status", "nodes chat", "audit --since 24h"),
             new Task(
                     "Administer",
                     "tokens create --cluster chat",

@@ -16,7 +16,7 @@ import dev.rota.coordinator.grpc.transport.GrpcServer;
 import dev.rota.coordinator.grpc.transport.TlsFiles;
 import dev.rota.coordinator.journal.RaftJournal;
 import dev.rota.coordinator.logs.DirectoryNotificationStore;
-import dev.rota.coordinator.logs.DirectoryStepLogs;
+import dev.rota.coordinator.logs.ReplicatedStepLogs;
 import dev.rota.coordinator.port.Clock;
 import dev.rota.coordinator.port.JournalException;
 import dev.rota.coordinator.port.check.ExternalMonitoring;
@@ -84,7 +84,7 @@ public final class CoordinatorApp implements AutoCloseable {
         GrpcServer.check(ConfigOption.tls(config));
         Clock clock = new HostClock();
         DirectoryArtifactStore artifacts = DirectoryArtifactStore.open(DataLayout.artifacts(config.data()));
-        DirectoryStepLogs logs = resources.add(new DirectoryStepLogs(DataLayout.logs(config.data())));
+        ReplicatedStepLogs logs = resources.add(AuditWiring.stepLogs(config.data()));
         AgentConnections agents = new AgentConnections();
         RaftJournal journal = resources.add(
                 new RaftJournal(DataLayout.journal(config.data()), config.name(), PeerSettings.peers(config)));
@@ -106,6 +106,7 @@ public final class CoordinatorApp implements AutoCloseable {
                     new DirectoryNotificationStore(DataLayout.notifications(config.data()));
             coordinator.notifications().deliver(config.notifications(), messenger, notices);
         }
+        AuditWiring audit = new AuditWiring(coordinator, logs);
         coordinator.start();
 
         ExecutorService watchers = Executors.newCachedThreadPool(CoordinatorApp::watcher);
@@ -125,13 +126,14 @@ public final class CoordinatorApp implements AutoCloseable {
         AccessWiring access = AccessWiring.start(config, coordinator, peers.clients(), watchers, resources);
         List<BindableService> services = new ArrayList<>(access.services());
         services.addAll(List.of(agentLink, operators, new InventoryEndpoint(api.inventory()), peers.service()));
+        services.addAll(audit.start(peers.clients()::channel, api.plans(), watchers, resources).all());
         TlsFiles tls = ConfigOption.tls(config);
         GrpcServer server = resources.add(GrpcServer.start(
                 address(config.listen()),
                 tls,
                 VerifiedCertificateCache.in(DataLayout.knownCertificates(config.data()), tls.ca()),
                 services,
-                List.of(access.guard())));
+                List.of(audit.interceptor(), access.guard())));
         // Closed before the server: it ends the streams the server would wait for.
         resources.add(agentLink);
         return new CoordinatorApp(resources, server, new ConfigReloader(config, coordinator, messenger));

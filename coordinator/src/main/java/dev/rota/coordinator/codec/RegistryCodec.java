@@ -15,6 +15,12 @@ final class RegistryCodec {
         if (!Deltas.same(before.inventory(), after.inventory())) {
             b.setInventory(InventoryChangesCodec.diff(before.inventory(), after.inventory()));
         }
+        if (!Deltas.same(before.audit(), after.audit())) {
+            b.setAudit(AuditCodec.diff(before.audit(), after.audit()));
+        }
+        if (!Deltas.same(before.approvals(), after.approvals())) {
+            b.setApprovals(AuditCodec.diff(before.approvals(), after.approvals()));
+        }
         return b.build();
     }
 
@@ -25,6 +31,12 @@ final class RegistryCodec {
         }
         if (change.hasInventory()) {
             after = after.with(InventoryChangesCodec.apply(before.inventory(), change.getInventory()));
+        }
+        if (change.hasAudit()) {
+            after = after.with(AuditCodec.apply(before.audit(), change.getAudit()));
+        }
+        if (change.hasApprovals()) {
+            after = after.with(AuditCodec.apply(before.approvals(), change.getApprovals()));
         }
         return after;
     }

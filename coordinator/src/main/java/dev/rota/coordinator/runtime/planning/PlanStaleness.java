@@ -3,6 +3,7 @@ package dev.rota.coordinator.runtime.planning;
 import dev.rota.coordinator.domain.catalogue.Release;
 import dev.rota.coordinator.domain.inventory.Inventory;
 import dev.rota.coordinator.domain.inventory.NodeObservation;
+import dev.rota.coordinator.domain.plan.Operation;
 import dev.rota.coordinator.domain.plan.Plan;
 import dev.rota.coordinator.domain.plan.PlannedHop;
 import dev.rota.coordinator.history.RolloutHistory;
@@ -93,8 +94,10 @@ public final class PlanStaleness {
             }
         }
         ClusterChecks checks = config.checks(plan.cluster());
-        boolean alike = plan.oversight().probe().equals(checks.probePlan())
-                && plan.oversight().blockers().equals(checks.blockerPlans());
+        // Finalizing takes no node out of service, so it is planned without them.
+        boolean alike = plan.operation() instanceof Operation.Finalize
+                || (plan.oversight().probe().equals(checks.probePlan())
+                        && plan.oversight().blockers().equals(checks.blockerPlans()));
         return cluster.get().nodes().stream()
                 .filter(n -> !absent.contains(n.name())
                         && !n.zone().equals(plan.member(n.name()).zone()))

@@ -11,6 +11,7 @@ import dev.rota.coordinator.port.Clock;
 import dev.rota.coordinator.rollout.state.Event;
 import dev.rota.coordinator.rollout.state.RolloutState;
 import dev.rota.coordinator.runtime.agents.ClusterRecipes;
+import dev.rota.coordinator.runtime.approval.ApprovalCommands;
 import dev.rota.coordinator.runtime.loop.ClusterConfig;
 import dev.rota.coordinator.runtime.loop.Proposer;
 import dev.rota.coordinator.runtime.loop.Refusal;
@@ -67,10 +68,13 @@ public final class RecipeAdoption {
             Recipe recipe = revisions.product(cluster);
             preconditions.recipesMatch(cluster, recipe.digest());
             RecipeChange change = change(rollout, recipe);
+            Optional<String> first =
+                    new ApprovalCommands(state, config, proposer, clock).seconded(rollout, recipe.digest(), by);
             String unplanned = change.unplanned().stream().map(Phase::label).collect(Collectors.joining(", "));
             String sentence = "recipe " + recipe.name() + " "
                     + rollout.plan().recipeDigest().substring(0, SHORT_DIGEST) + " replaced by "
                     + recipe.digest().substring(0, SHORT_DIGEST) + ": " + reason
+                    + first.map(admin -> " (also requested by " + admin + ")").orElse("")
                     + (unplanned.isEmpty() ? "" : " (not in the plan, so not run: " + unplanned + ")");
             proposer.propose(new Entry.RolloutChanged(
                     requestId,
