@@ -28,7 +28,7 @@ class BackupRunbookIT {
 
     @Test
     void aRolloutThatEndedAfterTheBackupRepeatsNoStep() throws IOException, InterruptedException, Unavailable {
-        Points points = Scene.points(directory, recipe -> recipe.replace("within: 12s", "within: 90s"));
+        Points points = Scene.points(directory);
         try (Scene scene = new Scene(directory, Optional.of(points.recipes()), 2, Map.of())) {
             Installation rota = scene.rota();
             Runbook runbook = new Runbook("restore-a-coordinator.md", rota, directory);

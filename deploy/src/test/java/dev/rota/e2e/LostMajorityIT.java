@@ -98,8 +98,15 @@ class LostMajorityIT {
             runbook.run("rota hold --release");
 
             install(before);
-            returnWithOldJournals(coordinators, runbook);
+            returnWithOldJournals(coordinators);
             install(current);
+            for (String name : LOST) {
+                coordinators.kill(name);
+                assertThat(runbook.shell("rota-coordinator raise-term --config " + runbook.config(name) + " 1000000")
+                                .orThrow("raise-term"))
+                        .as("its term is still low")
+                        .startsWith("raised the term");
+            }
 
             for (String name : LOST) {
                 runbook.on(name);
@@ -120,8 +127,7 @@ class LostMajorityIT {
     }
 
     /** The recovered coordinator is frozen at first, so that the former majority can elect a leader. */
-    private static void returnWithOldJournals(Coordinators coordinators, Runbook runbook)
-            throws IOException, InterruptedException {
+    private static void returnWithOldJournals(Coordinators coordinators) throws IOException, InterruptedException {
         coordinators.freeze("c3");
         for (String name : LOST) {
             coordinators.start(name);
@@ -132,17 +138,10 @@ class LostMajorityIT {
                         .contains("the agent has seen term"));
         coordinators.thaw("c3");
         for (String name : LOST) {
-            await(name + " is ignored")
+            await(name + " has met the new generation")
                     .atMost(Scene.LONG)
-                    .until(() -> Files.readString(coordinators.log("c3"))
-                            .contains("coordinator " + name + " has a journal from before"));
-        }
-        for (String name : LOST) {
-            coordinators.kill(name);
-            assertThat(runbook.shell("rota-coordinator raise-term --config " + runbook.config(name) + " 1000000")
-                            .orThrow("raise-term"))
-                    .as("its term is still low")
-                    .startsWith("raised the term");
+                    .until(() -> Files.readString(coordinators.log(name))
+                            .matches("(?s).*(is superseded|has a journal of another cluster).*"));
         }
     }
 
