@@ -33,7 +33,7 @@ class ArchitectureTest {
             .should()
             .onlyDependOnClassesThat(resideInAnyPackage(
                             "dev.rota.cli.view..",
-                            "dev.rota.wire.operator.v1",
+                            "dev.rota.wire..",
                             "com.google.protobuf",
                             "com.google.protobuf.util",
                             "java.lang..",

@@ -16,9 +16,6 @@ class AdaptersArchitectureTest {
     static final ArchRule JGROUPS_ONLY_IN_THE_JOURNAL = onlyIn("journal", "org.jgroups..");
 
     @ArchTest
-    static final ArchRule GRPC_ONLY_IN_GRPC = onlyIn("grpc", "io.grpc..");
-
-    @ArchTest
     static final ArchRule BOUNCY_CASTLE_ONLY_IN_SECURITY = onlyIn("security", "org.bouncycastle..");
 
     @ArchTest

@@ -9,6 +9,7 @@ import dev.rota.agent.job.ContextFactory;
 import dev.rota.agent.job.NodeParameters;
 import dev.rota.agent.job.StepTargets;
 import dev.rota.agent.link.CertificateRenewal;
+import dev.rota.agent.link.TlsChannels;
 import dev.rota.contract.Recipe;
 import dev.rota.enrollment.IdentityFiles;
 import java.io.IOException;
@@ -55,7 +56,8 @@ final class Wiring {
 
     /** Renews the certificate in the background until the process ends. */
     static void startRenewal(Supplier<Settings> settings) {
-        daemon(new CertificateRenewal(() -> identity(settings.get()), () -> settings.get().coordinators(), Clock.systemUTC()), "renewal").start();
+        daemon(new CertificateRenewal(() -> identity(settings.get()), () -> settings.get().coordinators(),
+ files -> new TlsChannels(files.ca().toFile(), files.certificate().toFile(), files.key().toFile()), Clock.systemUTC()), "renewal").start();
     }
 
     /** Contexts for an agent that is not connected. */

@@ -11,6 +11,7 @@ import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -24,9 +25,11 @@ public final class CertificateRenewal implements Runnable {
 
     private final Supplier<IdentityFiles> identity;
     private final Supplier<List<String>> coordinators;
+    private final Function<IdentityFiles, TlsChannels> connector;
     private final Clock clock;
 
-    public CertificateRenewal(Supplier<IdentityFiles> identity, Supplier<List<String>> coordinators, Clock clock) {
+    public CertificateRenewal(Supplier<IdentityFiles> identity, Supplier<List<String>> coordinators, Function<IdentityFiles, TlsChannels> connector, Clock clock) {
+        this.connector = connector;
         this.identity = identity;
         this.coordinators = coordinators;
         this.clock = clock;
@@ -60,7 +63,7 @@ public final class CertificateRenewal implements Runnable {
             return;
         }
         files.requireRenewable();
-        try (TlsChannels channels = new TlsChannels(files.ca().toFile(), files.certificate().toFile(), files.key().toFile())) {
+        try (TlsChannels channels = connector.apply(files)) {
             files.renew(LeaderCalls.call(
                     coordinators.get(),
                     address -> channels.open(address, Runnable::run),

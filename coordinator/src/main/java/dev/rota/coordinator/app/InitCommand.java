@@ -12,7 +12,6 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.Callable;
-import org.bouncycastle.util.IPAddress;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
@@ -96,7 +95,7 @@ final class InitCommand implements Callable<Integer> {
 
     private void setUp(FirstSetup setup) throws IOException, InterruptedException {
         for (String host : setup.addresses()) {
-            if (!host.matches("[A-Za-z0-9._-]+") && !IPAddress.isValidIPv6(host)) {
+            if (!host.matches("[A-Za-z0-9._-]+|[0-9A-Fa-f]*:[0-9A-Fa-f]*:[0-9A-Fa-f:.]*")) {
                 throw new IllegalArgumentException("--address '" + host + "': expected a host name or IP address, without a port");
             }
         }

@@ -1,0 +1,75 @@
+package dev.rota.e2e;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+import static org.junit.jupiter.api.Assumptions.abort;
+
+import dev.rota.demo.Json;
+import dev.rota.demo.Ports;
+import dev.rota.demo.Processes;
+import dev.rota.demo.Site;
+import dev.rota.demo.SystemdHosts;
+import dev.rota.demo.Unavailable;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The README's installation on four hosts without Java, up to an upgraded ejabberd. No file is edited and no key is copied. */
+@Tag("soak")
+class FreshHostsIT {
+    private static final Path REPOSITORY = Path.of(System.getProperty("rota.repository", ".."));
+    private static final List<String> NODES = List.of("n1", "n2", "n3");
+
+    @Test
+    void theReadmeLeadsToAnUpgradedEjabberd(@TempDir Path directory) throws Exception {
+        Path deb = RotaPackages.deb();
+        List<String> all = List.of("n1", "n2", "n3", "c1");
+        try (SystemdHosts hosts = new SystemdHosts(new Site(REPOSITORY, directory, 3, new Ports(), new Processes(directory)), all)) {
+            try {
+                hosts.upBare(PackagedCluster.EJABBERD_23_01);
+            } catch (Unavailable e) {
+                abort(String.valueOf(e.getMessage()));
+            }
+            hosts.provision("ejabberd-cluster.sh", NODES);
+            hosts.sh("n1", "ejabberdctl register ada localhost secret");
+            RotaPackages.share(hosts, deb);
+            for (String host : all) {
+                assertThat(hosts.run(host, "command -v java rota").output()).isBlank();
+                hosts.sh(host, "cd /shared; " + readme("apt-get install") + " </dev/null");
+            }
+
+            assertThat(hosts.sh("c1", readme("rota-coordinator init"))).contains("Enabled and started rota-coordinator.service");
+            for (String node : NODES) {
+                String join = hosts.sh("c1", readme("rota tokens create") + " 2>/dev/null");
+                assertThat(join).startsWith("rota-agent join ").hasLineCount(1);
+                assertThat(hosts.sh(node, join)).contains("Found ejabberd 23.01", "Joined cluster chat as node " + node);
+            }
+            await().atMost(Scene.LONG).until(() -> Json.list(Json.parse(hosts.sh("c1", "rota nodes -o json")), "nodes").asList().stream()
+                    .allMatch(node -> node.getAsJsonObject().get("connected").getAsBoolean()));
+            Processes.Outcome upgrade = hosts.run("c1", readme("rota upgrade") + " --yes");
+
+            assertThat(upgrade.exit()).as(upgrade.output()).isZero();
+            for (String node : NODES) {
+                assertThat(hosts.sh(node, "ejabberdctl status; ejabberdctl list_cluster; ejabberdctl registered_users localhost"))
+                        .contains("24.12", "ejabberd@n1", "ejabberd@n2", "ejabberd@n3", "ada");
+                assertThat(hosts.sh(node, "systemctl is-enabled rota-agent; ls /etc/rota/agent-tls"))
+                        .isEqualTo("enabled\nca.pem\ncert.pem\nkey.pem");
+            }
+            assertThat(hosts.sh("c1", "stat -c %U /proc/$(systemctl show --value -p MainPID rota-coordinator)")).isEqualTo("rota");
+            assertThat(hosts.sh("c1", "rota doctor && rota identities list")).containsPattern("n3 +agent +valid");
+        }
+    }
+
+    /** The README's command that starts with these words, without its comment. */
+    private static String readme(String start) throws IOException {
+        return Files.readAllLines(REPOSITORY.resolve("README.md")).stream()
+                .filter(line -> line.startsWith(start))
+                .map(line -> line.replaceFirst(" +#.*", ""))
+                .findFirst()
+                .orElseThrow();
+    }
+}
