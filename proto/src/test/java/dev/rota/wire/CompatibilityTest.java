@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Test;
 /** {@code -Dgolden.rewrite=true} stores descriptors that have more than the stored ones, never such as break a rule. */
 class CompatibilityTest {
     static Path file(FileDescriptor file) {
-        return Path.of("src", "test", "resources", "golden", "wire", file.getPackage() + ".descriptor.txt");
+        return Path.of("src", "test", "resources", "golden", "wire", WireFiles.name(file) + ".descriptor.txt");
     }
 
     @Test

@@ -6,7 +6,6 @@ import com.google.protobuf.Descriptors.FieldDescriptor;
 import com.google.protobuf.Descriptors.FileDescriptor;
 import com.google.protobuf.Message;
 import com.google.protobuf.TextFormat;
-import com.google.protobuf.Timestamp;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -26,11 +25,8 @@ final class GoldenDescriptors {
     }
 
     /** A reader of messages as they were. */
-    static FileDescriptor reader(FileDescriptorProto stored) throws DescriptorValidationException {
-        FileDescriptor[] known = stored.getDependencyCount() == 0
-                ? new FileDescriptor[0]
-                : new FileDescriptor[] {Timestamp.getDescriptor().getFile()};
-        return FileDescriptor.buildFrom(stored, known);
+    static FileDescriptor reader(FileDescriptorProto stored, List<FileDescriptor> imports) throws DescriptorValidationException {
+        return FileDescriptor.buildFrom(stored, imports.toArray(FileDescriptor[]::new));
     }
 
     static String text(FileDescriptorProto file) {
