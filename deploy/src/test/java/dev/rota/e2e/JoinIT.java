@@ -24,9 +24,9 @@ import org.junit.jupiter.api.io.TempDir;
 class JoinIT {
     private static final String PRELUDE = """
             set -ex
-            export HOME=$PWD
+            export ROTA_IDENTITY=$PWD/admin
             exits() { expected=$1; shift; code=0; "$@" || code=$?; [ "$code" = "$expected" ]; }
-            eventually() { for _ in $(seq 300); do ! "$@" || return 0; sleep 0.2; done; return 1; }
+            eventually() ( set +x; for _ in $(seq 300); do ! "$@" || exit 0; sleep 0.2; done; exit 1; )
             trap 'rm -f version; for pid in $(jobs -p); do kill "$pid" || true; done; wait; tail -n 20 ./*.log' EXIT
             mkdir recipes
             cat >recipes/idle.yaml <<END

@@ -126,8 +126,12 @@ record FirstSetup(Path config, Path data, String name, List<String> addresses, S
         return List.copyOf(all);
     }
 
-    /** The identity directory of whoever runs this command, also through sudo. */
+    /** Where the CLI looks for the identity of whoever runs this command, also through sudo. */
     static Path defaultIdentity() throws IOException {
+        String chosen = System.getenv().getOrDefault("ROTA_IDENTITY", "");
+        if (!chosen.isBlank()) {
+            return UserPaths.of(chosen);
+        }
         String user = Ownership.isRoot() ? System.getenv("SUDO_USER") : null;
         Optional<Path> sudoer = user == null
                 ? Optional.empty()
@@ -137,7 +141,7 @@ record FirstSetup(Path config, Path data, String name, List<String> addresses, S
                         .map(fields -> Path.of(fields[5]))
                         .filter(Files::isDirectory)
                         .findFirst();
-        return sudoer.orElseGet(() -> UserPaths.of("~")).resolve(".config/rota/identity");
+        return sudoer.orElseGet(() -> Path.of(System.getProperty("user.home"))).resolve(".config/rota/identity");
     }
 
     private static boolean resolvesTo(String host, List<InetAddress> own) {

@@ -54,7 +54,7 @@ final class InitCommand implements Callable<Integer> {
     @Option(names = "--admin", paramLabel = "NAME", description = "The first admin's name. Default: admin.")
     private @Nullable String admin;
 
-    @Option(names = "--identity", paramLabel = "DIR", description = "Where to store the admin's identity. Default: ~/.config/rota/identity.")
+    @Option(names = "--identity", paramLabel = "DIR", description = "Where to store the admin's identity. Default: ROTA_IDENTITY, else ~/.config/rota/identity.")
     private @Nullable Path identity;
 
     @Option(names = "--no-start", description = "Do not enable and start the unit.")
