@@ -2,8 +2,10 @@ package dev.rota.coordinator.app;
 
 import static dev.rota.enrollment.YamlText.quoted;
 
+import dev.rota.coordinator.app.common.DataLayout;
 import dev.rota.coordinator.app.common.Ownership;
 import dev.rota.coordinator.security.Authority;
+import dev.rota.coordinator.security.Credentials;
 import dev.rota.coordinator.security.Names;
 import dev.rota.coordinator.security.Role;
 import dev.rota.enrollment.IdentityFiles;
@@ -22,6 +24,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFileAttributeView;
 import java.nio.file.attribute.PosixFileAttributes;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.nio.file.attribute.UserPrincipalLookupService;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.Comparator;
@@ -45,6 +49,7 @@ record FirstSetup(Path config, Path data, String name, List<String> addresses, S
     static final Path SYSTEM_DATA = Path.of("/var/lib/rota");
     static final String UNIT = "rota-coordinator.service";
 
+    private static final String USER = "rota";
     private static final Duration START_LIMIT = Duration.ofSeconds(60);
     private static final Pattern LISTEN = Pattern.compile("(?:\\[([0-9A-Fa-f:.]+)]|([A-Za-z0-9._-]+)):(\\d{1,5})");
 
@@ -53,15 +58,29 @@ record FirstSetup(Path config, Path data, String name, List<String> addresses, S
         Names.require("operator", admin);
         var unused = socket();
         IdentityFiles files = IdentityFiles.in(identity);
-        for (Path file : List.of(config, files.ca(), files.certificate(), files.key())) {
+        Path authority = DataLayout.authority(data).resolve(Credentials.CA_FILE);
+        for (Path file : List.of(config, authority, files.ca(), files.certificate(), files.key())) {
             if (Files.exists(file)) {
                 throw new FileAlreadyExistsException(file.toString(), null, "already exists and is never overwritten; "
-                        + (file.equals(config) ? "this coordinator is set up" : "choose another directory with --identity"));
+                        + (file.equals(config) || file.equals(authority) ? "this coordinator is set up" : "choose another directory with --identity"));
             }
             if (!Files.isWritable(existingAncestor(file))) {
                 throw new IOException(existingAncestor(file) + " is not writable; run this command as root, or give --data and --config");
             }
         }
+    }
+
+    /** Gives the data directory to the package's user, if the package's unit will run this configuration. */
+    void prepareData() throws IOException {
+        if (!config.equals(SYSTEM_CONFIG) || !Ownership.isRoot() || home(USER).isEmpty()) {
+            return;
+        }
+        Files.createDirectories(Objects.requireNonNull(data.getParent()));
+        Files.createDirectories(data, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------")));
+        UserPrincipalLookupService users = data.getFileSystem().getUserPrincipalLookupService();
+        PosixFileAttributeView directory = Files.getFileAttributeView(data, PosixFileAttributeView.class);
+        directory.setOwner(users.lookupPrincipalByName(USER));
+        directory.setGroup(users.lookupPrincipalByGroupName(USER));
     }
 
     void write(Authority authority) throws IOException {
@@ -133,15 +152,17 @@ record FirstSetup(Path config, Path data, String name, List<String> addresses, S
             return UserPaths.of(chosen);
         }
         String user = Ownership.isRoot() ? System.getenv("SUDO_USER") : null;
-        Optional<Path> sudoer = user == null
-                ? Optional.empty()
-                : Files.readAllLines(Path.of("/etc/passwd"), StandardCharsets.ISO_8859_1).stream()
-                        .map(line -> line.split(":", -1))
-                        .filter(fields -> fields.length > 5 && fields[0].equals(user))
-                        .map(fields -> Path.of(fields[5]))
-                        .filter(Files::isDirectory)
-                        .findFirst();
+        Optional<Path> sudoer = user == null ? Optional.empty() : home(user).filter(Files::isDirectory);
         return sudoer.orElseGet(() -> Path.of(System.getProperty("user.home"))).resolve(".config/rota/identity");
+    }
+
+    /** The home directory of a local user. */
+    private static Optional<Path> home(String user) throws IOException {
+        return Files.readAllLines(Path.of("/etc/passwd"), StandardCharsets.ISO_8859_1).stream()
+                .map(line -> line.split(":", -1))
+                .filter(fields -> fields.length > 5 && fields[0].equals(user))
+                .map(fields -> Path.of(fields[5]))
+                .findFirst();
     }
 
     private static boolean resolvesTo(String host, List<InetAddress> own) {

@@ -100,6 +100,7 @@ final class InitCommand implements Callable<Integer> {
             }
         }
         setup.check();
+        setup.prepareData();
         setup.write(createCertificates(setup.data(), setup.name(), setup.addresses()));
         PrintWriter out = spec.commandLine().getOut();
         out.println("Created coordinator " + setup.name() + " at " + setup.address() + ". The configuration is " + setup.config() + ".");
