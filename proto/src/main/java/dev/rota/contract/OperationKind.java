@@ -13,11 +13,12 @@ public enum OperationKind {
     RELOAD,
     PATCH,
     REPAIR,
-    FINALIZE;
+    FINALIZE,
+    SELF_UPGRADE;
 
     /** The name in scripts, scopes, replies and the journal. */
     public String label() {
-        return name().toLowerCase(Locale.ROOT);
+        return name().toLowerCase(Locale.ROOT).replace('_', '-');
     }
 
     /** The kind with that label. */
@@ -29,7 +30,7 @@ public enum OperationKind {
     public boolean schedulable() {
         return switch (this) {
             case UPGRADE, ROLLBACK, RESTORE, RESTART, RELOAD, PATCH -> true;
-            case REPAIR, FINALIZE -> false;
+            case REPAIR, FINALIZE, SELF_UPGRADE -> false;
         };
     }
 
@@ -37,7 +38,7 @@ public enum OperationKind {
     public boolean scriptable() {
         return switch (this) {
             case UPGRADE, RESTART, RELOAD, PATCH -> true;
-            case ROLLBACK, RESTORE, REPAIR, FINALIZE -> false;
+            case ROLLBACK, RESTORE, REPAIR, FINALIZE, SELF_UPGRADE -> false;
         };
     }
 
@@ -45,7 +46,7 @@ public enum OperationKind {
     public boolean keepsReleaseAndData() {
         return switch (this) {
             case RESTART, RELOAD, PATCH, REPAIR, FINALIZE -> true;
-            case UPGRADE, ROLLBACK, RESTORE -> false;
+            case UPGRADE, ROLLBACK, RESTORE, SELF_UPGRADE -> false;
         };
     }
 }

@@ -46,7 +46,7 @@ final class RecipeWarnings {
         if (has(Phase.MIGRATE) && !has(Phase.BACKUP)) {
             warn(phases, Phase.MIGRATE, "data is changed without a backup; add the phase 'backup' with an archive");
         }
-        boolean stops = has(Phase.STOP) || recipe.name().equals(Recipes.SYSTEM);
+        boolean stops = has(Phase.STOP) || Set.of(Recipes.SYSTEM, Recipes.ROTA).contains(recipe.name());
         if (has(Phase.INSTALL) && !stops) {
             warn(phases, Phase.INSTALL, "files are replaced while the product is running; add the phase 'stop'");
         }

@@ -23,8 +23,11 @@ public final class Recipes {
     /** The recipe of hosts as such: how the packages of their operating systems are updated, whatever product runs there. */
     public static final String SYSTEM = "system";
 
+    /** The recipe with which every agent upgrades Rota itself; also that of hosts that run only a coordinator. */
+    public static final String ROTA = "rota";
+
     private static final List<String> BUILT_IN = List.of(
-            "appcircle", "ejabberd", "etcd", "mattermost", "nextcloud", "rabbitmq", "sample", "seafile", SYSTEM);
+            "appcircle", "ejabberd", "etcd", "mattermost", "nextcloud", "rabbitmq", ROTA, "sample", "seafile", SYSTEM);
 
     /** Resource directories with the built-in recipes of earlier releases, newest first. Their files never change. */
     private static final List<String> RELEASED = List.of("released/1/");

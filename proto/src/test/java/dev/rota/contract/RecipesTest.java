@@ -27,6 +27,7 @@ class RecipesTest {
                         "mattermost",
                         "nextcloud",
                         "rabbitmq",
+                        "rota",
                         "sample",
                         "seafile",
                         "system");
@@ -67,7 +68,7 @@ class RecipesTest {
 
     @Test
     void aDirectoryThatDoesNotExistAddsNothing() {
-        assertThat(Recipes.load(directory.resolve("none")).all()).hasSize(9);
+        assertThat(Recipes.load(directory.resolve("none")).all()).hasSize(10);
     }
 
     @Test
@@ -84,6 +85,7 @@ class RecipesTest {
                         "mattermost",
                         "nextcloud",
                         "rabbitmq",
+                        "rota",
                         "sample",
                         "seafile",
                         "shop",

@@ -28,6 +28,7 @@ public final class RolloutDescriptions {
             case RESTART -> "the restart of " + p.cluster();
             case RESTORE -> "the restore of a backup in " + p.cluster();
             case ROLLBACK -> "the rollback of " + p.cluster() + " to " + p.to();
+            case SELF_UPGRADE -> "the upgrade of Rota to " + p.to();
             case UPGRADE -> "the upgrade of " + p.cluster() + " to " + p.to();
         };
     }

@@ -47,7 +47,7 @@ public final class MeasuredDurations {
         /** The measurements that apply to an operation. */
         public static What of(OperationKind kind) {
             return switch (kind) {
-                case UPGRADE, ROLLBACK, RESTORE, RESTART, REPAIR, FINALIZE -> PRODUCT;
+                case UPGRADE, ROLLBACK, RESTORE, RESTART, REPAIR, FINALIZE, SELF_UPGRADE -> PRODUCT;
                 case RELOAD -> MODULES;
                 case PATCH -> PACKAGES;
             };

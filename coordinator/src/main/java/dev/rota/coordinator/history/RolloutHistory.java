@@ -265,7 +265,8 @@ public final class RolloutHistory {
                     ? Reversibility.REVERSIBLE
                     : Reversibility.IRREVERSIBLE;
         }
-        if (state.plan().operation() instanceof Operation.Finalize) {
+        if (state.plan().operation() instanceof Operation.Finalize
+                || state.plan().upgradesRota()) {
             return Reversibility.IRREVERSIBLE;
         }
         return state.plan().operation().keepsReleaseAndData()
@@ -284,6 +285,7 @@ public final class RolloutHistory {
     /** What a plan to roll it back would find, given later rollouts and the catalogue. */
     public static Outlook outlook(CoordinatorState all, RolloutState state) {
         if (!state.status().ended()
+                || state.plan().upgradesRota()
                 || state.plan().operation().keepsReleaseAndData()
                 || state.plan().operation() instanceof Operation.Restore) {
             return new Outlook(fromHere(state), sentence(state));
@@ -348,6 +350,7 @@ public final class RolloutHistory {
             case PATCH -> "not possible: updated packages are not downgraded; the product's release is unchanged";
             case RESTART, REPAIR -> "not needed: the rollout installs nothing";
             case FINALIZE -> "not possible: finalization cannot be undone";
+            case SELF_UPGRADE -> "not possible: " + Operation.SelfUpgrade.ONE_WAY;
         };
     }
 

@@ -10,6 +10,8 @@ import dev.rota.coordinator.domain.catalogue.Release.ArtifactRef;
 import dev.rota.coordinator.port.ArtifactStore;
 import dev.rota.coordinator.runtime.catalogue.Catalogue;
 import dev.rota.coordinator.runtime.loop.Refusal;
+import dev.rota.coordinator.security.Identity;
+import dev.rota.coordinator.security.Role;
 import dev.rota.coordinator.service.request.Requests;
 import dev.rota.coordinator.service.stream.Upload;
 import dev.rota.coordinator.service.validation.ReleaseCheck;
@@ -35,14 +37,23 @@ final class ReleaseUpload implements Upload<AddReleaseRequest, dev.rota.wire.ope
     private final Catalogue catalogue;
     private final Recipes recipes;
     private final Instant now;
+    private final Identity caller;
     private final String by;
 
-    ReleaseUpload(RequestGate gate, ArtifactStore store, Catalogue catalogue, Recipes recipes, Instant now, String by) {
+    ReleaseUpload(
+            RequestGate gate,
+            ArtifactStore store,
+            Catalogue catalogue,
+            Recipes recipes,
+            Instant now,
+            Identity caller,
+            String by) {
         this.gate = gate;
         this.store = store;
         this.catalogue = catalogue;
         this.recipes = recipes;
         this.now = now;
+        this.caller = caller;
         this.by = by;
     }
 
@@ -76,6 +87,9 @@ final class ReleaseUpload implements Upload<AddReleaseRequest, dev.rota.wire.ope
     private void check(ReleaseHeader h) throws Refusal {
         Requests.requestId(h.getRequestId());
         Requests.product(recipes, h.getProduct());
+        if (h.getProduct().equals(Recipes.ROTA)) {
+            RequestGate.authorize(caller, Role.ADMIN);
+        }
         Requests.version(h.getVersion());
         if (!h.getFollows().isEmpty()
                 && Requests.version(h.getFollows()).compareTo(Requests.version(h.getVersion())) >= 0) {

@@ -3,11 +3,13 @@ package dev.rota.coordinator.service;
 import static dev.rota.coordinator.service.request.Requests.requestId;
 import static dev.rota.coordinator.service.request.Requests.usage;
 
+import dev.rota.coordinator.domain.plan.Plan;
 import dev.rota.coordinator.history.RolloutHistory;
 import dev.rota.coordinator.rollout.state.Event;
 import dev.rota.coordinator.rollout.state.RolloutState;
 import dev.rota.coordinator.runtime.calendar.Forecasts;
 import dev.rota.coordinator.runtime.loop.ClusterConfig;
+import dev.rota.coordinator.runtime.loop.Futures;
 import dev.rota.coordinator.runtime.loop.Refusal;
 import dev.rota.coordinator.runtime.loop.StateReader;
 import dev.rota.coordinator.runtime.planning.Finalizations;
@@ -65,6 +67,7 @@ public final class RolloutService {
     public CompletableFuture<Rollout> apply(Identity caller, ApplyPlanRequest q) {
         return gate.call(caller, Role.OPERATOR, by -> {
             requestId(q.getRequestId());
+            requireAdminForRota(caller, () -> state.plan(q.getPlanId()));
             return gate.respond(rollouts.apply(q.getRequestId(), q.getPlanId(), by, !q.getNoWait()), this::view);
         });
     }
@@ -93,6 +96,7 @@ public final class RolloutService {
     public CompletableFuture<Rollout> control(Identity caller, ControlRolloutRequest q) {
         return gate.call(caller, Role.OPERATOR, by -> {
             requestId(q.getRequestId());
+            requireAdminForRota(caller, () -> state.rollout(q.getRollout()).plan());
             if (q.getControl() == RolloutControl.ROLLOUT_CONTROL_CONFIRM) {
                 List<String> steps = steps(q.getStepsList());
                 return gate.respond(rollouts.confirm(q.getRequestId(), q.getRollout(), steps, by), this::view);
@@ -131,6 +135,21 @@ public final class RolloutService {
             String reason = reason(q.getReason(), "adopting a recipe");
             return gate.respond(adoption.adopt(q.getRequestId(), q.getRollout(), reason, by), this::view);
         });
+    }
+
+    /** Only admins start and control a self-upgrade. The leader decides, because a follower may not know the plan yet. */
+    private void requireAdminForRota(Identity caller, Futures.Refusable<Plan> subject) throws Refusal {
+        gate.requireLeader();
+        boolean upgradesRota;
+        try {
+            upgradesRota = subject.get().upgradesRota();
+        } catch (Refusal unknown) {
+            // The command reports this itself, unless the request is a repetition.
+            return;
+        }
+        if (upgradesRota) {
+            RequestGate.authorize(caller, Role.ADMIN);
+        }
     }
 
     private static String reason(String given, String action) throws Refusal {

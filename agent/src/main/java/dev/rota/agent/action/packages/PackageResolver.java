@@ -68,15 +68,20 @@ final class PackageResolver {
         }
     }
 
-    private void requestFiles(List<Path> paths) throws ActionFailure, IOException, InterruptedException {
-        for (Path path : paths) {
-            ArtifactFormat format = FetchedArtifact.format(path);
-            if (format != manager.format()) {
-                throw new ActionFailure(
-                        StepCode.BAD_ARCHIVE,
-                        path.getFileName() + " is " + format.description() + ", but " + product + " is installed as "
-                                + manager.format().description());
+    /** A release of Rota can have both .deb and .rpm files. */
+    private void requestFiles(List<Path> all) throws ActionFailure, IOException, InterruptedException {
+        List<Path> paths = new ArrayList<>();
+        for (Path path : all) {
+            if (FetchedArtifact.format(path) == manager.format()) {
+                paths.add(path);
             }
+        }
+        if (paths.isEmpty() && !all.isEmpty()) {
+            throw new ActionFailure(
+                    StepCode.BAD_ARCHIVE,
+                    all.get(0).getFileName() + " is "
+                            + FetchedArtifact.format(all.get(0)).description() + ", but " + product
+                            + " is installed as " + manager.format().description());
         }
         List<PackageManager.PackageFile> offered = manager.inspect(paths);
         for (PackageManager.PackageFile file : offered) {

@@ -8,6 +8,7 @@ import dev.rota.agent.exec.FileSystemSync;
 import dev.rota.agent.file.DurableFiles;
 import dev.rota.agent.file.FileModes;
 import dev.rota.agent.file.FileTrees;
+import dev.rota.contract.Recipes;
 import dev.rota.contract.StepCode;
 import dev.rota.contract.Version;
 import java.io.IOException;
@@ -67,7 +68,8 @@ final class PackageStaging {
         PackageResolver.Resolution resolution =
                 resolver.resolve(new PackageSet(release, digest, secured ? known.entries() : List.of()));
         RollbackPackages.requireComplete(manager.installed(resolution.set().names()));
-        if (!current.equals(release)) {
+        // Rota never rolls itself back, and its installed package is rarely in a repository.
+        if (!current.equals(release) && !task.context().recipe().name().equals(Recipes.ROTA)) {
             secure(current, resolution);
         }
         store.save(resolution.set());

@@ -40,6 +40,13 @@ public final class ArtifactOptions {
 
     private @Nullable ReleaseBundle bundle;
 
+    /** The source for a bundle that has been checked already. */
+    static ArtifactOptions of(ReleaseBundle bundle) {
+        ArtifactOptions source = new ArtifactOptions();
+        source.bundle = bundle;
+        return source;
+    }
+
     /** Finds what cannot be sent before anything is. */
     void check() throws IOException {
         if (url != null) {
@@ -70,7 +77,8 @@ public final class ArtifactOptions {
         return bundle != null;
     }
 
-    private static String wrong(Path file) throws IOException {
+    /** What is wrong with a local file, as the end of a sentence; empty if nothing is. */
+    static String wrong(Path file) throws IOException {
         if (!Files.exists(file)) {
             return "does not exist";
         } else if (!Files.isRegularFile(file)) {

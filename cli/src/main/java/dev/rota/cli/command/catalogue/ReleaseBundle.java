@@ -69,6 +69,11 @@ final class ReleaseBundle {
         }
     }
 
+    /** Package files of any format, by their names in the bundle. */
+    static ReleaseBundle ofPackageFiles(SortedMap<String, Path> entries) {
+        return new ReleaseBundle(new BundleManifest(Map.of(), List.copyOf(entries.keySet()), Map.of()), entries);
+    }
+
     static ReleaseBundle ofFiles(List<Input> inputs) throws IOException {
         Path first = inputs.get(0).path();
         ArtifactFormat format = ArtifactFormat.of(head(first));

@@ -113,7 +113,7 @@ final class OperationReader {
                     case RESTART -> new RestartCommand(context);
                     case PATCH -> new PatchCommand(context);
                     case RELOAD -> new ReloadCommand(context);
-                    case ROLLBACK, RESTORE, REPAIR, FINALIZE ->
+                    case ROLLBACK, RESTORE, REPAIR, FINALIZE, SELF_UPGRADE ->
                         throw new IllegalArgumentException("a script cannot run a " + operation.label());
                 });
         command.getCommandSpec().parser().collectErrors(true).expandAtFiles(false);

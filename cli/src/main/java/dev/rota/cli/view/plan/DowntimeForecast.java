@@ -22,6 +22,9 @@ final class DowntimeForecast {
         List<Hop> stops = PlanView.hops(plan).stream()
                 .filter(hop -> !hop.getMode().equals("soft"))
                 .toList();
+        if (plan.getHostsCount() > 0) {
+            return "none expected: only Rota restarts, and the products keep running";
+        }
         if (stops.isEmpty()) {
             return plan.getModulesCount() > 0
                     ? "none expected: no node leaves service"

@@ -31,6 +31,7 @@ final class RollbackStatement {
                 switch (OperationKind.of(plan.getOperation()).orElse(OperationKind.UPGRADE)) {
                     case UPGRADE -> ofUpgrade(plan);
                     case PATCH -> "not possible: packages are never downgraded";
+                    case SELF_UPGRADE -> "not possible: " + plan.getRollbackObstacle();
                     case RESTART -> "not needed: the release and the data do not change";
                     case RELOAD ->
                         lossless

@@ -54,6 +54,7 @@ public final class OutcomeView {
         }
         return switch (rollout.getOperation()) {
             case "upgrade" -> "rota upgrade " + cluster + " --to " + rollout.getTo();
+            case "self-upgrade" -> "rota self-upgrade --to " + rollout.getTo();
             case "reload" -> "rota reload " + cluster + " --from " + IdFormat.shown(rollout.getId());
             case "restart", "patch" -> "rota " + rollout.getOperation() + " " + cluster + " " + selection(rollout);
             default -> "rota nodes " + cluster;

@@ -28,7 +28,7 @@ final class OperationCodec {
     static PlanRecord.Builder write(Plan plan, PlanRecord.Builder to) {
         to.setOperation(plan.operation().label());
         return switch (plan.operation().kind()) {
-            case UPGRADE, ROLLBACK, RESTORE, RESTART, REPAIR, FINALIZE -> to;
+            case UPGRADE, ROLLBACK, RESTORE, RESTART, REPAIR, FINALIZE, SELF_UPGRADE -> to;
             case RELOAD -> to.setReload(ReloadCodec.encode(plan.reload().orElseThrow()));
             case PATCH -> to.setPatch(ReloadCodec.encode(plan.patch().orElseThrow()));
         };
@@ -51,6 +51,7 @@ final class OperationCodec {
             case PATCH -> ReloadCodec.decode(r.getPatch());
             case REPAIR -> new Operation.Repair();
             case FINALIZE -> new Operation.Finalize();
+            case SELF_UPGRADE -> new Operation.SelfUpgrade();
         };
     }
 
@@ -103,7 +104,7 @@ final class OperationCodec {
                 new OperationRequest.Patch(
                         ReloadCodec.reboot(r.getPatch().getReboot()),
                         r.getPatch().getSecurityOnly());
-            case ROLLBACK, RESTORE, REPAIR, FINALIZE -> throw notScriptable(kind);
+            case ROLLBACK, RESTORE, REPAIR, FINALIZE, SELF_UPGRADE -> throw notScriptable(kind);
         };
         return new PlanRequest(q.getCluster(), operation, OptionsCodec.decode(q), false);
     }

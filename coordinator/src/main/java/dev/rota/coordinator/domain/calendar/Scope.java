@@ -32,10 +32,10 @@ public record Scope(SortedSet<String> clusters, SortedSet<String> operations, Se
         return covers(plan.cluster(), kind(plan).label(), plan.mode());
     }
 
-    /** A finalization is the last part of an upgrade. */
+    /** A finalization is the last part of an upgrade, and a self-upgrade counts as one too. */
     static OperationKind kind(Plan plan) {
         OperationKind kind = plan.operation().kind();
-        return kind == OperationKind.FINALIZE ? OperationKind.UPGRADE : kind;
+        return kind == OperationKind.FINALIZE || kind == OperationKind.SELF_UPGRADE ? OperationKind.UPGRADE : kind;
     }
 
     /** Whether it is about such a plan. */

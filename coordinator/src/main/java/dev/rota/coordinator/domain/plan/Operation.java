@@ -15,7 +15,8 @@ public sealed interface Operation
                 Reload,
                 Patch,
                 Operation.Repair,
-                Operation.Finalize {
+                Operation.Finalize,
+                Operation.SelfUpgrade {
 
     /** Installs another release, in one or more hops. */
     record Upgrade() implements Operation {
@@ -70,6 +71,23 @@ public sealed interface Operation
         }
     }
 
+    /**
+     * Installs a newer package of Rota on the nodes of all clusters. The {@link Plan.Member#member} of a node is the coordinator that its
+     * host runs, or empty.
+     */
+    record SelfUpgrade() implements Operation {
+        /** Stands in place of the cluster's name in its plans and rollout ids. */
+        public static final String CLUSTER = "self-upgrade";
+
+        /** Why there is no rollback. */
+        public static final String ONE_WAY = "Rota does not downgrade itself, because a newer version may have changed its data";
+
+        @Override
+        public OperationKind kind() {
+            return OperationKind.SELF_UPGRADE;
+        }
+    }
+
     /** Its kind. */
     OperationKind kind();
 
@@ -88,7 +106,7 @@ public sealed interface Operation
         return switch (kind()) {
             case ROLLBACK, RESTORE, REPAIR -> true;
             case RELOAD -> rollbackOf().isPresent();
-            case UPGRADE, RESTART, PATCH, FINALIZE -> false;
+            case UPGRADE, RESTART, PATCH, FINALIZE, SELF_UPGRADE -> false;
         };
     }
 
@@ -100,7 +118,7 @@ public sealed interface Operation
     /** Whether a node keeps serving during its turn. */
     default boolean keepsNodesInService() {
         return switch (kind()) {
-            case RELOAD -> true;
+            case RELOAD, SELF_UPGRADE -> true;
             case UPGRADE, ROLLBACK, RESTORE, RESTART, PATCH, REPAIR, FINALIZE -> false;
         };
     }
@@ -109,7 +127,7 @@ public sealed interface Operation
     default boolean restartsInPlace() {
         return switch (kind()) {
             case RESTART, PATCH -> true;
-            case UPGRADE, ROLLBACK, RESTORE, RELOAD, REPAIR, FINALIZE -> false;
+            case UPGRADE, ROLLBACK, RESTORE, RELOAD, REPAIR, FINALIZE, SELF_UPGRADE -> false;
         };
     }
 
@@ -117,14 +135,14 @@ public sealed interface Operation
     default boolean onlyCompensates() {
         return switch (kind()) {
             case REPAIR -> true;
-            case UPGRADE, ROLLBACK, RESTORE, RESTART, RELOAD, PATCH, FINALIZE -> false;
+            case UPGRADE, ROLLBACK, RESTORE, RESTART, RELOAD, PATCH, FINALIZE, SELF_UPGRADE -> false;
         };
     }
 
     /** Whether rolling a node back leaves in place what the install phase installed. */
     default boolean installsPermanently() {
         return switch (kind()) {
-            case PATCH -> true;
+            case PATCH, SELF_UPGRADE -> true;
             case UPGRADE, ROLLBACK, RESTORE, RESTART, RELOAD, REPAIR, FINALIZE -> false;
         };
     }

@@ -87,6 +87,11 @@ public record Plan(
         return undo ? phase == Phase.STAGE : patch().isPresent() && Patch.PHASES.contains(phase);
     }
 
+    /** Whether it upgrades Rota itself, and so belongs to no cluster of the inventory. */
+    public boolean upgradesRota() {
+        return operation instanceof Operation.SelfUpgrade;
+    }
+
     /** The rollout it takes back, if it is a rollback. */
     public Optional<String> rollbackOf() {
         return operation.rollbackOf();

@@ -38,6 +38,8 @@ public record Reason(Code code, String sentence, boolean decided, Optional<Citat
         /** Of a patch: what an agent could not find out about the packages of its host. */
         PACKAGES_UNSURE,
         /** Nothing is installed: an earlier upgrade is finalized. */
-        FINALIZE
+        FINALIZE,
+        /** Rota upgrades itself while the products keep running. */
+        SELF_UPGRADE
     }
 }

@@ -248,7 +248,7 @@ public final class BatchLayout {
             case UPGRADE -> true;
             case RESTART -> !INSTALLS.contains(phase);
             case PATCH -> !INSTALLS.contains(phase) || Patch.PHASES.contains(phase);
-            case ROLLBACK, RESTORE, RELOAD, REPAIR, FINALIZE ->
+            case ROLLBACK, RESTORE, RELOAD, REPAIR, FINALIZE, SELF_UPGRADE ->
                 throw new IllegalStateException("a " + kind.label() + " has its own layout");
         };
     }

@@ -265,6 +265,7 @@ public final class RollbackPlanner {
                         "rollout " + past.id()
                                 + " restored a backup; to get the data it replaced, run 'rota nodes restore NODE --backup "
                                 + past.id() + ".1'"));
+            case SELF_UPGRADE -> Optional.of(new Refused(RefusalCode.NO_WAY_BACK, Operation.SelfUpgrade.ONE_WAY));
             case FINALIZE -> nothingToRollBack("installed nothing: it finalized an upgrade");
             case REPAIR -> nothingToRollBack("installed nothing: it undid the leftovers of earlier rollouts");
             case RESTART, PATCH -> nothingToRollBack("restarted the nodes and did not change their release");

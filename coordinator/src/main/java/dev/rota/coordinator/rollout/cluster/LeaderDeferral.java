@@ -28,7 +28,7 @@ public final class LeaderDeferral {
             RolloutState s, String node, Map<String, NodeObservation> view, Instant now) {
         Plan plan = s.plan();
         boolean movable = leads(plan.member(node), view)
-                && !plan.operation().keepsNodesInService()
+                && (plan.upgradesRota() || !plan.operation().keepsNodesInService())
                 && !plan.options().canaries().nodes().contains(node)
                 // SQL steps are tied to the node that was planned first, whose backup holds the dump.
                 && !plan.runsSql(s.hop())
@@ -62,6 +62,9 @@ public final class LeaderDeferral {
         Plan plan = s.plan();
         if (!phases(s.lane(node)).equals(phases(other.steps())) || s.leftOut(other.node())) {
             return false;
+        }
+        if (plan.upgradesRota()) {
+            return SelfUpgradeRules.runsCoordinator(plan, other.node());
         }
         boolean alone = plan.batches().get(s.batch()).lanes().size() == 1
                 && plan.batches().get(later).lanes().size() == 1;

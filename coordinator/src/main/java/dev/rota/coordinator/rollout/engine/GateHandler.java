@@ -7,6 +7,7 @@ import dev.rota.coordinator.domain.StepReport;
 import dev.rota.coordinator.domain.inventory.NodeObservation;
 import dev.rota.coordinator.domain.plan.Plan;
 import dev.rota.coordinator.rollout.cluster.LeaderDeferral;
+import dev.rota.coordinator.rollout.cluster.SelfUpgradeRules;
 import dev.rota.coordinator.rollout.state.Event;
 import dev.rota.coordinator.rollout.state.GateProblem;
 import dev.rota.coordinator.rollout.state.GatePurpose;
@@ -46,7 +47,9 @@ public final class GateHandler {
         if (deferred.isPresent()) {
             return new Accepted(deferred.get());
         }
-        List<GateProblem> problems = HealthGate.problems(s, g, e);
+        List<GateProblem> problems = s.plan().upgradesRota()
+                ? SelfUpgradeRules.problems(s.plan(), e.node(), g.purpose(), e.view())
+                : HealthGate.problems(s, g, e);
         boolean stays = s.status() instanceof Held
                 || CalendarGate.takeOutObstacle(s, e.node(), g.step(), e.at()).isPresent();
         if (stays && g.purpose() == GatePurpose.TAKE_OUT) {
@@ -168,7 +171,7 @@ public final class GateHandler {
 
     /** The longest it may fail without a break, whatever the reason. */
     public static Duration longestFailure(Plan plan, GatePurpose purpose) {
-        if (purpose == GatePurpose.VERIFY) {
+        if (purpose == GatePurpose.VERIFY || plan.upgradesRota()) {
             return plan.gate().retry();
         }
         Duration blocked = plan.oversight().blockedLimit();

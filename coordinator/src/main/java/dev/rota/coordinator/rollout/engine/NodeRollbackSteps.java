@@ -80,6 +80,9 @@ public final class NodeRollbackSteps {
         if (state.plan().operation() instanceof Operation.Finalize) {
             return Optional.of("finalization cannot be undone");
         }
+        if (state.plan().upgradesRota()) {
+            return Optional.of(Operation.SelfUpgrade.ONE_WAY);
+        }
         if (undoesSomething()) {
             return Optional.of(node + " has finished its turn; this step undoes a change from before the turn");
         }

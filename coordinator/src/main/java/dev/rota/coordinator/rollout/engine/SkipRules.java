@@ -2,6 +2,7 @@ package dev.rota.coordinator.rollout.engine;
 
 import dev.rota.contract.Phase;
 import dev.rota.coordinator.domain.Mode;
+import dev.rota.coordinator.rollout.cluster.SelfUpgradeRules;
 import dev.rota.coordinator.rollout.state.HoldCode;
 import dev.rota.coordinator.rollout.state.NodeState;
 import dev.rota.coordinator.rollout.state.NodeState.Stuck;
@@ -81,6 +82,9 @@ public final class SkipRules {
     }
 
     private static Optional<String> turnObstacle(RolloutState s, String node, String ifChanged) {
+        if (s.plan().upgradesRota() && SelfUpgradeRules.runsCoordinator(s.plan(), node)) {
+            return Optional.of(node + " runs a coordinator, and all coordinators must be upgraded before the agents");
+        }
         if (s.plan().runsSql(s.hop())) {
             return Optional.of("the hop changes the shared database, so no node may stay behind");
         }

@@ -260,7 +260,7 @@ final class StepScheduler {
 
     /** The gate a step has to pass before it begins. */
     static Optional<GatePurpose> gateBefore(RolloutState s, String node, int index, PlannedStep step) {
-        if (ReloadRules.begins(s, node, index)) {
+        if (ReloadRules.begins(s, node, index) || (s.plan().upgradesRota() && step.phase() == Phase.INSTALL)) {
             return Optional.of(GatePurpose.TAKE_OUT);
         }
         boolean soft = s.hop().mode() == Mode.SOFT;

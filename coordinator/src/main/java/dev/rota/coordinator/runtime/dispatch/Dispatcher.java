@@ -48,6 +48,7 @@ import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.ScheduledFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BiConsumer;
+import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import org.slf4j.Logger;
@@ -80,6 +81,7 @@ public final class Dispatcher {
     private final BiConsumer<String, Event> propose;
     private final Runnable goOn;
     private final UnaryOperator<String> systemDigest;
+    private final RotaGates rotaGates;
     private final Set<Sent> sent = new HashSet<>();
     private final Map<Effect.ObserveGate, Gate> gates = new LinkedHashMap<>();
     private final ObservationCache recent = new ObservationCache();
@@ -96,6 +98,7 @@ public final class Dispatcher {
      * @param propose has an event of a rollout committed if it changes the rollout
      * @param goOn has all rollouts reconciled: agents may be ordered to do something that were not before
      * @param systemDigest gives the digest of the system recipe to use on a node, for plans that do not name one
+     * @param rotaGates observes for the gates of a self-upgrade
      */
     public Dispatcher(
             LiveNodes liveNodes,
@@ -108,7 +111,9 @@ public final class Dispatcher {
             Clock clock,
             BiConsumer<String, Event> propose,
             Runnable goOn,
-            UnaryOperator<String> systemDigest) {
+            UnaryOperator<String> systemDigest,
+            RotaGates rotaGates) {
+        this.rotaGates = rotaGates;
         this.systemDigest = systemDigest;
         this.liveNodes = liveNodes;
         this.links = links;
@@ -121,6 +126,12 @@ public final class Dispatcher {
         this.propose = propose;
         this.goOn = goOn;
         this.sharedRounds = new SharedRounds(clock);
+    }
+
+    /** Observes Rota's own programs. */
+    public interface RotaGates {
+        /** Observes for the gate of a node, and calls {@code done} on the event loop. */
+        void observe(RolloutState rollout, String node, Consumer<SortedMap<String, NodeObservation>> done);
     }
 
     private record Sent(StepKey key, String executor) {}
@@ -380,6 +391,8 @@ public final class Dispatcher {
         boolean connected = nodes.stream().allMatch(links::connected);
         if (settledTerm < term && !connected) {
             gate.next = schedule(rollout, look, FIRST_PAUSE);
+        } else if (rollout.plan().upgradesRota()) {
+            rotaGates.observe(rollout, look.node(), view -> looked(rollout, look, view, List.of()));
         } else if (look.purpose() == GatePurpose.TAKE_OUT) {
             blockers.ask(rollout, answers -> takeOut(rollout, look, nodes, answers));
         } else if (look.purpose() == GatePurpose.VERIFY || look.purpose() == GatePurpose.STOP) {

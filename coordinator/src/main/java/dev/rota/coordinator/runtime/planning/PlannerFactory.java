@@ -2,6 +2,7 @@ package dev.rota.coordinator.runtime.planning;
 
 import dev.rota.contract.OperationKind;
 import dev.rota.contract.Recipe;
+import dev.rota.contract.Recipes;
 import dev.rota.contract.RefusalCode;
 import dev.rota.contract.Version;
 import dev.rota.coordinator.codec.domain.ReloadCodec;
@@ -81,7 +82,7 @@ public final class PlannerFactory {
         public boolean readsNotes() {
             return switch (kind) {
                 case UPGRADE, ROLLBACK, RESTORE -> true;
-                case RESTART, RELOAD, PATCH, REPAIR, FINALIZE -> false;
+                case RESTART, RELOAD, PATCH, REPAIR, FINALIZE, SELF_UPGRADE -> false;
             };
         }
     }
@@ -98,6 +99,12 @@ public final class PlannerFactory {
             OperationRequest request,
             NodeSelection selection)
             throws Refusal {
+        if (cluster.recipe().equals(Recipes.ROTA) && request.kind() != OperationKind.PATCH) {
+            throw new Refusal(
+                    Kind.REFUSED,
+                    RefusalCode.RECIPE_UNFIT,
+                    "cluster " + cluster.name() + " runs only Rota, which is upgraded with 'rota self-upgrade'");
+        }
         return request.accept(new Preparation(state, cluster, recipe, selection));
     }
 

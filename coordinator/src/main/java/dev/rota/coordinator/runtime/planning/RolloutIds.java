@@ -1,6 +1,7 @@
 package dev.rota.coordinator.runtime.planning;
 
 import dev.rota.contract.RolloutNumbers;
+import dev.rota.coordinator.domain.plan.Operation;
 import dev.rota.coordinator.ledger.CoordinatorState;
 import dev.rota.coordinator.runtime.agents.LiveNode;
 import dev.rota.wire.agent.v1.StepHistory;
@@ -18,7 +19,8 @@ final class RolloutIds {
      */
     static String next(CoordinatorState state, String cluster, Function<String, LiveNode> nodes) {
         LongStream retained = state.rollouts().keySet().stream().mapToLong(RolloutNumbers::of);
-        LongStream reported = state.inventory().cluster(cluster).stream()
+        LongStream reported = state.inventory().clusters().stream()
+                .filter(c -> c.name().equals(cluster) || cluster.equals(Operation.SelfUpgrade.CLUSTER))
                 .flatMap(c -> c.nodeNames().stream())
                 .flatMap(node -> nodes.apply(node).history().stream())
                 .mapToLong(StepHistory::getHighestRollout);

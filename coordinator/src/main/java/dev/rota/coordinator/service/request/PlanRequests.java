@@ -9,6 +9,7 @@ import dev.rota.coordinator.domain.plan.Patch;
 import dev.rota.coordinator.plan.DataLossPolicy;
 import dev.rota.coordinator.plan.OperationRequest;
 import dev.rota.coordinator.plan.PlanRequest;
+import dev.rota.coordinator.plan.self.SelfUpgradeRequest;
 import dev.rota.coordinator.runtime.loop.Refusal;
 import dev.rota.wire.operator.v1.CreatePlanRequest;
 import dev.rota.wire.operator.v1.ModuleChoice;
@@ -28,12 +29,39 @@ public final class PlanRequests {
     private static final int MAX_REASON = 500;
     private static final int MAX_NAMES = 200;
     private static final int MAX_NAME = 255;
+    private static final int DEFAULT_PARALLEL = 10;
+    private static final int MAX_PARALLEL = 1000;
 
     private PlanRequests() {}
 
     /** The request of a plan. */
     public static PlanRequest read(CreatePlanRequest q) throws Refusal {
         return new PlanRequest(q.getCluster(), operation(q), OptionRequests.of(q), q.getDryRun());
+    }
+
+    /** The request of a self-upgrade, which takes none of the options of a product's rollout. */
+    public static SelfUpgradeRequest selfUpgrade(CreatePlanRequest q) throws Refusal {
+        CreatePlanRequest others = q.toBuilder()
+                .clearRequestId()
+                .clearSelfUpgrade()
+                .clearTo()
+                .clearNodes()
+                .clearExclude()
+                .clearDryRun()
+                .build();
+        if (!others.equals(CreatePlanRequest.getDefaultInstance())) {
+            throw usage("a self-upgrade takes only a version and a selection of nodes");
+        }
+        int parallel = q.getSelfUpgrade().getParallel();
+        if (parallel < 0 || parallel > MAX_PARALLEL) {
+            throw usage("--parallel must be from 1 to " + MAX_PARALLEL);
+        }
+        return new SelfUpgradeRequest(
+                version(q.getTo()),
+                OptionRequests.of(q).selection(),
+                q.getSelfUpgrade().getPlatformsList(),
+                parallel == 0 ? DEFAULT_PARALLEL : parallel,
+                q.getDryRun());
     }
 
     /** The operations whose fields are set; a valid request has one. */
@@ -56,6 +84,7 @@ public final class PlanRequests {
             case RESTART -> q.getRestart();
             case RELOAD -> q.hasReload();
             case PATCH -> q.hasPatch();
+            case SELF_UPGRADE -> q.hasSelfUpgrade();
             case REPAIR, FINALIZE -> false;
         };
     }
@@ -84,6 +113,7 @@ public final class PlanRequests {
             case RESTART -> new OperationRequest.Restart();
             case RELOAD -> reload(q.getReload());
             case PATCH -> patch(q.getPatch());
+            case SELF_UPGRADE -> throw usage("a self-upgrade cannot be a step of a script");
             case REPAIR, FINALIZE -> throw new IllegalStateException("no field requests a repair or a finalization");
         };
     }

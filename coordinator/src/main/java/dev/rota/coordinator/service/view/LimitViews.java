@@ -67,7 +67,7 @@ public final class LimitViews {
     }
 
     private void nodes() {
-        if (plan.hops().stream().noneMatch(h -> h.mode() == Mode.SOFT)) {
+        if (plan.upgradesRota() || plan.hops().stream().noneMatch(h -> h.mode() == Mode.SOFT)) {
             return;
         }
         add(
@@ -101,7 +101,8 @@ public final class LimitViews {
         time("health gate, stable", g.stable(), source(g.stable(), r.stable(), d.stable()), "the gate passes");
         time("health gate, retry", g.retry(), source(g.retry(), r.retry(), d.retry()), HELD + "the gate has failed");
         time("health gate, every", g.every(), source(g.every(), r.every(), d.every()), "the gate checks again");
-        time("take-out, leave and join gates", Engine.PERMIT_RETRY, BUILT_IN, HELD + "the gate has failed");
+        Duration patience = plan.upgradesRota() ? g.retry() : Engine.PERMIT_RETRY;
+        time("take-out, leave and join gates", patience, BUILT_IN, HELD + "the gate has failed");
         time(
                 "a node's response to a check",
                 RuntimeTimeouts.observation(),

@@ -78,6 +78,13 @@ public final class PlanViews {
             b.setReboot(patch.reboot().label()).setSecurityOnly(patch.securityOnly());
             patch.packages().forEach((node, changes) -> changes.forEach(c -> b.addPackages(module(node, c))));
         });
+        if (p.upgradesRota()) {
+            p.turns().order().forEach(place -> b.addHostsBuilder()
+                    .setNode(place.node())
+                    .setCoordinator(p.member(place.node()).member())
+                    .setVersion(p.member(place.node()).version().text())
+                    .setBatch(place.batch()));
+        }
         deciding.reasons().forEach(r -> b.addReasons(reason(r)));
         p.path().forEach(v -> b.addPath(v.text()));
         p.hops().forEach(hop -> b.addAllMigrations(hop.migrations()).addHops(hop(p, hop)));
@@ -116,7 +123,7 @@ public final class PlanViews {
 
     /** The nodes that are left out or skipped, except those that already run the target of an upgrade. */
     static List<String> remaining(Plan p, Predicate<String> skipped) {
-        boolean upgrade = p.operation() instanceof Operation.Upgrade;
+        boolean upgrade = p.operation() instanceof Operation.Upgrade || p.upgradesRota();
         Stream<String> members = p.members().stream()
                 .filter(m -> !upgrade || !m.version().equals(p.to()))
                 .map(Plan.Member::node)

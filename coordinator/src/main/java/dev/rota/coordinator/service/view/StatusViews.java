@@ -15,6 +15,7 @@ import dev.rota.coordinator.history.RolloutHistory;
 import dev.rota.coordinator.ledger.ClusterFacts;
 import dev.rota.coordinator.ledger.Finalization;
 import dev.rota.coordinator.ledger.MixedVersions;
+import dev.rota.coordinator.ledger.SelfUpgradeExclusion;
 import dev.rota.coordinator.port.Clock;
 import dev.rota.coordinator.port.Journal;
 import dev.rota.coordinator.rollout.state.HoldCode;
@@ -108,6 +109,7 @@ public final class StatusViews {
                 .setCommittedIndex(journal.committedIndex())
                 .setMayBeOld(!confirmed);
         config.inventory().clusters().forEach(c -> b.addClusters(cluster(c)));
+        SelfUpgradeExclusion.active(state.get()).ifPresent(r -> b.addClusters(selfUpgrade(r)));
         b.addAllCoordinators(coordinators.all());
         calendar(b);
         state.get().runs().unfinished().forEach(r -> b.addRuns(runs.brief(r)));
@@ -122,6 +124,30 @@ public final class StatusViews {
         if (members.leads()) {
             b.setClockProblem(clocks.problem().orElse(""));
         }
+    }
+
+    /** An unfinished self-upgrade is listed like a cluster that consists of all agents. */
+    private Cluster selfUpgrade(RolloutState r) {
+        List<LiveNode> connected = r.nodes().keySet().stream()
+                .map(agents::node)
+                .filter(LiveNode::connected)
+                .toList();
+        Cluster.Builder b = Cluster.newBuilder()
+                .setName(r.plan().cluster())
+                .setRecipe(r.plan().product())
+                .setNodes(r.nodes().size())
+                .setConnected(connected.size())
+                .setServing(connected.size())
+                .addAllVersions(connected.stream()
+                        .map(LiveNode::agentVersion)
+                        .distinct()
+                        .sorted()
+                        .toList())
+                .setActiveRollout(r.id())
+                .setActiveRolloutState(r.status().label())
+                .addAllAlarms(alarms(r));
+        ScheduleViews.barred(r).ifPresent(b::setBarred);
+        return b.build();
     }
 
     private Cluster cluster(Inventory.Cluster c) {

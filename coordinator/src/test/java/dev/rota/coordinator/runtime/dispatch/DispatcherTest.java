@@ -80,7 +80,8 @@ class DispatcherTest {
                 clock,
                 (rollout, event) -> proposed.add(event),
                 () -> {},
-                node -> "");
+                node -> "",
+                (rollout, node, done) -> {});
     }
 
     @AfterEach

@@ -101,7 +101,8 @@ class GateObservationTest {
                 clock,
                 (rollout, event) -> seen.add((Event.GateObserved) event),
                 () -> {},
-                node -> "");
+                node -> "",
+                (rollout, node, done) -> {});
     }
 
     @AfterEach

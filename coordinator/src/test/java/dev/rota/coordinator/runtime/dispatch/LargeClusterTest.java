@@ -155,7 +155,8 @@ class LargeClusterTest {
                     drive::now,
                     (rollout, event) -> propose(event),
                     () -> {},
-                    node -> "");
+                    node -> "",
+                    (rollout, node, done) -> {});
             dispatcher.lead(1);
         }
 

@@ -1,0 +1,249 @@
+package dev.rota.e2e;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.abort;
+
+import dev.rota.demo.Ports;
+import dev.rota.demo.Processes;
+import dev.rota.demo.Site;
+import dev.rota.demo.SystemdHosts;
+import dev.rota.demo.Unavailable;
+import dev.rota.demo.Until;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.concurrent.Callable;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.CleanupMode;
+import org.junit.jupiter.api.io.TempDir;
+
+/**
+ * Rota upgrades itself from real packages on systemd hosts. The product is a small server inside the agent's control group, where a
+ * daemon that a step started would be.
+ */
+class SelfUpgradeIT {
+    private static final String NEW = "1.0.1";
+    private static final String RECIPE = """
+            format: 1
+            recipe: shop
+            version: {detect: {run: [echo, "3.0"], capture: '(?<version>[0-9.]+)'}}
+            path: {rule: direct}
+            members: none
+            health: [{tcp: "127.0.0.1:8080"}]
+            installed: /opt/shop
+            phases:
+              stage: {do: [{fetch: artifact}]}
+              start: {do: [{wait: true, until: [{tcp: "127.0.0.1:8080"}]}]}
+            """;
+    private static final String PRODUCT = """
+            setsid perl -MIO::Socket::INET -e '
+              $server = IO::Socket::INET->new(LocalPort => 8080, Listen => 9, ReuseAddr => 1) or die;
+              $SIG{PIPE} = "IGNORE";
+              while ($client = $server->accept) { print $client "$$\\n"; close $client }' < /dev/null &> /dev/null &
+            echo $! > /sys/fs/cgroup/system.slice/rota-agent.service/cgroup.procs
+            until cat < /dev/tcp/127.0.0.1/8080; do sleep 0.1; done &> /dev/null
+            setsid bash -c 'while sleep 0.5; do
+              read -t 5 pid < /dev/tcp/127.0.0.1/8080 || pid=failed; echo $pid
+            done' < /dev/null &> /root/answers &
+            """;
+
+    private final Path directory;
+    private final List<String> coordinators = new ArrayList<>();
+    private @Nullable SystemdHosts hosts;
+    private String operatorHost = "";
+    private String newPackage = "";
+
+    SelfUpgradeIT(@TempDir(cleanup = CleanupMode.ON_SUCCESS) Path directory) {
+        this.directory = directory;
+    }
+
+    @AfterEach
+    void removeHosts() {
+        if (hosts != null) {
+            hosts.close();
+        }
+    }
+
+    @Test
+    @Tag("soak")
+    void upgradesThreeCoordinatorsAndTheAgentsWhileTheProductServes() throws Exception {
+        install(List.of("h1", "h2", "h3"), List.of("h3", "n1"));
+
+        String plan = rota("self-upgrade --package " + newPackage).orThrow("self-upgrade");
+        List<String> order = Pattern.compile("(?m)^ +\\d +(\\w+) +(coordinator c-\\1, )?agent +1\\.0\\.0 +1\\.0\\.1$")
+                .matcher(plan)
+                .results()
+                .map(row -> row.group(1))
+                .toList();
+        assertThat(order).as(plan).hasSize(4).endsWith("n1");
+        assertThat(plan).contains("not possible: Rota does not downgrade itself");
+
+        // The first coordinator does not start with the new version, and no other host is touched.
+        String fault = "/etc/systemd/system/rota-coordinator.service.d/fault.conf";
+        hosts().write(order.get(0), fault, "[Service]\nExecStartPre=/bin/false\n");
+        Processes.Outcome held = rota(plan.substring(plan.lastIndexOf("apply ")).strip());
+        assertThat(held.exit()).as(held.output()).isEqualTo(7);
+        assertThat(held.output()).contains(order.get(0) + " failed to install", "rota-coordinator.service");
+        for (String host : order.subList(1, 4)) {
+            assertThat(packageVersion(host)).as(host).startsWith("1.0.0");
+        }
+
+        hosts().sh(order.get(0), "rm \"$1\"; systemctl daemon-reload", fault);
+        rota("rollouts retry self-upgrade").orThrow("retry");
+        rota("rollouts watch self-upgrade").orThrow("watch");
+
+        assertUpgraded(order, List.of("h3", "n1"));
+        assertThat(hosts().sh(order.get(2), "journalctl -u rota-coordinator"))
+                .contains("stepping down, because rollout self-upgrade-1");
+    }
+
+    @Test
+    @Tag("extended")
+    void upgradesASingleCoordinatorBesideTheProduct() throws Exception {
+        install(List.of("h1"), List.of("h1"));
+
+        String output = rota("self-upgrade --apply --package " + newPackage).orThrow("self-upgrade");
+
+        assertThat(output).contains("with one coordinator");
+        assertUpgraded(List.of("h1"), List.of("h1"));
+    }
+
+    private void assertUpgraded(List<String> all, List<String> products) throws Exception {
+        assertThat(rota("self-upgrade --to " + NEW).orThrow("self-upgrade")).contains("already run Rota " + NEW);
+        for (String host : all) {
+            assertThat(packageVersion(host)).as(host).startsWith(NEW);
+        }
+        for (String host : products) {
+            assertThat(hosts().sh(host, "sort -u /root/answers"))
+                    .as("the process ids that answered on " + host)
+                    .isEqualTo(hosts().sh(host, "cat < /dev/tcp/127.0.0.1/8080"));
+        }
+        assertThat(rota("status").orThrow("status")).doesNotContain("DRIFT", "self-upgrade");
+    }
+
+    private String packageVersion(String host) throws Exception {
+        return hosts().sh(host, "dpkg-query -W -f '${Version}' rota");
+    }
+
+    /** Installs and starts Rota 1.0.0. A coordinator's host without the product gets an agent with the recipe {@code rota}. */
+    private void install(List<String> controllers, List<String> products) throws Exception {
+        List<String> all = Stream.concat(controllers.stream(), products.stream()).distinct().toList();
+        coordinators.addAll(controllers);
+        operatorHost = all.get(all.size() - 1);
+        Path repository = Path.of(System.getProperty("rota.repository", ".."));
+        hosts = new SystemdHosts(new Site(repository, directory, all.size(), new Ports(), new Processes(directory)), all);
+        try {
+            hosts.upBare("bookworm");
+        } catch (Unavailable e) {
+            abort(String.valueOf(e.getMessage()));
+        }
+        newPackage = RotaPackages.share(hosts(), RotaPackages.deb(NEW));
+        String oldPackage = RotaPackages.share(hosts(), RotaPackages.deb());
+        onEach(all, host -> hosts().sh(host, "dpkg --force-unsafe-io -i \"$1\"", oldPackage));
+        issueCertificates(all);
+
+        String configuration = coordinatorConfiguration(
+                controllers.stream().filter(host -> !products.contains(host)).toList(), products);
+        onEach(all, host -> {
+            hosts().write(host, "/etc/rota/recipes/shop.yaml", RECIPE);
+            if (controllers.contains(host)) {
+                hosts().write(host, "/etc/rota/coordinator.yaml", "name: c-" + host + "\n" + configuration);
+                hosts().sh(host, """
+                        [ "$0" = h1 ] || { mkdir -p /var/lib/rota; cp -r /shared/c-$0 /var/lib/rota/tls; }
+                        chown -R rota: /var/lib/rota
+                        systemctl enable --now rota-coordinator
+                        """);
+            }
+            hosts().write(host, "/etc/rota/agent.yaml", """
+                    node: %s
+                    coordinators: [%s]
+                    tls: {ca: agent/ca.pem, cert: agent/cert.pem, key: agent/key.pem}
+                    recipes: recipes
+                    recipe: %s
+                    """.formatted(host, addresses("\""), products.contains(host) ? "shop" : "rota"));
+            hosts().sh(host, "cp -r /shared/$0 /etc/rota/agent; systemctl enable --now rota-agent");
+            if (products.contains(host)) {
+                hosts().sh(host, PRODUCT);
+            }
+        });
+        Until.holds("all agents are connected", Duration.ofMinutes(3), () -> {
+            Thread.sleep(1000);
+            String status = rota("status").output();
+            return Pattern.compile("(?m)^\\w+ +(rota|shop) +(\\d) +\\2 +\\2 ").matcher(status).results().count()
+                    == (products.containsAll(controllers) ? 1 : 2);
+        });
+    }
+
+    private void issueCertificates(List<String> agents) throws Exception {
+        hosts().sh("h1", """
+                data=/var/lib/rota
+                rota-coordinator init --data $data --name c-h1 --address h1
+                issue() { rota-coordinator issue "$@" --data $data --out "/shared/$2"; }
+                issue operator ada --role admin
+                for host in $1; do [ $host = h1 ] || issue coordinator c-$host --address $host; done
+                for host in $2; do issue agent $host; done
+                """, String.join(" ", coordinators), String.join(" ", agents));
+    }
+
+    private String coordinatorConfiguration(List<String> onlyRota, List<String> products) {
+        StringBuilder text = new StringBuilder("data: /var/lib/rota\nlisten: 0.0.0.0:7443\nrecipes: recipes\n");
+        if (coordinators.size() > 1) {
+            text.append("coordinators:\n");
+            coordinators.forEach(
+                    host -> text.append("  - {name: c-H, address: \"H:7443\", peer: \"H:7444\"}\n".replace("H", host)));
+        }
+        text.append("clusters:\n").append(cluster("web", "shop", products));
+        return onlyRota.isEmpty() ? text.toString() : text + cluster("control", "rota", onlyRota);
+    }
+
+    private static String cluster(String name, String recipe, List<String> nodes) {
+        return "  " + name + ": {recipe: " + recipe + ", nodes: ["
+                + nodes.stream().map(node -> "{name: " + node + "}").collect(Collectors.joining(", ")) + "]}\n";
+    }
+
+    private String addresses(String quote) {
+        return coordinators.stream().map(host -> quote + host + ":7443" + quote).collect(Collectors.joining(","));
+    }
+
+    /** Runs the package's command line on a host that is itself upgraded. */
+    private Processes.Outcome rota(String arguments) throws IOException, InterruptedException {
+        return hosts().run(
+                        operatorHost, "ROTA_IDENTITY=/shared/ada ROTA_COORDINATOR=" + addresses("") + " rota " + arguments);
+    }
+
+    private interface HostTask {
+        void run(String host) throws IOException, InterruptedException;
+    }
+
+    private static void onEach(List<String> names, HostTask task) throws Exception {
+        ExecutorService pool = Executors.newFixedThreadPool(names.size());
+        try {
+            List<Callable<String>> calls = new ArrayList<>();
+            names.forEach(host -> calls.add(() -> {
+                task.run(host);
+                return host;
+            }));
+            for (Future<String> done : pool.invokeAll(calls)) {
+                done.get();
+            }
+        } finally {
+            pool.shutdownNow();
+        }
+    }
+
+    private SystemdHosts hosts() {
+        return Objects.requireNonNull(hosts);
+    }
+}
