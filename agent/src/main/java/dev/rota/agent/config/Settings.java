@@ -18,7 +18,8 @@ import java.util.TreeMap;
  * @param parameters the recipe's parameters with their values
  * @param configured those of them that the file sets
  * @param system how the host's packages are updated, with the values of that recipe's parameters
- * @param earlier earlier revisions of both recipes that accept the configured parameters, with those parameters
+ * @param earlier earlier revisions of both recipes that accept the configured parameters, with those parameters; and all
+ *     revisions of the recipe with which Rota upgrades itself
  * @param keepBackups of so many hops the backups are kept, at least 1
  * @param warnings what is valid but unsafe
  */

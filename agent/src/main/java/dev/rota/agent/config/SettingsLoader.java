@@ -111,6 +111,9 @@ public final class SettingsLoader {
                     node,
                     configured(system.orElseThrow().recipe(), node, ofSystem, "system", map)));
         }
+        if (!recipe.orElseThrow().name().equals(Recipes.ROTA)) {
+            recipes.orElseThrow().revisions(Recipes.ROTA).forEach(r -> earlier.add(new Handling(r, Map.of())));
+        }
         return new Settings(
                 node,
                 coordinators,

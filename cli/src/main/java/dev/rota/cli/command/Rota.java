@@ -38,6 +38,7 @@ import dev.rota.cli.command.plan.PlanCommand;
 import dev.rota.cli.command.plan.ReloadCommand;
 import dev.rota.cli.command.plan.RestartCommand;
 import dev.rota.cli.command.plan.RestoreCommand;
+import dev.rota.cli.command.plan.SelfUpgradeCommand;
 import dev.rota.cli.command.plan.UpgradeCommand;
 import dev.rota.cli.command.rollout.ControlCommands;
 import dev.rota.cli.command.rollout.FinalizeCommand;
@@ -57,7 +58,7 @@ import picocli.CommandLine.Model.UsageMessageSpec;
 
 /** Builds the command tree for a session and executes a command line. */
 public final class Rota {
-    private static final List<String> COMMANDS = List.of("status", "nodes", "releases", "upgrade", "plan", "patch", "reload", "restart", "apply", "rollouts", "windows", "freezes", "hold", "run", "why", "doctor", "notifications", "audit", "logs", "recipes", "coordinators", "tokens", "join", "identities", "completion", "help");
+    private static final List<String> COMMANDS = List.of("status", "nodes", "releases", "upgrade", "plan", "patch", "reload", "restart", "apply", "rollouts", "windows", "freezes", "hold", "run", "why", "doctor", "notifications", "audit", "logs", "recipes", "coordinators", "tokens", "join", "identities", "self-upgrade", "completion", "help");
 
     private Rota() {}
 
@@ -123,6 +124,7 @@ public final class Rota {
             case "upgrade" -> new UpgradeCommand(context);
             case "plan" -> new CommandLine(new PlanCommand(context)).addSubcommand(new PlanCommand.Show(context))
                         .addSubcommand(new ApproveCommand(context));
+            case "self-upgrade" -> new SelfUpgradeCommand(context);
             case "patch" -> new PatchCommand(context);
             case "reload" -> new ReloadCommand(context);
             case "restart" -> new RestartCommand(context);

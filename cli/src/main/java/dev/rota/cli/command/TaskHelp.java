@@ -47,6 +47,7 @@ final class TaskHelp {
                     "join --token TOKEN --ca-fingerprint SHA256",
                     "identities list",
                     "coordinators list",
+                    "self-upgrade --package rota_1.0.1_amd64.deb",
                     "notifications test pager",
                     "recipes lint shop.yaml",
                     "completion bash",

@@ -44,6 +44,9 @@ record PeerWiring(Catalogue catalogue, ArtifactReconciler care, PeerService serv
         Catalogue catalogue =
                 coordinator.newCatalogue(artifacts, new MajorityReplication(coordinator.members(), clients));
         ArtifactReconciler care = coordinator.newArtifactCare(artifacts, clients, catalogue::forget);
+        coordinator
+                .rota()
+                .connect(ProgramVersion.text(), name -> clients.describe(name).thenApply(d -> d.version()));
         PeerMonitor configurations = new PeerMonitor(coordinator.members(), clients, coordinator.clocks());
         ScheduledExecutorService thread = thread(resources);
         repeat(thread, care::reconcile, LOOK_SECONDS);

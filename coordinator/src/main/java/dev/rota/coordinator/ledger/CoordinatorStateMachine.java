@@ -252,6 +252,10 @@ public final class CoordinatorStateMachine {
                     "rollout " + active.get().id() + " of cluster " + plan.cluster() + " is "
                             + active.get().status().label() + "; end it first");
         }
+        Optional<String> conflict = SelfUpgradeExclusion.conflict(s, plan);
+        if (conflict.isPresent()) {
+            return new Outcome.Rejected(RefusalCode.CLUSTER_BUSY, conflict.get());
+        }
         if (s.rollouts().containsKey(e.rolloutId())) {
             return new Outcome.Rejected(RefusalCode.ROLLOUT_EXISTS, "rollout " + e.rolloutId() + " already exists");
         }
@@ -281,6 +285,11 @@ public final class CoordinatorStateMachine {
 
     /** The plan was made for exactly these nodes of this product in these zones. */
     private static boolean inventoryHolds(CoordinatorState s, Plan plan) {
+        if (plan.upgradesRota()) {
+            return s.inventory().nodeCount() == plan.members().size()
+                    && plan.members().stream()
+                            .allMatch(m -> s.inventory().clusterOf(m.node()).isPresent());
+        }
         List<Inventory.Node> planned = plan.members().stream()
                 .map(m -> new Inventory.Node(m.node(), m.zone()))
                 .toList();

@@ -108,6 +108,9 @@ public final class Drift {
      * while a node is out.
      */
     static ClusterFacts ended(ClusterFacts before, RolloutState r) {
+        if (r.plan().upgradesRota()) {
+            return before;
+        }
         SortedMap<String, RecordedNode> recorded = new TreeMap<>(before.recorded());
         NodeFacts facts = r.facts();
         PlannedHop hop = r.hop();

@@ -31,8 +31,10 @@ public interface ArtifactPeers {
      * @param at its clock when it answered; empty where it does not say that
      * @param featureLevel the highest it supports; 0 from a version without feature levels
      * @param reloadProblem why its last reload is not fully in force; empty if it is
+     * @param version of the program that runs
      */
-    record Description(String inventorySha256, Optional<Instant> at, int featureLevel, String reloadProblem) {}
+    record Description(
+            String inventorySha256, Optional<Instant> at, int featureLevel, String reloadProblem, String version) {}
 
     /** Has a coordinator describe itself; fails with an {@link IOException}. */
     CompletableFuture<Description> describe(String coordinator);

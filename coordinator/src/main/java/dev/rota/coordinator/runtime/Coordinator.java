@@ -70,9 +70,11 @@ import dev.rota.coordinator.runtime.planning.PlanStaleness;
 import dev.rota.coordinator.runtime.planning.PlannerFactory;
 import dev.rota.coordinator.runtime.planning.RecipeAdoption;
 import dev.rota.coordinator.runtime.planning.RolloutCommands;
+import dev.rota.coordinator.runtime.planning.SelfUpgradePlans;
 import dev.rota.coordinator.runtime.planning.WaitingPlans;
 import dev.rota.coordinator.runtime.quorum.MemberChanges;
 import dev.rota.coordinator.runtime.quorum.ReadBarrier;
+import dev.rota.coordinator.runtime.quorum.RotaObserver;
 import dev.rota.coordinator.runtime.script.ScriptChecks;
 import dev.rota.coordinator.runtime.script.ScriptControl;
 import dev.rota.coordinator.runtime.script.ScriptRunner;
@@ -122,6 +124,7 @@ public final class Coordinator implements AutoCloseable {
     private final Proposer proposer;
     private final ClusterObserver observer;
     private final Dispatcher dispatcher;
+    private final RotaObserver rota;
     private final AdmissionScheduler admissions;
     private final ScriptChecks questions;
     private final LeaderDuties duties;
@@ -227,6 +230,7 @@ public final class Coordinator implements AutoCloseable {
                                 c, committed.get().active(c.name()).map(RolloutState::plan)))
                         .orElse(""));
         this.observer = new ClusterObserver(config, looks, checks, post);
+        this.rota = new RotaObserver(members, memberChanges, journal::term, agents, post, clock);
         Trigger reconcile = new Trigger();
         this.dispatcher = new Dispatcher(
                 nodes,
@@ -239,7 +243,8 @@ public final class Coordinator implements AutoCloseable {
                 clock,
                 changes::propose,
                 reconcile,
-                node -> revisions.system(List.of(node)).digest());
+                node -> revisions.system(List.of(node)).digest(),
+                rota::observeGate);
         StepResultReceiver results =
                 new StepResultReceiver(nodes, replica, links, logs, watchers, clock, changes::propose, post::execute);
         this.agentEvents =
@@ -335,6 +340,17 @@ public final class Coordinator implements AutoCloseable {
                 clock,
                 notes,
                 planning);
+    }
+
+    /** Builds the planning of self-upgrades. */
+    public SelfUpgradePlans newSelfUpgrades() {
+        return new SelfUpgradePlans(
+                state, proposer, members, revisions, agentQueries, rota, dispatcher::announce, clock);
+    }
+
+    /** Observes the coordinators and agents for self-upgrades. */
+    public RotaObserver rota() {
+        return rota;
     }
 
     /** Builds the commands for scripts. */

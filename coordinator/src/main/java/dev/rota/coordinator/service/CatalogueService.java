@@ -48,7 +48,7 @@ public final class CatalogueService {
     public Upload<AddReleaseRequest, dev.rota.wire.operator.v1.Release> add(Identity caller) throws Refusal {
         String by = RequestGate.authorize(caller, Role.OPERATOR);
         gate.requireLeader();
-        return new ReleaseUpload(gate, artifacts, catalogue, recipes.get(), clock.now(), by);
+        return new ReleaseUpload(gate, artifacts, catalogue, recipes.get(), clock.now(), caller, by);
     }
 
     /** Opens the upload of release notes. */

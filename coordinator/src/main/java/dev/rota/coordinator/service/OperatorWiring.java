@@ -65,7 +65,8 @@ public final class OperatorWiring {
         return new OperatorApi(
                 new StatusService(gate, config, status, explanations),
                 new CatalogueService(gate, catalogue, artifacts, config::recipes, clock),
-                new PlanService(gate, state, config, c.revisions(), operations, c.forecasts(), heartbeat),
+                new PlanService(
+                        gate, state, config, c.revisions(), operations, c.newSelfUpgrades(), c.forecasts(), heartbeat),
                 new RolloutService(
                         gate,
                         state,

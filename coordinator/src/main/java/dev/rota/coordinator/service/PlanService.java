@@ -19,6 +19,7 @@ import dev.rota.coordinator.runtime.loop.ClusterConfig;
 import dev.rota.coordinator.runtime.loop.Refusal;
 import dev.rota.coordinator.runtime.loop.StateReader;
 import dev.rota.coordinator.runtime.planning.PlanCreation;
+import dev.rota.coordinator.runtime.planning.SelfUpgradePlans;
 import dev.rota.coordinator.security.Identity;
 import dev.rota.coordinator.security.Role;
 import dev.rota.coordinator.service.request.InheritedDefaults;
@@ -44,6 +45,7 @@ public final class PlanService {
     private final ClusterConfig config;
     private final ClusterRecipes revisions;
     private final PlanCreation operations;
+    private final SelfUpgradePlans selfUpgrades;
     private final Forecasts forecasts;
     private final Duration heartbeat;
 
@@ -53,6 +55,7 @@ public final class PlanService {
             ClusterConfig config,
             ClusterRecipes revisions,
             PlanCreation operations,
+            SelfUpgradePlans selfUpgrades,
             Forecasts forecasts,
             Duration heartbeat) {
         this.gate = gate;
@@ -60,12 +63,21 @@ public final class PlanService {
         this.config = config;
         this.revisions = revisions;
         this.operations = operations;
+        this.selfUpgrades = selfUpgrades;
         this.forecasts = forecasts;
         this.heartbeat = heartbeat;
     }
 
     /** Makes the plan that is asked for; whoever may only look may have it made without having it kept. */
     public CompletableFuture<dev.rota.wire.operator.v1.Plan> create(Identity caller, CreatePlanRequest asked) {
+        if (asked.hasSelfUpgrade()) {
+            return gate.call(caller, Role.ADMIN, by -> {
+                requestId(asked.getRequestId());
+                return gate.respond(
+                        selfUpgrades.plan(asked.getRequestId(), PlanRequests.selfUpgrade(asked), by),
+                        plan -> view(plan, asked.getDryRun()));
+            });
+        }
         return gate.call(caller, asked.getDryRun() ? Role.VIEWER : Role.OPERATOR, by -> {
             CreatePlanRequest q = withCluster(asked);
             requestId(q.getRequestId());

@@ -76,6 +76,7 @@ public final class PlanView {
         ApprovalView.add(plan, text);
         ScheduleView.add(plan, text);
         PackagesView.add(plan, text, complete);
+        HostsView.add(plan, text, complete);
         ModulesView.add(plan, text, complete);
         warnings(plan, text);
         MonitoringView.broken(plan.getOversight().getAlreadyBrokenList(), text);

@@ -87,7 +87,8 @@ public final class PeerClients implements ArtifactPeers, NotificationPeers, Auto
                         d.getInventorySha256(),
                         d.hasAt() ? Optional.of(TimeCodec.instant(d.getAt())) : Optional.empty(),
                         d.getFeatureLevel(),
-                        d.getReloadProblem()));
+                        d.getReloadProblem(),
+                        d.getVersion()));
     }
 
     @Override

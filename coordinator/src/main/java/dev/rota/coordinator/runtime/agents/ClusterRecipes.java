@@ -61,6 +61,11 @@ public final class ClusterRecipes {
         return newestShared(Recipes.SYSTEM, nodeNames);
     }
 
+    /** The newest revision of Rota's own recipe that the connected agents of these nodes have. */
+    public Recipe rota(List<String> nodeNames) {
+        return newestShared(Recipes.ROTA, nodeNames);
+    }
+
     /** The revision that a plan was made with, if this coordinator has it. */
     public Optional<Recipe> of(Plan plan) {
         return recipes.get().find(plan.product(), plan.recipeDigest());

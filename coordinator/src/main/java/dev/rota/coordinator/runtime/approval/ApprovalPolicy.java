@@ -23,8 +23,14 @@ public final class ApprovalPolicy {
         this.config = config;
     }
 
-    /** A repair needs none: it only undoes the side effects of rollouts that were approved. */
+    /**
+     * A repair needs none: it only undoes the side effects of rollouts that were approved. A self-upgrade changes the hosts of all
+     * clusters, so it needs one if any of them does.
+     */
     public boolean required(Plan plan) {
+        if (plan.upgradesRota()) {
+            return config.inventory().clusters().stream().anyMatch(c -> config.requiresApproval(c.name()));
+        }
         return config.requiresApproval(plan.cluster()) && !plan.operation().onlyCompensates();
     }
 

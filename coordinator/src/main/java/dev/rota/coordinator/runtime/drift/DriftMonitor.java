@@ -52,7 +52,7 @@ public final class DriftMonitor {
         }
         SortedMap<String, RecordedNode> changed = new TreeMap<>();
         for (Inventory.Cluster c : config.inventory().clusters()) {
-            if (s.active(c.name()).isEmpty()) {
+            if (s.active(c.name()).isEmpty() && drifts(c)) {
                 first(s, c, now, changed);
                 Set<String> down = down(c, live);
                 c.nodeNames().forEach(n -> compare(s, n, down, changed));
@@ -162,6 +162,13 @@ public final class DriftMonitor {
             Map<String, NodeObservation> view,
             Function<String, LiveNode> live,
             Recipes recipes) {
-        return Drift.refusal(cluster.name(), drift(s, cluster, view, live, recipes));
+        return drifts(cluster)
+                ? Drift.refusal(cluster.name(), drift(s, cluster, view, live, recipes))
+                : Optional.empty();
+    }
+
+    /** On a host that runs only Rota, the version changes with every self-upgrade. */
+    private static boolean drifts(Inventory.Cluster cluster) {
+        return !cluster.recipe().equals(Recipes.ROTA);
     }
 }

@@ -99,6 +99,7 @@ public final class PlanPreconditions {
     private List<Check> checks(Plan plan, Map<String, NodeObservation> view, SortedMap<String, String> modules) {
         return List.of(
                 () -> notApplied(plan),
+                () -> SelfUpgradePlans.requireNoConflict(state.get(), plan),
                 () -> available(plan),
                 () -> nothingLeftOver(plan),
                 () -> WindowBindings.usable(state.get().calendar(), plan),
@@ -128,7 +129,11 @@ public final class PlanPreconditions {
         }
     }
 
-    private Inventory.Cluster cluster(Plan plan) throws Refusal {
+    /** The cluster of a plan. That of a self-upgrade has no nodes, because no product is observed for it. */
+    Inventory.Cluster cluster(Plan plan) throws Refusal {
+        if (plan.upgradesRota()) {
+            return new Inventory.Cluster(plan.cluster(), plan.product(), List.of());
+        }
         return config.inventory()
                 .cluster(plan.cluster())
                 .orElseThrow(() -> stale(plan, "cluster " + plan.cluster() + " no longer exists"));
@@ -184,10 +189,12 @@ public final class PlanPreconditions {
     /** What the plan was made from is as it was. */
     private void fresh(Plan plan, Map<String, NodeObservation> view, SortedMap<String, String> modules) throws Refusal {
         recipesMatch(cluster(plan), plan.recipeDigest());
-        Optional<String> changed = staleness
-                .basis(plan, view, modules)
-                .or(() -> staleness.configured(plan))
-                .or(() -> staleness.nodes(plan, view));
+        Optional<String> changed = plan.upgradesRota()
+                ? SelfUpgradePlans.staleness(plan, agents)
+                : staleness
+                        .basis(plan, view, modules)
+                        .or(() -> staleness.configured(plan))
+                        .or(() -> staleness.nodes(plan, view));
         if (changed.isEmpty()
                 && !plan.safeguards().quorum()
                 && config.checks(plan.cluster()).quorum()) {

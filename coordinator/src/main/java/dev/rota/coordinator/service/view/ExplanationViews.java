@@ -249,8 +249,8 @@ public final class ExplanationViews {
                     "rota plan approve " + shortId(p)));
         }
         if (found.stream().anyMatch(h -> h.code().equals(CalendarAdmission.STALE_PLAN))) {
-            b.addAnswers(answer(
-                    "plan", "make a new plan from the current state", "rota plan " + p.cluster() + " --to " + p.to()));
+            String command = p.upgradesRota() ? "rota self-upgrade" : "rota plan " + p.cluster();
+            b.addAnswers(answer("plan", "make a new plan from the current state", command + " --to " + p.to()));
         }
         return b.build();
     }

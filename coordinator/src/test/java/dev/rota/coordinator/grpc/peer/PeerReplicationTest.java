@@ -188,7 +188,7 @@ class PeerReplicationTest {
     @Test
     void eachSaysWhichClustersItHasAndWhatTimeItIs() {
         assertThat(first.clients.describe("c2").join())
-                .isEqualTo(new ArtifactPeers.Description("digest of c2", Optional.of(NOON), 7, ""));
+                .isEqualTo(new ArtifactPeers.Description("digest of c2", Optional.of(NOON), 7, "", "1"));
     }
 
     @Test
