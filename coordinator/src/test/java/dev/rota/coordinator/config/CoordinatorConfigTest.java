@@ -8,6 +8,7 @@ import dev.rota.coordinator.config.CoordinatorConfig.FailureDetection;
 import dev.rota.coordinator.config.CoordinatorConfig.Listen;
 import dev.rota.coordinator.config.CoordinatorConfig.Member;
 import dev.rota.coordinator.config.CoordinatorConfig.Tls;
+import dev.rota.coordinator.domain.inventory.Inventory;
 import dev.rota.coordinator.domain.inventory.Inventory.Cluster;
 import dev.rota.coordinator.domain.inventory.Inventory.Node;
 import java.io.IOException;
@@ -132,6 +133,27 @@ class CoordinatorConfigTest {
                 .isInstanceOf(ConfigException.class)
                 .hasMessageContaining(":6:52: node 'n1' is listed twice, first at ")
                 .hasMessageContaining("rota.yaml:5:");
+    }
+
+    @Test
+    void clustersAndTheirNodesAreOptional() throws IOException {
+        String head = "name: c1\ndata: data\nlisten: 127.0.0.1:7443\n";
+        assertThat(load(head).inventory().clusters()).isEmpty();
+        assertThat(load(head + "clusters: {}\n").inventory().clusters()).isEmpty();
+
+        CoordinatorConfig config = load(head + """
+                clusters:
+                  chat: {approval: required, defaults: {canary: 1}}
+                  queue: {recipe: rabbitmq, nodes: []}
+                notifications: {ops: {run: [cat], clusters: [chat]}}
+                """);
+
+        assertThat(config.inventory().clusters())
+                .containsExactly(
+                        new Inventory.Cluster("chat", "", List.of()),
+                        new Inventory.Cluster("queue", "rabbitmq", List.of()));
+        assertThat(config.checks()).hasEntrySatisfying("chat", chat -> assertThat(chat.approval()).isTrue());
+        assertThat(config.checks()).hasEntrySatisfying("queue", queue -> assertThat(queue.approval()).isFalse());
     }
 
     @Test

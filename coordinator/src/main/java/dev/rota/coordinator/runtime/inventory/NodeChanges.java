@@ -403,7 +403,8 @@ public final class NodeChanges {
     }
 
     private static String joinHint(String node) {
-        return "if " + node + " has no agent yet, 'rota tokens create' prints the command that sets one up";
+        return "if " + node + " has no agent yet, 'rota tokens create --node " + node
+                + "' prints the command that sets one up";
     }
 
     private Optional<Result> repeated(String requestId) {
