@@ -64,7 +64,7 @@ public final class ApprovalPolicy {
             return Optional.empty();
         }
         String revoked = approvals(plan).stream().map(Approval::by).collect(Collectors.joining(", "));
-        return Optional.of("cluster " + plan.cluster() + " requires approval"
+        return Optional.of((plan.upgradesRota() ? "a self-upgrade" : "cluster " + plan.cluster()) + " requires approval"
                 + (revoked.isEmpty() ? "" : ", and approver " + revoked + " has since been revoked")
                 + ": an operator other than " + plan.createdBy() + " must run 'rota plan approve " + shortId(plan)
                 + "'");

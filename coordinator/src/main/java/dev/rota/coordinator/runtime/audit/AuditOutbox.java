@@ -16,7 +16,7 @@ import org.slf4j.LoggerFactory;
  * until it succeeds. Thread-safe.
  */
 final class AuditOutbox {
-    /** Events per journal record, which may have 4 MB. */
+    /** Events per journal record. A record may have 4 MB, and an event has less than 5 kB. */
     static final int BATCH = 250;
 
     private static final int CAPACITY = 10_000;

@@ -10,6 +10,7 @@ import dev.rota.coordinator.runtime.loop.Futures;
 import dev.rota.coordinator.runtime.loop.Refusal;
 import dev.rota.coordinator.runtime.loop.StateReader;
 import dev.rota.coordinator.script.Run;
+import dev.rota.coordinator.security.Names;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -77,7 +78,8 @@ final class AuditTargets {
     }
 
     private static List<String> clusters(Stream<String> names) {
-        return names.map(name -> RequestSummary.clean(name, MAX_NAME))
+        return names.filter(Names::valid)
+                .map(name -> RequestSummary.clean(name, MAX_NAME))
                 .distinct()
                 .limit(MAX_CLUSTERS)
                 .toList();

@@ -1,6 +1,7 @@
 package dev.rota.coordinator.service.audit;
 
 import com.google.common.base.CaseFormat;
+import com.google.common.base.Utf8;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.Descriptors.EnumValueDescriptor;
 import com.google.protobuf.Descriptors.FieldDescriptor;
@@ -45,12 +46,20 @@ final class RequestSummary {
                 : action;
     }
 
-    /** A text of at most {@code limit} characters without join tokens, that cannot forge a line or control a terminal. */
+    /** A text cut to {@code limit} bytes, without join tokens, that cannot forge a line or control a terminal. */
     static String clean(String raw, int limit) {
         String text = JOIN_TOKEN.matcher(raw).replaceAll("[hidden]");
         StringBuilder clean = new StringBuilder();
-        text.codePoints().limit(limit).map(c -> printable(c) ? c : ' ').forEach(clean::appendCodePoint);
-        return clean.length() < text.length() ? clean + "..." : clean.toString();
+        int bytes = 0;
+        for (int c : text.codePoints().limit(limit + 1L).toArray()) {
+            String shown = printable(c) ? Character.toString(c) : " ";
+            bytes += Utf8.encodedLength(shown);
+            if (bytes > limit) {
+                return clean + "...";
+            }
+            clean.append(shown);
+        }
+        return clean.toString();
     }
 
     private static boolean printable(int c) {

@@ -203,6 +203,19 @@ final class AuditTrailTest {
     }
 
     @Test
+    void aHugeRequestMakesASmallEvent() {
+        Script.Builder script = Script.newBuilder();
+        for (int i = 0; i < 100; i++) {
+            script.addStepsBuilder().getOperationBuilder().setCluster(i + "\uD83D\uDE00".repeat(1_000));
+        }
+        RunScriptRequest request = RunScriptRequest.newBuilder().setScript(script).build();
+
+        assertThat(refusal(() -> site.as(VIC).runScript(request))).startsWith("PERMISSION_DENIED");
+
+        assertThat(site.events()).singleElement().matches(event -> event.getSerializedSize() < 2_000);
+    }
+
+    @Test
     void theBrakeWorksWhileTheAuditLogIsFullOfOpenRequests() throws Refusal {
         for (int i = 0; i < 1_000; i++) {
             site.trail.call(Optional.empty(), "192.0.2.7", "Any", "Enroll").request(EnrollRequest.getDefaultInstance());
