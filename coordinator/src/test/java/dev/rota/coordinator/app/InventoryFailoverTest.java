@@ -10,6 +10,7 @@ import dev.rota.coordinator.security.Role;
 import dev.rota.wire.agent.v1.AgentLinkGrpc;
 import dev.rota.wire.agent.v1.AgentMessage;
 import dev.rota.wire.agent.v1.CoordinatorMessage;
+import dev.rota.wire.agent.v1.FetchArtifactRequest;
 import dev.rota.wire.agent.v1.Hello;
 import dev.rota.wire.inventory.v1.AddNodeRequest;
 import dev.rota.wire.inventory.v1.NodeInventoryGrpc;
@@ -140,6 +141,12 @@ class InventoryFailoverTest {
                 .isEqualTo("chat");
         assertThat(end(removed)).contains("was removed");
         assertThat(end(replaced)).contains("was replaced");
+        FetchArtifactRequest fetch =
+                FetchArtifactRequest.newBuilder().setSha256("a".repeat(64)).build();
+        assertThatThrownBy(() -> AgentLinkGrpc.newBlockingStub(channel("n2", first))
+                        .fetchArtifact(fetch)
+                        .next())
+                .hasMessageContaining("not in any cluster");
 
         Objects.requireNonNull(running.remove(first)).close();
         String next = leader();
