@@ -1,14 +1,17 @@
 #!/bin/sh
-# Measures Rota's latencies and compares each with this machine's baseline from the same run. It checks no limits and fails only if it
-# cannot run. A measurement that this machine does not support is reported as skipped.
+# Measures Rota's latencies and compares each with this machine's baseline from the same run. A measurement that this machine does not
+# support is reported as skipped. Only "targets" checks limits.
 #
-# deploy/bench.sh [commits|notes|windows|agents|steps|scale|failover|all] [DIRECTORY]
+# deploy/bench.sh targets [--package DIR] [DIRECTORY]
+#   `rota status` against `java -version`, an agent's memory, and the first no-op rollout of 10 real agents against Ansible, which must be
+#   installed; takes about 90 seconds and exits with 3 if a target is missed. --package measures an unpacked package instead of deploy/bin.
+#   "steps" is another name for it.
+# deploy/bench.sh [commits|notes|windows|agents|scale|failover|all] [DIRECTORY]
 #   commits    commits to the journal, compared with plain synced writes
 #   notes      reading release notes, compared with plain decoding
 #   windows    computing when maintenance windows open, compared with plain time conversion
 #   agents     10,000 agents on one coordinator: connecting, resident memory, CPU, reconnecting after kill -9; takes about three
 #              minutes, 3 GB of memory and 10,500 open files (ulimit -Hn)
-#   steps      Rota's overhead in a rollout, with one coordinator and with three; takes about seven minutes
 #   scale      upgrades one cluster of 100 simulated nodes and one of 1,000 at --max-unavailable 10%, and compares time and coordinator
 #              memory per node; fails if a rollout fails or takes out too many nodes
 #   failover   how long three coordinators take to elect a new leader
@@ -25,16 +28,24 @@ case ${1:-} in
     sed -n '2,/^set/s/^#\( \|$\)//p' "$0"
     exit 0
     ;;
-  backup | commits | notes | windows | agents | steps | scale | failover | all)
+  targets | backup | commits | notes | windows | agents | steps | scale | failover | all)
     which=$1
     shift
     ;;
 esac
+[ "$which" != steps ] || which=targets
 . "$repo/deploy/lib/build.sh"
 need_jdk
-build
+[ "$which ${1:-}" = 'targets --package' ] || build
+[ "$which" != targets ] || exec "$repo/deploy/lib/bench-targets.sh" "$@"
 [ "$which" != backup ] || exec "$repo/deploy/lib/bench-backup.sh" "$@"
 directory=${1:-$repo/deploy/target/bench}
+if [ "$which" = all ]; then
+  "$repo/deploy/lib/bench-targets.sh" "$directory" || case $? in
+    3 | 77) ;; # missed or skipped, as it has printed
+    *) exit 1 ;;
+  esac
+fi
 mkdir -p "$directory"
 work=$(mktemp -d "$directory/run.XXXXXX")
 # It plays thousands of agents: they must not take the processors for compiling what each of them would hardly use, nor all stand still

@@ -12,7 +12,7 @@ import java.util.List;
 public final class Bench {
     private static final String ALL = "all";
     private static final List<Benchmark> BENCHMARKS =
-            List.of(new Commits(), new Notes(), new Windows(), new Agents(), new Steps(), new Scale(), new Failover());
+            List.of(new Commits(), new Notes(), new Windows(), new Agents(), new Scale(), new Failover());
 
     private Bench() {}
 

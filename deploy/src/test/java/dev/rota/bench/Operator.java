@@ -34,7 +34,6 @@ import java.util.concurrent.TimeoutException;
 /** What an operator asks of one coordinator. */
 final class Operator implements AutoCloseable {
     private static final Duration ANSWER_WITHIN = Duration.ofSeconds(20);
-    private static final Duration ROLLOUT_WITHIN = Duration.ofSeconds(60);
     private static final long LOOK_EVERY_MS = 400;
     private static final int MAX_RESPONSE_BYTES = 64 << 20;
     private static final String SUCCEEDED = "succeeded";
@@ -91,15 +90,6 @@ final class Operator implements AutoCloseable {
                 .build());
         to.onCompleted();
         added.get(ANSWER_WITHIN.toMillis(), TimeUnit.MILLISECONDS);
-    }
-
-    /**
-     * Brings a cluster to a release and answers how it went.
-     *
-     * @throws IOException when it did not succeed
-     */
-    Rollout upgrade(String cluster, String version) throws IOException, InterruptedException {
-        return upgrade(CreatePlanRequest.newBuilder().setCluster(cluster).setTo(version), ROLLOUT_WITHIN);
     }
 
     /** Plans and applies a soft upgrade with the request's options, and fails unless it succeeds in time. */

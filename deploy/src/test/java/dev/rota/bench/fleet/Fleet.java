@@ -7,13 +7,10 @@ import io.grpc.netty.shaded.io.netty.util.concurrent.DefaultThreadFactory;
 import java.time.Duration;
 import java.util.List;
 import java.util.Queue;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
-import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Executor;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Function;
 import java.util.random.RandomGenerator;
@@ -123,14 +120,6 @@ public final class Fleet implements AutoCloseable {
     /** How often an agent was welcomed. */
     public int welcomes() {
         return welcomes.get();
-    }
-
-    /** Nanoseconds that heartbeats of one agent took to be acknowledged, one after the other. */
-    public List<Long> roundTrips(int count, Duration within)
-            throws InterruptedException, ExecutionException, TimeoutException {
-        CompletableFuture<List<Long>> answer = new CompletableFuture<>();
-        thread.execute(() -> agents.get(0).roundTrips(count, answer));
-        return answer.get(within.toMillis(), TimeUnit.MILLISECONDS);
     }
 
     /** Attempts that ended before a welcome. */

@@ -23,7 +23,6 @@ import io.grpc.stub.ClientResponseObserver;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.ScheduledFuture;
@@ -114,35 +113,6 @@ final class SimulatedAgent {
         task.run();
     }
 
-    /** Answers how many nanoseconds each of some heartbeats took to be acknowledged, one after the other. */
-    synchronized void roundTrips(int count, CompletableFuture<List<Long>> answer) {
-        Stream stream = current;
-        if (stream == null || stream.ended) {
-            answer.completeExceptionally(new IllegalStateException(identity.node() + " is not connected"));
-        } else {
-            stream.trips = new Trips(count, answer);
-            stream.heartbeat();
-        }
-    }
-
-    /** Heartbeats that are timed. */
-    private static final class Trips {
-        private final int count;
-        private final CompletableFuture<List<Long>> answer;
-        private final List<Long> took = new ArrayList<>();
-
-        Trips(int count, CompletableFuture<List<Long>> answer) {
-            this.count = count;
-            this.answer = answer;
-        }
-
-        /** Whether another one is wanted. */
-        boolean add(long nanos) {
-            took.add(nanos);
-            return took.size() < count || !answer.complete(List.copyOf(took));
-        }
-    }
-
     private final class Stream implements ClientResponseObserver<AgentMessage, CoordinatorMessage> {
         private final ManagedChannel channel;
         private final long begun = System.nanoTime();
@@ -151,8 +121,6 @@ final class SimulatedAgent {
         private boolean welcomed;
         private boolean ended;
         private long sequence;
-        private long sentAt;
-        private @Nullable Trips trips;
 
         Stream(ManagedChannel channel) {
             this.channel = channel;
@@ -186,18 +154,7 @@ final class SimulatedAgent {
                     send(AgentMessage.newBuilder()
                             .setResult(node.run(message.getRunStep()))
                             .build());
-                case HEARTBEAT_ACK -> acknowledged(message.getHeartbeatAck().getSequence());
                 default -> {}
-            }
-        }
-
-        private void acknowledged(long which) {
-            if (trips != null && which == sequence) {
-                if (trips.add(System.nanoTime() - sentAt)) {
-                    heartbeat();
-                } else {
-                    trips = null;
-                }
             }
         }
 
@@ -230,7 +187,6 @@ final class SimulatedAgent {
 
         private void heartbeat() {
             sequence++;
-            sentAt = System.nanoTime();
             send(AgentMessage.newBuilder()
                     .setHeartbeat(Heartbeat.newBuilder().setSequence(sequence))
                     .build());
