@@ -11,6 +11,7 @@ import dev.rota.coordinator.runtime.quorum.ReadBarrier;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
@@ -20,6 +21,9 @@ import org.jspecify.annotations.Nullable;
  * ends with its subject, or with a redirect when this coordinator loses the leadership. Thread-safe.
  */
 public final class StateStreams {
+    /** Each message holds the whole subject. One for every commit would take more CPU time than a rollout of quick steps. */
+    private static final long COALESCE_MS = 100;
+
     private final StateReader state;
     private final ReadBarrier reads;
     private final CoordinatorMembers members;
@@ -114,6 +118,7 @@ public final class StateStreams {
     private final class Feed<T> {
         private final CompletableFuture<Void> completion = new CompletableFuture<>();
         private final AtomicBoolean scheduled = new AtomicBoolean();
+        private final AtomicBoolean coalescing = new AtomicBoolean();
         private volatile @Nullable String id;
         private volatile @Nullable Throwable failure;
         private final Followed<T> followed;
@@ -128,8 +133,17 @@ public final class StateStreams {
 
         private void changed(String what) {
             String own = id;
-            if (own != null && followed.touchedBy(own, what)) {
+            if (own == null || !followed.touchedBy(own, what)) {
+                return;
+            }
+            if (followed.now(state.get(), own).map(followed::ended).orElse(true)) {
                 wake();
+            } else if (coalescing.compareAndSet(false, true)) {
+                CompletableFuture.delayedExecutor(COALESCE_MS, TimeUnit.MILLISECONDS, Runnable::run)
+                        .execute(() -> {
+                            coalescing.set(false);
+                            wake();
+                        });
             }
         }
 
