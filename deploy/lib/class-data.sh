@@ -52,7 +52,8 @@ rota() {
 # dump PART PROGRAM
 dump() {
     # Ids are local to one list, and only the classes of custom loaders need them.
-    sed '/ source: /d; s/ id: [0-9]*$//' "$1".*.classes | awk '!seen[$0]++' > "$1.list"
+    # A lambda of one of picocli's Java 5 interfaces would keep all their implementations out of the archive.
+    sed '/ source: /d; /^@lambda-proxy.*Lpicocli/d; s/ id: [0-9]*$//' "$1".*.classes | awk '!seen[$0]++' > "$1.list"
     ROTA_JAVA_OPTS="-Xshare:dump -XX:SharedClassListFile=$1.list -XX:SharedArchiveFile=$1.jsa -Xmx256m -XX:MaxMetaspaceSize=256m" \
         "$bin/$2" > "dump-$1.log" 2>&1
     chmod 0644 "$1.jsa"
@@ -60,7 +61,20 @@ dump() {
     mv -f "$1.jsa" "$tree/${homes/PART/$1}/rota-$1.jsa"
 }
 
+# Named after its jar, so that the launcher cannot combine it with another version of Netty.
+unpack_tls_library() {
+    local home=$tree/${homes/PART/cli} jar library
+    jar=$(find "$home/" -maxdepth 2 -name 'grpc-netty-shaded-*.jar' | sort -V | tail -n 1)
+    library=META-INF/native/libio_grpc_netty_shaded_netty_tcnative_linux_$(uname -m | sed s/aarch64/aarch_64/).so
+    "${JAVA_HOME:+$JAVA_HOME/bin/}jar" --extract --file "$jar" "$library"
+    rm -rf "$home/native"
+    if [ -f "$library" ]; then
+        install -D -m 0644 -t "$home/native/${jar##*/}.d" "$library"
+    fi
+}
+
 cd "$work"
+unpack_tls_library
 for part in agent cli coordinator; do
     rm -f "$tree/${homes/PART/$part}/rota-$part.jsa"
 done
@@ -115,13 +129,15 @@ tls: {ca: "$work/n1/ca.pem", cert: "$work/n1/cert.pem", key: "$work/n1/key.pem"}
 recipe: idle
 recipes: "$work/recipes"
 END
-ROTA_JAVA_OPTS=$(recording agent.run) "$bin/rota-agent" run --config agent.yaml > agent.log 2>&1 &
+ROTA_JAVA_OPTS=$(recording agent.run) "$bin/rota-agent" run --config "$work/agent.yaml" > agent.log 2>&1 &
 agent=$!
 rota releases add idle 1.1 --file release.tar.gz
 await_line "$agent" agent.log 'connected to .*, term'
 rota plan idle --to 1.1
 rota apply "$(sed -n 's/.*rota apply \([0-9a-f]*\).*/\1/p' cli.log | tail -n 1)" --wait
 rota status
+# Only to load the command: it is refused, because the cluster runs this version.
+rota upgrade idle --to 1.1 --yes || true
 rota nodes idle --output json
 kill "$agent" "$coordinator"
 wait "$agent" || [ $? = 143 ]

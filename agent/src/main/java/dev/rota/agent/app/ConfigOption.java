@@ -19,6 +19,10 @@ final class ConfigOption {
     @SuppressWarnings("NullAway.Init") // set by picocli before anything is called
     ConfigOption() {}
 
+    ConfigOption(Path file) {
+        this.file = file;
+    }
+
     Settings load() {
         return SettingsLoader.load(file, new HostChecks(Clock.systemUTC()));
     }

@@ -17,20 +17,17 @@ import java.time.ZoneId;
 import java.util.List;
 import java.util.Objects;
 import java.util.UUID;
-import java.util.logging.Level;
-import java.util.logging.Logger;
 
 /** Starts {@code rota}. */
 public final class Main {
-    /** Held so that its level is not forgotten. */
-    private static final Logger ROOT_LOGGER = Logger.getLogger("");
-
     private Main() {}
 
     public static void main(String[] arguments) {
-        boolean verbose = List.of(arguments).contains("--verbose");
-        // libraries log what the command reports in its own words
-        ROOT_LOGGER.setLevel(verbose ? Level.INFO : Level.OFF);
+        if (!List.of(arguments).contains("--verbose")) {
+            // Libraries log what the command reports in its own words.
+            System.setProperty("java.util.logging.config.class", SilentLogging.class.getName());
+        }
+        Preloader preloader = Preloader.start(arguments);
         SystemPacer pacer = new SystemPacer();
         Session session = new Session(
                 new Input(
@@ -41,7 +38,7 @@ public final class Main {
                 Terminals.standardOutput(System.getProperty("rota.terminal")),
                 System.getenv(),
                 Path.of(System.getProperty("user.home")),
-                new NettyClientFactory(pacer),
+                new NettyClientFactory(pacer, preloader::awaitLibraries),
                 Clock.system(ZoneId.systemDefault()),
                 pacer,
                 () -> UUID.randomUUID().toString(),
@@ -49,6 +46,7 @@ public final class Main {
         int exitCode = Rota.run(session, version(), arguments);
         session.out().flush();
         session.err().flush();
+        preloader.awaitLibraries();
         System.exit(exitCode);
     }
 

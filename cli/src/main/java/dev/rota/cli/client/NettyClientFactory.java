@@ -20,8 +20,6 @@ import java.util.concurrent.TimeUnit;
 
 /** Creates clients that use mutual TLS 1.3, and never a proxy. */
 public final class NettyClientFactory implements ClientFactory {
-    private final Pacer pacer;
-
     private static final Duration CONNECT_LIMIT = Duration.ofSeconds(5);
     /** A coordinator that is gone without a word is noticed within about this time and the next constant together. */
     private static final Duration KEEP_ALIVE = Duration.ofSeconds(10);
@@ -31,9 +29,24 @@ public final class NettyClientFactory implements ClientFactory {
     /** A list of thousands of nodes, or a rollout with all their steps, is one message. */
     private static final int LARGEST_MESSAGE = 64 * 1024 * 1024;
 
+    private final Pacer pacer;
+    private final Runnable awaitLibraries;
+
     /** {@code pacer} waits while there is no leader. */
     public NettyClientFactory(Pacer pacer) {
+        this(pacer, () -> {});
+    }
+
+    /** {@code awaitLibraries} returns once no other thread is in {@link #loadLibraries}. */
+    public NettyClientFactory(Pacer pacer, Runnable awaitLibraries) {
         this.pacer = pacer;
+        this.awaitLibraries = awaitLibraries;
+    }
+
+    /** Initializes the TLS library and the transport ahead of the first connection, without using the network. */
+    public static void loadLibraries() {
+        var unusedTls = GrpcSslContexts.forClient();
+        var unusedChannel = NettyChannelBuilder.forAddress("localhost", 1);
     }
 
     @Override
@@ -65,13 +78,16 @@ public final class NettyClientFactory implements ClientFactory {
                 .build();
     }
 
-    private static SslContext tls(ConnectionSettings target) {
+    private SslContext tls(ConnectionSettings target) {
         ClientCredentials identity = ClientCredentials.in(target.identity());
         try {
             TlsCredentials credentials = identity.read();
+            awaitLibraries.run();
             return GrpcSslContexts.configure(
                             GrpcSslContexts.forClient(), OpenSsl.isAvailable() ? SslProvider.OPENSSL : SslProvider.JDK)
                     .protocols("TLSv1.3")
+                    // Netty passes the key through a key store in memory. PKCS12 would derive a password key twice.
+                    .keyStoreType("JKS")
                     .trustManager(credentials.authorities())
                     .keyManager(credentials.key(), credentials.chain())
                     .build();

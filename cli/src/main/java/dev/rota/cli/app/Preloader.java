@@ -1,0 +1,58 @@
+package dev.rota.cli.app;
+
+import com.google.common.util.concurrent.Uninterruptibles;
+import dev.rota.cli.client.NettyClientFactory;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.CountDownLatch;
+
+/** Initializes what a call to a coordinator needs on a second thread, while the main thread parses the command line. */
+final class Preloader implements Runnable {
+    /** They open no {@code OperatorClient}. */
+    private static final Set<String> OTHER_COMMANDS = Set.of("help", "completion", "recipes", "join", "--version", "-V");
+
+    /** The JDK parses its public CAs in the middle of the first handshake, although it trusts only the identity's CA. */
+    private static final String PUBLIC_AUTHORITIES = "sun.security.util.AnchorCertificates";
+
+    private final CountDownLatch libraries;
+
+    private Preloader(boolean remote) {
+        libraries = new CountDownLatch(remote ? 1 : 0);
+    }
+
+    /** Starts loading, unless the command line is known not to need it. */
+    static Preloader start(String... arguments) {
+        boolean remote = arguments.length > 0
+                && !OTHER_COMMANDS.contains(arguments[0])
+                && !List.of(arguments).contains("--help");
+        Preloader preloader = new Preloader(remote);
+        if (remote) {
+            Thread thread = new Thread(preloader, "rota-preload");
+            thread.setDaemon(true);
+            thread.start();
+        }
+        return preloader;
+    }
+
+    /**
+     * Must be called before Netty is used, because its static initializers are cyclic and two threads could deadlock in them, and
+     * before the exit, which could otherwise leave a half-unpacked native library in the temporary directory.
+     */
+    void awaitLibraries() {
+        Uninterruptibles.awaitUninterruptibly(libraries);
+    }
+
+    @Override
+    public void run() {
+        try {
+            NettyClientFactory.loadLibraries();
+        } finally {
+            libraries.countDown();
+        }
+        try {
+            Class.forName(PUBLIC_AUTHORITIES);
+        } catch (ClassNotFoundException e) {
+            // This JDK has nothing to preload.
+        }
+    }
+}
