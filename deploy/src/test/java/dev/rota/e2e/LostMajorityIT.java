@@ -87,13 +87,13 @@ class LostMajorityIT {
             coordinators.kill("c3");
             assertThat(runbook.run("rota-coordinator recover")).contains("Voters: c1, c2, c3", "Nothing was changed");
             assertThat(runbook.run("rota-coordinator recover")).contains("now the only voter", "rollout shop-1");
-            runbook.systemctl("start");
-            coordinators.start("c3");
             runbook.set("BACKUP", backup);
             runbook.run("tar");
             runbook.run("chown");
             assertThat(coordinators.data("c3").resolve("ca/ca-key.pem"))
                     .hasSameBinaryContentAs(coordinators.data("c1").resolve("ca/ca-key.pem"));
+            runbook.systemctl("start");
+            coordinators.start("c3");
             rota.awaitServing();
             runbook.run("rota hold --release");
 

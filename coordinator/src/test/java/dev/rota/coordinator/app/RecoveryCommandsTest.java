@@ -98,6 +98,9 @@ class RecoveryCommandsTest {
         CoordinatorState state = serve(fresh("data"));
         assertThat(state.notes("sample")).extracting(NoteRef::path).containsExactly("committed.md", "uncommitted.md");
         assertThat(state.calendar().globalPause().orElseThrow().reason()).startsWith("restored from a backup of 2");
+        assertThat(state.registry().audit().events().values())
+                .extracting(event -> event.request().action())
+                .containsExactly("restore-coordinator");
         assertThat(out.toString()).contains(file() + ": verified", "revocations", "audit events", "join tokens");
     }
 

@@ -84,7 +84,7 @@ public final class RecoverCommand implements Callable<Integer> {
         peers.requireStopped(config);
         Instant now = Instant.now();
         JournalState state =
-                RecoveryHold.apply(latest, "rota-coordinator recover", "recovered from a lost majority", now);
+                RecoveryHold.apply(latest, "recover", config.name(), "recovered from a lost majority", now);
         Generation generation = Generation.after(roster.cluster(), journal.term(), journal.last(), now);
         Path copy = config.data().resolve("journal.before-" + generation.number());
         keep(path, copy);

@@ -1,7 +1,10 @@
 package dev.rota.coordinator.app.recovery;
 
+import dev.rota.coordinator.codec.FeatureLevel;
 import dev.rota.coordinator.codec.JournalState;
 import dev.rota.coordinator.domain.access.Access;
+import dev.rota.coordinator.domain.audit.AuditEvent;
+import dev.rota.coordinator.domain.audit.AuditLog;
 import dev.rota.coordinator.domain.calendar.GlobalPause;
 import dev.rota.coordinator.ledger.CoordinatorState;
 import dev.rota.coordinator.ledger.CoordinatorStateMachine;
@@ -14,20 +17,25 @@ import dev.rota.coordinator.rollout.state.RolloutStatus;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
+import java.util.UUID;
 
 /**
  * Makes a state that may be outdated safe to serve. Nothing starts until an operator releases the global hold, and each
  * running rollout must also be resumed. A turn in progress continues only if the agents' histories match the rollout.
  */
 final class RecoveryHold {
+    private static final String PROGRAM = "rota-coordinator ";
+
     private RecoveryHold() {}
 
-    static JournalState apply(JournalState before, String by, String cause, Instant time) {
+    /** Applies the hold for a command of this program, which {@code cause} describes to operators. */
+    static JournalState apply(JournalState before, String command, String coordinator, String cause, Instant time) {
+        String by = PROGRAM + command;
         Instant now = time.truncatedTo(ChronoUnit.MILLIS);
         String earlier = before.state()
                 .calendar()
                 .globalPause()
-                .filter(pause -> !pause.by().startsWith("rota-coordinator "))
+                .filter(pause -> !pause.by().startsWith(PROGRAM))
                 .map(pause -> "; before that, " + pause.sentence())
                 .orElse("");
         JournalState state = decide(before, new Entry.AllHeld("", new GlobalPause(cause + earlier, by, now)));
@@ -39,15 +47,34 @@ final class RecoveryHold {
             }
         }
         // A replacement may have a lost coordinator's name and another address.
-        for (String coordinator : before.state().coordinators().keySet()) {
-            state = decide(state, new Entry.CoordinatorDeclared("", coordinator, ""));
+        for (String name : before.state().coordinators().keySet()) {
+            state = decide(state, new Entry.CoordinatorDeclared("", name, ""));
         }
-        // A token that was used later would otherwise work a second time.
+        if (state.featureLevel() < FeatureLevel.OUTCOMES) {
+            return state;
+        }
         Registry registry = state.state().registry();
-        Access access = registry.access();
-        return access.tokens().isEmpty()
-                ? state
-                : decide(state, new Entry.RegistryChanged("", "", registry.with(access.withoutTokens(token -> true))));
+        AuditLog audit = registry.audit()
+                .with(List.of(event(command, coordinator, cause, now)))
+                .orElse(registry.audit());
+        // A token that was used later would otherwise work a second time.
+        Access access = registry.access().withoutTokens(token -> true);
+        return decide(state, new Entry.RegistryChanged("", "", registry.with(audit).with(access)));
+    }
+
+    /** Marks the gap in the audit log. */
+    private static AuditEvent event(String command, String coordinator, String cause, Instant now) {
+        return new AuditEvent(
+                UUID.randomUUID().toString(),
+                0,
+                0,
+                now,
+                now,
+                1,
+                new AuditEvent.Origin(System.getProperty("user.name"), AuditEvent.Origin.AUTOMATIC, "host", coordinator),
+                new AuditEvent.Request(command + "-coordinator", cause, ""),
+                new AuditEvent.Target(List.of(), "", coordinator),
+                AuditEvent.Result.DONE);
     }
 
     private static JournalState decide(JournalState state, Entry entry) {

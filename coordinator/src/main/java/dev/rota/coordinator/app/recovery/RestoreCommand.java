@@ -57,7 +57,7 @@ public final class RestoreCommand implements Callable<Integer> {
         peers.requireStopped(config);
         Instant now = Instant.now();
         JournalState state = RecoveryHold.apply(
-                backup.state(), "rota-coordinator restore", "restored from a backup of " + manifest.createdAt(), now);
+                backup.state(), "restore", config.name(), "restored from a backup of " + manifest.createdAt(), now);
         Generation generation = Generation.after(manifest.cluster(), manifest.term(), manifest.index(), now);
         restoration.run(generation, state.snapshot());
 
