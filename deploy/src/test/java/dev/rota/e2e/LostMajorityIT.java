@@ -58,9 +58,9 @@ class LostMajorityIT {
         }
     }
 
-    /** The coordinators run {@code before} until the recovery, and the lost ones return with it. */
+    /** Agents and coordinators start with version {@code before}, and the lost coordinators return with it. */
     private void follow(Path before) throws IOException, InterruptedException, Unavailable {
-        linkRepository();
+        linkRepository(before);
         install(before);
         try (Stage stage = new Stage(installed, directory, "sample", 2, Optional.empty(), 3, Network.LOOPBACK)) {
             Installation rota = stage.rota();
@@ -156,16 +156,15 @@ class LostMajorityIT {
                 .orElse("");
     }
 
-    private void linkRepository() throws IOException {
+    private void linkRepository(Path agents) throws IOException {
         Path bin = Files.createDirectories(installed.resolve("deploy/bin"));
         try (Stream<Path> entries = Files.list(current.resolve("deploy"))) {
             for (Path entry : entries.filter(e -> !e.endsWith("bin")).toList()) {
                 Files.createSymbolicLink(installed.resolve("deploy").resolve(entry.getFileName()), entry);
             }
         }
-        for (String program : List.of("rota", "rota-agent")) {
-            Files.createSymbolicLink(bin.resolve(program), current.resolve("deploy/bin/" + program));
-        }
+        Files.createSymbolicLink(bin.resolve("rota"), current.resolve("deploy/bin/rota"));
+        Files.createSymbolicLink(bin.resolve("rota-agent"), agents.resolve("deploy/bin/rota-agent"));
     }
 
     private void install(Path version) throws IOException {
