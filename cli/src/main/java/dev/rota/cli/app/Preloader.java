@@ -8,8 +8,8 @@ import java.util.concurrent.CountDownLatch;
 
 /** Initializes what a call to a coordinator needs on a second thread, while the main thread parses the command line. */
 final class Preloader implements Runnable {
-    /** They open no {@code OperatorClient}. */
-    private static final Set<String> OTHER_COMMANDS = Set.of("help", "completion", "recipes", "join", "--version", "-V");
+    /** They need no Netty, or use it without {@link NettyClientFactory} and so would not wait for this thread. */
+    private static final Set<String> OTHER_COMMANDS = Set.of("help", "completion", "recipes", "join");
 
     /** The JDK parses its public CAs in the middle of the first handshake, although it trusts only the identity's CA. */
     private static final String PUBLIC_AUTHORITIES = "sun.security.util.AnchorCertificates";
@@ -20,9 +20,11 @@ final class Preloader implements Runnable {
         libraries = new CountDownLatch(remote ? 1 : 0);
     }
 
-    /** Starts loading, unless the command line is known not to need it. */
+    /** Starts loading if the command line begins with a command that needs it. */
     static Preloader start(String... arguments) {
         boolean remote = arguments.length > 0
+                && !arguments[0].startsWith("-")
+                && !arguments[0].startsWith("@")
                 && !OTHER_COMMANDS.contains(arguments[0])
                 && !List.of(arguments).contains("--help");
         Preloader preloader = new Preloader(remote);
