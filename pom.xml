@@ -305,6 +305,8 @@
           <compilerArgs>
             <arg>-Xlint:all,-processing,-serial,-classfile</arg>
             <arg>-Werror</arg>
+            <!-- With invokedynamic, each string concatenation generates code on first use, which slows short commands. -->
+            <arg>-XDstringConcat=inline</arg>
           </compilerArgs>
         </configuration>
       </plugin>

@@ -3,6 +3,8 @@ package dev.rota.agent.app;
 import dev.rota.contract.yaml.ConfigException;
 import dev.rota.enrollment.EnrollmentException;
 import dev.rota.input.CommandLines;
+import dev.rota.input.UserPaths;
+import java.io.IOException;
 import java.io.OutputStreamWriter;
 import java.io.PrintStream;
 import java.io.PrintWriter;
@@ -50,6 +52,14 @@ public final class RotaAgent implements Runnable {
 
     /** Runs the program with its output going to these writers; returns the exit code. */
     static int run(String[] args, PrintWriter out, PrintWriter err) {
+        // The service's command line is not given to picocli, whose classes would stay in memory.
+        if (args.length == 3 && args[0].equals("run") && args[1].equals("--config") && args[2].startsWith("/")) {
+            try {
+                return RunCommand.serve(new ConfigOption(UserPaths.of(args[2])), false);
+            } catch (IOException | InterruptedException | RuntimeException e) {
+                return report(e, err, false);
+            }
+        }
         CommandLine program =
                 new CommandLine(new RotaAgent()).setOut(out).setErr(err).setExecutionExceptionHandler(new Faults());
         return CommandLines.execute(program, args);
@@ -61,27 +71,30 @@ public final class RotaAgent implements Runnable {
     }
 
     /** Tells users what is wrong; only {@code --verbose} shows where it comes from. */
+    private static int report(Exception e, PrintWriter err, boolean verbose) {
+        if (e instanceof ConfigException) {
+            err.println(e.getMessage());
+        } else {
+            new RedactedOutput(err)
+                    .println("error: " + Optional.ofNullable(e.getMessage()).orElse(e.toString()));
+        }
+        if (verbose) {
+            StringWriter trace = new StringWriter();
+            e.printStackTrace(new PrintWriter(trace));
+            new RedactedOutput(err).println(trace.toString().stripTrailing());
+        }
+        boolean refused = e instanceof EnrollmentException failure && failure.reason() != EnrollmentException.Reason.UNREACHABLE;
+        return (refused || e instanceof ConfigException || e instanceof InvalidPathException
+                        ? ExitCode.USAGE
+                        : ExitCode.INTERNAL)
+                .code();
+    }
+
     private static final class Faults implements IExecutionExceptionHandler {
         @Override
         public int handleExecutionException(Exception e, CommandLine command, ParseResult parsed) {
-            PrintWriter err = command.getErr();
-            if (e instanceof ConfigException) {
-                err.println(e.getMessage());
-            } else {
-                new RedactedOutput(err)
-                        .println("error: " + Optional.ofNullable(e.getMessage()).orElse(e.toString()));
-            }
             RotaAgent root = command.getCommandSpec().root().commandLine().getCommand();
-            if (root.verbose) {
-                StringWriter trace = new StringWriter();
-                e.printStackTrace(new PrintWriter(trace));
-                new RedactedOutput(err).println(trace.toString().stripTrailing());
-            }
-            boolean refused = e instanceof EnrollmentException failure && failure.reason() != EnrollmentException.Reason.UNREACHABLE;
-            return (refused || e instanceof ConfigException || e instanceof InvalidPathException
-                            ? ExitCode.USAGE
-                            : ExitCode.INTERNAL)
-                    .code();
+            return report(e, command.getErr(), root.verbose);
         }
     }
 

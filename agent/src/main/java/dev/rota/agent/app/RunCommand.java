@@ -28,9 +28,12 @@ final class RunCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws IOException, InterruptedException {
+        return serve(config, spec.commandLine().getParseResult().originalArgs().contains("--verbose"));
+    }
+
+    static int serve(ConfigOption config, boolean verbose) throws IOException, InterruptedException {
         ReloadSignal signal = ReloadSignal.install();
         Settings settings = config.load();
-        boolean verbose = spec.commandLine().getParseResult().originalArgs().contains("--verbose");
         // held, like all of this, until the process ends
         DataLock lock = DataLock.take(settings.data());
         Logging logs = Logging.open(settings.data(), verbose);

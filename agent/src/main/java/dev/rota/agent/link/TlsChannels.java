@@ -75,6 +75,8 @@ public final class TlsChannels implements ChannelFactory, AutoCloseable {
             // the JDK's own TLS is several times slower to connect
             SslProvider provider = OpenSsl.isAvailable() ? SslProvider.OPENSSL : SslProvider.JDK;
             SslContextBuilder builder = SslContextBuilder.forClient()
+                    // Netty passes the key through a key store in memory. PKCS12 would derive a password key twice.
+                    .keyStoreType("JKS")
                     .trustManager(credentials.authorities())
                     .keyManager(credentials.key(), credentials.chain());
             SslContext fresh = GrpcSslContexts.configure(builder, provider)
