@@ -103,7 +103,8 @@ build_tar() {
 list_dependencies() {
     echo "package: listing the libraries"
     (cd "$repo" && maven -q -pl agent,cli,coordinator -am "$sbom_plugin:makeAggregateBom" -DoutputFormat=json \
-        -DoutputDirectory="$1" -DincludeBomSerialNumber=false -DincludeProvidedScope=false -Dcyclonedx.skipAttach)
+        -DoutputDirectory="$1" -DincludeBomSerialNumber=false -DincludeProvidedScope=false -Dcyclonedx.skipAttach) \
+        > "$work/maven.log" 2>&1 || fail "Maven could not list the libraries: $(tail -n 20 "$work/maven.log")"
 }
 
 # Maven knows the libraries and their licences. The tree decides which of them are shipped.

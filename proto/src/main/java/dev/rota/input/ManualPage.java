@@ -29,7 +29,7 @@ final class ManualPage {
         request(".TH %s 1 \"\" \"%s\" \"Rota Manual\""
                 .formatted(escape(spec.name().toUpperCase(Locale.ROOT)), String.join(" ", spec.version())));
         request(".nh\n.ad l\n.SH NAME");
-        text(spec.name() + " - " + summary.lines().findFirst().orElse(""));
+        text(spec.name() + " - " + summary.split("[,.]\\s", 2)[0]);
         request(".SH SYNOPSIS");
         synopsis(program);
         request(".SH DESCRIPTION");

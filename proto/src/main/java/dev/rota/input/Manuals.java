@@ -19,11 +19,13 @@ final class Manuals {
         String completion = AutoComplete.bash(name, program);
         write(share.resolve("man/man1"), name + ".1", ManualPage.of(program));
         write(share.resolve("bash-completion/completions"), name, completion);
-        // zsh runs this file at the first completion. The script only registers itself for later ones.
-        write(
-                share.resolve("zsh/site-functions"),
-                "_" + name,
-                "#compdef %s\n%s\n_bash_complete -o default -F _complete_%s\n".formatted(name, completion, name));
+        write(share.resolve("zsh/site-functions"), "_" + name, zshFunction(name, completion));
+    }
+
+    /** Wraps the script for autoloading, which expands no aliases and must also answer the completion that triggered it. */
+    private static String zshFunction(String name, String script) {
+        return "#compdef %s\n%s\n_bash_complete -o default -F _complete_%s\n"
+                .formatted(name, script.replace("  alias compopt=complete\n", ""), name);
     }
 
     private static void write(Path directory, String name, String text) {
