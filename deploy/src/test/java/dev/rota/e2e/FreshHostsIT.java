@@ -60,7 +60,7 @@ class FreshHostsIT {
                         .isEqualTo("enabled\nca.pem\ncert.pem\nkey.pem");
             }
             assertThat(hosts.sh("c1", "stat -c %U /proc/$(systemctl show --value -p MainPID rota-coordinator)")).isEqualTo("rota");
-            assertThat(hosts.sh("c1", "rota doctor && rota identities list")).containsPattern("n3 +agent +valid");
+            assertThat(hosts.sh("c1", "rota doctor && rota identities list")).containsPattern("n3 +agent +- +valid");
         }
     }
 

@@ -39,7 +39,7 @@ class JoinIT {
             installed: /nonexistent
             health: [{run: ["true"]}]
             phases:
-              stop: {do: [{run: [sh, -c, 'echo stopping; while [ -e "$PWD/version" ]; do sleep 0.2; done']}]}
+              stop: {do: [{run: [sh, -c, ' while [ -e "$PWD/version" ]; do sleep 0.2; done']}]}
               install: {do: [{run: ["true"]}]}
               start: {do: [{run: ["true"]}]}
             END
@@ -68,10 +68,9 @@ class JoinIT {
                 join=$(rota tokens create --operator ops --role operator)
                 $join --identity ops
                 exits 8 $join --identity again
-                rota restart idle --apply --mode full-stop --identity ops
-                rota logs idle --follow --identity ops >follow.log 2>&1 &
+                rota restart idle --apply --mode full-stop --identity ops >follow.log 2>&1 &
                 follower=$!
-                eventually grep -q stopping follow.log
+                eventually grep -q idle-1 follow.log
                 rota identities revoke ops --reason 'laptop stolen'
                 exits 8 wait "$follower"
                 rota identities list
@@ -113,7 +112,7 @@ class JoinIT {
     private String bash(String script) throws IOException, InterruptedException {
         Files.writeString(dir.resolve("script"), PRELUDE + script);
         Path output = dir.resolve("output");
-        ProcessBuilder builder = new ProcessBuilder("timeout", "240", "bash", "script")
+        ProcessBuilder builder = new ProcessBuilder("timeout", "120", "bash", "script")
                 .directory(dir.toFile())
                 .redirectErrorStream(true)
                 .redirectOutput(output.toFile());
