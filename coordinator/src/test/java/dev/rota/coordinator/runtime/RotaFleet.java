@@ -236,11 +236,11 @@ final class RotaFleet implements AgentLinks, AutoCloseable {
     private ModuleList describe(String node, long request) {
         ModuleList.Builder list = ModuleList.newBuilder().setRequestId(request).setRecipe(Recipes.ROTA);
         if (obstacles.containsKey(node)) {
-            return list.setCode("EXIT_STATUS").addProblems(obstacles.get(node)).build();
+            return list.setCode("EXIT_STATUS").addProblems(obstacles.getOrDefault(node, "")).build();
         }
-        list.addModulesBuilder().setName("package").setInstalled(versions.get(node)).setDetail("deb amd64");
+        list.addModulesBuilder().setName("package").setInstalled(versions.getOrDefault(node, "")).setDetail("deb amd64");
         if (hosted.containsKey(node)) {
-            list.addModulesBuilder().setName("coordinator").setDetail(hosted.get(node));
+            list.addModulesBuilder().setName("coordinator").setDetail(hosted.getOrDefault(node, ""));
         }
         return list.build();
     }

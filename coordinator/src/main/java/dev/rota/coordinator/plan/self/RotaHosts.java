@@ -120,7 +120,7 @@ public final class RotaHosts {
             return refused(
                     RefusalCode.UNSUPPORTED_INSTALLATION,
                     "Rota cannot upgrade itself on " + node + ": " + why + "; " + exclude
-                            + " and upgrade it by hand afterwards");
+                            + " and upgrade it manually afterwards");
         }
         return request.platforms().isEmpty() || request.platforms().contains(found.platform())
                 ? Optional.empty()
@@ -153,7 +153,7 @@ public final class RotaHosts {
                         RefusalCode.UNSUPPORTED_INSTALLATION,
                         coordinator.node() + " must be upgraded before the agents, but no selected node runs it from the"
                                 + " package; add an agent to its host with 'rota-agent join --recipe rota', or upgrade"
-                                + " it by hand first")
+                                + " it manually first")
                 : Optional.empty();
     }
 

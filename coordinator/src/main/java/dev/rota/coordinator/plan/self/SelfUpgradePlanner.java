@@ -132,7 +132,7 @@ public final class SelfUpgradePlanner {
         }
         return List.of("with " + (hosts.voters() == 1 ? "one coordinator" : "two coordinators")
                 + ", Rota is unavailable while a coordinator restarts; if the new version does not start, it stays"
-                + " unavailable until that host is repaired by hand");
+                + " unavailable until that host is repaired manually");
     }
 
     private static PlannedHop hop(Version from, Release release) {

@@ -90,7 +90,7 @@ public final class SelfUpgradePlans {
                     Refusal.Kind.REFUSED,
                     RefusalCode.FEATURE_LEVEL,
                     "a self-upgrade needs feature level " + FeatureLevel.OUTCOMES + ", and the coordinators are at level "
-                            + members.featureLevel() + "; upgrade them by hand first");
+                            + members.featureLevel() + "; upgrade them manually first");
         }
         if (state.get().inventory().cluster(Operation.SelfUpgrade.CLUSTER).isPresent()) {
             throw new Refusal(
