@@ -80,6 +80,7 @@ class SecretsIT {
             "rollouts show CLUSTER",
             "rollouts report CLUSTER",
             "doctor",
+            "audit",
             "notifications");
 
     private final StringBuilder shown = new StringBuilder();
