@@ -4,7 +4,7 @@
 #
 # deploy/bench.sh targets [--package DIR] [DIRECTORY]
 #   `rota status` against `java -version`, an agent's memory, and the first no-op rollout of 10 real agents against Ansible, which must be
-#   installed; takes about 90 seconds and exits with 3 if a target is missed. --package measures an unpacked package instead of deploy/bin.
+#   installed; takes about a minute and exits with 3 if a target is missed. --package measures an unpacked package instead of deploy/bin.
 #   "steps" is another name for it.
 # deploy/bench.sh [commits|notes|windows|agents|scale|failover|all] [DIRECTORY]
 #   commits    commits to the journal, compared with plain synced writes
