@@ -25,7 +25,7 @@ class FreshHostsIT {
     private static final List<String> NODES = List.of("n1", "n2", "n3");
 
     @Test
-    void theReadmeLeadsToAnUpgradedEjabberd(@TempDir Path directory) throws Exception {
+    void theReadmeLeadsToAnUpgradedEjabberd(@TempDir Path directory) throws IOException, InterruptedException {
         Path deb = RotaPackages.deb();
         List<String> all = List.of("n1", "n2", "n3", "c1");
         try (SystemdHosts hosts = new SystemdHosts(new Site(REPOSITORY, directory, 3, new Ports(), new Processes(directory)), all)) {

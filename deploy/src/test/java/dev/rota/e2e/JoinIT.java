@@ -49,7 +49,7 @@ class JoinIT {
     Path dir;
 
     @Test
-    void nodesAndOperatorsJoinAndCanBeLockedOut() throws Exception {
+    void nodesAndOperatorsJoinAndCanBeLockedOut() throws IOException, InterruptedException {
         String output = bash("""
                 rota-coordinator init --data data --config c.yaml --address 127.0.0.1 --listen "127.0.0.1:$PORT"
                 exits 1 rota-coordinator init --data data --config c.yaml
@@ -84,7 +84,7 @@ class JoinIT {
     }
 
     @Test
-    void oldCertificatesRenewThemselves() throws Exception {
+    void oldCertificatesRenewThemselves() throws IOException, InterruptedException {
         Authority old = Authority.init(dir.resolve("data/ca"), "c1", () -> Instant.now().minus(Duration.ofDays(300)));
         old.issueCoordinator("c1", List.of("127.0.0.1")).writeTo(dir.resolve("data/tls"));
         old.issueAgent("n1").writeTo(dir.resolve("n1"));

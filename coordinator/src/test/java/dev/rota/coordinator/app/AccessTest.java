@@ -63,6 +63,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.UUID;
@@ -90,7 +91,7 @@ class AccessTest {
     private String fingerprint;
 
     @BeforeAll
-    void start(@TempDir Path temporary) throws Exception {
+    void start(@TempDir Path temporary) throws IOException, InterruptedException {
         directory = temporary;
         Authority authority = Authority.init(directory.resolve("c1/ca"), "c1", () -> Instant.now().minus(Duration.ofDays(400)));
         fingerprint = RotaCertificates.fingerprint(List.of(authority.certificate()));
@@ -114,7 +115,7 @@ class AccessTest {
     }
 
     @Test
-    void aTokenAdmitsOneNodeOnce() throws Exception {
+    void aTokenAdmitsOneNodeOnce() throws IOException, InterruptedException {
         String token = token(CreateTokenRequest.newBuilder().setCluster("shop").setZone("b"));
 
         IssuedCertificate issued = join(token, "s1", "s1");
@@ -132,7 +133,7 @@ class AccessTest {
     }
 
     @Test
-    void anEnrolmentWhoseReplyWasLostCanBeRepeated() throws Exception {
+    void anEnrolmentWhoseReplyWasLostCanBeRepeated() throws IOException, InterruptedException {
         String token = token(CreateTokenRequest.newBuilder().setNode("n1"));
         Files.createDirectories(files("lost").certificate().resolve("in-the-way"));
         assertThatThrownBy(() -> join(token, "", "lost")).isInstanceOf(FileSystemException.class);
@@ -143,7 +144,7 @@ class AccessTest {
     }
 
     @Test
-    void wrongExpiredAndDeletedTokensAreDenied() throws Exception {
+    void wrongExpiredAndDeletedTokensAreDenied() throws IOException, InterruptedException {
         assertRefused(() -> join("rota_wrong", "x1", "x1"), EnrollmentException.Reason.DENIED, "unknown");
 
         String expiring = token(CreateTokenRequest.newBuilder().setLifetimeSeconds(1));
@@ -158,7 +159,7 @@ class AccessTest {
     }
 
     @Test
-    void aRefusalLeavesTheTokenValid() throws Exception {
+    void aRefusalLeavesTheTokenValid() throws IOException, InterruptedException {
         join(token(CreateTokenRequest.newBuilder().setCluster("taken")), "t1", "t1");
         String token = token(CreateTokenRequest.newBuilder().setCluster("taken"));
 
@@ -172,9 +173,9 @@ class AccessTest {
     }
 
     @Test
-    void theTokenIsNotSentToAnAddressThatTheCertificateLacks() throws Exception {
+    void theTokenIsNotSentToAnAddressThatTheCertificateLacks() throws IOException, InterruptedException {
         String token = token(CreateTokenRequest.newBuilder().setOperator("far").setRole("viewer"));
-        Enrollment enrollment = Enrollment.with(List.of(addresses.get("c1").replace("127.0.0.1", "localhost")), fingerprint);
+        Enrollment enrollment = Enrollment.with(List.of(all().get(0).replace("127.0.0.1", "localhost")), fingerprint);
 
         assertRefused(() -> enrollment.enroll(token, Optional.empty(), files("far")), EnrollmentException.Reason.UNREACHABLE, "localhost");
 
@@ -182,7 +183,7 @@ class AccessTest {
     }
 
     @Test
-    void doctorAndNotificationsWarnUntilAnotherLeaderRenews() throws Exception {
+    void doctorAndNotificationsWarnUntilAnotherLeaderRenews() throws IOException, InterruptedException {
         issuer(340).issueOperator("old", Role.VIEWER).writeTo(directory.resolve("old"));
         identity("old", "old");
         await().atMost(PATIENCE).until(() -> identity("root", "old").equals("expiring"));
@@ -200,7 +201,7 @@ class AccessTest {
     }
 
     @Test
-    void aRevocationHoldsOnEveryCoordinatorAndAfterAFailover() throws Exception {
+    void aRevocationHoldsOnEveryCoordinatorAndAfterAFailover() throws IOException, InterruptedException {
         issuer(0).issueOperator("gone", Role.ADMIN).writeTo(directory.resolve("gone"));
         String theirs = token("gone", CreateTokenRequest.newBuilder().setOperator("accomplice").setRole("admin"));
         revoke("gone");
@@ -226,9 +227,9 @@ class AccessTest {
     }
 
     @Test
-    void aRevocationEndsTheStreamOfAnAgent() throws Exception {
+    void aRevocationEndsTheStreamOfAnAgent() throws IOException, InterruptedException {
         issuer(0).issueAgent("n2").writeTo(directory.resolve("n2"));
-        ManagedChannel channel = channel("n2", addresses.get(coordinators().getLeaderName()));
+        ManagedChannel channel = channel("n2", Objects.requireNonNull(addresses.get(coordinators().getLeaderName())));
         try {
             StreamRecorder<CoordinatorMessage> received = StreamRecorder.create();
             AgentLinkGrpc.newStub(channel).connect(received).onNext(AgentMessage.newBuilder()
@@ -248,19 +249,19 @@ class AccessTest {
     }
 
     @Test
-    void aCertificateThatWasNeverUsedCanBeRevoked() throws Exception {
+    void aCertificateThatWasNeverUsedCanBeRevoked() throws IOException, InterruptedException {
         issuer(1).issueOperator("unused", Role.VIEWER).writeTo(directory.resolve("unused"));
         revoke("unused");
         assertRefused(() -> identity("unused", "unused"), EnrollmentException.Reason.DENIED, "was revoked");
     }
 
-    private boolean connected(String node) throws Exception {
+    private boolean connected(String node) throws IOException, InterruptedException {
         return as("root", c -> OperatorGrpc.newBlockingStub(c).listNodes(ListNodesRequest.getDefaultInstance()))
                 .getNodesList().stream().anyMatch(n -> n.getName().equals(node) && n.getConnected());
     }
 
     private void without(String coordinator, Executable work) {
-        running.remove(coordinator).close();
+        Objects.requireNonNull(running.remove(coordinator)).close();
         try {
             assertDoesNotThrow(work);
         } finally {
@@ -275,30 +276,30 @@ class AccessTest {
         assertThat(refusal.reason()).isEqualTo(reason);
     }
 
-    private void revoke(String name) throws Exception {
+    private void revoke(String name) throws IOException, InterruptedException {
         as("root", c -> AccessControlGrpc.newBlockingStub(c).revokeIdentity(
                 RevokeIdentityRequest.newBuilder().setRequestId("revoke-" + name).setName(name).setReason("test").build()));
     }
 
-    private String identity(String caller, String name) throws Exception {
+    private String identity(String caller, String name) throws IOException, InterruptedException {
         return as(caller, c -> AccessControlGrpc.newBlockingStub(c).listIdentities(ListIdentitiesRequest.getDefaultInstance()))
                 .getIdentitiesList().stream().filter(i -> i.getName().equals(name)).map(KnownIdentity::getState).findFirst().orElse("");
     }
 
-    private List<String> expiryWarnings() throws Exception {
+    private List<String> expiryWarnings() throws IOException, InterruptedException {
         return as("root", c -> OperatorGrpc.newBlockingStub(c).diagnose(DiagnoseRequest.getDefaultInstance()))
                 .getProblemsList().stream().filter(p -> p.getCode().equals("CERTIFICATE_EXPIRY")).map(Problem::getSentence).toList();
     }
 
-    private CoordinatorList coordinators() throws Exception {
+    private CoordinatorList coordinators() throws IOException, InterruptedException {
         return as("root", c -> OperatorGrpc.newBlockingStub(c).listCoordinators(ListCoordinatorsRequest.getDefaultInstance()));
     }
 
-    private String token(CreateTokenRequest.Builder request) throws Exception {
+    private String token(CreateTokenRequest.Builder request) throws IOException, InterruptedException {
         return token("root", request);
     }
 
-    private String token(String admin, CreateTokenRequest.Builder request) throws Exception {
+    private String token(String admin, CreateTokenRequest.Builder request) throws IOException, InterruptedException {
         String token = UUID.randomUUID().toString();
         request.setRequestId(UUID.randomUUID().toString())
                 .setTokenSha256(Digest.sha256(token))
@@ -308,17 +309,17 @@ class AccessTest {
         return token;
     }
 
-    private String state(String token) throws Exception {
+    private String state(String token) throws IOException, InterruptedException {
         return as("root", c -> AccessControlGrpc.newBlockingStub(c).listTokens(ListTokensRequest.getDefaultInstance()))
                 .getTokensList().stream().filter(t -> Digest.sha256(token).startsWith(t.getId())).map(Token::getState).findFirst().orElseThrow();
     }
 
-    private IssuedCertificate join(String token, String node, String identity) throws Exception {
+    private IssuedCertificate join(String token, String node, String identity) throws IOException, InterruptedException {
         return Enrollment.with(List.of(addresses.get("c3")), fingerprint)
                 .enroll(token, Optional.of(JoiningNode.newBuilder().setName(node).setRecipe("sample").build()), files(identity));
     }
 
-    private <T> T as(String identity, Function<Channel, T> call) throws Exception {
+    private <T> T as(String identity, Function<Channel, T> call) throws IOException, InterruptedException {
         return LeaderCalls.call(all(), address -> channel(identity, address), call);
     }
 

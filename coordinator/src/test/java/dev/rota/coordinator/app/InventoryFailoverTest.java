@@ -47,6 +47,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
@@ -75,7 +76,7 @@ class InventoryFailoverTest {
     private final StringBuilder members = new StringBuilder("coordinators:\n");
 
     @BeforeEach
-    void start() throws Exception {
+    void start() throws ExecutionException, IOException, InterruptedException {
         Authority authority = Authority.init(directory.resolve("ca"), "c1", Instant::now);
         authority.issueOperator("ada", Role.ADMIN).writeTo(directory.resolve("ada"));
         authority.issueOperator("otto", Role.OPERATOR).writeTo(directory.resolve("otto"));

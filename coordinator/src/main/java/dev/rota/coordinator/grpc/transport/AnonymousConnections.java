@@ -43,7 +43,7 @@ final class AnonymousConnections extends ServerTransportFilter {
             // From the head of the pipeline: gRPC's handler would wait for calls to end.
             Object unused = channel.eventLoop().schedule(() -> {
                 ChannelHandlerContext head = channel.pipeline().firstContext();
-                return head == null ? channel.close() : head.close();
+                Object unusedToo = head == null ? channel.close() : head.close();
             }, LIFETIME_SECONDS, TimeUnit.SECONDS);
         }
         return attributes;
