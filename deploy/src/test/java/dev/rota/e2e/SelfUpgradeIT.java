@@ -59,7 +59,32 @@ class SelfUpgradeIT {
             done' < /dev/null &> /root/answers &
             """;
 
+    /** The RPM database of a Debian host knows nothing that the package requires, so a stub provides it. */
+    private static final String INSTALL_RPM = """
+            cd /root
+            { printf '%s\\n' 'Name: base' 'Version: 1' 'Release: 1' 'Summary: stub' 'License: MIT'
+              rpm -qp --requires "$1" | sed '/^rpmlib/d; s/^/Provides: /'
+              printf '%s\\n' %description stub %files; } > base.spec
+            rpmbuild --quiet -bb -D '_topdir /root/base' base.spec
+            rpm --install base/RPMS/*/*.rpm "$1"
+            """;
+
+    /** Packages of a version 9.0 whose agent exits at once. */
+    private static final String BROKEN_PACKAGES = """
+            cd /root
+            install -D /bin/false broken/usr/lib/rota/bin/rota-agent
+            printf '%s\\n' 'Name: rota' 'Version: 9.0' 'Release: 1' 'Summary: broken' 'License: MIT' 'AutoReqProv: no' \\
+              %description broken %install 'cp -a /root/broken/usr %{buildroot}' %files /usr/lib/rota > broken.spec
+            rpmbuild --quiet -bb -D '_topdir /root/top' -D '__os_install_post %nil' broken.spec
+            cp top/RPMS/*/rota-9*.rpm /shared/broken.rpm
+            mkdir broken/DEBIAN
+            printf '%s\\n' 'Package: rota' 'Version: 9.0' "Architecture: $(dpkg --print-architecture)" \\
+              'Maintainer: test <test@localhost>' 'Description: broken' > broken/DEBIAN/control
+            dpkg-deb --build broken /shared/broken.deb
+            """;
+
     private final Path directory;
+    private final List<String> rpmHosts = new ArrayList<>();
     private final List<String> coordinators = new ArrayList<>();
     private @Nullable SystemdHosts hosts;
     private String operatorHost = "";
@@ -111,13 +136,26 @@ class SelfUpgradeIT {
 
     @Test
     @Tag("extended")
-    void upgradesASingleCoordinatorBesideTheProduct() throws Exception {
-        install(List.of("h1"), List.of("h1"));
+    void upgradesASingleCoordinatorFromAnRpmAndAnAgentFromADeb() throws Exception {
+        rpmHosts.add("h1");
+        List<String> all = List.of("h1", "n1");
+        install(List.of("h1"), all);
+        String rpm = RotaPackages.share(hosts(), RotaPackages.rpm(NEW));
 
-        String output = rota("self-upgrade --apply --package " + newPackage).orThrow("self-upgrade");
-
+        Processes.Outcome refused = rota("self-upgrade --package " + newPackage);
+        assertThat(refused.exit()).as(refused.output()).isEqualTo(3);
+        assertThat(refused.output()).contains("h1 needs a package for rpm");
+        String output = rota("self-upgrade --apply --package " + newPackage + " --package " + rpm)
+                .orThrow("self-upgrade");
         assertThat(output).contains("with one coordinator");
-        assertUpgraded(List.of("h1"), List.of("h1"));
+        assertUpgraded(all, all);
+
+        hosts().sh("h1", BROKEN_PACKAGES);
+        Processes.Outcome held = rota("self-upgrade --apply --package /shared/broken.deb --package /shared/broken.rpm");
+        assertThat(held.exit()).as(held.output()).isEqualTo(7);
+        assertThat(held.output()).contains("the new rota-agent does not start on this host");
+        rota("rollouts abort self-upgrade").orThrow("abort");
+        assertUpgraded(all, all);
     }
 
     private void assertUpgraded(List<String> all, List<String> products) throws Exception {
@@ -134,7 +172,9 @@ class SelfUpgradeIT {
     }
 
     private String packageVersion(String host) throws Exception {
-        return hosts().sh(host, "dpkg-query -W -f '${Version}' rota");
+        return hosts().sh(
+                        host,
+                        rpmHosts.contains(host) ? "rpm -q --qf '%{VERSION}' rota" : "dpkg-query -W -f '${Version}' rota");
     }
 
     /** Installs and starts Rota 1.0.0. A coordinator's host without the product gets an agent with the recipe {@code rota}. */
@@ -145,13 +185,19 @@ class SelfUpgradeIT {
         Path repository = Path.of(System.getProperty("rota.repository", ".."));
         hosts = new SystemdHosts(new Site(repository, directory, all.size(), new Ports(), new Processes(directory)), all);
         try {
-            hosts.upBare("bookworm");
+            hosts.upBare(rpmHosts.isEmpty() ? "bookworm" : "bookworm-dnf");
         } catch (Unavailable e) {
             abort(String.valueOf(e.getMessage()));
         }
         newPackage = RotaPackages.share(hosts(), RotaPackages.deb(NEW));
-        String oldPackage = RotaPackages.share(hosts(), RotaPackages.deb());
-        onEach(all, host -> hosts().sh(host, "dpkg --force-unsafe-io -i \"$1\"", oldPackage));
+        String deb = RotaPackages.share(hosts(), RotaPackages.deb());
+        onEach(all, host -> {
+            if (rpmHosts.contains(host)) {
+                hosts().sh(host, INSTALL_RPM, RotaPackages.share(hosts(), RotaPackages.rpm()));
+            } else {
+                hosts().sh(host, "dpkg --force-unsafe-io -i \"$1\"", deb);
+            }
+        });
         issueCertificates(all);
 
         String configuration = coordinatorConfiguration(
