@@ -67,10 +67,9 @@ class LostMajorityIT {
             Coordinators coordinators = rota.coordinators();
             Runbook runbook = new Runbook("lost-majority.md", rota, directory);
             stage.bringUp();
-            runbook.shell("rota restart shop --stable 0s --gate-every 200ms --canary 1 --pause-after canary --apply")
-                    .orThrow("restart");
-            await().atMost(Scene.LONG)
-                    .until(() -> Json.text(rota.rollout(), "state").equals("paused"));
+            Processes.Outcome paused =
+                    runbook.shell("rota restart shop --stable 0s --gate-every 200ms --canary 1 --pause-after canary --apply");
+            assertThat(Json.text(rota.rollout(), "state")).as(paused.output()).isEqualTo("paused");
             install(current);
             Path backup = directory.resolve("c1.tar");
             runbook.shell("rota-coordinator backup --config " + runbook.config("c1") + " --out " + backup)
