@@ -31,12 +31,12 @@ public final class PeerMonitor {
         this.clocks = clocks;
     }
 
-    /** Asks the others while a feature level is still to be raised, or is unknown for one of them, or while files are not settled. */
+    /** Asks the others while a feature level is still to be raised, or one of them is not known to support it, or while files are not settled. */
     public void pollFeatureLevels() {
         if (members.featureLevel() < FeatureLevel.SUPPORTED
                 || members.all().stream()
                         .anyMatch(m -> m.connected()
-                                && (members.supportedLevel(m.name()).isEmpty()
+                                && (members.supportedLevel(m.name()).orElse(0) < members.featureLevel()
                                         || !members.clustersAgree(m.name()).orElse(true)
                                         || members.reloadProblems().containsKey(m.name())))) {
             poll();
