@@ -28,7 +28,8 @@ class FreshHostsIT {
     void theReadmeLeadsToAnUpgradedEjabberd(@TempDir Path directory) throws IOException, InterruptedException {
         Path deb = RotaPackages.deb();
         List<String> all = List.of("n1", "n2", "n3", "c1");
-        try (SystemdHosts hosts = new SystemdHosts(new Site(REPOSITORY, directory, 3, new Ports(), new Processes(directory)), all)) {
+        try (SystemdHosts hosts =
+                new SystemdHosts(new Site(REPOSITORY, directory, 3, new Ports(), new Processes(directory)), all)) {
             try {
                 hosts.upBare(PackagedCluster.EJABBERD_23_01);
             } catch (Unavailable e) {
@@ -42,24 +43,31 @@ class FreshHostsIT {
                 hosts.sh(host, "cd /shared; " + readme("apt-get install") + " </dev/null");
             }
 
-            assertThat(hosts.sh("c1", readme("rota-coordinator init"))).contains("Enabled and started rota-coordinator.service");
+            assertThat(hosts.sh("c1", readme("rota-coordinator init")))
+                    .contains("Enabled and started rota-coordinator.service");
             for (String node : NODES) {
                 String join = hosts.sh("c1", readme("rota tokens create") + " 2>/dev/null");
                 assertThat(join).startsWith("rota-agent join ").hasLineCount(1);
-                assertThat(hosts.sh(node, join)).contains("Found ejabberd 23.01", "Joined cluster chat as node " + node);
+                assertThat(hosts.sh(node, join))
+                        .contains("Found ejabberd 23.01", "Joined cluster chat as node " + node);
             }
-            await().atMost(Scene.LONG).until(() -> Json.list(Json.parse(hosts.sh("c1", "rota nodes -o json")), "nodes").asList().stream()
-                    .allMatch(node -> node.getAsJsonObject().get("connected").getAsBoolean()));
+            await().atMost(Scene.LONG)
+                    .until(() -> Json.list(Json.parse(hosts.sh("c1", "rota nodes -o json")), "nodes").asList().stream()
+                            .allMatch(node ->
+                                    node.getAsJsonObject().get("connected").getAsBoolean()));
             Processes.Outcome upgrade = hosts.run("c1", readme("rota upgrade") + " --yes");
 
             assertThat(upgrade.exit()).as(upgrade.output()).isZero();
             for (String node : NODES) {
-                assertThat(hosts.sh(node, "ejabberdctl status; ejabberdctl list_cluster; ejabberdctl registered_users localhost"))
+                assertThat(hosts.sh(
+                                node,
+                                "ejabberdctl status; ejabberdctl list_cluster; ejabberdctl registered_users localhost"))
                         .contains("24.12", "ejabberd@n1", "ejabberd@n2", "ejabberd@n3", "ada");
                 assertThat(hosts.sh(node, "systemctl is-enabled rota-agent; ls /etc/rota/agent-tls"))
                         .isEqualTo("enabled\nca.pem\ncert.pem\nkey.pem");
             }
-            assertThat(hosts.sh("c1", "stat -c %U /proc/$(systemctl show --value -p MainPID rota-coordinator)")).isEqualTo("rota");
+            assertThat(hosts.sh("c1", "stat -c %U /proc/$(systemctl show --value -p MainPID rota-coordinator)"))
+                    .isEqualTo("rota");
             assertThat(hosts.sh("c1", "rota doctor && rota identities list")).containsPattern("n3 +agent +- +valid");
         }
     }

@@ -74,18 +74,23 @@ class JoinIT {
                 rota identities revoke ops --reason 'laptop stolen'
                 exits 8 wait "$follower"
                 rota identities list
+                rota audit
                 """);
 
         assertThat(output)
                 .contains("already exists and is never overwritten", "found no running product", "Found idle 1.0.")
-                .contains("Joined cluster idle as node n1", "joined as operator ops (operator)", "was already used by operator ops")
-                .contains("the certificate of operator ops was revoked")
+                .contains(
+                        "Joined cluster idle as node n1",
+                        "joined as operator ops (operator)",
+                        "was already used by operator ops")
+                .contains("the certificate of operator ops was revoked", "certificate for ops with token")
                 .containsPattern("ops +operator +operator +revoked .* by admin: laptop stolen");
     }
 
     @Test
     void oldCertificatesRenewThemselves() throws IOException, InterruptedException {
-        Authority old = Authority.init(dir.resolve("data/ca"), "c1", () -> Instant.now().minus(Duration.ofDays(300)));
+        Authority old =
+                Authority.init(dir.resolve("data/ca"), "c1", () -> Instant.now().minus(Duration.ofDays(300)));
         old.issueCoordinator("c1", List.of("127.0.0.1")).writeTo(dir.resolve("data/tls"));
         old.issueAgent("n1").writeTo(dir.resolve("n1"));
         old.issueOperator("ops", Role.VIEWER).writeTo(dir.resolve("ops"));
@@ -103,9 +108,14 @@ class JoinIT {
 
         for (String holder : List.of("n1", "ops")) {
             IdentityFiles files = IdentityFiles.in(dir.resolve(holder));
-            new TlsCredentials(files.ca(), files.certificate(), files.key(), Instant.now().plus(Duration.ofDays(364)))
+            new TlsCredentials(
+                            files.ca(),
+                            files.certificate(),
+                            files.key(),
+                            Instant.now().plus(Duration.ofDays(364)))
                     .verify(TlsCredentials.Usage.CLIENT);
-            assertThat(RotaCertificates.isDueForRenewal(files.leaf(), Instant.now())).isFalse();
+            assertThat(RotaCertificates.isDueForRenewal(files.leaf(), Instant.now()))
+                    .isFalse();
         }
     }
 
@@ -117,7 +127,8 @@ class JoinIT {
                 .redirectErrorStream(true)
                 .redirectOutput(output.toFile());
         builder.environment().keySet().retainAll(Set.of("JAVA_HOME"));
-        builder.environment().put("PATH", System.getProperty("rota.repository") + "/deploy/bin:" + System.getenv("PATH"));
+        builder.environment()
+                .put("PATH", System.getProperty("rota.repository") + "/deploy/bin:" + System.getenv("PATH"));
         try (ServerSocket free = new ServerSocket(0)) {
             builder.environment().put("PORT", String.valueOf(free.getLocalPort()));
         }

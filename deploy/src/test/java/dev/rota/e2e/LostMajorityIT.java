@@ -50,7 +50,8 @@ class LostMajorityIT {
     @Tag("extended")
     void aReturningMajorityOfTheReleasedVersionIsFenced() throws IOException, InterruptedException, Unavailable {
         try (Processes processes = new Processes(directory)) {
-            List<String> build = List.of(current.resolve("deploy/lib/released.sh").toString());
+            List<String> build =
+                    List.of(current.resolve("deploy/lib/released.sh").toString());
             Processes.Outcome built = processes.run(build, Map.of(), directory, Duration.ofMinutes(15), line -> {});
             assumeFalse(built.exit() == UNAVAILABLE, built.output());
             follow(Path.of(
@@ -67,8 +68,8 @@ class LostMajorityIT {
             Coordinators coordinators = rota.coordinators();
             Runbook runbook = new Runbook("lost-majority.md", rota, directory);
             stage.bringUp();
-            Processes.Outcome paused =
-                    runbook.shell("rota restart shop --stable 0s --gate-every 200ms --canary 1 --pause-after canary --apply");
+            Processes.Outcome paused = runbook.shell(
+                    "rota restart shop --stable 0s --gate-every 200ms --canary 1 --pause-after canary --apply");
             assertThat(Json.text(rota.rollout(), "state")).as(paused.output()).isEqualTo("paused");
             install(current);
             Path backup = directory.resolve("c1.tar");

@@ -115,8 +115,8 @@ class SecretsIT {
             run(rota, "rollouts confirm " + cluster + " --all");
             await().atMost(Scene.LONG).until(() -> run(rota, "why " + cluster).contains("denied for --password=***"));
             Files.createFile(root.resolve("sick"));
-            await().atMost(Scene.LONG).until(() -> run(rota, "nodes --output json")
-                    .contains("sick with"));
+            await().atMost(Scene.LONG)
+                    .until(() -> run(rota, "nodes --output json").contains("sick with"));
             for (String command : COMMANDS) {
                 run(rota, command.replace("CLUSTER", cluster));
                 run(rota, command.replace("CLUSTER", cluster) + " --output json");
@@ -189,7 +189,12 @@ class SecretsIT {
         Path backup = dir.resolve("backup.tar");
         Path config = dir.resolve("rota/coordinator.yaml");
         Process process = new ProcessBuilder(
-                        rota.program("rota-coordinator"), "backup", "--config", config.toString(), "--out", backup.toString())
+                        rota.program("rota-coordinator"),
+                        "backup",
+                        "--config",
+                        config.toString(),
+                        "--out",
+                        backup.toString())
                 .redirectErrorStream(true)
                 .start();
         String output = new String(process.getInputStream().readAllBytes(), UTF_8);

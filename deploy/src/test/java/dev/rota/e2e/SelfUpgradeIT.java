@@ -16,6 +16,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.Callable;
+import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
@@ -103,7 +104,8 @@ class SelfUpgradeIT {
 
     @Test
     @Tag("soak")
-    void upgradesThreeCoordinatorsAndTheAgentsWhileTheProductServes() throws Exception {
+    void upgradesThreeCoordinatorsAndTheAgentsWhileTheProductServes()
+            throws IOException, InterruptedException, ExecutionException {
         install(List.of("h1", "h2", "h3"), List.of("h3", "n1"));
 
         String plan = rota("self-upgrade --package " + newPackage).orThrow("self-upgrade");
@@ -136,7 +138,8 @@ class SelfUpgradeIT {
 
     @Test
     @Tag("extended")
-    void upgradesASingleCoordinatorFromAnRpmAndAnAgentFromADeb() throws Exception {
+    void upgradesASingleCoordinatorFromAnRpmAndAnAgentFromADeb()
+            throws IOException, InterruptedException, ExecutionException {
         rpmHosts.add("h1");
         List<String> all = List.of("h1", "n1");
         install(List.of("h1"), all);
@@ -158,7 +161,8 @@ class SelfUpgradeIT {
         assertUpgraded(all, all);
     }
 
-    private void assertUpgraded(List<String> all, List<String> products) throws Exception {
+    private void assertUpgraded(List<String> all, List<String> products)
+            throws IOException, InterruptedException, ExecutionException {
         assertThat(rota("self-upgrade --to " + NEW).orThrow("self-upgrade")).contains("already run Rota " + NEW);
         for (String host : all) {
             assertThat(packageVersion(host)).as(host).startsWith(NEW);
@@ -171,19 +175,25 @@ class SelfUpgradeIT {
         assertThat(rota("status").orThrow("status")).doesNotContain("DRIFT", "self-upgrade");
     }
 
-    private String packageVersion(String host) throws Exception {
+    private String packageVersion(String host) throws IOException, InterruptedException, ExecutionException {
         return hosts().sh(
                         host,
-                        rpmHosts.contains(host) ? "rpm -q --qf '%{VERSION}' rota" : "dpkg-query -W -f '${Version}' rota");
+                        rpmHosts.contains(host)
+                                ? "rpm -q --qf '%{VERSION}' rota"
+                                : "dpkg-query -W -f '${Version}' rota");
     }
 
     /** Installs and starts Rota 1.0.0. A coordinator's host without the product gets an agent with the recipe {@code rota}. */
-    private void install(List<String> controllers, List<String> products) throws Exception {
-        List<String> all = Stream.concat(controllers.stream(), products.stream()).distinct().toList();
+    private void install(List<String> controllers, List<String> products)
+            throws IOException, InterruptedException, ExecutionException {
+        List<String> all = Stream.concat(controllers.stream(), products.stream())
+                .distinct()
+                .toList();
         coordinators.addAll(controllers);
         operatorHost = all.get(all.size() - 1);
         Path repository = Path.of(System.getProperty("rota.repository", ".."));
-        hosts = new SystemdHosts(new Site(repository, directory, all.size(), new Ports(), new Processes(directory)), all);
+        hosts = new SystemdHosts(
+                new Site(repository, directory, all.size(), new Ports(), new Processes(directory)), all);
         try {
             hosts.upBare(rpmHosts.isEmpty() ? "bookworm" : "bookworm-dnf");
         } catch (Unavailable e) {
@@ -218,7 +228,8 @@ class SelfUpgradeIT {
                     tls: {ca: agent/ca.pem, cert: agent/cert.pem, key: agent/key.pem}
                     recipes: recipes
                     recipe: %s
-                    """.formatted(host, addresses("\""), products.contains(host) ? "shop" : "rota"));
+                    """.formatted(
+                            host, addresses("\""), products.contains(host) ? "shop" : "rota"));
             hosts().sh(host, "cp -r /shared/$0 /etc/rota/agent; systemctl enable --now rota-agent");
             if (products.contains(host)) {
                 hosts().sh(host, PRODUCT);
@@ -227,12 +238,15 @@ class SelfUpgradeIT {
         Until.holds("all agents are connected", Duration.ofMinutes(3), () -> {
             Thread.sleep(1000);
             String status = rota("status").output();
-            return Pattern.compile("(?m)^\\w+ +(rota|shop) +(\\d) +\\2 +\\2 ").matcher(status).results().count()
+            return Pattern.compile("(?m)^\\w+ +(rota|shop) +(\\d) +\\2 +\\2 ")
+                            .matcher(status)
+                            .results()
+                            .count()
                     == (products.containsAll(controllers) ? 1 : 2);
         });
     }
 
-    private void issueCertificates(List<String> agents) throws Exception {
+    private void issueCertificates(List<String> agents) throws IOException, InterruptedException, ExecutionException {
         hosts().sh("h1", """
                 data=/var/lib/rota
                 rota-coordinator init --data $data --name c-h1 --address h1
@@ -266,14 +280,16 @@ class SelfUpgradeIT {
     /** Runs the package's command line on a host that is itself upgraded. */
     private Processes.Outcome rota(String arguments) throws IOException, InterruptedException {
         return hosts().run(
-                        operatorHost, "ROTA_IDENTITY=/shared/ada ROTA_COORDINATOR=" + addresses("") + " rota " + arguments);
+                        operatorHost,
+                        "ROTA_IDENTITY=/shared/ada ROTA_COORDINATOR=" + addresses("") + " rota " + arguments);
     }
 
     private interface HostTask {
         void run(String host) throws IOException, InterruptedException;
     }
 
-    private static void onEach(List<String> names, HostTask task) throws Exception {
+    private static void onEach(List<String> names, HostTask task)
+            throws IOException, InterruptedException, ExecutionException {
         ExecutorService pool = Executors.newFixedThreadPool(names.size());
         try {
             List<Callable<String>> calls = new ArrayList<>();

@@ -32,7 +32,9 @@ class SighupIT {
         String bug = """
                       - run: [sh, -c, 'echo "$1" >>"$0.runs"; until [ -e "$0" ]; do sleep 0.1; done; false', "%s", "${node.name}"]
                 """.formatted(gate);
-        Files.writeString(recipe, fixed.replace(CHECK, bug + CHECK).replace("  verify:\n    within: 30s", "  verify:\n    within: 5m"));
+        Files.writeString(
+                recipe,
+                fixed.replace(CHECK, bug + CHECK).replace("  verify:\n    within: 30s", "  verify:\n    within: 5m"));
         try (Scene scene = new Scene(directory, Optional.of(recipes))) {
             String cluster = scene.cluster();
             Path coordinatorLog = scene.rota().coordinators().log("demo");

@@ -45,14 +45,26 @@ public final class Enrollment {
      *
      * @param fingerprint SHA-256 in hex, with or without the prefix {@code sha256:} and colons
      */
-    public static Enrollment with(List<String> coordinators, String fingerprint) throws IOException, InterruptedException {
-        String hex = fingerprint.strip().toLowerCase(Locale.ROOT).replaceFirst("^sha256:", "").replace(":", "");
+    public static Enrollment with(List<String> coordinators, String fingerprint)
+            throws IOException, InterruptedException {
+        String hex = fingerprint
+                .strip()
+                .toLowerCase(Locale.ROOT)
+                .replaceFirst("^sha256:", "")
+                .replace(":", "");
         if (!hex.matches("[0-9a-f]{64}")) {
-            throw invalid("'" + fingerprint + "' is not a fingerprint: expected sha256: and 64 hexadecimal digits", null);
+            throw invalid(
+                    "'" + fingerprint + "' is not a fingerprint: expected sha256: and 64 hexadecimal digits", null);
         }
-        ChannelCredentials unverified = TlsChannelCredentials.newBuilder().trustManager(new UnverifiedTrust()).build();
-        List<String> pems = LeaderCalls.call(coordinators, address -> open(address, unverified),
-                channel -> stub(channel).getAuthority(GetAuthorityRequest.getDefaultInstance()).getCertificatesList());
+        ChannelCredentials unverified = TlsChannelCredentials.newBuilder()
+                .trustManager(new UnverifiedTrust())
+                .build();
+        List<String> pems = LeaderCalls.call(
+                coordinators,
+                address -> open(address, unverified),
+                channel -> stub(channel)
+                        .getAuthority(GetAuthorityRequest.getDefaultInstance())
+                        .getCertificatesList());
         List<X509Certificate> authorities = new ArrayList<>();
         try {
             for (String pem : pems) {
@@ -62,8 +74,10 @@ public final class Enrollment {
             throw invalid("the server's CA certificate is damaged; the token was not sent", e);
         }
         if (!RotaCertificates.fingerprint(authorities).equals("sha256:" + hex)) {
-            throw invalid("the coordinator's CA does not match the fingerprint, so the token was not sent; check the"
-                    + " address, and copy the whole line that 'rota tokens create' printed", null);
+            throw invalid(
+                    "the coordinator's CA does not match the fingerprint, so the token was not sent; check the"
+                            + " address, and copy the whole line that 'rota tokens create' printed",
+                    null);
         }
         return new Enrollment(coordinators, authorities);
     }
@@ -76,9 +90,12 @@ public final class Enrollment {
      */
     public IssuedCertificate enroll(String token, Optional<JoiningNode> node, IdentityFiles files)
             throws IOException, InterruptedException {
-        if (Files.exists(files.ca()) && PemFiles.certificates(files.ca()).stream().noneMatch(authorities::contains)) {
-            throw invalid(files.ca() + " belongs to another installation of Rota and is never overwritten; move "
-                    + files.ca().getParent() + " away first", null);
+        if (Files.exists(files.ca())
+                && PemFiles.certificates(files.ca()).stream().noneMatch(authorities::contains)) {
+            throw invalid(
+                    files.ca() + " belongs to another installation of Rota and is never overwritten; move "
+                            + files.ca().getParent() + " away first",
+                    null);
         }
         EnrollRequest.Builder request = EnrollRequest.newBuilder()
                 .setToken(token.strip())
@@ -89,7 +106,9 @@ public final class Enrollment {
                 .trustManager(new ByteArrayInputStream(bundle.getBytes(StandardCharsets.US_ASCII)))
                 .build();
         IssuedCertificate issued = LeaderCalls.call(
-                coordinators, address -> open(address, verified), channel -> stub(channel).enroll(request.build()));
+                coordinators,
+                address -> open(address, verified),
+                channel -> stub(channel).enroll(request.build()));
         files.install(bundle, issued.getCertificate());
         Set<String> all = new LinkedHashSet<>(coordinators);
         all.addAll(issued.getCoordinatorsList());

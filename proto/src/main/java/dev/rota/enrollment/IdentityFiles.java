@@ -35,7 +35,8 @@ public record IdentityFiles(Path ca, Path certificate, Path key) {
 
     /** The files with their usual names. */
     public static IdentityFiles in(Path directory) {
-        return new IdentityFiles(directory.resolve("ca.pem"), directory.resolve("cert.pem"), directory.resolve("key.pem"));
+        return new IdentityFiles(
+                directory.resolve("ca.pem"), directory.resolve("cert.pem"), directory.resolve("key.pem"));
     }
 
     /** The holder's own certificate. */
@@ -77,7 +78,10 @@ public record IdentityFiles(Path ca, Path certificate, Path key) {
             Path directory = directoryOf(key);
             Files.createDirectories(directoryOf(directory));
             Files.createDirectories(directory, mode("rwx------"));
-            replace(pending(), RotaCertificates.pem(pair.getPrivate()) + RotaCertificates.pem("PUBLIC KEY", publicKey), "rw-------");
+            replace(
+                    pending(),
+                    RotaCertificates.pem(pair.getPrivate()) + RotaCertificates.pem("PUBLIC KEY", publicKey),
+                    "rw-------");
             return publicKey;
         } catch (GeneralSecurityException e) {
             throw new IOException("cannot generate a key: " + e.getMessage(), e);
@@ -101,7 +105,8 @@ public record IdentityFiles(Path ca, Path certificate, Path key) {
         Path directory = directoryOf(file);
         Path temporary = Files.createTempFile(directory, "." + file.getFileName(), ".tmp", mode(permissions));
         try {
-            try (FileChannel channel = FileChannel.open(temporary, StandardOpenOption.WRITE, LinkOption.NOFOLLOW_LINKS)) {
+            try (FileChannel channel =
+                    FileChannel.open(temporary, StandardOpenOption.WRITE, LinkOption.NOFOLLOW_LINKS)) {
                 ByteBuffer bytes = StandardCharsets.UTF_8.encode(text);
                 while (bytes.hasRemaining()) {
                     channel.write(bytes);

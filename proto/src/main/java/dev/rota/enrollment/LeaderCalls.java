@@ -60,7 +60,8 @@ public final class LeaderCalls {
                 }
             }
             if (!answered || round == MAX_ROUNDS) {
-                throw new EnrollmentException(EnrollmentException.Reason.UNREACHABLE,
+                throw new EnrollmentException(
+                        EnrollmentException.Reason.UNREACHABLE,
                         failures.entrySet().stream()
                                 .map(failure -> failure.getKey() + " (" + failure.getValue() + ")")
                                 .collect(Collectors.joining(", ", "no usable coordinator: ", "")),
@@ -73,7 +74,8 @@ public final class LeaderCalls {
     /** Describes a failure that another coordinator may not have, and throws any other. */
     private static String transientCause(StatusRuntimeException e) throws EnrollmentException {
         Status status = e.getStatus();
-        String description = Objects.requireNonNullElse(status.getDescription(), status.getCode().name());
+        String description = Objects.requireNonNullElse(
+                status.getDescription(), status.getCode().name());
         Throwable root = e;
         while (root.getCause() != null) {
             root = root.getCause();

@@ -15,7 +15,9 @@ public final class LocalHost {
     /** The host name as the kernel has it, without a DNS query. */
     public static String name() throws IOException {
         Path file = Path.of("/proc/sys/kernel/hostname");
-        return Files.isReadable(file) ? Files.readAllLines(file).get(0).strip() : InetAddress.getLocalHost().getHostName();
+        return Files.isReadable(file)
+                ? Files.readAllLines(file).get(0).strip()
+                : InetAddress.getLocalHost().getHostName();
     }
 
     /** The host name without its domain. */
@@ -25,7 +27,8 @@ public final class LocalHost {
 
     /** Whether systemd runs this host and has the unit. */
     public static boolean hasUnit(String unit) throws IOException, InterruptedException {
-        return Files.isDirectory(Path.of("/run/systemd/system")) && systemctl("cat", unit).isEmpty();
+        return Files.isDirectory(Path.of("/run/systemd/system"))
+                && systemctl("cat", unit).isEmpty();
     }
 
     /** Enables a unit, and starts or restarts it. */

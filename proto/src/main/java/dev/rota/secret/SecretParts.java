@@ -48,7 +48,8 @@ final class SecretParts {
             found.add(new String(Base64.getDecoder().decode(basic.group(1).replace("=", "")), UTF_8));
         }
         // A secret that was taken from a URL or a configuration file may still be escaped.
-        found.add(URLDecoder.decode(text.replaceAll("%(?!\\p{XDigit}{2})", "%25").replace("+", "%2B"), UTF_8));
+        found.add(
+                URLDecoder.decode(text.replaceAll("%(?!\\p{XDigit}{2})", "%25").replace("+", "%2B"), UTF_8));
         found.add(text.replaceAll("\\\\(\\p{Punct})", "$1"));
         found.stream().filter(part -> part.length() >= MIN_LENGTH).forEach(part -> split(part, parts));
     }

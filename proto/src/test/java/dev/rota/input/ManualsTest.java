@@ -58,7 +58,8 @@ class ManualsTest {
     void bashCompletesASubcommand(@TempDir Path share) throws IOException, InterruptedException {
         Manuals.write(program(), share);
 
-        Process bash = new ProcessBuilder("bash", "-c", """
+        Process bash =
+                new ProcessBuilder("bash", "-c", """
                         . bash-completion/completions/shop
                         COMP_LINE='shop it' COMP_WORDS=(shop it) COMP_CWORD=1
                         _complete_shop

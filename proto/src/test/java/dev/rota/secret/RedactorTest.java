@@ -105,7 +105,9 @@ class RedactorTest {
 
             String shown = stream.next(text.substring(0, split)) + stream.next(text.substring(split)) + stream.flush();
 
-            assertThat(shown.replaceAll("\\*+", "*")).as("split at %s", split).isEqualTo("k7 a * b *" + Redactor.CUT + "* k7");
+            assertThat(shown.replaceAll("\\*+", "*"))
+                    .as("split at %s", split)
+                    .isEqualTo("k7 a * b *" + Redactor.CUT + "* k7");
         }
     }
 

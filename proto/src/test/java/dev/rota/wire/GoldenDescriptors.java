@@ -25,7 +25,8 @@ final class GoldenDescriptors {
     }
 
     /** A reader of messages as they were. */
-    static FileDescriptor reader(FileDescriptorProto stored, List<FileDescriptor> imports) throws DescriptorValidationException {
+    static FileDescriptor reader(FileDescriptorProto stored, List<FileDescriptor> imports)
+            throws DescriptorValidationException {
         return FileDescriptor.buildFrom(stored, imports.toArray(FileDescriptor[]::new));
     }
 

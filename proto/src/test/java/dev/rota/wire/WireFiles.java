@@ -15,7 +15,8 @@ import java.util.stream.Stream;
 
 /** The contracts as they are compiled. */
 final class WireFiles {
-    private static final Pattern FIRST_MESSAGE = Pattern.compile("java_package = \"([\\w.]+)\".*?\\nmessage (\\w+)", Pattern.DOTALL);
+    private static final Pattern FIRST_MESSAGE =
+            Pattern.compile("java_package = \"([\\w.]+)\".*?\\nmessage (\\w+)", Pattern.DOTALL);
 
     private WireFiles() {}
 
@@ -24,8 +25,14 @@ final class WireFiles {
         List<FileDescriptor> all = new ArrayList<>();
         try (Stream<Path> files = Files.walk(Path.of("src", "main", "proto"))) {
             for (Path file : files.filter(Files::isRegularFile).sorted().toList()) {
-                MatchResult first = FIRST_MESSAGE.matcher(Files.readString(file)).results().findFirst().orElseThrow();
-                all.add(empty(first.group(1) + "." + first.group(2)).getDescriptorForType().getFile());
+                MatchResult first = FIRST_MESSAGE
+                        .matcher(Files.readString(file))
+                        .results()
+                        .findFirst()
+                        .orElseThrow();
+                all.add(empty(first.group(1) + "." + first.group(2))
+                        .getDescriptorForType()
+                        .getFile());
             }
         }
         return all;
@@ -39,12 +46,15 @@ final class WireFiles {
 
     /** Reads bytes with the compiled class of a message. */
     static Message read(Descriptor type, byte[] bytes) throws InvalidProtocolBufferException {
-        return empty(type.getFile().getOptions().getJavaPackage() + "." + type.getName()).getParserForType().parseFrom(bytes);
+        return empty(type.getFile().getOptions().getJavaPackage() + "." + type.getName())
+                .getParserForType()
+                .parseFrom(bytes);
     }
 
     private static Message empty(String className) {
         try {
-            return (Message) Class.forName(className).getMethod("getDefaultInstance").invoke(null);
+            return (Message)
+                    Class.forName(className).getMethod("getDefaultInstance").invoke(null);
         } catch (ReflectiveOperationException e) {
             throw new LinkageError(className, e);
         }

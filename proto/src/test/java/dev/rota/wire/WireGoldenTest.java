@@ -32,7 +32,8 @@ class WireGoldenTest {
 
     private static void each(Check check) throws Exception {
         for (FileDescriptor file : WireFiles.all()) {
-            FileDescriptor then = GoldenDescriptors.reader(GoldenDescriptors.read(CompatibilityTest.file(file)), file.getDependencies());
+            FileDescriptor then = GoldenDescriptors.reader(
+                    GoldenDescriptors.read(CompatibilityTest.file(file)), file.getDependencies());
             for (Map.Entry<String, WireExamples.Example> e :
                     WireExamples.read(file(file)).entrySet()) {
                 check.check(type(file, e.getKey()), type(then, e.getKey()), e.getValue());
@@ -97,7 +98,8 @@ class WireGoldenTest {
     @Test
     void theVersionBeforeReadsWhatThisOneFillsIn() throws Exception {
         for (FileDescriptor file : WireFiles.all()) {
-            FileDescriptor then = GoldenDescriptors.reader(GoldenDescriptors.read(CompatibilityTest.file(file)), file.getDependencies());
+            FileDescriptor then = GoldenDescriptors.reader(
+                    GoldenDescriptors.read(CompatibilityTest.file(file)), file.getDependencies());
             for (Descriptor before : then.getMessageTypes()) {
                 Map<String, DynamicMessage> written = Filled.of(type(file, before.getFullName()));
                 Filled.of(before).forEach((name, expected) -> {

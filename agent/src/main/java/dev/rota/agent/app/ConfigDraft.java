@@ -46,7 +46,8 @@ record ConfigDraft(
         try {
             return SettingsLoader.load(file, HostChecks.withoutTls());
         } catch (ConfigException e) {
-            String problems = String.valueOf(e.getMessage()).replaceAll(Pattern.quote(file.toString()) + ":\\d+:\\d+: ", "");
+            String problems =
+                    String.valueOf(e.getMessage()).replaceAll(Pattern.quote(file.toString()) + ":\\d+:\\d+: ", "");
             throw new EnrollmentException(EnrollmentException.Reason.INVALID, problems, e);
         }
     }
@@ -63,14 +64,15 @@ record ConfigDraft(
                   key: %s
                 recipe: %s
                 """.formatted(
-                quoted(node),
-                coordinators.stream().map(YamlText::quoted).collect(Collectors.joining(", ")),
-                quoted(data),
-                quoted(files.ca()),
-                quoted(files.certificate()),
-                quoted(files.key()),
-                quoted(recipe)));
-        recipes.ifPresent(directory -> text.append("recipes: ").append(quoted(directory)).append('\n'));
+                        quoted(node),
+                        coordinators.stream().map(YamlText::quoted).collect(Collectors.joining(", ")),
+                        quoted(data),
+                        quoted(files.ca()),
+                        quoted(files.certificate()),
+                        quoted(files.key()),
+                        quoted(recipe)));
+        recipes.ifPresent(
+                directory -> text.append("recipes: ").append(quoted(directory)).append('\n'));
         if (!parameters.isEmpty()) {
             text.append("parameters:\n");
             parameters.forEach((name, value) -> text.append("  " + quoted(name) + ": " + quoted(value) + "\n"));

@@ -43,31 +43,55 @@ final class JoinCommand implements Callable<Integer> {
     private static final Path SYSTEM_CONFIG = Path.of("/etc/rota/agent.yaml");
     private static final String UNIT = "rota-agent.service";
 
-    @Option(names = "--coordinator", required = true, split = ",", paramLabel = "HOST:PORT", description = "A coordinator. May be repeated.")
+    @Option(
+            names = "--coordinator",
+            required = true,
+            split = ",",
+            paramLabel = "HOST:PORT",
+            description = "A coordinator. May be repeated.")
     private List<String> coordinators;
 
     @Option(names = "--token", required = true, paramLabel = "TOKEN", description = "The single-use join token.")
     private String token;
 
-    @Option(names = "--ca-fingerprint", required = true, paramLabel = "SHA256", description = "The fingerprint of the coordinator's CA.")
+    @Option(
+            names = "--ca-fingerprint",
+            required = true,
+            paramLabel = "SHA256",
+            description = "The fingerprint of the coordinator's CA.")
     private String fingerprint;
 
-    @Option(names = "--node", paramLabel = "NAME", description = "The node's name. Default: the one in the token, else the short host name.")
+    @Option(
+            names = "--node",
+            paramLabel = "NAME",
+            description = "The node's name. Default: the one in the token, else the short host name.")
     private String node = "";
 
-    @Option(names = "--recipe", paramLabel = "NAME", description = "The product's recipe. Default: that of the product that is running.")
+    @Option(
+            names = "--recipe",
+            paramLabel = "NAME",
+            description = "The product's recipe. Default: that of the product that is running.")
     private String recipe = "";
 
-    @Option(names = "--parameter", paramLabel = "NAME=VALUE", description = "A parameter of the recipe. May be repeated.")
+    @Option(
+            names = "--parameter",
+            paramLabel = "NAME=VALUE",
+            description = "A parameter of the recipe. May be repeated.")
     private Map<String, String> parameters;
 
     @Option(names = "--recipes", paramLabel = "DIR", description = "A directory with recipes of your own.")
     private @Nullable Path recipes;
 
-    @Option(names = "--config", paramLabel = "FILE", description = "The configuration to write. Default: /etc/rota/agent.yaml.")
+    @Option(
+            names = "--config",
+            paramLabel = "FILE",
+            description = "The configuration to write. Default: /etc/rota/agent.yaml.")
     private Path config = SYSTEM_CONFIG;
 
-    @Option(names = "--data", paramLabel = "DIR", description = "The agent's data directory. Default: /var/lib/rota-agent.")
+    @Option(
+            names = "--data",
+            paramLabel = "DIR",
+            description = "The agent's data directory. Default: /var/lib/rota-agent.")
     private @Nullable Path data;
 
     @Option(names = "--no-start", description = "Do not enable and start the unit.")
@@ -107,7 +131,9 @@ final class JoinCommand implements Callable<Integer> {
 
     private void join(Enrollment enrollment, Path file) throws IOException, InterruptedException {
         Path directory = Objects.requireNonNull(file.getParent());
-        Path dataDirectory = Objects.requireNonNullElse(data, Path.of("/var/lib/rota-agent")).toAbsolutePath().normalize();
+        Path dataDirectory = Objects.requireNonNullElse(data, Path.of("/var/lib/rota-agent"))
+                .toAbsolutePath()
+                .normalize();
         Files.createDirectories(directory);
         DurableFiles.directories(dataDirectory, DataLock.MODE);
         ConfigDraft draft = new ConfigDraft(
@@ -125,28 +151,39 @@ final class JoinCommand implements Callable<Integer> {
         } finally {
             FileTrees.delete(scratch);
         }
-        IssuedCertificate issued = enrollment.enroll(token, joining(node, draft.recipe()), IdentityFiles.in(draft.tls()));
-        IdentityFiles.replace(file, draft.joined(issued.getName(), issued.getCoordinatorsList()).yaml(), "rw-------");
-        say("Joined cluster " + issued.getCluster() + " as node " + issued.getName() + ". The configuration is " + file + ".");
+        IssuedCertificate issued =
+                enrollment.enroll(token, joining(node, draft.recipe()), IdentityFiles.in(draft.tls()));
+        IdentityFiles.replace(
+                file,
+                draft.joined(issued.getName(), issued.getCoordinatorsList()).yaml(),
+                "rw-------");
+        say("Joined cluster " + issued.getCluster() + " as node " + issued.getName() + ". The configuration is " + file
+                + ".");
     }
 
     private void rejoin(Enrollment enrollment, Path file) throws IOException, InterruptedException {
         Settings settings = SettingsLoader.load(file, HostChecks.withoutTls());
         if (!(node.isEmpty() || node.equals(settings.node()))
                 || !(recipe.isEmpty() || recipe.equals(settings.recipe().name()))
-                || !parameters.isEmpty() || recipes != null || data != null) {
-            throw invalid(file + " exists and is never overwritten; move it away, or join with only --coordinator, --token"
-                    + " and --ca-fingerprint to get a new certificate for node " + settings.node());
+                || !parameters.isEmpty()
+                || recipes != null
+                || data != null) {
+            throw invalid(
+                    file + " exists and is never overwritten; move it away, or join with only --coordinator, --token"
+                            + " and --ca-fingerprint to get a new certificate for node " + settings.node());
         }
-        IssuedCertificate issued = enrollment.enroll(token, joining(settings.node(), settings.recipe().name()), Wiring.identity(settings));
-        say("Node " + issued.getName() + " of cluster " + issued.getCluster() + " has a new certificate. " + file + " is unchanged.");
+        IssuedCertificate issued = enrollment.enroll(
+                token, joining(settings.node(), settings.recipe().name()), Wiring.identity(settings));
+        say("Node " + issued.getName() + " of cluster " + issued.getCluster() + " has a new certificate. " + file
+                + " is unchanged.");
     }
 
     private String product(ProductDetector detector, ConfigDraft draft) throws IOException, InterruptedException {
         if (!recipe.isEmpty()) {
             say(detector.version(draft)
                     .map(version -> "Found " + recipe + " " + version + ".")
-                    .orElse("warning: " + recipe + " does not report a version; see why with 'rota-agent observe --config " + config + "'"));
+                    .orElse("warning: " + recipe
+                            + " does not report a version; see why with 'rota-agent observe --config " + config + "'"));
             return recipe;
         }
         SortedMap<String, String> found = detector.detect(draft);
@@ -154,7 +191,8 @@ final class JoinCommand implements Callable<Integer> {
             throw invalid((found.isEmpty()
                             ? "found no running product; start it, or give --recipe NAME and any --parameter NAME=VALUE"
                                     + " that it needs ('rota recipes list'; 'rota' is for a host with only a coordinator)"
-                            : "found several products: " + String.join(", ", found.keySet()) + "; choose one with --recipe")
+                            : "found several products: " + String.join(", ", found.keySet())
+                                    + "; choose one with --recipe")
                     + ". The token is still valid");
         }
         say("Found " + found.firstKey() + " " + found.get(found.firstKey()) + ".");
@@ -162,7 +200,11 @@ final class JoinCommand implements Callable<Integer> {
     }
 
     private static Optional<JoiningNode> joining(String name, String recipe) throws IOException {
-        return Optional.of(JoiningNode.newBuilder().setName(name).setHostName(LocalHost.shortName()).setRecipe(recipe).build());
+        return Optional.of(JoiningNode.newBuilder()
+                .setName(name)
+                .setHostName(LocalHost.shortName())
+                .setRecipe(recipe)
+                .build());
     }
 
     private static EnrollmentException invalid(String message) {

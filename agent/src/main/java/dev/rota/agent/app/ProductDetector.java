@@ -30,7 +30,14 @@ final class ProductDetector {
     /** The version of each running product, by recipe. Recipes that the draft's parameters do not fit are left out. */
     SortedMap<String, String> detect(ConfigDraft draft) throws IOException, InterruptedException {
         // Reports what is wrong whatever the product, such as the node's name.
-        var unused = new ConfigDraft(draft.node(), draft.coordinators(), draft.data(), draft.tls(), Recipes.SYSTEM, draft.recipes(), Map.of())
+        var unused = new ConfigDraft(
+                        draft.node(),
+                        draft.coordinators(),
+                        draft.data(),
+                        draft.tls(),
+                        Recipes.SYSTEM,
+                        draft.recipes(),
+                        Map.of())
                 .load(scratch);
         SortedMap<String, String> found = new TreeMap<>();
         for (Recipe recipe : Recipes.load(draft.recipes().orElse(null)).all()) {
@@ -54,7 +61,8 @@ final class ProductDetector {
             var unused = Wiring.prepareQueries(contexts);
             StepContext context = contexts.observation();
             try {
-                return Optional.of(new ProductQueries(context).version(Deadline.in(Duration.ofSeconds(10), context.clock())));
+                return Optional.of(
+                        new ProductQueries(context).version(Deadline.in(Duration.ofSeconds(10), context.clock())));
             } catch (ActionFailure notRunning) {
                 return Optional.empty();
             }

@@ -83,7 +83,8 @@ public final class RotaAgent implements Runnable {
             e.printStackTrace(new PrintWriter(trace));
             new RedactedOutput(err).println(trace.toString().stripTrailing());
         }
-        boolean refused = e instanceof EnrollmentException failure && failure.reason() != EnrollmentException.Reason.UNREACHABLE;
+        boolean refused =
+                e instanceof EnrollmentException failure && failure.reason() != EnrollmentException.Reason.UNREACHABLE;
         return (refused || e instanceof ConfigException || e instanceof InvalidPathException
                         ? ExitCode.USAGE
                         : ExitCode.INTERNAL)

@@ -51,13 +51,23 @@ final class Wiring {
     }
 
     static IdentityFiles identity(Settings settings) {
-        return new IdentityFiles(settings.tls().ca(), settings.tls().cert(), settings.tls().key());
+        return new IdentityFiles(
+                settings.tls().ca(), settings.tls().cert(), settings.tls().key());
     }
 
     /** Renews the certificate in the background until the process ends. */
     static void startRenewal(Supplier<Settings> settings) {
-        daemon(new CertificateRenewal(() -> identity(settings.get()), () -> settings.get().coordinators(),
- files -> new TlsChannels(files.ca().toFile(), files.certificate().toFile(), files.key().toFile()), Clock.systemUTC()), "renewal").start();
+        daemon(
+                        new CertificateRenewal(
+                                () -> identity(settings.get()),
+                                () -> settings.get().coordinators(),
+                                files -> new TlsChannels(
+                                        files.ca().toFile(),
+                                        files.certificate().toFile(),
+                                        files.key().toFile()),
+                                Clock.systemUTC()),
+                        "renewal")
+                .start();
     }
 
     /** Contexts for an agent that is not connected. */

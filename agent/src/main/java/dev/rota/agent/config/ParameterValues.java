@@ -42,15 +42,17 @@ final class ParameterValues {
     /** The recipe with the parameters marked as secret whose values come from a file or the environment. */
     Recipe mark(Recipe recipe) {
         return recipe.withSecrets(written.entrySet().stream()
-.filter(entry -> entry.getValue().isMap())
-.map(Map.Entry::getKey)
+                .filter(entry -> entry.getValue().isMap())
+                .map(Map.Entry::getKey)
                 .toList());
     }
 
     /** The recipe's secret parameters whose values stand in the configuration file itself. */
     List<String> inlineSecrets(Recipe recipe) {
         return recipe.secretParameters().stream()
-                .filter(name -> Optional.ofNullable(written.get(name)).filter(value -> value.isScalar() && !value.is("")).isPresent())
+                .filter(name -> Optional.ofNullable(written.get(name))
+                        .filter(value -> value.isScalar() && !value.is(""))
+                        .isPresent())
                 .toList();
     }
 

@@ -28,7 +28,11 @@ public final class CertificateRenewal implements Runnable {
     private final Function<IdentityFiles, TlsChannels> connector;
     private final Clock clock;
 
-    public CertificateRenewal(Supplier<IdentityFiles> identity, Supplier<List<String>> coordinators, Function<IdentityFiles, TlsChannels> connector, Clock clock) {
+    public CertificateRenewal(
+            Supplier<IdentityFiles> identity,
+            Supplier<List<String>> coordinators,
+            Function<IdentityFiles, TlsChannels> connector,
+            Clock clock) {
         this.connector = connector;
         this.identity = identity;
         this.coordinators = coordinators;
@@ -72,6 +76,8 @@ public final class CertificateRenewal implements Runnable {
                             .renewCertificate(RenewCertificateRequest.getDefaultInstance())
                             .getCertificate()));
         }
-        LOG.info("renewed the certificate; it is valid until {}", files.leaf().getNotAfter().toInstant());
+        LOG.info(
+                "renewed the certificate; it is valid until {}",
+                files.leaf().getNotAfter().toInstant());
     }
 }

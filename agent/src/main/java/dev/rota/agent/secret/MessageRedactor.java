@@ -67,8 +67,8 @@ public final class MessageRedactor {
         StepProgress.Builder b =
                 p.toBuilder().setAction(secrets.text(p.getAction())).setOutput(secrets.text(p.getOutput()));
         if (p.hasBytes()) {
-            b.setBytes(
-                    p.getBytes().toBuilder().setActivity(secrets.text(p.getBytes().getActivity())));
+            b.setBytes(p.getBytes().toBuilder()
+                    .setActivity(secrets.text(p.getBytes().getActivity())));
         }
         return b.build();
     }

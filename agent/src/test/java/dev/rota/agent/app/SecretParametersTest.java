@@ -131,7 +131,8 @@ class SecretParametersTest {
     @ParameterizedTest
     @CsvSource({"rw-r--r--, true", "rw-------, false"})
     void checkWarnsOfAnInlineSecretThatEveryoneCanRead(String mode, boolean warns) throws IOException {
-        Path config = Files.setPosixFilePermissions(config("password: " + secret), PosixFilePermissions.fromString(mode));
+        Path config =
+                Files.setPosixFilePermissions(config("password: " + secret), PosixFilePermissions.fromString(mode));
 
         assertThat(run("check", "--config", config)).isZero();
         assertThat(shown.toString().contains("holds the secret 'password'")).isEqualTo(warns);

@@ -175,13 +175,14 @@ class StepSecretsTest {
         HttpServer server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
         server.start();
         String url = "http://127.0.0.1:" + server.getAddress().getPort();
-        Map<String, String> configured = Map.of("announce", url + "/hooks/" + secret, "url", url, "root", dir.toString());
+        Map<String, String> configured =
+                Map.of("announce", url + "/hooks/" + secret, "url", url, "root", dir.toString());
         StepTargets targets = new StepTargets(
                 contexts(revisions.get(0), configured), Optional.empty(), List.of(contexts(released, configured)));
         Scene scene = new Scene(dir, released, configured);
 
-        try (JobManager jobs = new JobManager(
-                targets, new TermStore(dir), 10, new BackupStore(new DataLayout(dir), 1), scene)) {
+        try (JobManager jobs =
+                new JobManager(targets, new TermStore(dir), 10, new BackupStore(new DataLayout(dir), 1), scene)) {
             jobs.run(scene.order("announce").toBuilder()
                     .putValues("release.version", "9.0")
                     .putValues("cluster.name", "talk")

@@ -17,7 +17,8 @@ class MessageRedactorTest {
     private static final String SECRET = "planted-s3cret";
 
     /** These come from the coordinator or from the agent's own code. */
-    private static final Set<String> KEPT = Set.of("hello", "id", "token", "code", "recipe", "rollout", "hop", "node", "sha256");
+    private static final Set<String> KEPT =
+            Set.of("hello", "id", "token", "code", "recipe", "rollout", "hop", "node", "sha256");
 
     /** A new text field fails this test until it is redacted or listed. */
     @Test
@@ -68,7 +69,9 @@ class MessageRedactorTest {
                         .build())
                 .getObservation();
 
-        assertThat(sent).isEqualTo(seen.toBuilder().setUnhealthyReason("'*** -p*' failed").build());
+        assertThat(sent)
+                .isEqualTo(
+                        seen.toBuilder().setUnhealthyReason("'*** -p*' failed").build());
         assertThat(redactor.redact(result))
                 .isEqualTo(result.toBuilder().putFacts("note", "***").build());
     }

@@ -115,7 +115,8 @@ final class CallFailures {
                         ExitCode.NO_COORDINATOR, sentence, last.rotaCode(), last.getCause())
                 .hint(ClientCredentials.diagnose(Path.of(identity)).orElseGet(() -> hint(addresses, identity)));
         return failures.stream().anyMatch(f -> notLeader(f) && leader(f).isEmpty())
-                ? failure.hint("if a majority of the coordinators is lost for good, see: rota-coordinator recover --help")
+                ? failure.hint(
+                        "if a majority of the coordinators is lost for good, see: rota-coordinator recover --help")
                 : failure;
     }
 

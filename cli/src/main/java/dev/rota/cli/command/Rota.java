@@ -58,7 +58,34 @@ import picocli.CommandLine.Model.UsageMessageSpec;
 
 /** Builds the command tree for a session and executes a command line. */
 public final class Rota {
-    private static final List<String> COMMANDS = List.of("status", "nodes", "releases", "upgrade", "plan", "patch", "reload", "restart", "apply", "rollouts", "windows", "freezes", "hold", "run", "why", "doctor", "notifications", "audit", "logs", "recipes", "coordinators", "tokens", "join", "identities", "self-upgrade", "completion", "help");
+    private static final List<String> COMMANDS = List.of(
+            "status",
+            "nodes",
+            "releases",
+            "upgrade",
+            "plan",
+            "patch",
+            "reload",
+            "restart",
+            "apply",
+            "rollouts",
+            "windows",
+            "freezes",
+            "hold",
+            "run",
+            "why",
+            "doctor",
+            "notifications",
+            "audit",
+            "logs",
+            "recipes",
+            "coordinators",
+            "tokens",
+            "join",
+            "identities",
+            "self-upgrade",
+            "completion",
+            "help");
 
     private Rota() {}
 
@@ -70,7 +97,9 @@ public final class Rota {
     /** Building every command by reflection takes longer than a request, so a command line that starts with one gets only that. */
     private static List<String> needed(String... arguments) {
         String first = arguments.length == 0 ? "" : arguments[0];
-        return COMMANDS.contains(first) && !first.equals("help") && !first.equals("completion") ? List.of(first) : COMMANDS;
+        return COMMANDS.contains(first) && !first.equals("help") && !first.equals("completion")
+                ? List.of(first)
+                : COMMANDS;
     }
 
     /** The tree of commands. */
@@ -106,7 +135,8 @@ public final class Rota {
     private static Object subcommand(String name, CommandContext context) {
         return switch (name) {
             case "status" -> new StatusCommand(context);
-            case "nodes" -> new CommandLine(new NodesCommand(context))
+            case "nodes" ->
+                new CommandLine(new NodesCommand(context))
                         .addSubcommand(new AddNodeCommand(context))
                         .addSubcommand(new ReplaceNodeCommand(context))
                         .addSubcommand(new RemoveNodeCommand(context))
@@ -114,7 +144,8 @@ public final class Rota {
                         .addSubcommand(new RestoreCommand(context))
                         .addSubcommand(new ModulesCommand(context))
                         .addSubcommand(new AcceptCommand(context));
-            case "releases" -> new CommandLine(new ReleasesCommand())
+            case "releases" ->
+                new CommandLine(new ReleasesCommand())
                         .addSubcommand(new AddReleaseCommand(context))
                         .addSubcommand(new ReleasesCommand.List(context))
                         .addSubcommand(new ReleasesCommand.Show(context))
@@ -122,14 +153,17 @@ public final class Rota {
                         .addSubcommand(new WithdrawCommands.Withdraw(context))
                         .addSubcommand(new WithdrawCommands.Remove(context));
             case "upgrade" -> new UpgradeCommand(context);
-            case "plan" -> new CommandLine(new PlanCommand(context)).addSubcommand(new PlanCommand.Show(context))
+            case "plan" ->
+                new CommandLine(new PlanCommand(context))
+                        .addSubcommand(new PlanCommand.Show(context))
                         .addSubcommand(new ApproveCommand(context));
             case "self-upgrade" -> new SelfUpgradeCommand(context);
             case "patch" -> new PatchCommand(context);
             case "reload" -> new ReloadCommand(context);
             case "restart" -> new RestartCommand(context);
             case "apply" -> new ApplyCommand(context);
-            case "rollouts" -> new CommandLine(new RolloutsCommand())
+            case "rollouts" ->
+                new CommandLine(new RolloutsCommand())
                         .addSubcommand(new RolloutsCommand.List(context))
                         .addSubcommand(new RolloutsCommand.Show(context))
                         .addSubcommand(new RolloutsCommand.Report(context))
@@ -144,21 +178,24 @@ public final class Rota {
                         .addSubcommand(new ControlCommands.AdoptRecipe(context))
                         .addSubcommand(new FinalizeCommand(context))
                         .addSubcommand(new ControlCommands.Confirm(context));
-            case "windows" -> new CommandLine(new WindowsCommand(context))
+            case "windows" ->
+                new CommandLine(new WindowsCommand(context))
                         .addSubcommand(new WindowsCommand.List(context))
                         .addSubcommand(new WindowsCommand.Show(context))
                         .addSubcommand(new AddWindowCommand(context))
                         .addSubcommand(new ImportCalendarCommand.Windows(context))
                         .addSubcommand(new WindowsCommand.Preview(context))
                         .addSubcommand(new WindowsCommand.Remove(context));
-            case "freezes" -> new CommandLine(new FreezesCommand(context))
+            case "freezes" ->
+                new CommandLine(new FreezesCommand(context))
                         .addSubcommand(new FreezesCommand.List(context))
                         .addSubcommand(new AddFreezeCommand(context))
                         .addSubcommand(new ImportCalendarCommand.Freezes(context))
                         .addSubcommand(new FreezesCommand.Remove(context));
             case "audit" -> new AuditCommand(context);
             case "hold" -> new HoldCommand(context);
-            case "run" -> new CommandLine(new RunCommand(context))
+            case "run" ->
+                new CommandLine(new RunCommand(context))
                         .addSubcommand(new RunCommand.Runs(context))
                         .addSubcommand(new RunCommand.Show(context))
                         .addSubcommand(new RunCommand.Watch(context))
@@ -166,28 +203,33 @@ public final class Rota {
                         .addSubcommand(new RunCommand.Abort(context));
             case "why" -> new WhyCommand(context);
             case "doctor" -> new DoctorCommand(context);
-            case "notifications" -> new CommandLine(new NotificationsCommand(context))
+            case "notifications" ->
+                new CommandLine(new NotificationsCommand(context))
                         .addSubcommand(new NotificationsCommand.List(context))
                         .addSubcommand(new NotificationsCommand.Test(context));
             case "logs" -> new LogsCommand(context);
-            case "recipes" -> new CommandLine(new RecipesCommand())
+            case "recipes" ->
+                new CommandLine(new RecipesCommand())
                         .addSubcommand(new RecipesCommand.List(context))
                         .addSubcommand(new RecipesCommand.Show(context))
                         .addSubcommand(new RecipesCommand.New(context))
                         .addSubcommand(new RecipesCommand.Lint(context));
-            case "coordinators" -> new CommandLine(new CoordinatorsCommand())
+            case "coordinators" ->
+                new CommandLine(new CoordinatorsCommand())
                         .addSubcommand(new CoordinatorsCommand.List(context))
                         .addSubcommand(new CoordinatorsCommand.Add(context))
                         .addSubcommand(new CoordinatorsCommand.Remove(context))
                         .addSubcommand(new CoordinatorsCommand.StepDown(context));
-            case "tokens" -> new CommandLine(new TokensCommand())
-                    .addSubcommand(new TokensCommand.Create(context))
-                    .addSubcommand(new TokensCommand.List(context))
-                    .addSubcommand(new TokensCommand.Delete(context));
+            case "tokens" ->
+                new CommandLine(new TokensCommand())
+                        .addSubcommand(new TokensCommand.Create(context))
+                        .addSubcommand(new TokensCommand.List(context))
+                        .addSubcommand(new TokensCommand.Delete(context));
             case "join" -> new JoinCommand(context);
-            case "identities" -> new CommandLine(new IdentitiesCommand())
-                    .addSubcommand(new IdentitiesCommand.List(context))
-                    .addSubcommand(new IdentitiesCommand.Revoke(context));
+            case "identities" ->
+                new CommandLine(new IdentitiesCommand())
+                        .addSubcommand(new IdentitiesCommand.List(context))
+                        .addSubcommand(new IdentitiesCommand.Revoke(context));
             case "completion" -> new CompletionCommand(context);
             case "help" -> new HelpCommand(context);
             default -> throw new IllegalArgumentException(name);

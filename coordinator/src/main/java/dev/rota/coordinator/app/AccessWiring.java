@@ -32,10 +32,12 @@ import java.util.concurrent.Executor;
 
 /** Wires tokens, enrolment, renewal and revocation. */
 record AccessWiring(List<BindableService> services, RevocationGuard guard) {
-    static AccessWiring start(CoordinatorConfig config, Coordinator c, PeerClients peers, Executor executor, ResourceStack resources)
+    static AccessWiring start(
+            CoordinatorConfig config, Coordinator c, PeerClients peers, Executor executor, ResourceStack resources)
             throws IOException {
         Clock clock = c.clock();
-        AuthorityStore store = new AuthorityStore(DataLayout.authority(config.data()), config.tls().ca(), clock);
+        AuthorityStore store = new AuthorityStore(
+                DataLayout.authority(config.data()), config.tls().ca(), clock);
         AccessRecords records = new AccessRecords(c.stateReader(), c.proposer(), c.members());
         records.observe(ownCertificate(config, store));
         RevocationGuard guard = new RevocationGuard(records);
@@ -53,7 +55,9 @@ record AccessWiring(List<BindableService> services, RevocationGuard guard) {
         EnrollmentService enrollment = new EnrollmentService(gate, records, issuer, c.nodeChanges()::admit, clock);
         return new AccessWiring(
                 List.of(
-                        new AccessEndpoint(new TokenService(gate, records, issuer, clock), new IdentityService(gate, records, clock)),
+                        new AccessEndpoint(
+                                new TokenService(gate, records, issuer, clock),
+                                new IdentityService(gate, records, clock)),
                         new EnrollmentEndpoint(enrollment),
                         new RenewalEndpoint(enrollment),
                         sharing),
@@ -65,7 +69,8 @@ record AccessWiring(List<BindableService> services, RevocationGuard guard) {
         List<X509Certificate> chain = PemFiles.certificates(config.tls().certificate());
         KnownCertificate leaf = new Identity.Coordinator(config.name()).describe(CertificateChains.leaf(chain));
         Instant end = store.trusted().stream()
-                .filter(ca -> chain.stream().anyMatch(link -> link.getIssuerX500Principal().equals(ca.getSubjectX500Principal())))
+                .filter(ca -> chain.stream()
+                        .anyMatch(link -> link.getIssuerX500Principal().equals(ca.getSubjectX500Principal())))
                 .map(ca -> ca.getNotAfter().toInstant())
                 .max(Comparator.naturalOrder())
                 .filter(leaf.expiresAt()::isAfter)

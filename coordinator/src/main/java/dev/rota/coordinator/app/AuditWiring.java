@@ -83,7 +83,7 @@ final class AuditWiring {
     }
 
     private static void repeat(ScheduledExecutorService thread, long millis, Runnable task) {
-        var unused = thread.scheduleWithFixedDelay(
-                EventLoops.guarded(thread, task), millis, millis, TimeUnit.MILLISECONDS);
+        var unused =
+                thread.scheduleWithFixedDelay(EventLoops.guarded(thread, task), millis, millis, TimeUnit.MILLISECONDS);
     }
 }

@@ -114,7 +114,10 @@ public final class CoordinatorApp implements AutoCloseable {
         PeerWiring peers = PeerWiring.start(config, coordinator, artifacts, watchers, clock, resources);
         Catalogue catalogue = peers.catalogue();
         AgentLinkSettings settings = AgentLinkSettings.of(
-                config.heartbeat(), config.observe(), () -> coordinator.config().inventory().nodeCount(), ProgramVersion.text());
+                config.heartbeat(),
+                config.observe(),
+                () -> coordinator.config().inventory().nodeCount(),
+                ProgramVersion.text());
         AgentLinkService agentLink = new AgentLinkService(
                 agents, coordinator.agentEvents(), coordinator.members(), artifacts, peers.care()::wanted, settings);
         resources.add(coordinator.handover().onLoss(agentLink::leadershipLost));
@@ -126,7 +129,8 @@ public final class CoordinatorApp implements AutoCloseable {
         AccessWiring access = AccessWiring.start(config, coordinator, peers.clients(), watchers, resources);
         List<BindableService> services = new ArrayList<>(access.services());
         services.addAll(List.of(agentLink, operators, new InventoryEndpoint(api.inventory()), peers.service()));
-        services.addAll(audit.start(peers.clients()::channel, api.plans(), watchers, resources).all());
+        services.addAll(audit.start(peers.clients()::channel, api.plans(), watchers, resources)
+                .all());
         TlsFiles tls = ConfigOption.tls(config);
         GrpcServer server = resources.add(GrpcServer.start(
                 address(config.listen()),

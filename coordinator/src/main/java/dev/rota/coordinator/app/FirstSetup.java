@@ -44,7 +44,8 @@ import java.util.regex.Pattern;
  * @param addresses of this host; operators are given the first
  * @param identity the admin's identity directory
  */
-record FirstSetup(Path config, Path data, String name, List<String> addresses, String listen, String admin, Path identity) {
+record FirstSetup(
+        Path config, Path data, String name, List<String> addresses, String listen, String admin, Path identity) {
     static final Path SYSTEM_CONFIG = Path.of("/etc/rota/coordinator.yaml");
     static final Path SYSTEM_DATA = Path.of("/var/lib/rota");
     static final String UNIT = "rota-coordinator.service";
@@ -61,11 +62,17 @@ record FirstSetup(Path config, Path data, String name, List<String> addresses, S
         Path authority = DataLayout.authority(data).resolve(Credentials.CA_FILE);
         for (Path file : List.of(config, authority, files.ca(), files.certificate(), files.key())) {
             if (Files.exists(file)) {
-                throw new FileAlreadyExistsException(file.toString(), null, "already exists and is never overwritten; "
-                        + (file.equals(config) || file.equals(authority) ? "this coordinator is set up" : "choose another directory with --identity"));
+                throw new FileAlreadyExistsException(
+                        file.toString(),
+                        null,
+                        "already exists and is never overwritten; "
+                                + (file.equals(config) || file.equals(authority)
+                                        ? "this coordinator is set up"
+                                        : "choose another directory with --identity"));
             }
             if (!Files.isWritable(existingAncestor(file))) {
-                throw new IOException(existingAncestor(file) + " is not writable; run this command as root, or give --data and --config");
+                throw new IOException(existingAncestor(file)
+                        + " is not writable; run this command as root, or give --data and --config");
             }
         }
     }
@@ -76,7 +83,8 @@ record FirstSetup(Path config, Path data, String name, List<String> addresses, S
             return;
         }
         Files.createDirectories(Objects.requireNonNull(data.getParent()));
-        Files.createDirectories(data, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------")));
+        Files.createDirectories(
+                data, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------")));
         UserPrincipalLookupService users = data.getFileSystem().getUserPrincipalLookupService();
         PosixFileAttributeView directory = Files.getFileAttributeView(data, PosixFileAttributeView.class);
         directory.setOwner(users.lookupPrincipalByName(USER));
@@ -87,7 +95,10 @@ record FirstSetup(Path config, Path data, String name, List<String> addresses, S
         Path existing = existingAncestor(identity);
         authority.issueOperator(admin, Role.ADMIN).writeTo(identity);
         IdentityFiles.replace(identity.resolve(IdentityFiles.COORDINATORS), address() + "\n", "rw-r--r--");
-        Ownership.inherit(existing.equals(identity) ? identity : existing.resolve(existing.relativize(identity).getName(0)));
+        Ownership.inherit(
+                existing.equals(identity)
+                        ? identity
+                        : existing.resolve(existing.relativize(identity).getName(0)));
 
         Files.createDirectories(Objects.requireNonNull(config.getParent()));
         IdentityFiles.replace(config, """
@@ -98,7 +109,8 @@ record FirstSetup(Path config, Path data, String name, List<String> addresses, S
                 """.formatted(quoted(name), quoted(data), quoted(listen)), "rw-r-----");
         if (Ownership.isRoot()) {
             Files.getFileAttributeView(config, PosixFileAttributeView.class)
-                    .setGroup(Files.readAttributes(data, PosixFileAttributes.class).group());
+                    .setGroup(Files.readAttributes(data, PosixFileAttributes.class)
+                            .group());
         }
     }
 
@@ -108,7 +120,8 @@ record FirstSetup(Path config, Path data, String name, List<String> addresses, S
             return false;
         }
         if (accepts()) {
-            throw new IOException(listen + " is in use; change 'listen' in " + config + ", then: systemctl enable --now " + UNIT);
+            throw new IOException(
+                    listen + " is in use; change 'listen' in " + config + ", then: systemctl enable --now " + UNIT);
         }
         LocalHost.enableAndRestart(UNIT);
         long end = System.nanoTime() + START_LIMIT.toNanos();
@@ -177,7 +190,10 @@ record FirstSetup(Path config, Path data, String name, List<String> addresses, S
         InetSocketAddress target = socket();
         try (Socket socket = new Socket()) {
             InetAddress host = InetAddress.getAllByName(target.getHostString())[0];
-            socket.connect(new InetSocketAddress(host.isAnyLocalAddress() ? InetAddress.getLoopbackAddress() : host, target.getPort()), 1_000);
+            socket.connect(
+                    new InetSocketAddress(
+                            host.isAnyLocalAddress() ? InetAddress.getLoopbackAddress() : host, target.getPort()),
+                    1_000);
             return true;
         } catch (IOException notYet) {
             return false;
@@ -188,7 +204,8 @@ record FirstSetup(Path config, Path data, String name, List<String> addresses, S
         Matcher m = LISTEN.matcher(listen);
         int port = m.matches() ? Integer.parseInt(m.group(3)) : 0;
         if (port < 1 || port > 65_535) {
-            throw new IllegalArgumentException("--listen '" + listen + "': expected HOST:PORT, with a port from 1 to 65535");
+            throw new IllegalArgumentException(
+                    "--listen '" + listen + "': expected HOST:PORT, with a port from 1 to 65535");
         }
         return InetSocketAddress.createUnresolved(Objects.requireNonNullElse(m.group(1), m.group(2)), port);
     }

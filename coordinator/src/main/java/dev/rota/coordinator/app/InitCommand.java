@@ -30,10 +30,16 @@ import picocli.CommandLine.Spec;
             "With --data and without --config, only the authority and this coordinator's certificate are created."
         })
 final class InitCommand implements Callable<Integer> {
-    @Option(names = "--data", paramLabel = "DIR", description = "The coordinator's data directory. Default: /var/lib/rota.")
+    @Option(
+            names = "--data",
+            paramLabel = "DIR",
+            description = "The coordinator's data directory. Default: /var/lib/rota.")
     private @Nullable Path data;
 
-    @Option(names = "--name", paramLabel = "NAME", description = "This coordinator's name. Default: the short host name.")
+    @Option(
+            names = "--name",
+            paramLabel = "NAME",
+            description = "This coordinator's name. Default: the short host name.")
     private @Nullable String name;
 
     @Option(
@@ -41,11 +47,15 @@ final class InitCommand implements Callable<Integer> {
             arity = "1..*",
             split = ",",
             paramLabel = "HOST",
-            description = "Host names and addresses at which agents and operators reach this coordinator; join commands use the first."
-                    + " Default: all of this host's.")
+            description =
+                    "Host names and addresses at which agents and operators reach this coordinator; join commands use the first."
+                            + " Default: all of this host's.")
     private @Nullable List<String> addresses;
 
-    @Option(names = "--config", paramLabel = "FILE", description = "The configuration to write. Default: /etc/rota/coordinator.yaml.")
+    @Option(
+            names = "--config",
+            paramLabel = "FILE",
+            description = "The configuration to write. Default: /etc/rota/coordinator.yaml.")
     private @Nullable Path config;
 
     @Option(names = "--listen", paramLabel = "HOST:PORT", description = "Where to serve. Default: 0.0.0.0:7443.")
@@ -54,7 +64,10 @@ final class InitCommand implements Callable<Integer> {
     @Option(names = "--admin", paramLabel = "NAME", description = "The first admin's name. Default: admin.")
     private @Nullable String admin;
 
-    @Option(names = "--identity", paramLabel = "DIR", description = "Where to store the admin's identity. Default: ROTA_IDENTITY, else ~/.config/rota/identity.")
+    @Option(
+            names = "--identity",
+            paramLabel = "DIR",
+            description = "Where to store the admin's identity. Default: ROTA_IDENTITY, else ~/.config/rota/identity.")
     private @Nullable Path identity;
 
     @Option(names = "--no-start", description = "Do not enable and start the unit.")
@@ -76,7 +89,8 @@ final class InitCommand implements Callable<Integer> {
                 throw new ParameterException(spec.commandLine(), "with --data, give --config, or --name and --address");
             }
             if (listen != null || admin != null || identity != null) {
-                throw new ParameterException(spec.commandLine(), "with --data, the options --listen, --admin and --identity need --config");
+                throw new ParameterException(
+                        spec.commandLine(), "with --data, the options --listen, --admin and --identity need --config");
             }
             var unused = createCertificates(directory, coordinator, hosts);
             describeManualSetup(directory, coordinator);
@@ -96,22 +110,26 @@ final class InitCommand implements Callable<Integer> {
     private void setUp(FirstSetup setup) throws IOException, InterruptedException {
         for (String host : setup.addresses()) {
             if (!host.matches("[A-Za-z0-9._-]+|[0-9A-Fa-f]*:[0-9A-Fa-f]*:[0-9A-Fa-f:.]*")) {
-                throw new IllegalArgumentException("--address '" + host + "': expected a host name or IP address, without a port");
+                throw new IllegalArgumentException(
+                        "--address '" + host + "': expected a host name or IP address, without a port");
             }
         }
         setup.check();
         setup.prepareData();
         setup.write(createCertificates(setup.data(), setup.name(), setup.addresses()));
         PrintWriter out = spec.commandLine().getOut();
-        out.println("Created coordinator " + setup.name() + " at " + setup.address() + ". The configuration is " + setup.config() + ".");
+        out.println("Created coordinator " + setup.name() + " at " + setup.address() + ". The configuration is "
+                + setup.config() + ".");
         out.println("The identity of operator " + setup.admin() + " (admin) is in " + setup.identity() + ".");
-        out.println(!noStart && setup.start()
-                ? "Enabled and started " + FirstSetup.UNIT + "."
-                : "Start it with: rota-coordinator serve --config " + setup.config());
+        out.println(
+                !noStart && setup.start()
+                        ? "Enabled and started " + FirstSetup.UNIT + "."
+                        : "Start it with: rota-coordinator serve --config " + setup.config());
         out.println("Next, for each node: rota tokens create");
     }
 
-    private static Authority createCertificates(Path directory, String coordinator, List<String> hosts) throws IOException {
+    private static Authority createCertificates(Path directory, String coordinator, List<String> hosts)
+            throws IOException {
         Authority authority = Authority.init(DataLayout.authority(directory), coordinator, Instant::now);
         authority.issueCoordinator(coordinator, hosts).writeTo(DataLayout.tls(directory));
         Ownership.inherit(DataLayout.authority(directory));

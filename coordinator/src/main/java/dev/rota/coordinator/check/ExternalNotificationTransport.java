@@ -90,7 +90,8 @@ public final class ExternalNotificationTransport implements NotificationTranspor
                 request,
                 timeout,
                 response -> answer.accept(receipt(to, route, response)),
-                why -> answer.accept(new Receipt(false, true, Duration.ZERO, withoutSecrets(to, why) + route.suffix())));
+                why -> answer.accept(
+                        new Receipt(false, true, Duration.ZERO, withoutSecrets(to, why) + route.suffix())));
     }
 
     private static Receipt receipt(

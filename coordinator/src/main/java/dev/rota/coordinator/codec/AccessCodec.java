@@ -20,7 +20,8 @@ final class AccessCodec {
 
     static AccessChangeRecord diff(Access before, Access after) {
         AccessChangeRecord.Builder b = AccessChangeRecord.newBuilder();
-        for (JoinToken t : Deltas.diff(before.tokens(), after.tokens(), b::addRemovedTokens).values()) {
+        for (JoinToken t : Deltas.diff(before.tokens(), after.tokens(), b::addRemovedTokens)
+                .values()) {
             b.addTokensBuilder()
                     .setSha256(t.sha256())
                     .setPrincipal(encode(t.principal()))
@@ -31,7 +32,8 @@ final class AccessCodec {
                     .setExpiresAtUs(TimeCodec.micros(t.expiresAt()))
                     .setUsedWithKey(t.usedWithKey());
         }
-        for (KnownCertificate c : Deltas.diff(before.certificates(), after.certificates(), b::addRemovedCertificates).values()) {
+        for (KnownCertificate c : Deltas.diff(before.certificates(), after.certificates(), b::addRemovedCertificates)
+                .values()) {
             b.addCertificatesBuilder()
                     .setPrincipal(encode(c.principal()))
                     .setRole(c.role())
@@ -39,7 +41,8 @@ final class AccessCodec {
                     .setExpiresAtUs(TimeCodec.micros(c.expiresAt()))
                     .setRenewable(c.renewable());
         }
-        for (Revocation r : Deltas.diff(before.revocations(), after.revocations(), b::addRemovedRevocations).values()) {
+        for (Revocation r : Deltas.diff(before.revocations(), after.revocations(), b::addRemovedRevocations)
+                .values()) {
             b.addRevocationsBuilder()
                     .setPrincipal(encode(r.principal()))
                     .setBy(r.by())
@@ -52,19 +55,36 @@ final class AccessCodec {
     static Access apply(Access before, AccessChangeRecord change) {
         Map<String, JoinToken> tokens = new TreeMap<>();
         for (JoinTokenRecord t : change.getTokensList()) {
-            tokens.put(JoinToken.id(t.getSha256()), new JoinToken(t.getSha256(), decode(t.getPrincipal()), t.getRole(),
-                    t.getCluster(), t.getZone(), t.getBy(), TimeCodec.instant(t.getExpiresAtUs()), t.getUsedWithKey()));
+            tokens.put(
+                    JoinToken.id(t.getSha256()),
+                    new JoinToken(
+                            t.getSha256(),
+                            decode(t.getPrincipal()),
+                            t.getRole(),
+                            t.getCluster(),
+                            t.getZone(),
+                            t.getBy(),
+                            TimeCodec.instant(t.getExpiresAtUs()),
+                            t.getUsedWithKey()));
         }
         Map<String, KnownCertificate> certificates = new TreeMap<>();
         for (CertificateRecord c : change.getCertificatesList()) {
             Principal principal = decode(c.getPrincipal());
-            certificates.put(principal.key(), new KnownCertificate(principal, c.getRole(),
-                    TimeCodec.instant(c.getIssuedAtUs()), TimeCodec.instant(c.getExpiresAtUs()), c.getRenewable()));
+            certificates.put(
+                    principal.key(),
+                    new KnownCertificate(
+                            principal,
+                            c.getRole(),
+                            TimeCodec.instant(c.getIssuedAtUs()),
+                            TimeCodec.instant(c.getExpiresAtUs()),
+                            c.getRenewable()));
         }
         Map<String, Revocation> revocations = new TreeMap<>();
         for (RevocationRecord r : change.getRevocationsList()) {
             Principal principal = decode(r.getPrincipal());
-            revocations.put(principal.key(), new Revocation(principal, r.getBy(), r.getReason(), TimeCodec.instant(r.getAtUs())));
+            revocations.put(
+                    principal.key(),
+                    new Revocation(principal, r.getBy(), r.getReason(), TimeCodec.instant(r.getAtUs())));
         }
         return new Access(
                 Deltas.apply(before.tokens(), tokens, change.getRemovedTokensList()),
@@ -73,7 +93,10 @@ final class AccessCodec {
     }
 
     private static PrincipalRecord encode(Principal p) {
-        return PrincipalRecord.newBuilder().setKind(p.kind().name()).setName(p.name()).build();
+        return PrincipalRecord.newBuilder()
+                .setKind(p.kind().name())
+                .setName(p.name())
+                .build();
     }
 
     private static Principal decode(PrincipalRecord p) {

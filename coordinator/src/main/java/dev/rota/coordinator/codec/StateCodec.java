@@ -96,7 +96,9 @@ final class StateCodec {
         }
         part().setRunsBegun(s.runs().begun()).build().writeTo(out);
         if (!s.registry().equals(Registry.EMPTY)) {
-            part().setRegistry(RegistryCodec.diff(Registry.EMPTY, s.registry())).build().writeTo(out);
+            part().setRegistry(RegistryCodec.diff(Registry.EMPTY, s.registry()))
+                    .build()
+                    .writeTo(out);
         }
         out.flush();
     }

@@ -38,7 +38,8 @@ public record RecipeStatus(boolean available, String differsOn, boolean supersed
                         + " and the coordinator the same recipe file and reload them, then continue with it (admin)";
         Answer adopt = new Answer("adopt-recipe", effect, "rota rollouts adopt-recipe " + s.id() + " --reason TEXT");
         return Stream.concat(
-                        Stream.of(adopt), usual.stream().filter(a -> available || a.name().equals("abort")))
+                        Stream.of(adopt),
+                        usual.stream().filter(a -> available || a.name().equals("abort")))
                 .toList();
     }
 

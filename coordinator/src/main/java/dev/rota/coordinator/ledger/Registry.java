@@ -7,7 +7,8 @@ import dev.rota.coordinator.domain.inventory.InventoryChanges;
 
 /** The administrative part of the replicated state, which rollouts never change. Immutable. */
 public record Registry(Access access, InventoryChanges inventory, AuditLog audit, Approvals approvals) {
-    public static final Registry EMPTY = new Registry(Access.NONE, InventoryChanges.NONE, AuditLog.EMPTY, Approvals.NONE);
+    public static final Registry EMPTY =
+            new Registry(Access.NONE, InventoryChanges.NONE, AuditLog.EMPTY, Approvals.NONE);
 
     public Registry with(Access changed) {
         return new Registry(changed, inventory, audit, approvals);

@@ -30,7 +30,7 @@ public final class SelfUpgradeExclusion {
     }
 
     private static String unfinished(RolloutState r) {
-        return "rollout " + r.id() + " is " + r.status().label() + "; let it finish, or end it with 'rota rollouts abort "
-                + r.id() + "'";
+        return "rollout " + r.id() + " is " + r.status().label()
+                + "; let it finish, or end it with 'rota rollouts abort " + r.id() + "'";
     }
 }

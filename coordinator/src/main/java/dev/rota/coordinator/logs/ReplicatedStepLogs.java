@@ -120,7 +120,8 @@ public final class ReplicatedStepLogs implements StepLogs, StepLogFiles, AutoClo
     public Map<String, Long> sizes(Collection<String> rollouts) throws IOException {
         Set<String> wanted = Set.copyOf(rollouts);
         Map<String, Long> sizes = new TreeMap<>();
-        for (String from : Stream.concat(Stream.of(origin), otherOrigins.stream()).toList()) {
+        for (String from :
+                Stream.concat(Stream.of(origin), otherOrigins.stream()).toList()) {
             for (String rollout : rolloutsOf(from)) {
                 if (wanted.contains(rollout)) {
                     sizes.put(from + "/" + rollout, Files.size(directoryOf(from).resolve(rollout + SUFFIX)));

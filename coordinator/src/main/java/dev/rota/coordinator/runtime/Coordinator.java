@@ -290,7 +290,8 @@ public final class Coordinator implements AutoCloseable {
                 roster,
                 () -> {
                     members.inventory(
-                            addresses.own(), InventoryDigest.of(config.settings().inventory()));
+                            addresses.own(),
+                            InventoryDigest.of(config.settings().inventory()));
                     duties.configurationChanged();
                 },
                 loop);

@@ -49,8 +49,8 @@ public final class Authority {
         PrivateFiles.requireAbsent(certificateFile, keyFile);
         try {
             KeyPair pair = RotaCertificates.newKey();
-            X509Certificate certificate =
-                    Certificates.authority(RotaCertificates.AUTHORITY_NAME + name, pair, clock.now(), AUTHORITY_VALIDITY);
+            X509Certificate certificate = Certificates.authority(
+                    RotaCertificates.AUTHORITY_NAME + name, pair, clock.now(), AUTHORITY_VALIDITY);
             PrivateFiles.createDirectory(directory);
             PrivateFiles.writePrivate(keyFile, RotaCertificates.pem(pair.getPrivate()));
             PrivateFiles.writePublic(certificateFile, RotaCertificates.pem(certificate));
@@ -107,7 +107,14 @@ public final class Authority {
     public String certify(Identity identity, PublicKey holder, Instant at) {
         try {
             return RotaCertificates.pem(Certificates.issue(
-                    certificate, key, identity, List.of(), holder, at, at.plus(CLIENT_VALIDITY), KeyPurposeId.id_kp_clientAuth));
+                    certificate,
+                    key,
+                    identity,
+                    List.of(),
+                    holder,
+                    at,
+                    at.plus(CLIENT_VALIDITY),
+                    KeyPurposeId.id_kp_clientAuth));
         } catch (GeneralSecurityException | IOException e) {
             throw new IllegalStateException("cannot issue the certificate of " + identity, e);
         }
@@ -130,9 +137,12 @@ public final class Authority {
             throws IOException {
         try {
             KeyPair pair = RotaCertificates.newKey();
-            X509Certificate issued =
-                    Certificates.issue(certificate, key, identity, addresses, pair.getPublic(), clock.now(), end, purposes);
-            return new Credentials(RotaCertificates.pem(certificate), RotaCertificates.pem(issued), RotaCertificates.pem(pair.getPrivate()));
+            X509Certificate issued = Certificates.issue(
+                    certificate, key, identity, addresses, pair.getPublic(), clock.now(), end, purposes);
+            return new Credentials(
+                    RotaCertificates.pem(certificate),
+                    RotaCertificates.pem(issued),
+                    RotaCertificates.pem(pair.getPrivate()));
         } catch (GeneralSecurityException e) {
             throw new IOException("cannot issue the certificate of " + identity, e);
         }

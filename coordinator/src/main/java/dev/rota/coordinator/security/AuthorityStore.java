@@ -31,7 +31,8 @@ public final class AuthorityStore {
         this.clock = clock;
         if (Files.exists(directory.resolve(Authority.KEY_FILE))) {
             try {
-                authority = Optional.of(Authority.open(directory, clock)).filter(a -> trusted.contains(a.certificate()));
+                authority =
+                        Optional.of(Authority.open(directory, clock)).filter(a -> trusted.contains(a.certificate()));
             } catch (IOException e) {
                 LOG.warn("this coordinator cannot issue or renew certificates: {}", e.toString());
             }
@@ -62,7 +63,8 @@ public final class AuthorityStore {
                 .findFirst()
                 .orElseThrow(() -> new IOException("the received key belongs to no trusted authority"));
         PrivateFiles.createDirectory(directory);
-        IdentityFiles.replace(directory.resolve(Authority.CERTIFICATE_FILE), RotaCertificates.pem(certificate), "rw-r--r--");
+        IdentityFiles.replace(
+                directory.resolve(Authority.CERTIFICATE_FILE), RotaCertificates.pem(certificate), "rw-r--r--");
         IdentityFiles.replace(directory.resolve(Authority.KEY_FILE), keyPem, "rw-------");
         authority = Optional.of(Authority.open(directory, clock));
     }

@@ -93,20 +93,28 @@ class AccessTest {
     @BeforeAll
     void start(@TempDir Path temporary) throws IOException, InterruptedException {
         directory = temporary;
-        Authority authority = Authority.init(directory.resolve("c1/ca"), "c1", () -> Instant.now().minus(Duration.ofDays(400)));
+        Authority authority = Authority.init(
+                directory.resolve("c1/ca"), "c1", () -> Instant.now().minus(Duration.ofDays(400)));
         fingerprint = RotaCertificates.fingerprint(List.of(authority.certificate()));
         issuer(0).issueOperator("root", Role.ADMIN).writeTo(directory.resolve("root"));
         for (String name : List.of("c1", "c2", "c3")) {
-            authority.issueCoordinator(name, List.of("127.0.0.1")).writeTo(directory.resolve(name).resolve("tls"));
+            authority
+                    .issueCoordinator(name, List.of("127.0.0.1"))
+                    .writeTo(directory.resolve(name).resolve("tls"));
             addresses.put(name, freeAddress());
-            members.append("  - {name: %s, address: \"%s\", peer: \"%s\"}%n".formatted(name, addresses.get(name), freeAddress()));
+            members.append("  - {name: %s, address: \"%s\", peer: \"%s\"}%n"
+                    .formatted(name, addresses.get(name), freeAddress()));
         }
         addresses.keySet().stream()
                 .map(name -> CompletableFuture.runAsync(() -> begin(name), task -> new Thread(task).start()))
                 .toList()
                 .forEach(CompletableFuture::join);
-        await().atMost(PATIENCE).until(() -> addresses.keySet().stream().allMatch(name -> Files.exists(directory.resolve(name + "/ca/ca-key.pem"))));
-        await().atMost(PATIENCE).ignoreExceptions().until(() -> coordinators().getFeatureLevel() >= FeatureLevel.OUTCOMES);
+        await().atMost(PATIENCE)
+                .until(() -> addresses.keySet().stream()
+                        .allMatch(name -> Files.exists(directory.resolve(name + "/ca/ca-key.pem"))));
+        await().atMost(PATIENCE)
+                .ignoreExceptions()
+                .until(() -> coordinators().getFeatureLevel() >= FeatureLevel.OUTCOMES);
     }
 
     @AfterAll
@@ -123,10 +131,17 @@ class AccessTest {
         assertThat(issued.getCluster()).isEqualTo("shop");
         assertThat(issued.getCoordinatorsList()).containsExactlyInAnyOrderElementsOf(addresses.values());
         IdentityFiles files = files("s1");
-        new TlsCredentials(files.ca(), files.certificate(), files.key(), Instant.now()).verify(TlsCredentials.Usage.CLIENT);
+        new TlsCredentials(files.ca(), files.certificate(), files.key(), Instant.now())
+                .verify(TlsCredentials.Usage.CLIENT);
         assertThat(Identity.of(files.leaf())).contains(new Identity.Agent("s1"));
         assertThat(Files.getPosixFilePermissions(files.key())).isEqualTo(PosixFilePermissions.fromString("rw-------"));
-        assertThat(as("root", c -> OperatorGrpc.newBlockingStub(c).listNodes(ListNodesRequest.newBuilder().setCluster("shop").build())).getNodesList())
+        assertThat(as(
+                                "root",
+                                c -> OperatorGrpc.newBlockingStub(c)
+                                        .listNodes(ListNodesRequest.newBuilder()
+                                                .setCluster("shop")
+                                                .build()))
+                        .getNodesList())
                 .extracting(Node::getName, Node::getZone)
                 .containsExactly(tuple("s1", "b"));
         assertRefused(() -> join(token, "s2", "s2"), EnrollmentException.Reason.DENIED, "already used by agent s1");
@@ -152,8 +167,13 @@ class AccessTest {
         assertRefused(() -> join(expiring, "x1", "x1"), EnrollmentException.Reason.DENIED, "expired at");
 
         String deleted = token(CreateTokenRequest.newBuilder());
-        as("root", c -> AccessControlGrpc.newBlockingStub(c).deleteToken(
-                DeleteTokenRequest.newBuilder().setRequestId("delete").setId(JoinToken.id(Digest.sha256(deleted))).build()));
+        as(
+                "root",
+                c -> AccessControlGrpc.newBlockingStub(c)
+                        .deleteToken(DeleteTokenRequest.newBuilder()
+                                .setRequestId("delete")
+                                .setId(JoinToken.id(Digest.sha256(deleted)))
+                                .build()));
         assertRefused(() -> join(deleted, "x1", "x1"), EnrollmentException.Reason.DENIED, "unknown");
         assertThat(files("x1").certificate()).doesNotExist();
     }
@@ -163,11 +183,16 @@ class AccessTest {
         join(token(CreateTokenRequest.newBuilder().setCluster("taken")), "t1", "t1");
         String token = token(CreateTokenRequest.newBuilder().setCluster("taken"));
 
-        assertRefused(() -> Enrollment.with(all(), "sha256:" + "0".repeat(64)), EnrollmentException.Reason.INVALID, "token was not sent");
+        assertRefused(
+                () -> Enrollment.with(all(), "sha256:" + "0".repeat(64)),
+                EnrollmentException.Reason.INVALID,
+                "token was not sent");
         assertRefused(() -> join(token, "t1", "impostor"), EnrollmentException.Reason.REFUSED, "has joined before");
         assertRefused(() -> join(token, "../t2", "impostor"), EnrollmentException.Reason.INVALID, "not allowed");
-        assertRefused(() -> Enrollment.with(all(), fingerprint).enroll(token, Optional.empty(), files("impostor")),
-                EnrollmentException.Reason.INVALID, "is for a node");
+        assertRefused(
+                () -> Enrollment.with(all(), fingerprint).enroll(token, Optional.empty(), files("impostor")),
+                EnrollmentException.Reason.INVALID,
+                "is for a node");
 
         assertThat(state(token)).isEqualTo("valid");
     }
@@ -177,7 +202,10 @@ class AccessTest {
         String token = token(CreateTokenRequest.newBuilder().setOperator("far").setRole("viewer"));
         Enrollment enrollment = Enrollment.with(List.of(all().get(0).replace("127.0.0.1", "localhost")), fingerprint);
 
-        assertRefused(() -> enrollment.enroll(token, Optional.empty(), files("far")), EnrollmentException.Reason.UNREACHABLE, "localhost");
+        assertRefused(
+                () -> enrollment.enroll(token, Optional.empty(), files("far")),
+                EnrollmentException.Reason.UNREACHABLE,
+                "localhost");
 
         assertThat(state(token)).isEqualTo("valid");
     }
@@ -187,14 +215,26 @@ class AccessTest {
         issuer(340).issueOperator("old", Role.VIEWER).writeTo(directory.resolve("old"));
         identity("old", "old");
         await().atMost(PATIENCE).until(() -> identity("root", "old").equals("expiring"));
-        assertThat(expiryWarnings()).singleElement().asString().startsWith("the certificate of operator old expires on");
-        await().atMost(PATIENCE).ignoreExceptions().until(() -> Files.readString(directory.resolve("notified")).contains("operator old"));
+        assertThat(expiryWarnings())
+                .singleElement()
+                .asString()
+                .startsWith("the certificate of operator old expires on");
+        await().atMost(PATIENCE)
+                .ignoreExceptions()
+                .until(() -> Files.readString(directory.resolve("notified")).contains("operator old"));
         assertThat(directory.resolve("notified")).content().contains("certificate-expiry");
 
-        without("c1", () -> files("old").renew(as("old", c -> RenewalGrpc.newBlockingStub(c)
-                .renewCertificate(RenewCertificateRequest.getDefaultInstance())).getCertificate()));
+        without(
+                "c1",
+                () -> files("old")
+                        .renew(as(
+                                        "old",
+                                        c -> RenewalGrpc.newBlockingStub(c)
+                                                .renewCertificate(RenewCertificateRequest.getDefaultInstance()))
+                                .getCertificate()));
 
-        assertThat(files("old").leaf().getNotAfter().toInstant()).isAfter(Instant.now().plus(Duration.ofDays(364)));
+        assertThat(files("old").leaf().getNotAfter().toInstant())
+                .isAfter(Instant.now().plus(Duration.ofDays(364)));
         assertThat(Identity.of(files("old").leaf())).contains(new Identity.Operator("old", Role.VIEWER));
         assertThat(identity("old", "old")).isEqualTo("valid");
         assertThat(expiryWarnings()).isEmpty();
@@ -203,25 +243,44 @@ class AccessTest {
     @Test
     void aRevocationHoldsOnEveryCoordinatorAndAfterAFailover() throws IOException, InterruptedException {
         issuer(0).issueOperator("gone", Role.ADMIN).writeTo(directory.resolve("gone"));
-        String theirs = token("gone", CreateTokenRequest.newBuilder().setOperator("accomplice").setRole("admin"));
+        String theirs = token(
+                "gone",
+                CreateTokenRequest.newBuilder().setOperator("accomplice").setRole("admin"));
         revoke("gone");
 
         for (String address : all()) {
-            await().atMost(PATIENCE).untilAsserted(() -> assertRefused(
-                    () -> LeaderCalls.call(List.of(address), a -> channel("gone", a), c -> OperatorGrpc.newBlockingStub(c)
-                            .getStatus(GetStatusRequest.getDefaultInstance())),
-                    EnrollmentException.Reason.DENIED, "was revoked"));
+            await().atMost(PATIENCE)
+                    .untilAsserted(() -> assertRefused(
+                            () -> LeaderCalls.call(
+                                    List.of(address),
+                                    a -> channel("gone", a),
+                                    c -> OperatorGrpc.newBlockingStub(c)
+                                            .getStatus(GetStatusRequest.getDefaultInstance())),
+                            EnrollmentException.Reason.DENIED,
+                            "was revoked"));
         }
         without(coordinators().getLeaderName(), () -> {
             assertThat(identity("root", "gone")).isEqualTo("revoked");
-            assertRefused(() -> as("gone", c -> RenewalGrpc.newBlockingStub(c).renewCertificate(RenewCertificateRequest.getDefaultInstance())),
-                    EnrollmentException.Reason.DENIED, "was revoked");
-            assertRefused(() -> Enrollment.with(all(), fingerprint).enroll(theirs, Optional.empty(), files("accomplice")),
-                    EnrollmentException.Reason.DENIED, "unknown");
+            assertRefused(
+                    () -> as(
+                            "gone",
+                            c -> RenewalGrpc.newBlockingStub(c)
+                                    .renewCertificate(RenewCertificateRequest.getDefaultInstance())),
+                    EnrollmentException.Reason.DENIED,
+                    "was revoked");
+            assertRefused(
+                    () -> Enrollment.with(all(), fingerprint).enroll(theirs, Optional.empty(), files("accomplice")),
+                    EnrollmentException.Reason.DENIED,
+                    "unknown");
         });
 
         Enrollment.with(all(), fingerprint)
-                .enroll(token(CreateTokenRequest.newBuilder().setOperator("gone").setRole("viewer")), Optional.empty(), files("back"));
+                .enroll(
+                        token(CreateTokenRequest.newBuilder()
+                                .setOperator("gone")
+                                .setRole("viewer")),
+                        Optional.empty(),
+                        files("back"));
         assertThat(identity("back", "gone")).isEqualTo("valid");
         assertRefused(() -> identity("gone", "gone"), EnrollmentException.Reason.DENIED, "was revoked");
     }
@@ -229,13 +288,21 @@ class AccessTest {
     @Test
     void aRevocationEndsTheStreamOfAnAgent() throws IOException, InterruptedException {
         issuer(0).issueAgent("n2").writeTo(directory.resolve("n2"));
-        ManagedChannel channel = channel("n2", Objects.requireNonNull(addresses.get(coordinators().getLeaderName())));
+        ManagedChannel channel = channel(
+                "n2", Objects.requireNonNull(addresses.get(coordinators().getLeaderName())));
         try {
             StreamRecorder<CoordinatorMessage> received = StreamRecorder.create();
-            AgentLinkGrpc.newStub(channel).connect(received).onNext(AgentMessage.newBuilder()
-                    .setHello(Hello.newBuilder().setNode("n2").setRecipe("sample")
-                            .setRecipeDigest(Recipes.load(null).find("sample").orElseThrow().digest()))
-                    .build());
+            AgentLinkGrpc.newStub(channel)
+                    .connect(received)
+                    .onNext(AgentMessage.newBuilder()
+                            .setHello(Hello.newBuilder()
+                                    .setNode("n2")
+                                    .setRecipe("sample")
+                                    .setRecipeDigest(Recipes.load(null)
+                                            .find("sample")
+                                            .orElseThrow()
+                                            .digest()))
+                            .build());
             await().atMost(PATIENCE).until(() -> connected("n2"));
 
             revoke("n2");
@@ -243,9 +310,21 @@ class AccessTest {
             assertThat(received.awaitCompletion(60, TimeUnit.SECONDS)).isTrue();
             assertThat(Status.fromThrowable(received.getError()).getCode()).isEqualTo(Status.Code.PERMISSION_DENIED);
             await().atMost(PATIENCE).until(() -> !connected("n2"));
+            assertThat(as("root", c -> OperatorGrpc.newBlockingStub(c).diagnose(DiagnoseRequest.getDefaultInstance()))
+                            .getProblemsList())
+                    .extracting(Problem::getAdvice)
+                    .contains("root revoked its certificate; to admit it again: rota tokens create --node n2");
         } finally {
             channel.shutdownNow();
         }
+    }
+
+    @Test
+    void doctorReportsSettingsThatNoNodeUses() throws IOException, InterruptedException {
+        assertThat(as("root", c -> OperatorGrpc.newBlockingStub(c).diagnose(DiagnoseRequest.getDefaultInstance()))
+                        .getProblemsList())
+                .extracting(Problem::getSentence)
+                .anyMatch(sentence -> sentence.contains("settings for cluster mistyped, which has no nodes"));
     }
 
     @Test
@@ -257,7 +336,9 @@ class AccessTest {
 
     private boolean connected(String node) throws IOException, InterruptedException {
         return as("root", c -> OperatorGrpc.newBlockingStub(c).listNodes(ListNodesRequest.getDefaultInstance()))
-                .getNodesList().stream().anyMatch(n -> n.getName().equals(node) && n.getConnected());
+                .getNodesList()
+                .stream()
+                .anyMatch(n -> n.getName().equals(node) && n.getConnected());
     }
 
     private void without(String coordinator, Executable work) {
@@ -266,7 +347,9 @@ class AccessTest {
             assertDoesNotThrow(work);
         } finally {
             begin(coordinator);
-            await().atMost(PATIENCE).ignoreExceptions().until(() -> coordinators().getCoordinatorsList().stream().allMatch(c -> c.getConnected()));
+            await().atMost(PATIENCE)
+                    .ignoreExceptions()
+                    .until(() -> coordinators().getCoordinatorsList().stream().allMatch(c -> c.getConnected()));
         }
     }
 
@@ -277,22 +360,42 @@ class AccessTest {
     }
 
     private void revoke(String name) throws IOException, InterruptedException {
-        as("root", c -> AccessControlGrpc.newBlockingStub(c).revokeIdentity(
-                RevokeIdentityRequest.newBuilder().setRequestId("revoke-" + name).setName(name).setReason("test").build()));
+        as(
+                "root",
+                c -> AccessControlGrpc.newBlockingStub(c)
+                        .revokeIdentity(RevokeIdentityRequest.newBuilder()
+                                .setRequestId("revoke-" + name)
+                                .setName(name)
+                                .setReason("test")
+                                .build()));
     }
 
     private String identity(String caller, String name) throws IOException, InterruptedException {
-        return as(caller, c -> AccessControlGrpc.newBlockingStub(c).listIdentities(ListIdentitiesRequest.getDefaultInstance()))
-                .getIdentitiesList().stream().filter(i -> i.getName().equals(name)).map(KnownIdentity::getState).findFirst().orElse("");
+        return as(
+                        caller,
+                        c -> AccessControlGrpc.newBlockingStub(c)
+                                .listIdentities(ListIdentitiesRequest.getDefaultInstance()))
+                .getIdentitiesList()
+                .stream()
+                .filter(i -> i.getName().equals(name))
+                .map(KnownIdentity::getState)
+                .findFirst()
+                .orElse("");
     }
 
     private List<String> expiryWarnings() throws IOException, InterruptedException {
         return as("root", c -> OperatorGrpc.newBlockingStub(c).diagnose(DiagnoseRequest.getDefaultInstance()))
-                .getProblemsList().stream().filter(p -> p.getCode().equals("CERTIFICATE_EXPIRY")).map(Problem::getSentence).toList();
+                .getProblemsList()
+                .stream()
+                .filter(p -> p.getCode().equals("CERTIFICATE_EXPIRY"))
+                .map(Problem::getSentence)
+                .toList();
     }
 
     private CoordinatorList coordinators() throws IOException, InterruptedException {
-        return as("root", c -> OperatorGrpc.newBlockingStub(c).listCoordinators(ListCoordinatorsRequest.getDefaultInstance()));
+        return as(
+                "root",
+                c -> OperatorGrpc.newBlockingStub(c).listCoordinators(ListCoordinatorsRequest.getDefaultInstance()));
     }
 
     private String token(CreateTokenRequest.Builder request) throws IOException, InterruptedException {
@@ -304,19 +407,32 @@ class AccessTest {
         request.setRequestId(UUID.randomUUID().toString())
                 .setTokenSha256(Digest.sha256(token))
                 .setLifetimeSeconds(request.getLifetimeSeconds() == 0 ? 600 : request.getLifetimeSeconds());
-        CreatedToken created = as(admin, c -> AccessControlGrpc.newBlockingStub(c).createToken(request.build()));
+        CreatedToken created =
+                as(admin, c -> AccessControlGrpc.newBlockingStub(c).createToken(request.build()));
         assertThat(created.getCaFingerprint()).isEqualTo(fingerprint);
         return token;
     }
 
     private String state(String token) throws IOException, InterruptedException {
         return as("root", c -> AccessControlGrpc.newBlockingStub(c).listTokens(ListTokensRequest.getDefaultInstance()))
-                .getTokensList().stream().filter(t -> Digest.sha256(token).startsWith(t.getId())).map(Token::getState).findFirst().orElseThrow();
+                .getTokensList()
+                .stream()
+                .filter(t -> Digest.sha256(token).startsWith(t.getId()))
+                .map(Token::getState)
+                .findFirst()
+                .orElseThrow();
     }
 
-    private IssuedCertificate join(String token, String node, String identity) throws IOException, InterruptedException {
+    private IssuedCertificate join(String token, String node, String identity)
+            throws IOException, InterruptedException {
         return Enrollment.with(List.of(addresses.get("c3")), fingerprint)
-                .enroll(token, Optional.of(JoiningNode.newBuilder().setName(node).setRecipe("sample").build()), files(identity));
+                .enroll(
+                        token,
+                        Optional.of(JoiningNode.newBuilder()
+                                .setName(node)
+                                .setRecipe("sample")
+                                .build()),
+                        files(identity));
     }
 
     private <T> T as(String identity, Function<Channel, T> call) throws IOException, InterruptedException {
@@ -325,10 +441,14 @@ class AccessTest {
 
     private ManagedChannel channel(String identity, String address) throws IOException {
         IdentityFiles files = files(identity);
-        return Grpc.newChannelBuilder(address, TlsChannelCredentials.newBuilder()
-                        .trustManager(files.ca().toFile())
-                        .keyManager(files.certificate().toFile(), files.key().toFile())
-                        .build())
+        return Grpc.newChannelBuilder(
+                        address,
+                        TlsChannelCredentials.newBuilder()
+                                .trustManager(files.ca().toFile())
+                                .keyManager(
+                                        files.certificate().toFile(),
+                                        files.key().toFile())
+                                .build())
                 .build();
     }
 
@@ -346,13 +466,16 @@ class AccessTest {
 
     private void begin(String name) {
         try {
-            Path file = Files.writeString(directory.resolve(name + ".yaml"), """
+            Path file = Files.writeString(
+                    directory.resolve(name + ".yaml"),
+                    """
                     name: %1$s
                     data: %1$s
                     listen: %2$s
                     failure_detection: fast
                     clusters:
                       chat: {recipe: sample, nodes: [{name: n1}, {name: n2}]}
+                      mistyped: {approval: required}
                     notifications: {file: {run: [/bin/sh, -c, 'cat >>"$0"', "%3$s"]}}
                     coordinators:
                     """.formatted(name, addresses.get(name), directory.resolve("notified")) + members);

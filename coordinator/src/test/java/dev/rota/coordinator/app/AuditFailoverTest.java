@@ -67,8 +67,9 @@ final class AuditFailoverTest {
                     .hasMessageContaining("revoked");
             OperatorGrpc.OperatorBlockingStub operator = OperatorGrpc.newBlockingStub(site.channel(first, "operator"));
             List.of("n1", "n2").forEach(node -> new Agent(node).connect(site.channel(first, node)));
-            await().atMost(Installation.PATIENCE).until(() -> operator.listNodes(ListNodesRequest.getDefaultInstance()).getNodesList().stream()
-                    .allMatch(node -> node.getConnected()));
+            await().atMost(Installation.PATIENCE)
+                    .until(() -> operator.listNodes(ListNodesRequest.getDefaultInstance()).getNodesList().stream()
+                            .allMatch(node -> node.getConnected()));
             Plan plan = operator.createPlan(CreatePlanRequest.newBuilder()
                     .setRequestId("plan")
                     .setCluster("chat")
@@ -93,24 +94,26 @@ final class AuditFailoverTest {
 
             site.stop(first);
             String next = site.leader();
-            var unused = OperatorGrpc.newBlockingStub(site.channel(next, "operator")).applyPlan(apply);
+            var unused =
+                    OperatorGrpc.newBlockingStub(site.channel(next, "operator")).applyPlan(apply);
 
             assertThat(logs(site, next).stream().map(LogChunk::getText))
                     .startsWith(output.stream().map(LogChunk::getText).toArray(String[]::new));
-            await().atMost(Installation.PATIENCE).untilAsserted(() -> assertThat(site.audit(next))
-                    .filteredOn(e -> e.getSource().equals("127.0.0.1"))
-                    .extracting(
-                            AuditEvent::getActor,
-                            AuditEvent::getAction,
-                            AuditEvent::getOutcome,
-                            AuditEvent::getCoordinator,
-                            AuditEvent::getPlanId)
-                    .containsExactlyInAnyOrder(
-                            tuple("viewer", "hold-all", "denied", follower, ""),
-                            tuple("admin", "revoke-identity", "done", first, ""),
-                            tuple("admin", "get-status", "denied", first, ""),
-                            tuple("operator", "create-plan", "done", first, plan.getId()),
-                            tuple("operator", "apply-plan", "done", first, plan.getId())));
+            await().atMost(Installation.PATIENCE)
+                    .untilAsserted(() -> assertThat(site.audit(next))
+                            .filteredOn(e -> e.getSource().equals("127.0.0.1"))
+                            .extracting(
+                                    AuditEvent::getActor,
+                                    AuditEvent::getAction,
+                                    AuditEvent::getOutcome,
+                                    AuditEvent::getCoordinator,
+                                    AuditEvent::getPlanId)
+                            .containsExactlyInAnyOrder(
+                                    tuple("viewer", "hold-all", "denied", follower, ""),
+                                    tuple("admin", "revoke-identity", "done", first, ""),
+                                    tuple("admin", "get-status", "denied", first, ""),
+                                    tuple("operator", "create-plan", "done", first, plan.getId()),
+                                    tuple("operator", "apply-plan", "done", first, plan.getId())));
         }
     }
 
@@ -142,7 +145,8 @@ final class AuditFailoverTest {
                     .setHello(Hello.newBuilder()
                             .setNode(node)
                             .setRecipe("shop")
-                            .setRecipeDigest(RecipeLoader.load(Installation.RECIPE, "shop").digest())));
+                            .setRecipeDigest(RecipeLoader.load(Installation.RECIPE, "shop")
+                                    .digest())));
         }
 
         @Override
@@ -157,7 +161,8 @@ final class AuditFailoverTest {
             } else if (message.hasRunStep()) {
                 StepId id = message.getRunStep().getId();
                 send(AgentMessage.newBuilder()
-                        .setProgress(StepProgress.newBuilder().setId(id).setOutput(node + " runs " + id.getPhase() + "\n")));
+                        .setProgress(
+                                StepProgress.newBuilder().setId(id).setOutput(node + " runs " + id.getPhase() + "\n")));
                 send(AgentMessage.newBuilder()
                         .setResult(StepResult.newBuilder().setId(id).setOutcome(StepOutcome.STEP_OUTCOME_DONE)));
             }

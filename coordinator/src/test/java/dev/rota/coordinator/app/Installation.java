@@ -95,11 +95,13 @@ final class Installation implements AutoCloseable {
                 """.formatted(name, ports.get(name)));
         if (ports.size() > 1) {
             text.append("coordinators:\n");
-            ports.forEach((other, port) -> text.append("  - {name: %s, address: \"127.0.0.1:%d\", peer: \"127.0.0.1:%d\"}%n"
-                    .formatted(other, port, peerPorts.get(other))));
+            ports.forEach(
+                    (other, port) -> text.append("  - {name: %s, address: \"127.0.0.1:%d\", peer: \"127.0.0.1:%d\"}%n"
+                            .formatted(other, port, peerPorts.get(other))));
         }
         try {
-            CoordinatorConfig config = CoordinatorConfig.load(Files.writeString(directory.resolve(name + ".yaml"), text));
+            CoordinatorConfig config =
+                    CoordinatorConfig.load(Files.writeString(directory.resolve(name + ".yaml"), text));
             running.put(name, CoordinatorApp.start(config, cause -> {}));
         } catch (IOException | JournalException e) {
             throw new AssertionError(name, e);
@@ -135,7 +137,8 @@ final class Installation implements AutoCloseable {
 
     List<dev.rota.wire.operator.v1.AuditEvent> audit(String coordinator) {
         return AuditGrpc.newBlockingStub(channel(coordinator, "viewer"))
-                .listAuditEvents(ListAuditEventsRequest.newBuilder().setLimit(500).build())
+                .listAuditEvents(
+                        ListAuditEventsRequest.newBuilder().setLimit(500).build())
                 .getEventsList();
     }
 

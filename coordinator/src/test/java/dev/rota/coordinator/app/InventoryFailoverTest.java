@@ -52,6 +52,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -131,8 +132,10 @@ class InventoryFailoverTest {
 
         var removed = welcomed(connect(first, "n2", "b"));
         var replaced = welcomed(connect(first, "n1", "old"));
-        RemoveNodeRequest remove =
-                RemoveNodeRequest.newBuilder().setRequestId("remove").setNode("n2").build();
+        RemoveNodeRequest remove = RemoveNodeRequest.newBuilder()
+                .setRequestId("remove")
+                .setNode("n2")
+                .build();
         assertThat(admin.removeNode(remove).getNodesList()).containsExactly("n1");
         assertThat(admin.replaceNode(ReplaceNodeRequest.newBuilder()
                                 .setRequestId("replace")
@@ -183,17 +186,21 @@ class InventoryFailoverTest {
         assertThat(end(dropped)).contains("not in any cluster");
         assertThat(problems(leader, "CONFIGURATION")).isEmpty();
         hold(leader, "first");
-        await().atMost(PATIENCE).until(() -> Files.exists(told) && Files.readString(told).contains("first"));
+        await().atMost(PATIENCE)
+                .until(() -> Files.exists(told) && Files.readString(told).contains("first"));
 
         Path moved = directory.resolve("moved");
         reload(leader, changed + target.formatted(moved) + "heartbeat: 1s\n");
         assertThat(problems(leader, "CONFIGURATION")).singleElement().asString().endsWith("need a restart: heartbeat");
         assertThat(operator(leader)
-                        .releaseAll(ReleaseAllRequest.newBuilder().setRequestId("release").build())
+                        .releaseAll(ReleaseAllRequest.newBuilder()
+                                .setRequestId("release")
+                                .build())
                         .hasStandstill())
                 .isFalse();
         hold(leader, "second");
-        await().atMost(PATIENCE).until(() -> Files.exists(moved) && Files.readString(moved).contains("second"));
+        await().atMost(PATIENCE)
+                .until(() -> Files.exists(moved) && Files.readString(moved).contains("second"));
         assertThat(told).content().doesNotContain("second");
 
         reload(leader, changed);
@@ -208,18 +215,24 @@ class InventoryFailoverTest {
     @Tag("extended")
     void doctorReportsAFollowersInvalidFile() throws Exception {
         String leader = leader();
-        String follower = running.keySet().stream().filter(name -> !name.equals(leader)).findFirst().orElseThrow();
+        String follower = running.keySet().stream()
+                .filter(name -> !name.equals(leader))
+                .findFirst()
+                .orElseThrow();
 
         reload(follower, "clusters: [");
-        await().atMost(PATIENCE).until(() -> problems(leader, "CONFIGURATION").toString().contains(follower));
+        await().atMost(PATIENCE)
+                .until(() -> problems(leader, "CONFIGURATION").toString().contains(follower));
 
         reload(follower, CLUSTERS);
         await().atMost(PATIENCE).until(() -> problems(leader, "CONFIGURATION").isEmpty());
     }
 
     private void hold(String coordinator, String reason) {
-        HoldAllRequest request =
-                HoldAllRequest.newBuilder().setRequestId(reason).setReason(reason).build();
+        HoldAllRequest request = HoldAllRequest.newBuilder()
+                .setRequestId(reason)
+                .setReason(reason)
+                .build();
         assertThat(operator(coordinator).holdAll(request).hasStandstill()).isTrue();
     }
 
@@ -257,14 +270,19 @@ class InventoryFailoverTest {
         AgentLinkGrpc.newStub(channel(node, coordinator))
                 .connect(received)
                 .onNext(AgentMessage.newBuilder()
-                        .setHello(Hello.newBuilder().setNode(node).setRecipe("sample").setInstance(instance))
+                        .setHello(Hello.newBuilder()
+                                .setNode(node)
+                                .setRecipe("sample")
+                                .setInstance(instance))
                         .build());
         return received;
     }
 
     private static StreamRecorder<CoordinatorMessage> welcomed(StreamRecorder<CoordinatorMessage> stream)
-            throws Exception {
-        assertThat(stream.firstValue().get(PATIENCE.toSeconds(), TimeUnit.SECONDS).hasWelcome())
+            throws ExecutionException, InterruptedException, TimeoutException {
+        assertThat(stream.firstValue()
+                        .get(PATIENCE.toSeconds(), TimeUnit.SECONDS)
+                        .hasWelcome())
                 .isTrue();
         return stream;
     }
@@ -287,7 +305,9 @@ class InventoryFailoverTest {
                 return NettyChannelBuilder.forAddress("127.0.0.1", Objects.requireNonNull(ports.get(coordinator)))
                         .sslContext(GrpcSslContexts.forClient()
                                 .trustManager(files.resolve("ca.pem").toFile())
-                                .keyManager(files.resolve("cert.pem").toFile(), files.resolve("key.pem").toFile())
+                                .keyManager(
+                                        files.resolve("cert.pem").toFile(),
+                                        files.resolve("key.pem").toFile())
                                 .build())
                         .build();
             } catch (IOException e) {

@@ -160,7 +160,8 @@ final class RoleTableTest {
         List<MethodDescriptor<?, ?>> methods = new ArrayList<>();
         ClassFileImporter generated = new ClassFileImporter().withImportOption(file -> file.contains("Grpc.class"));
         for (JavaClass service : generated.importPackages("dev.rota.wire")) {
-            Object descriptor = service.reflect().getMethod("getServiceDescriptor").invoke(null);
+            Object descriptor =
+                    service.reflect().getMethod("getServiceDescriptor").invoke(null);
             methods.addAll(((ServiceDescriptor) descriptor).getMethods());
         }
         methods.sort(Comparator.comparing(RoleTableTest::name));

@@ -123,7 +123,14 @@ class ExternalCheckRunnerTest {
     @Test
     void aFailureShowsNoHeaderThatTheServerRepeats() {
         server.createContext(
-                "/echo", e -> answer(e, 401, "bad token " + e.getRequestHeaders().getFirst("Authorization").substring(7)));
+                "/echo",
+                e -> answer(
+                        e,
+                        401,
+                        "bad token "
+                                + e.getRequestHeaders()
+                                        .getFirst("Authorization")
+                                        .substring(7)));
         Check check = new Check.Http(
                 URI.create("http://127.0.0.1:" + server.getAddress().getPort() + "/echo"),
                 Optional.empty(),

@@ -152,8 +152,11 @@ class CoordinatorConfigTest {
                 .containsExactly(
                         new Inventory.Cluster("chat", "", List.of()),
                         new Inventory.Cluster("queue", "rabbitmq", List.of()));
-        assertThat(config.checks()).hasEntrySatisfying("chat", chat -> assertThat(chat.approval()).isTrue());
-        assertThat(config.checks()).hasEntrySatisfying("queue", queue -> assertThat(queue.approval()).isFalse());
+        assertThat(config.checks())
+                .hasEntrySatisfying("chat", chat -> assertThat(chat.approval()).isTrue());
+        assertThat(config.checks())
+                .hasEntrySatisfying(
+                        "queue", queue -> assertThat(queue.approval()).isFalse());
     }
 
     @Test

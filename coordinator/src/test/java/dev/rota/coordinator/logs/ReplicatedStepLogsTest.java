@@ -95,8 +95,9 @@ final class ReplicatedStepLogsTest {
     }
 
     private static void copy(ReplicatedStepLogs from, ReplicatedStepLogs to) throws IOException {
-        List<Piece> pieces;
-        while (!(pieces = from.beyond(ROLLOUTS, to.sizes(ROLLOUTS))).isEmpty()) {
+        for (List<Piece> pieces = from.beyond(ROLLOUTS, to.sizes(ROLLOUTS));
+                !pieces.isEmpty();
+                pieces = from.beyond(ROLLOUTS, to.sizes(ROLLOUTS))) {
             for (Piece piece : pieces) {
                 assertThat(to.extend(piece)).isTrue();
             }

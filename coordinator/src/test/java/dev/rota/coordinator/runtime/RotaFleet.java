@@ -106,7 +106,10 @@ final class RotaFleet implements AgentLinks, AutoCloseable {
                 Optional.empty(),
                 Instant.EPOCH,
                 "ada");
-        runtime().newCatalogue(store, ArtifactReplication.ALONE).add("add", release).join();
+        runtime()
+                .newCatalogue(store, ArtifactReplication.ALONE)
+                .add("add", release)
+                .join();
         lagging("");
         NODES.forEach(this::connect);
     }
@@ -116,11 +119,14 @@ final class RotaFleet implements AgentLinks, AutoCloseable {
         Journal named = (Journal) Proxy.newProxyInstance(
                 Journal.class.getClassLoader(),
                 new Class<?>[] {Journal.class},
-                (proxy, method, arguments) -> method.getName().equals("leaderName") ? name : method.invoke(journal, arguments));
+                (proxy, method, arguments) ->
+                        method.getName().equals("leaderName") ? name : method.invoke(journal, arguments));
         Coordinator runtime = new Coordinator(
                 named,
                 this,
-                new Inventory(List.of(cluster("control", Recipes.ROTA, NODES.subList(0, 3)), cluster("chat", "sample", NODES.subList(3, 6)))),
+                new Inventory(List.of(
+                        cluster("control", Recipes.ROTA, NODES.subList(0, 3)),
+                        cluster("chat", "sample", NODES.subList(3, 6)))),
                 CoordinatorAddresses.alone(name),
                 recipes,
                 new CoordinatorTest.NoLogs(),
@@ -132,7 +138,8 @@ final class RotaFleet implements AgentLinks, AutoCloseable {
         runtime.rota()
                 .connect(
                         Objects.requireNonNull(versions.get(name)),
-                        other -> CompletableFuture.supplyAsync(() -> Objects.requireNonNull(versions.get(other)), Runnable::run));
+                        other -> CompletableFuture.supplyAsync(
+                                () -> Objects.requireNonNull(versions.get(other)), Runnable::run));
         runtime.start();
         OperatorApi api = OperatorWiring.create(
                 runtime,
@@ -226,7 +233,9 @@ final class RotaFleet implements AgentLinks, AutoCloseable {
             return false;
         }
         if (message.hasListModules()) {
-            runtime().agentEvents().modules(node, describe(node, message.getListModules().getRequestId()));
+            runtime()
+                    .agentEvents()
+                    .modules(node, describe(node, message.getListModules().getRequestId()));
         } else if (message.hasRunStep()) {
             run(node, message.getRunStep());
         }
@@ -236,9 +245,14 @@ final class RotaFleet implements AgentLinks, AutoCloseable {
     private ModuleList describe(String node, long request) {
         ModuleList.Builder list = ModuleList.newBuilder().setRequestId(request).setRecipe(Recipes.ROTA);
         if (obstacles.containsKey(node)) {
-            return list.setCode("EXIT_STATUS").addProblems(obstacles.getOrDefault(node, "")).build();
+            return list.setCode("EXIT_STATUS")
+                    .addProblems(obstacles.getOrDefault(node, ""))
+                    .build();
         }
-        list.addModulesBuilder().setName("package").setInstalled(versions.getOrDefault(node, "")).setDetail("deb amd64");
+        list.addModulesBuilder()
+                .setName("package")
+                .setInstalled(versions.getOrDefault(node, ""))
+                .setDetail("deb amd64");
         if (hosted.containsKey(node)) {
             list.addModulesBuilder().setName("coordinator").setDetail(hosted.getOrDefault(node, ""));
         }

@@ -18,6 +18,7 @@ import dev.rota.wire.operator.v1.ApplyPlanRequest;
 import dev.rota.wire.operator.v1.ControlRolloutRequest;
 import dev.rota.wire.operator.v1.CreatePlanRequest;
 import dev.rota.wire.operator.v1.GetRolloutRequest;
+import dev.rota.wire.operator.v1.GetStatusRequest;
 import dev.rota.wire.operator.v1.Hold;
 import dev.rota.wire.operator.v1.Plan;
 import dev.rota.wire.operator.v1.ReleaseHeader;
@@ -25,7 +26,6 @@ import dev.rota.wire.operator.v1.Rollout;
 import dev.rota.wire.operator.v1.RolloutControl;
 import dev.rota.wire.operator.v1.RotaHost;
 import dev.rota.wire.operator.v1.SelfUpgradeChoice;
-import dev.rota.wire.operator.v1.GetStatusRequest;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -64,7 +64,8 @@ class SelfUpgradeTest {
 
         assertThat(plan.getHostsList())
                 .extracting(h -> h.getBatch() + " " + h.getNode() + " " + h.getCoordinator() + " " + h.getVersion())
-                .containsExactly("1 h2 c2 1.0.0", "2 h3 c3 1.0.0", "3 h1 c1 1.0.0", "4 n1  1.0.0", "5 n2  1.0.0", "5 n3  1.0.0");
+                .containsExactly(
+                        "1 h2 c2 1.0.0", "2 h3 c3 1.0.0", "3 h1 c1 1.0.0", "4 n1  1.0.0", "5 n2  1.0.0", "5 n3  1.0.0");
         assertThat(plan.getBatches(1).getReversibility()).isEqualTo("irreversible");
 
         apply(plan);
@@ -89,7 +90,8 @@ class SelfUpgradeTest {
         await(fleet::steppedDown);
 
         assertThat(fleet.installs).containsExactly("h1", "h3");
-        assertThat(rollout().getAmendments(0).getSentence()).isEqualTo("h2 is now the leader, so it trades turns with h1");
+        assertThat(rollout().getAmendments(0).getSentence())
+                .isEqualTo("h2 is now the leader, so it trades turns with h1");
     }
 
     @Test
@@ -123,7 +125,8 @@ class SelfUpgradeTest {
         assertThat(hold.getCode()).isEqualTo("QUORUM");
         assertThat(hold.getSentence()).contains("coordinator c3 has not caught up with the journal");
         assertThat(fleet.installs).isEmpty();
-        assertThat(refusal(() -> control(ADMIN, RolloutControl.ROLLOUT_CONTROL_SKIP))).contains("h2 runs a coordinator");
+        assertThat(refusal(() -> control(ADMIN, RolloutControl.ROLLOUT_CONTROL_SKIP)))
+                .contains("h2 runs a coordinator");
 
         fleet.lagging("");
         control(ADMIN, RolloutControl.ROLLOUT_CONTROL_RETRY);
@@ -141,11 +144,17 @@ class SelfUpgradeTest {
 
         Hold hold = awaitHold("is not connected");
 
-        assertThat(hold.getSentence()).contains("coordinator c2 is not connected; see 'journalctl -u rota-coordinator' on h2");
+        assertThat(hold.getSentence())
+                .contains("coordinator c2 is not connected; see 'journalctl -u rota-coordinator' on h2");
         assertThat(hold.getAnswersList()).extracting(Answer::getName).containsExactly("retry", "abort");
-        assertThat(refusal(() -> control(ADMIN, RolloutControl.ROLLOUT_CONTROL_ROLLBACK))).startsWith("NO_WAY_BACK");
+        assertThat(refusal(() -> control(ADMIN, RolloutControl.ROLLOUT_CONTROL_ROLLBACK)))
+                .startsWith("NO_WAY_BACK");
         assertThat(fleet.installs).containsExactly("h2");
-        assertThat(fleet.api().status().getStatus(ADMIN, GetStatusRequest.getDefaultInstance()).join().getClustersList())
+        assertThat(fleet.api()
+                        .status()
+                        .getStatus(ADMIN, GetStatusRequest.getDefaultInstance())
+                        .join()
+                        .getClustersList())
                 .extracting(c -> c.getName() + " " + c.getActiveRolloutState())
                 .contains("self-upgrade held");
     }
@@ -196,7 +205,8 @@ class SelfUpgradeTest {
         fleet.hosted.remove("n1");
 
         fleet.obstacles.put("n2", "the agent does not run as root");
-        assertThat(refusal(() -> plan(request()))).contains("on n2: the agent does not run as root; leave it out with --exclude n2");
+        assertThat(refusal(() -> plan(request())))
+                .contains("on n2: the agent does not run as root; leave it out with --exclude n2");
         fleet.disconnect("n3");
         assertThat(refusal(() -> plan(request().addExclude("n2")))).startsWith("NODE_SILENT: the agent of n3");
         assertThat(plan(request().addExclude("n2").addExclude("n3")).getScope().getLeftOutList())
@@ -227,7 +237,8 @@ class SelfUpgradeTest {
 
     @Test
     void onlyAdminsUploadPlanApplyAndControl() {
-        assertThat(refusal(() -> fleet.api().plans().create(OPERATOR, request().build()).join()))
+        assertThat(refusal(() ->
+                        fleet.api().plans().create(OPERATOR, request().build()).join()))
                 .contains("the role admin is needed");
         assertThatThrownBy(() -> fleet.api()
                         .releases()
@@ -242,7 +253,8 @@ class SelfUpgradeTest {
         Plan plan = plan(request());
         assertThat(refusal(() -> apply(OPERATOR, plan))).contains("the role admin is needed");
         apply(plan);
-        assertThat(refusal(() -> control(OPERATOR, RolloutControl.ROLLOUT_CONTROL_ABORT))).contains("the role admin is needed");
+        assertThat(refusal(() -> control(OPERATOR, RolloutControl.ROLLOUT_CONTROL_ABORT)))
+                .contains("the role admin is needed");
         assertThat(refusal(() -> plan(request().clearSelfUpgrade().setCluster("control"))))
                 .startsWith("RECIPE_UNFIT: cluster control runs only Rota");
     }
@@ -322,14 +334,18 @@ class SelfUpgradeTest {
 
     /** Waits until a gate reports the problem, and lets its time run out. */
     private Hold awaitHold(String problem) {
-        await(() -> rollout().getNodesList().stream().anyMatch(n -> n.getDetail().contains(problem)));
+        await(() ->
+                rollout().getNodesList().stream().anyMatch(n -> n.getDetail().contains(problem)));
         fleet.pass(Duration.ofMinutes(3));
         awaitState("held");
         return rollout().getHold();
     }
 
     private static void await(Callable<Boolean> condition) {
-        Awaitility.await().pollInterval(Duration.ofMillis(10)).atMost(Duration.ofMinutes(1)).until(condition);
+        Awaitility.await()
+                .pollInterval(Duration.ofMillis(10))
+                .atMost(Duration.ofMinutes(1))
+                .until(condition);
     }
 
     /** The code and message of the refusal. */

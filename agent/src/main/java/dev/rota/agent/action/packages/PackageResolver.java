@@ -4,7 +4,6 @@ import dev.rota.agent.action.api.ActionFailure;
 import dev.rota.agent.action.api.ActionTask;
 import dev.rota.agent.action.api.ArtifactRef;
 import dev.rota.agent.action.release.FetchedArtifact;
-import dev.rota.contract.ArtifactFormat;
 import dev.rota.contract.StepCode;
 import dev.rota.contract.Version;
 import java.io.IOException;

@@ -22,11 +22,12 @@ import picocli.CommandLine.Parameters;
         description = "Show who holds a certificate and when it expires, or lock someone out.")
 public final class IdentitiesCommand extends CommandGroup {
     @Command(
-        name = "list",
-        header = "List the holders of certificates.",
-        description = "List agents, operators and coordinators with their newest certificate. A certificate from 'rota-coordinator issue' or a company PKI appears after its first use.",
-        footerHeading = "%nExamples:%n",
-        footer = {"  rota identities list"})
+            name = "list",
+            header = "List the holders of certificates.",
+            description =
+                    "List agents, operators and coordinators with their newest certificate. A certificate from 'rota-coordinator issue' or a company PKI appears after its first use.",
+            footerHeading = "%nExamples:%n",
+            footer = {"  rota identities list"})
     public static final class List extends RemoteCommand {
 
         public List(CommandContext context) {
@@ -35,16 +36,22 @@ public final class IdentitiesCommand extends CommandGroup {
 
         @Override
         protected ExitCode run(OperatorClient client) {
-            return context().show(client.call(AccessControlGrpc.getListIdentitiesMethod(), ListIdentitiesRequest.getDefaultInstance()), AccessView::identities);
+            return context()
+                    .show(
+                            client.call(
+                                    AccessControlGrpc.getListIdentitiesMethod(),
+                                    ListIdentitiesRequest.getDefaultInstance()),
+                            AccessView::identities);
         }
     }
 
     @Command(
-        name = "revoke",
-        header = "Lock out an agent or an operator.",
-        description = "Revoke every certificate that was issued to a name so far, on all coordinators, and end its open streams. A new token admits the name again. Requires the admin role.",
-        footerHeading = "%nExamples:%n",
-        footer = {"  rota identities revoke ops --reason 'laptop stolen'"})
+            name = "revoke",
+            header = "Lock out an agent or an operator.",
+            description =
+                    "Revoke every certificate that was issued to a name so far, on all coordinators, and end its open streams. A new token admits the name again. Requires the admin role.",
+            footerHeading = "%nExamples:%n",
+            footer = {"  rota identities revoke ops --reason 'laptop stolen'"})
     public static final class Revoke extends RemoteCommand {
         @Parameters(paramLabel = "NAME", description = "The node or operator.")
         String name = "";
@@ -55,22 +62,26 @@ public final class IdentitiesCommand extends CommandGroup {
         @Option(names = "--kind", paramLabel = "KIND", description = "agent or operator, if both have this name.")
         String kind = "";
 
-
         public Revoke(CommandContext context) {
             super(context);
         }
 
         @Override
         protected ExitCode run(OperatorClient client) {
-            IdentityList revoked = client.call(AccessControlGrpc.getRevokeIdentityMethod(), RevokeIdentityRequest.newBuilder()
-                    .setRequestId(context().requestId())
-                    .setName(name)
-                    .setKind(kind)
-                    .setReason(reason)
-                    .build());
+            IdentityList revoked = client.call(
+                    AccessControlGrpc.getRevokeIdentityMethod(),
+                    RevokeIdentityRequest.newBuilder()
+                            .setRequestId(context().requestId())
+                            .setName(name)
+                            .setKind(kind)
+                            .setReason(reason)
+                            .build());
             ExitCode done = context().show(revoked, AccessView::identities);
             if (revoked.getIdentitiesList().stream().noneMatch(KnownIdentity::hasExpiresAt)) {
-                context().console().note("warning: Rota has not seen a certificate of " + name + "; check the name with 'rota identities list'");
+                context()
+                        .console()
+                        .note("warning: Rota has not seen a certificate of " + name
+                                + "; check the name with 'rota identities list'");
             }
             return done;
         }

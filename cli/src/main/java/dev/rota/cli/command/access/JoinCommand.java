@@ -21,21 +21,25 @@ import picocli.CommandLine.Option;
 @Command(
         name = "join",
         header = "Get your certificate with a token.",
-        description = "Run the line that 'rota tokens create --operator' printed. It makes your key, stores your certificate in the identity directory and remembers the coordinators.",
+        description =
+                "Run the line that 'rota tokens create --operator' printed. It makes your key, stores your certificate in the identity directory and remembers the coordinators.",
         footerHeading = "%nExamples:%n",
         footer = {"  rota join --coordinator c1:7443 --token TOKEN --ca-fingerprint SHA256"})
 public final class JoinCommand implements Callable<Integer> {
     private final CommandContext context;
 
-        @Option(names = "--token", required = true, paramLabel = "TOKEN", description = "The single-use join token.")
-        String token = "";
+    @Option(names = "--token", required = true, paramLabel = "TOKEN", description = "The single-use join token.")
+    String token = "";
 
-        @Option(names = "--ca-fingerprint", required = true, paramLabel = "SHA256", description = "The fingerprint of the coordinator's CA.")
-        String fingerprint = "";
+    @Option(
+            names = "--ca-fingerprint",
+            required = true,
+            paramLabel = "SHA256",
+            description = "The fingerprint of the coordinator's CA.")
+    String fingerprint = "";
 
-        @Option(names = "--replace", description = "Replace the identity that the directory already holds.")
-        boolean replace;
-
+    @Option(names = "--replace", description = "Replace the identity that the directory already holds.")
+    boolean replace;
 
     public JoinCommand(CommandContext context) {
         this.context = context;
@@ -46,19 +50,27 @@ public final class JoinCommand implements Callable<Integer> {
         Path directory = context.identity();
         IdentityFiles files = IdentityFiles.in(directory);
         if (!replace && Files.exists(files.key())) {
-            throw CommandFailure.of(ExitCode.USAGE, directory + " already holds an identity",
+            throw CommandFailure.of(
+                    ExitCode.USAGE,
+                    directory + " already holds an identity",
                     "replace it with --replace, or choose another directory with --identity DIR");
         }
         IssuedCertificate issued;
         try {
-            issued = Enrollment.with(context.coordinators().stream().map(Address::toString).toList(), fingerprint)
+            issued = Enrollment.with(
+                            context.coordinators().stream()
+                                    .map(Address::toString)
+                                    .toList(),
+                            fingerprint)
                     .enroll(token, Optional.empty(), files);
         } catch (EnrollmentException e) {
             throw CommandFailure.refused(exitCode(e.reason()), String.valueOf(e.getMessage()), "", e);
         }
         RememberedCoordinators.write(directory, issued.getCoordinatorsList());
-        return context.show(issued, (answer, page) -> "joined as operator " + answer.getName() + " (" + answer.getRole()
-                        + "); the identity is in " + directory + "\n")
+        return context.show(
+                        issued,
+                        (answer, page) -> "joined as operator " + answer.getName() + " (" + answer.getRole()
+                                + "); the identity is in " + directory + "\n")
                 .code();
     }
 

@@ -31,16 +31,26 @@ public final class TokensCommand extends CommandGroup {
     private static final SecureRandom RANDOM = new SecureRandom();
 
     @Command(
-        name = "create",
-        header = "Print the command that joins a node or an operator.",
-        description = "Create a short-lived, single-use token, and print the command to run on the new host.",
-        footerHeading = "%nExamples:%n",
-        footer = {"  rota tokens create", "  rota tokens create --cluster chat --node n4 --zone b", "  rota tokens create --operator ops --role operator"})
+            name = "create",
+            header = "Print the command that joins a node or an operator.",
+            description = "Create a short-lived, single-use token, and print the command to run on the new host.",
+            footerHeading = "%nExamples:%n",
+            footer = {
+                "  rota tokens create",
+                "  rota tokens create --cluster chat --node n4 --zone b",
+                "  rota tokens create --operator ops --role operator"
+            })
     public static final class Create extends RemoteCommand {
-        @Option(names = "--node", paramLabel = "NAME", description = "The node's name. Default: the node chooses a name that is not in use.")
+        @Option(
+                names = "--node",
+                paramLabel = "NAME",
+                description = "The node's name. Default: the node chooses a name that is not in use.")
         String node = "";
 
-        @Option(names = "--cluster", paramLabel = "NAME", description = "The cluster to join or create. Default: the one for the node's product.")
+        @Option(
+                names = "--cluster",
+                paramLabel = "NAME",
+                description = "The cluster to join or create. Default: the one for the node's product.")
         String cluster = "";
 
         @Option(names = "--zone", paramLabel = "ZONE", description = "The node's zone.")
@@ -52,9 +62,12 @@ public final class TokensCommand extends CommandGroup {
         @Option(names = "--role", paramLabel = "ROLE", description = "The operator's role: viewer, operator or admin.")
         String role = "";
 
-        @Option(names = "--ttl", defaultValue = "15m", paramLabel = "TIME", description = "How long the token is valid, at most 7 days (default: ${DEFAULT-VALUE}).")
+        @Option(
+                names = "--ttl",
+                defaultValue = "15m",
+                paramLabel = "TIME",
+                description = "How long the token is valid, at most 7 days (default: ${DEFAULT-VALUE}).")
         Duration lifetime = Duration.ofMinutes(15);
-
 
         public Create(CommandContext context) {
             super(context);
@@ -65,16 +78,18 @@ public final class TokensCommand extends CommandGroup {
             byte[] random = new byte[TOKEN_BYTES];
             RANDOM.nextBytes(random);
             String token = "rota_" + HexFormat.of().formatHex(random);
-            CreatedToken created = client.call(AccessControlGrpc.getCreateTokenMethod(), CreateTokenRequest.newBuilder()
-                    .setRequestId(context().requestId())
-                    .setTokenSha256(Digest.sha256(token))
-                    .setLifetimeSeconds((int) Math.min(lifetime.toSeconds(), Integer.MAX_VALUE))
-                    .setNode(node)
-                    .setCluster(cluster)
-                    .setZone(zone)
-                    .setOperator(operator)
-                    .setRole(role)
-                    .build());
+            CreatedToken created = client.call(
+                    AccessControlGrpc.getCreateTokenMethod(),
+                    CreateTokenRequest.newBuilder()
+                            .setRequestId(context().requestId())
+                            .setTokenSha256(Digest.sha256(token))
+                            .setLifetimeSeconds((int) Math.min(lifetime.toSeconds(), Integer.MAX_VALUE))
+                            .setNode(node)
+                            .setCluster(cluster)
+                            .setZone(zone)
+                            .setOperator(operator)
+                            .setRole(role)
+                            .build());
             java.util.List<String> coordinators = created.getCoordinatorsCount() > 0
                     ? created.getCoordinatorsList()
                     : context().coordinators().stream().map(Address::toString).toList();
@@ -90,11 +105,11 @@ public final class TokensCommand extends CommandGroup {
     }
 
     @Command(
-        name = "list",
-        header = "List the join tokens.",
-        description = "List the tokens by id. The tokens themselves are not stored.",
-        footerHeading = "%nExamples:%n",
-        footer = {"  rota tokens list"})
+            name = "list",
+            header = "List the join tokens.",
+            description = "List the tokens by id. The tokens themselves are not stored.",
+            footerHeading = "%nExamples:%n",
+            footer = {"  rota tokens list"})
     public static final class List extends RemoteCommand {
 
         public List(CommandContext context) {
@@ -103,16 +118,20 @@ public final class TokensCommand extends CommandGroup {
 
         @Override
         protected ExitCode run(OperatorClient client) {
-            return context().show(client.call(AccessControlGrpc.getListTokensMethod(), ListTokensRequest.getDefaultInstance()), AccessView::tokens);
+            return context()
+                    .show(
+                            client.call(
+                                    AccessControlGrpc.getListTokensMethod(), ListTokensRequest.getDefaultInstance()),
+                            AccessView::tokens);
         }
     }
 
     @Command(
-        name = "delete",
-        header = "Delete a join token.",
-        description = "Delete a token, so that it cannot be used.",
-        footerHeading = "%nExamples:%n",
-        footer = {"  rota tokens delete 3f9a2c41d07e"})
+            name = "delete",
+            header = "Delete a join token.",
+            description = "Delete a token, so that it cannot be used.",
+            footerHeading = "%nExamples:%n",
+            footer = {"  rota tokens delete 3f9a2c41d07e"})
     public static final class Delete extends RemoteCommand {
         @Parameters(paramLabel = "ID", description = "The token's id, as in 'rota tokens list'.")
         String id = "";
@@ -123,8 +142,12 @@ public final class TokensCommand extends CommandGroup {
 
         @Override
         protected ExitCode run(OperatorClient client) {
-            TokenList deleted = client.call(AccessControlGrpc.getDeleteTokenMethod(),
-                    DeleteTokenRequest.newBuilder().setRequestId(context().requestId()).setId(id).build());
+            TokenList deleted = client.call(
+                    AccessControlGrpc.getDeleteTokenMethod(),
+                    DeleteTokenRequest.newBuilder()
+                            .setRequestId(context().requestId())
+                            .setId(id)
+                            .build());
             return context().show(deleted, (answer, page) -> "deleted token " + id + "\n");
         }
     }

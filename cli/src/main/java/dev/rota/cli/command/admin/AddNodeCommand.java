@@ -49,8 +49,6 @@ public final class AddNodeCommand extends RemoteCommand {
             request.setZone(zone);
         }
         return context()
-                .show(
-                        client.call(NodeInventoryGrpc.getAddNodeMethod(), request.build()),
-                        InventoryChangeView::text);
+                .show(client.call(NodeInventoryGrpc.getAddNodeMethod(), request.build()), InventoryChangeView::text);
     }
 }

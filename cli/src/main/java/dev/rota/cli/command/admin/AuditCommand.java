@@ -83,7 +83,8 @@ public final class AuditCommand extends RemoteCommand {
         public TimeArgument convert(String text) {
             try {
                 return text.matches("(\\d+[dhms])+")
-                        ? new TimeArgument.Ahead(new LengthConverter().convert(text).negated())
+                        ? new TimeArgument.Ahead(
+                                new LengthConverter().convert(text).negated())
                         : new TimeArgument.Converter().convert(text);
             } catch (TypeConversionException e) {
                 TypeConversionException wrong = new TypeConversionException(
@@ -126,7 +127,8 @@ public final class AuditCommand extends RemoteCommand {
             page = client.call(AuditGrpc.getListAuditEventsMethod(), request.build());
             events.addAll(0, page.getEventsList());
         } while (page.getMore() && events.size() < wanted);
-        return context().show(page.toBuilder().clearEvents().addAllEvents(events).build(), AuditView::text);
+        return context()
+                .show(page.toBuilder().clearEvents().addAllEvents(events).build(), AuditView::text);
     }
 
     private ListAuditEventsRequest.Builder filters() {

@@ -33,8 +33,6 @@ public final class RemoveNodeCommand extends RemoteCommand {
                 .setRequestId(context().requestId())
                 .setNode(node);
         return context()
-                .show(
-                        client.call(NodeInventoryGrpc.getRemoveNodeMethod(), request.build()),
-                        InventoryChangeView::text);
+                .show(client.call(NodeInventoryGrpc.getRemoveNodeMethod(), request.build()), InventoryChangeView::text);
     }
 }

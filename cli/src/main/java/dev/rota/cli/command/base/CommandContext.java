@@ -126,7 +126,10 @@ public final class CommandContext {
                 return remembered;
             }
             throw CommandFailure.of(
-                    ExitCode.USAGE, "no coordinator given", "pass --coordinator HOST:PORT or set ROTA_COORDINATOR");
+                    ExitCode.USAGE,
+                    "no coordinator given",
+                    "pass --coordinator HOST:PORT or set ROTA_COORDINATOR",
+                    "to get an identity that lists them, use 'rota join' or, for a new installation, 'rota-coordinator init'");
         }
         try {
             return Arrays.stream(variable.split(",", -1))

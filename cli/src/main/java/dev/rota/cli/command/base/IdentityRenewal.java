@@ -32,12 +32,15 @@ final class IdentityRenewal {
         }
         try {
             files.requireRenewable();
-            files.renew(client.call(RenewalGrpc.getRenewCertificateMethod(), RenewCertificateRequest.getDefaultInstance())
-                    .getCertificate());
+            files.renew(
+                    client.call(RenewalGrpc.getRenewCertificateMethod(), RenewCertificateRequest.getDefaultInstance())
+                            .getCertificate());
         } catch (IOException | CommandFailure e) {
             Instant end = certificate.getNotAfter().toInstant();
             if (now.plus(WARNING_PERIOD).isAfter(end)) {
-                context.console().note("warning: your certificate expires at " + end + " and was not renewed: " + e.getMessage());
+                context.console()
+                        .note("warning: your certificate expires at " + end + " and was not renewed: "
+                                + e.getMessage());
             }
         }
     }

@@ -24,7 +24,9 @@ public final class RememberedCoordinators {
         try {
             return !Files.exists(file)
                     ? List.of()
-                    : Arrays.stream(InputFiles.text(file, MAX_BYTES).replaceAll("#.*", "").split("[,\\s]+", -1))
+                    : Arrays.stream(InputFiles.text(file, MAX_BYTES)
+                                    .replaceAll("#.*", "")
+                                    .split("[,\\s]+", -1))
                             .filter(word -> !word.isEmpty())
                             .map(Address::parse)
                             .toList();
@@ -34,6 +36,7 @@ public final class RememberedCoordinators {
     }
 
     public static void write(Path identity, Collection<String> coordinators) throws IOException {
-        IdentityFiles.replace(identity.resolve(IdentityFiles.COORDINATORS), String.join("\n", coordinators) + "\n", "rw-r--r--");
+        IdentityFiles.replace(
+                identity.resolve(IdentityFiles.COORDINATORS), String.join("\n", coordinators) + "\n", "rw-r--r--");
     }
 }

@@ -62,6 +62,9 @@ public final class HoldCommand extends RemoteCommand {
         Calendar calendar = change == null
                 ? client.calendar(GetCalendarRequest.getDefaultInstance())
                 : change.reason == null ? release(client) : hold(client, change.reason);
+        if (change != null && change.release && !context().json()) {
+            context().console().note("Released the global pause.");
+        }
         return context().show(calendar, (shown, page) -> GlobalPauseView.text(shown, underWay(client), page));
     }
 

@@ -105,7 +105,10 @@ record PackageFile(Path path, String name, String version, String platform) {
         in.skipNBytes(Math.floorMod(-RpmHeader.read(in).data.length, 8));
         RpmHeader header = RpmHeader.read(in);
         return new PackageFile(
-                path, header.text(RPM_NAME), header.text(RPM_VERSION).replace('~', '-'), "rpm " + header.text(RPM_ARCH));
+                path,
+                header.text(RPM_NAME),
+                header.text(RPM_VERSION).replace('~', '-'),
+                "rpm " + header.text(RPM_ARCH));
     }
 
     /** An index of tag, type, offset and count, and the data that the offsets point into. */

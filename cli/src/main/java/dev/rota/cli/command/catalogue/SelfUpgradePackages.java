@@ -33,7 +33,8 @@ public final class SelfUpgradePackages {
             }
             for (PackageFile other : byPlatform.values()) {
                 if (!other.version().equals(file.version())) {
-                    throw usage(other.path() + " is version " + other.version() + ", but " + path + " is " + file.version());
+                    throw usage(other.path() + " is version " + other.version() + ", but " + path + " is "
+                            + file.version());
                 }
             }
             if (byPlatform.put(file.platform(), file) != null) {
@@ -61,7 +62,12 @@ public final class SelfUpgradePackages {
             entries.put(ReleaseBundle.plain(name), file.path());
         });
         new UploadOptions()
-                .ensure(context, client, ArtifactOptions.of(ReleaseBundle.ofPackageFiles(entries)), Recipes.ROTA, version());
+                .ensure(
+                        context,
+                        client,
+                        ArtifactOptions.of(ReleaseBundle.ofPackageFiles(entries)),
+                        Recipes.ROTA,
+                        version());
     }
 
     private static CommandFailure usage(String message) {

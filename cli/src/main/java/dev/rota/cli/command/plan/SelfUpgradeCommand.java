@@ -79,7 +79,9 @@ public final class SelfUpgradeCommand extends RemoteCommand {
                 .ifPresent(problem -> {
                     throw CommandFailure.of(ExitCode.USAGE, problem, "see rota help self-upgrade");
                 });
-        packages = files.isEmpty() ? null : SelfUpgradePackages.read(files.stream().map(UserPaths::of).toList());
+        packages = files.isEmpty()
+                ? null
+                : SelfUpgradePackages.read(files.stream().map(UserPaths::of).toList());
     }
 
     @Override

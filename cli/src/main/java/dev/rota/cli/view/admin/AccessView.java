@@ -30,7 +30,8 @@ public final class AccessView {
 
     public static String joinHint(CreatedToken created) {
         Token token = created.getToken();
-        return "hint: " + (token.getKind().equals("agent") ? "run this as root on the node" : "give this to " + token.getName())
+        return "hint: "
+                + (token.getKind().equals("agent") ? "run this as root on the node" : "give this to " + token.getName())
                 + "; it works once, until " + TimeFormat.full(token.getExpiresAt());
     }
 
@@ -38,22 +39,43 @@ public final class AccessView {
         if (list.getTokensCount() == 0) {
             return new Text(page).line("There are no tokens.").toString();
         }
-        Table table = Table.of(Column.left("ID"), Column.left("KIND"), Column.left("NAME"), Column.left("ROLE OR CLUSTER"),
-                Column.left("STATE"), Column.left("EXPIRES"), Column.left("CREATED BY"));
+        Table table = Table.of(
+                Column.left("ID"),
+                Column.left("KIND"),
+                Column.left("NAME"),
+                Column.left("ROLE OR CLUSTER"),
+                Column.left("STATE"),
+                Column.left("EXPIRES"),
+                Column.left("CREATED BY"));
         for (Token t : list.getTokensList()) {
-            table.row(Cell.of(t.getId()), Cell.of(t.getKind()), Cell.of(t.getName()), Cell.of(t.getRole() + t.getCluster()),
-                    Cell.of(t.getState()), Cell.of(TimeFormat.full(t.getExpiresAt())), Cell.of(t.getCreatedBy()));
+            table.row(
+                    Cell.of(t.getId()),
+                    Cell.of(t.getKind()),
+                    Cell.of(t.getName()),
+                    Cell.of(t.getRole() + t.getCluster()),
+                    Cell.of(t.getState()),
+                    Cell.of(TimeFormat.full(t.getExpiresAt())),
+                    Cell.of(t.getCreatedBy()));
         }
         return new Text(page).table(0, table).toString();
     }
 
     public static String identities(IdentityList list, Page page) {
-        Table table = Table.of(Column.left("NAME"), Column.left("KIND"), Column.left("ROLE"), Column.left("STATE"),
-                Column.left("EXPIRES"), Column.folded("NOTE", 16));
+        Table table = Table.of(
+                Column.left("NAME"),
+                Column.left("KIND"),
+                Column.left("ROLE"),
+                Column.left("STATE"),
+                Column.left("EXPIRES"),
+                Column.folded("NOTE", 16));
         for (KnownIdentity i : list.getIdentitiesList()) {
-            table.row(Cell.of(i.getName()), Cell.of(i.getKind()), Cell.of(i.getRole()),
+            table.row(
+                    Cell.of(i.getName()),
+                    Cell.of(i.getKind()),
+                    Cell.of(i.getRole()),
                     Cell.of(i.getState(), i.getState().equals("valid") ? Tone.PLAIN : Tone.BAD),
-                    Cell.of(i.hasExpiresAt() ? TimeFormat.full(i.getExpiresAt()) : ""), Cell.of(note(i)));
+                    Cell.of(i.hasExpiresAt() ? TimeFormat.full(i.getExpiresAt()) : ""),
+                    Cell.of(note(i)));
         }
         return new Text(page).table(0, table).toString();
     }

@@ -20,16 +20,24 @@ final class HostsView {
         }
         int shown = Abbreviations.shown(plan.getHostsCount(), SUMMARY_HOSTS, complete);
         Table table = Table.of(
-                Column.right("TURN"), Column.left("NODE"), Column.left("RESTARTS"), Column.left("FROM"), Column.left("TO"));
+                Column.right("TURN"),
+                Column.left("NODE"),
+                Column.left("RESTARTS"),
+                Column.left("FROM"),
+                Column.left("TO"));
         for (RotaHost host : plan.getHostsList().subList(0, shown)) {
             table.row(
                     Cell.of(host.getBatch()),
                     Cell.of(host.getNode()),
-                    Cell.of(host.getCoordinator().isEmpty() ? "agent" : "coordinator " + host.getCoordinator() + ", agent"),
+                    Cell.of(
+                            host.getCoordinator().isEmpty()
+                                    ? "agent"
+                                    : "coordinator " + host.getCoordinator() + ", agent"),
                     Cell.of(host.getVersion()),
                     Cell.of(plan.getTo()));
         }
-        text.heading("Hosts (if the leader changes, the new one goes last of the coordinators)").table(2, table);
+        text.heading("Hosts (if the leader changes, the new one goes last of the coordinators)")
+                .table(2, table);
         Abbreviations.addOmitted(2, plan.getHostsCount() - shown, "hosts", text);
     }
 }

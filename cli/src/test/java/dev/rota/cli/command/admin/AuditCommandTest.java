@@ -33,7 +33,8 @@ final class AuditCommandTest {
 
     private final List<ListAuditEventsRequest> asked = new ArrayList<>();
     private final Harness rota = new Harness();
-    private final InProcess coordinators = new InProcess().serve("audit:1", new Log()).serve("approval:1", new Approvals());
+    private final InProcess coordinators =
+            new InProcess().serve("audit:1", new Log()).serve("approval:1", new Approvals());
 
     @AfterEach
     void close() {
@@ -56,11 +57,20 @@ final class AuditCommandTest {
                         .setAt(Timestamp.newBuilder().setSeconds(Samples.NOON.getEpochSecond()))
                         .setSource("192.0.2.7");
                 if (n % 2 == 0) {
-                    event.setRole("anonymous").setAction("enroll").setOutcome("denied").setCount(3);
+                    event.setRole("anonymous")
+                            .setAction("enroll")
+                            .setOutcome("denied")
+                            .setCount(3);
                     event.setRequest("token=[hidden]").setDetail("the token has expired");
                 } else {
-                    event.setActor("ada").setRole("operator").setAction("apply-plan").setOutcome("done");
-                    event.setRequest("plan_id=" + PLAN).setPlanId(PLAN).addClusters("chat").setSubject("chat-7");
+                    event.setActor("ada")
+                            .setRole("operator")
+                            .setAction("apply-plan")
+                            .setOutcome("done");
+                    event.setRequest("plan_id=" + PLAN)
+                            .setPlanId(PLAN)
+                            .addClusters("chat")
+                            .setSubject("chat-7");
                 }
             }
             to.onNext(list.build());
@@ -94,20 +104,26 @@ final class AuditCommandTest {
         AuditEventList.Builder list = AuditEventList.newBuilder();
         JsonFormat.parser().merge(run("audit:1", "audit --all --output json").out(), list);
 
-        assertThat(list.getEventsList()).extracting(AuditEvent::getSequence).hasSize(1_200).isSorted();
+        assertThat(list.getEventsList())
+                .extracting(AuditEvent::getSequence)
+                .hasSize(1_200)
+                .isSorted();
         assertThat(list.getMore()).isFalse();
         assertThat(asked).extracting(ListAuditEventsRequest::getBefore).containsExactly(0L, 701L, 201L);
     }
 
     @Test
     void filtersReachTheCoordinator() {
-        run("audit:1", "audit --since 2h --until 2099-01-01 --actor ada --cluster chat --action plan --plan 3f9a --denied");
+        run(
+                "audit:1",
+                "audit --since 2h --until 2099-01-01 --actor ada --cluster chat --action plan --plan 3f9a --denied");
 
         assertThat(asked)
                 .containsExactly(ListAuditEventsRequest.newBuilder()
                         .setSince(Timestamp.newBuilder().setSeconds(Samples.NOON.getEpochSecond() + 30 - 7_200))
                         .setUntil(Timestamp.newBuilder()
-                                .setSeconds(Instant.parse("2099-01-02T00:00:00Z").getEpochSecond()))
+                                .setSeconds(
+                                        Instant.parse("2099-01-02T00:00:00Z").getEpochSecond()))
                         .setActor("ada")
                         .setCluster("chat")
                         .setAction("plan")
@@ -120,7 +136,9 @@ final class AuditCommandTest {
     @Test
     void badFiltersAreUsageErrors() {
         for (String options : List.of("--since yesterday", "--limit 0", "--limit 5 --all", "--since 1h --until 2h")) {
-            assertThat(run("audit:1", "audit " + options).exitCode()).as(options).isEqualTo(ExitCode.USAGE.code());
+            assertThat(run("audit:1", "audit " + options).exitCode())
+                    .as(options)
+                    .isEqualTo(ExitCode.USAGE.code());
         }
         assertThat(asked).isEmpty();
     }

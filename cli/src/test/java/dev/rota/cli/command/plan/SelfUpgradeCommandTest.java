@@ -62,14 +62,22 @@ class SelfUpgradeCommandTest {
         Path good = deb("rota", "1.0.1", "amd64", "gz");
         Path cut = Files.write(directory.resolve("cut.rpm"), Arrays.copyOf(Files.readAllBytes(rpm("1.0.1")), 150));
         Map<String, String> errors = Map.of(
-                "--package " + deb("ejabberd", "24.12-1", "amd64", "gz"), "is the package ejabberd, not rota",
-                "--package " + Files.writeString(directory.resolve("rota.deb"), "<html>"), "is not a .deb or .rpm package",
-                "--package " + cut, "it is truncated",
-                "--package " + directory.resolve("none.deb"), "does not exist",
-                "--package " + good + " --package " + rpm("1.0.2"), "is version 1.0.1, but",
-                "--package " + good + " --package " + good, "is the second package for deb amd64",
-                "--package " + good + " --to 1.0.1", "give either --package FILE or --to VERSION",
-                "--to 1.0.1 --parallel 0", "--parallel must be at least 1");
+                "--package " + deb("ejabberd", "24.12-1", "amd64", "gz"),
+                "is the package ejabberd, not rota",
+                "--package " + Files.writeString(directory.resolve("rota.deb"), "<html>"),
+                "is not a .deb or .rpm package",
+                "--package " + cut,
+                "it is truncated",
+                "--package " + directory.resolve("none.deb"),
+                "does not exist",
+                "--package " + good + " --package " + rpm("1.0.2"),
+                "is version 1.0.1, but",
+                "--package " + good + " --package " + good,
+                "is the second package for deb amd64",
+                "--package " + good + " --to 1.0.1",
+                "give either --package FILE or --to VERSION",
+                "--to 1.0.1 --parallel 0",
+                "--parallel must be at least 1");
 
         errors.forEach((options, error) -> {
             Result result = rota.line("self-upgrade " + options);
@@ -127,7 +135,9 @@ class SelfUpgradeCommandTest {
         rpm.putLong(0x8eade801L << 32).putInt(0).putInt(3).putLong(0);
         rpm.putLong(0x8eade801L << 32).putInt(3).putInt(data.length);
         Map.of(1000, 0, 1022, 5, 1001, 13)
-                .forEach((tag, offset) -> rpm.putInt(tag).putInt(6).putInt(offset).putInt(1));
-        return Files.write(Files.createTempFile(directory, "download", ""), rpm.put(data).array());
+                .forEach((tag, offset) ->
+                        rpm.putInt(tag).putInt(6).putInt(offset).putInt(1));
+        return Files.write(
+                Files.createTempFile(directory, "download", ""), rpm.put(data).array());
     }
 }

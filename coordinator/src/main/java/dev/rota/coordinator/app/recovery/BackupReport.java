@@ -24,7 +24,8 @@ final class BackupReport {
         out.println("  journal      term " + manifest.term() + ", index " + manifest.index());
         out.println("  rollouts     " + state.rollouts().size() + ", active: "
                 + RecoveryHold.active(state).size());
-        out.println("  releases     " + state.releases().size() + (manifest.artifacts() ? "" : ", without their files"));
+        out.println(
+                "  releases     " + state.releases().size() + (manifest.artifacts() ? "" : ", without their files"));
         out.println("  authority    "
                 + (backup.hasAuthority()
                         ? "included; protect this file like the key"

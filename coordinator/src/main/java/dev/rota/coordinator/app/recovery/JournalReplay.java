@@ -15,7 +15,8 @@ final class JournalReplay {
         try {
             AtomicReference<JournalState> state = new AtomicReference<>(
                     journal.snapshot().map(JournalState::restore).orElseGet(JournalState::empty));
-            journal.replay(index, entry -> state.updateAndGet(s -> s.apply(entry).next()));
+            journal.replay(
+                    index, entry -> state.updateAndGet(s -> s.apply(entry).next()));
             return Objects.requireNonNull(state.get());
         } catch (IllegalArgumentException e) {
             throw new IOException("the journal cannot be replayed: " + e.getMessage(), e);

@@ -26,7 +26,8 @@ final class NextSteps {
                     + config.data() + " from a backup that has it.");
         }
         out.println();
-        out.println("All rollouts and scripts are on hold. A node in mid-turn finishes it, unless an agent has run steps");
+        out.println(
+                "All rollouts and scripts are on hold. A node in mid-turn finishes it, unless an agent has run steps");
         out.println("that the journal lacks; such a rollout can only be aborted.");
         RecoveryHold.active(state)
                 .forEach(rollout -> out.println("  rollout " + rollout.id() + " is "
@@ -43,7 +44,8 @@ final class NextSteps {
         out.println("  - Repeat lost revocations ('rota identities revoke'), then the other lost changes.");
         out.println("  - Run 'rota doctor' for each cluster, then 'rota hold --release'.");
         if (!config.peers().isEmpty()) {
-            out.println("  - Start each other coordinator with an empty journal, and run 'rota coordinators add NAME'.");
+            out.println(
+                    "  - Start each other coordinator with an empty journal, and run 'rota coordinators add NAME'.");
         }
     }
 }

@@ -69,9 +69,11 @@ public final class RecoverCommand implements Callable<Integer> {
         Roster roster = journal.roster(journal.last());
         PrintWriter out = spec.commandLine().getOut();
         out.println("Coordinator " + config.name() + " has records up to term " + journal.lastTerm() + ", index "
-                + journal.last() + ". Voters: " + String.join(", ", roster.voters().keySet()) + ".");
+                + journal.last() + ". Voters: "
+                + String.join(", ", roster.voters().keySet()) + ".");
         if (journal.superseded()) {
-            out.println("Its journal is superseded by an earlier restore or recovery, and lacks all changes since then.");
+            out.println(
+                    "Its journal is superseded by an earlier restore or recovery, and lacks all changes since then.");
         } else if (roster.voters().keySet().equals(Set.of(config.name()))
                 && roster.equals(journal.roster(journal.committed()))) {
             out.println("It is already the only voter; nothing was changed. Start it.");

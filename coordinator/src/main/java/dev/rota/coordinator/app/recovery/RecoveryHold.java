@@ -59,7 +59,8 @@ final class RecoveryHold {
                 .orElse(registry.audit());
         // A token that was used later would otherwise work a second time.
         Access access = registry.access().withoutTokens(token -> true);
-        return decide(state, new Entry.RegistryChanged("", "", registry.with(audit).with(access)));
+        return decide(
+                state, new Entry.RegistryChanged("", "", registry.with(audit).with(access)));
     }
 
     /** Marks the gap in the audit log. */
@@ -71,7 +72,8 @@ final class RecoveryHold {
                 now,
                 now,
                 1,
-                new AuditEvent.Origin(System.getProperty("user.name"), AuditEvent.Origin.AUTOMATIC, "host", coordinator),
+                new AuditEvent.Origin(
+                        System.getProperty("user.name"), AuditEvent.Origin.AUTOMATIC, "host", coordinator),
                 new AuditEvent.Request(command + "-coordinator", cause, ""),
                 new AuditEvent.Target(List.of(), "", coordinator),
                 AuditEvent.Result.DONE);

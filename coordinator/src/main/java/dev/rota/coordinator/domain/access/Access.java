@@ -21,11 +21,21 @@ public record Access(
 
     /** The revocation that covers a certificate. */
     public Optional<Revocation> revocationOf(KnownCertificate certificate) {
-        return revocationOf(certificate.principal()).filter(r -> !certificate.issuedAt().isAfter(r.at()));
+        return revocationOf(certificate.principal())
+                .filter(r -> !certificate.issuedAt().isAfter(r.at()));
     }
 
     public Optional<Revocation> revocationOf(Principal principal) {
         return Optional.ofNullable(revocations.get(principal.key()));
+    }
+
+    /** Why the agent of a node cannot connect and what helps, if its newest certificate is revoked. */
+    public Optional<String> lockout(String node) {
+        Principal agent = new Principal(Principal.Kind.AGENT, node);
+        return certificateOf(agent)
+                .map(this::revocationOf)
+                .orElseGet(() -> revocationOf(agent))
+                .map(r -> r.by() + " revoked its certificate; to admit it again: rota tokens create --node " + node);
     }
 
     public Optional<KnownCertificate> certificateOf(Principal principal) {
@@ -44,15 +54,20 @@ public record Access(
     }
 
     public Access with(KnownCertificate certificate) {
-        return new Access(tokens, persistent(certificates).plus(certificate.principal().key(), certificate), revocations);
+        return new Access(
+                tokens, persistent(certificates).plus(certificate.principal().key(), certificate), revocations);
     }
 
     public Access with(Revocation revocation) {
-        return new Access(tokens, certificates, persistent(revocations).plus(revocation.principal().key(), revocation));
+        return new Access(
+                tokens,
+                certificates,
+                persistent(revocations).plus(revocation.principal().key(), revocation));
     }
 
     public Access withoutTokens(Predicate<JoinToken> removed) {
-        List<String> ids = tokens.values().stream().filter(removed).map(JoinToken::id).toList();
+        List<String> ids =
+                tokens.values().stream().filter(removed).map(JoinToken::id).toList();
         return new Access(persistent(tokens).minusAll(ids), certificates, revocations);
     }
 

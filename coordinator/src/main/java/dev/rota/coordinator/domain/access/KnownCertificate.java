@@ -9,7 +9,8 @@ import java.time.Instant;
  * @param role of an operator; otherwise empty
  * @param renewable whether Rota's own authority issued it
  */
-public record KnownCertificate(Principal principal, String role, Instant issuedAt, Instant expiresAt, boolean renewable) {
+public record KnownCertificate(
+        Principal principal, String role, Instant issuedAt, Instant expiresAt, boolean renewable) {
     /** How long before an expiry Rota warns. */
     public static final Duration WARNING_PERIOD = Duration.ofDays(30);
 

@@ -90,8 +90,11 @@ public record InventoryChanges(
     public InventoryChanges with(Inventory.Node node, String cluster, String recipe, String predecessor) {
         Optional<Placement> before = Optional.ofNullable(added.get(predecessor));
         long sequence = before.map(Placement::sequence)
-                .orElseGet(() ->
-                        added.values().stream().mapToLong(Placement::sequence).max().orElse(0) + 1);
+                .orElseGet(() -> added.values().stream()
+                                .mapToLong(Placement::sequence)
+                                .max()
+                                .orElse(0)
+                        + 1);
         Placement placement = new Placement(
                 cluster, recipe, node.zone(), before.map(Placement::slot).orElse(predecessor), sequence);
         return new InventoryChanges(

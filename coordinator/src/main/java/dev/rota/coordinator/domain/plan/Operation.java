@@ -80,7 +80,8 @@ public sealed interface Operation
         public static final String CLUSTER = "self-upgrade";
 
         /** Why there is no rollback. */
-        public static final String ONE_WAY = "Rota does not downgrade itself, because a newer version may have changed its data";
+        public static final String ONE_WAY =
+                "Rota does not downgrade itself, because a newer version may have changed its data";
 
         @Override
         public OperationKind kind() {

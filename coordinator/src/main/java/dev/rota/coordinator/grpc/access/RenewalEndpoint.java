@@ -18,6 +18,9 @@ public final class RenewalEndpoint extends RenewalGrpc.RenewalImplBase {
 
     @Override
     public void renewCertificate(RenewCertificateRequest request, StreamObserver<IssuedCertificate> to) {
-        GrpcCalls.unary(request, to, (caller, q) -> service.renew(caller, Callers.certificate().orElseThrow()));
+        GrpcCalls.unary(
+                request,
+                to,
+                (caller, q) -> service.renew(caller, Callers.certificate().orElseThrow()));
     }
 }

@@ -148,7 +148,8 @@ public final class AuditInterceptor implements ServerInterceptor {
                     handler.run();
                 }
             } catch (RuntimeException e) {
-                audit.failed(AuditEvent.Outcome.UNKNOWN, Status.Code.INTERNAL.name(), "the request failed unexpectedly");
+                audit.failed(
+                        AuditEvent.Outcome.UNKNOWN, Status.Code.INTERNAL.name(), "the request failed unexpectedly");
                 throw e;
             }
         }

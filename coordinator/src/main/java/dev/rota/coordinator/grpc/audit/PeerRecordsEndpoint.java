@@ -29,9 +29,13 @@ public final class PeerRecordsEndpoint extends PeerRecordsGrpc.PeerRecordsImplBa
 
     @Override
     public void forwardAuditEvents(ForwardAuditEventsRequest q, StreamObserver<ForwardAuditEventsReply> to) {
-        GrpcCalls.unary(q, to, forCoordinators(request -> recorder.commit(
-                        request.getEventsList().stream().map(AuditCodec::decode).toList())
-                .thenApply(done -> ForwardAuditEventsReply.getDefaultInstance())));
+        GrpcCalls.unary(
+                q,
+                to,
+                forCoordinators(request -> recorder.commit(request.getEventsList().stream()
+                                .map(AuditCodec::decode)
+                                .toList())
+                        .thenApply(done -> ForwardAuditEventsReply.getDefaultInstance())));
     }
 
     @Override

@@ -36,7 +36,9 @@ public final class AuthoritySharing extends AuthoritySharingGrpc.AuthoritySharin
         try {
             String caller = Callers.requireCoordinator();
             if (members.all().stream().noneMatch(member -> member.name().equals(caller))) {
-                throw Status.PERMISSION_DENIED.withDescription("coordinator " + caller + " is not a member").asRuntimeException();
+                throw Status.PERMISSION_DENIED
+                        .withDescription("coordinator " + caller + " is not a member")
+                        .asRuntimeException();
             }
             Authority authority = store.authority().orElseThrow(Status.NOT_FOUND::asRuntimeException);
             LOG.info("sending the key of the certificate authority to coordinator {}", caller);

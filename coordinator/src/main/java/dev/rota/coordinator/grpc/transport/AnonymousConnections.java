@@ -41,10 +41,14 @@ final class AnonymousConnections extends ServerTransportFilter {
         Channel channel = from == null ? null : inHandshake.remove(from);
         if (channel != null && IdentityInterceptor.certificate(attributes).isEmpty()) {
             // From the head of the pipeline: gRPC's handler would wait for calls to end.
-            Object unused = channel.eventLoop().schedule(() -> {
-                ChannelHandlerContext head = channel.pipeline().firstContext();
-                Object unusedToo = head == null ? channel.close() : head.close();
-            }, LIFETIME_SECONDS, TimeUnit.SECONDS);
+            Object unused = channel.eventLoop()
+                    .schedule(
+                            () -> {
+                                ChannelHandlerContext head = channel.pipeline().firstContext();
+                                Object unusedToo = head == null ? channel.close() : head.close();
+                            },
+                            LIFETIME_SECONDS,
+                            TimeUnit.SECONDS);
         }
         return attributes;
     }

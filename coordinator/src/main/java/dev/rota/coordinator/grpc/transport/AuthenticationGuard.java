@@ -29,9 +29,12 @@ final class AuthenticationGuard implements ServerInterceptor {
             return next.startCall(call, headers);
         }
         if (!isOpen(call.getMethodDescriptor().getServiceName())) {
-            return refuse(call, Status.UNAUTHENTICATED.withDescription(Callers.certificate().isPresent()
-                    ? "the certificate contains no Rota identity; use one created by rota-coordinator issue"
-                    : "this request needs a client certificate"));
+            return refuse(
+                    call,
+                    Status.UNAUTHENTICATED.withDescription(
+                            Callers.certificate().isPresent()
+                                    ? "the certificate contains no Rota identity; use one created by rota-coordinator issue"
+                                    : "this request needs a client certificate"));
         }
         if (!enrolments.tryAcquire()) {
             return refuse(call, Status.UNAVAILABLE.withDescription("too many enrolments are in progress"));

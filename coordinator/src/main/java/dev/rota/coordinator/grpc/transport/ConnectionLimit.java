@@ -26,7 +26,8 @@ final class ConnectionLimit extends ServerTransportFilter implements ServerInter
 
     @Override
     public Attributes transportReady(Attributes attributes) {
-        if (attributes.get(Grpc.TRANSPORT_ATTR_SSL_SESSION) != null && IdentityInterceptor.certificate(attributes).isEmpty()) {
+        if (attributes.get(Grpc.TRANSPORT_ATTR_SSL_SESSION) != null
+                && IdentityInterceptor.certificate(attributes).isEmpty()) {
             return attributes.toBuilder().set(ANONYMOUS, true).build();
         }
         return open.incrementAndGet() > maximum

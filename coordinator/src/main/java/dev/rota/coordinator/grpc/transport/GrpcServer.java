@@ -83,8 +83,11 @@ public final class GrpcServer implements AutoCloseable {
             List<ServerInterceptor> interceptors)
             throws IOException {
         PrivateFiles.requirePrivate(tls.key());
-        List<ServerServiceDefinition> definitions = services.stream().map(BindableService::bindService).toList();
-        boolean enrols = definitions.stream().anyMatch(d -> AuthenticationGuard.isOpen(d.getServiceDescriptor().getName()));
+        List<ServerServiceDefinition> definitions =
+                services.stream().map(BindableService::bindService).toList();
+        boolean enrols = definitions.stream()
+                .anyMatch(
+                        d -> AuthenticationGuard.isOpen(d.getServiceDescriptor().getName()));
         SslContext context = context(tls, known, enrols ? ClientAuth.OPTIONAL : ClientAuth.REQUIRE);
         ExecutorService calls = threads();
         ServerSockets sockets = new ServerSockets();
@@ -150,7 +153,8 @@ public final class GrpcServer implements AutoCloseable {
         context(tls, VerifiedCertificateCache.none(), ClientAuth.REQUIRE);
     }
 
-    private static SslContext context(TlsFiles tls, VerifiedCertificateCache known, ClientAuth clients) throws IOException {
+    private static SslContext context(TlsFiles tls, VerifiedCertificateCache known, ClientAuth clients)
+            throws IOException {
         TlsCredentials credentials = new TlsCredentials(tls.ca(), tls.certificate(), tls.key(), Instant.now());
         credentials.verify(TlsCredentials.Usage.SERVER);
         try {

@@ -32,8 +32,10 @@ public final class RevocationGuard implements ServerInterceptor {
     }
 
     @Override
-    public <Q, A> ServerCall.Listener<Q> interceptCall(ServerCall<Q, A> call, Metadata headers, ServerCallHandler<Q, A> next) {
-        Optional<KnownCertificate> certificate = Callers.current().flatMap(caller -> Callers.certificate().map(caller::describe));
+    public <Q, A> ServerCall.Listener<Q> interceptCall(
+            ServerCall<Q, A> call, Metadata headers, ServerCallHandler<Q, A> next) {
+        Optional<KnownCertificate> certificate =
+                Callers.current().flatMap(caller -> Callers.certificate().map(caller::describe));
         if (certificate.isEmpty()) {
             return next.startCall(call, headers);
         }

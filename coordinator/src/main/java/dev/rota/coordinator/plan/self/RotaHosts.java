@@ -31,7 +31,8 @@ public final class RotaHosts {
             Map<String, NodeObservation> view,
             Map<String, ObservedModules> answers) {
         this.request = request;
-        this.nodes = inventory.clusters().stream().flatMap(c -> c.nodes().stream()).toList();
+        this.nodes =
+                inventory.clusters().stream().flatMap(c -> c.nodes().stream()).toList();
         this.view = view;
         selected().forEach(node -> installations.put(node, RotaInstallation.of(answers.get(node))));
     }
@@ -100,14 +101,16 @@ public final class RotaHosts {
                 : refused(
                         RefusalCode.NOT_CONNECTED,
                         coordinator.node() + " " + coordinator.unhealthyReason()
-                                + "; start it, or remove it with 'rota coordinators remove " + coordinator.member() + "'");
+                                + "; start it, or remove it with 'rota coordinators remove " + coordinator.member()
+                                + "'");
     }
 
     private Optional<Refused> nodeRefusal(String node) {
         String exclude = "leave it out with --exclude " + node;
         NodeObservation agent = view.get(node);
         if (agent == null) {
-            return refused(RefusalCode.NODE_SILENT, "the agent of " + node + " is not connected; start it, or " + exclude);
+            return refused(
+                    RefusalCode.NODE_SILENT, "the agent of " + node + " is not connected; start it, or " + exclude);
         }
         RotaInstallation found = Objects.requireNonNull(installations.get(node));
         Optional<Refused> newer = downgrade("the agent of " + node + " runs", agent.version())
@@ -151,7 +154,8 @@ public final class RotaHosts {
         return hosts.isEmpty() && isOlder(coordinator.version())
                 ? refused(
                         RefusalCode.UNSUPPORTED_INSTALLATION,
-                        coordinator.node() + " must be upgraded before the agents, but no selected node runs it from the"
+                        coordinator.node()
+                                + " must be upgraded before the agents, but no selected node runs it from the"
                                 + " package; add an agent to its host with 'rota-agent join --recipe rota', or upgrade"
                                 + " it manually first")
                 : Optional.empty();
@@ -159,7 +163,8 @@ public final class RotaHosts {
 
     private Optional<Refused> nothingToDo() {
         return outdated().isEmpty()
-                ? refused(RefusalCode.UP_TO_DATE, "all coordinators and selected agents already run Rota " + request.to())
+                ? refused(
+                        RefusalCode.UP_TO_DATE, "all coordinators and selected agents already run Rota " + request.to())
                 : Optional.empty();
     }
 

@@ -49,7 +49,8 @@ public final class SelfUpgradePlanner {
             SelfUpgradeRequest request, Recipe recipe, RotaHosts hosts, Release release, Instant now, String by) {
         if (!recipe.phases().keySet().equals(Set.of(Phase.STAGE, Phase.INSTALL))) {
             return new PlanResult.Refused(
-                    RefusalCode.RECIPE_UNFIT, "recipe " + recipe.name() + " must have exactly the phases stage and install");
+                    RefusalCode.RECIPE_UNFIT,
+                    "recipe " + recipe.name() + " must have exactly the phases stage and install");
         }
         return new PlanResult.Planned(new SelfUpgradePlanner(request, recipe, hosts).plan(release, now, by));
     }
@@ -127,7 +128,8 @@ public final class SelfUpgradePlanner {
     }
 
     private List<String> warnings(List<String> outdated) {
-        if (hosts.voters() > 2 || outdated.stream().allMatch(n -> hosts.coordinator(n).isEmpty())) {
+        if (hosts.voters() > 2
+                || outdated.stream().allMatch(n -> hosts.coordinator(n).isEmpty())) {
             return List.of();
         }
         return List.of("with " + (hosts.voters() == 1 ? "one coordinator" : "two coordinators")

@@ -80,7 +80,8 @@ public final class SelfUpgradeRules {
         }
         String own = plan.member(node).member();
         for (NodeObservation other : coordinators(view)) {
-            boolean older = other.version().filter(v -> v.compareTo(plan.to()) < 0).isPresent();
+            boolean older =
+                    other.version().filter(v -> v.compareTo(plan.to()) < 0).isPresent();
             if (own.isEmpty() && older) {
                 problems.add(wrongVersion(other.node(), other, plan.to(), ""));
             } else if (!own.isEmpty() && !own.equals(other.member()) && !other.healthy()) {
@@ -121,7 +122,8 @@ public final class SelfUpgradeRules {
     private static GateProblem wrongVersion(String program, NodeObservation seen, Version expected, String faulty) {
         return new GateProblem(
                 HoldCode.VERSION_WRONG,
-                program + " runs " + seen.version().map(Version::text).orElse("an unknown version") + ", not " + expected,
+                program + " runs " + seen.version().map(Version::text).orElse("an unknown version") + ", not "
+                        + expected,
                 faulty);
     }
 }

@@ -44,7 +44,8 @@ public final class AccessRecords {
 
     /** Adds a change to the running transaction, unless the request was carried out before. */
     public void put(String requestId, Access changed) throws Refusal {
-        var unused = proposer.propose(new Entry.RegistryChanged(requestId, "", state.get().registry().with(changed)));
+        var unused = proposer.propose(
+                new Entry.RegistryChanged(requestId, "", state.get().registry().with(changed)));
     }
 
     /** Whether a request was carried out before. */
@@ -55,14 +56,17 @@ public final class AccessRecords {
     /** Notes a verified certificate. This is how Rota learns of those that were issued offline. */
     public void observe(KnownCertificate certificate) {
         if (get().isNew(certificate)) {
-            seen.merge(certificate.principal(), certificate, (a, b) -> b.issuedAt().isAfter(a.issuedAt()) ? b : a);
+            seen.merge(
+                    certificate.principal(), certificate, (a, b) -> b.issuedAt().isAfter(a.issuedAt()) ? b : a);
         }
     }
 
     /** Journals the observed certificates in one record, if this coordinator leads. */
     public void recordObserved() {
         seen.values().removeIf(certificate -> !get().isNew(certificate));
-        if (seen.isEmpty() || !members.leads() || members.featureLevel() < FeatureLevel.OUTCOMES
+        if (seen.isEmpty()
+                || !members.leads()
+                || members.featureLevel() < FeatureLevel.OUTCOMES
                 || !recording.compareAndSet(false, true)) {
             return;
         }

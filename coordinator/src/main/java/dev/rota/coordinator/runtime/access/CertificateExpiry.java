@@ -62,7 +62,8 @@ public final class CertificateExpiry {
         }
         checked = now;
         String id = Entry.Announced.CERTIFICATE_EXPIRY + LocalDate.ofInstant(now, ZoneOffset.UTC);
-        List<Doctor.Finding> findings = id.equals(announced) || state.get().requests().containsKey(id) ? List.of() : findings();
+        List<Doctor.Finding> findings =
+                id.equals(announced) || state.get().requests().containsKey(id) ? List.of() : findings();
         if (findings.isEmpty()) {
             return;
         }
@@ -83,7 +84,8 @@ public final class CertificateExpiry {
         return switch (c.principal().kind()) {
             case AGENT -> s.inventory().clusterOf(name).isPresent();
             case OPERATOR -> now.isBefore(c.expiresAt());
-            case COORDINATOR -> members.all().stream().anyMatch(member -> member.name().equals(name));
+            case COORDINATOR ->
+                members.all().stream().anyMatch(member -> member.name().equals(name));
         };
     }
 
@@ -93,7 +95,12 @@ public final class CertificateExpiry {
         boolean expired = !now.isBefore(c.expiresAt());
         return new Doctor.Finding(
                 "",
-                agent ? s.inventory().clusterOf(name).map(Inventory.Cluster::name).orElse("") : "",
+                agent
+                        ? s.inventory()
+                                .clusterOf(name)
+                                .map(Inventory.Cluster::name)
+                                .orElse("")
+                        : "",
                 agent ? name : "",
                 DiagnosticCode.CERTIFICATE_EXPIRY.name(),
                 "the certificate of " + c.principal() + (expired ? " expired on " : " expires on ")
@@ -110,8 +117,8 @@ public final class CertificateExpiry {
             return "Rota does not renew it: replace the certificate, and its CA if that expires too";
         }
         if (c.principal().kind() == Principal.Kind.OPERATOR) {
-            return "any rota command of " + name + " renews it; if " + name + " has left: rota identities revoke " + name
-                    + " --reason TEXT";
+            return "any rota command of " + name + " renews it; if " + name + " has left: rota identities revoke "
+                    + name + " --reason TEXT";
         }
         return (expired ? "" : "see the agent's log for why it was not renewed, or ")
                 + "join the node again: rota tokens create --node " + name;

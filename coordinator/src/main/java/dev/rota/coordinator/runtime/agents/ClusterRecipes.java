@@ -103,7 +103,8 @@ public final class ClusterRecipes {
 
     /** One warning for each earlier revision that a plan uses. */
     public List<String> warnings(Plan plan) {
-        Optional<Recipe> system = plan.patch().map(Patch::recipeDigest).flatMap(d -> recipes.get().find(Recipes.SYSTEM, d));
+        Optional<Recipe> system =
+                plan.patch().map(Patch::recipeDigest).flatMap(d -> recipes.get().find(Recipes.SYSTEM, d));
         List<String> members = plan.members().stream().map(Plan.Member::node).toList();
         return Stream.concat(of(plan).stream(), system.stream())
                 .flatMap(used -> warning(used, members).stream())
@@ -112,7 +113,8 @@ public final class ClusterRecipes {
     }
 
     private Optional<String> warning(Recipe used, List<String> nodeNames) {
-        return recipes.get().find(used.name())
+        return recipes.get()
+                .find(used.name())
                 .filter(newest -> !newest.digest().equals(used.digest()))
                 .map(newest -> "this plan uses an earlier revision ("
                         + used.digest().substring(0, 12)

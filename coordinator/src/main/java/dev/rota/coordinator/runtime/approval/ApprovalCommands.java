@@ -81,7 +81,12 @@ public final class ApprovalCommands {
         if (!policy.required(rollout.plan())) {
             return Optional.empty();
         }
-        Optional<String> first = state.get().registry().approvals().of(rollout.plan().id(), recipeDigest).stream()
+        Optional<String> first = state
+                .get()
+                .registry()
+                .approvals()
+                .of(rollout.plan().id(), recipeDigest)
+                .stream()
                 .filter(policy::counts)
                 .map(Approval::by)
                 .filter(other -> !other.equalsIgnoreCase(by))
@@ -99,9 +104,10 @@ public final class ApprovalCommands {
         CoordinatorState now = state.get();
         Set<String> known = new HashSet<>(now.plans().keySet());
         now.rollouts().values().forEach(r -> known.add(r.plan().id()));
-        Approval approval = new Approval(plan.id(), recipeDigest, by, clock.now().truncatedTo(ChronoUnit.MICROS));
+        Approval approval =
+                new Approval(plan.id(), recipeDigest, by, clock.now().truncatedTo(ChronoUnit.MICROS));
         Registry registry = now.registry();
-        proposer.propose(
-                new Entry.RegistryChanged("", plan.id(), registry.with(registry.approvals().with(approval, known))));
+        proposer.propose(new Entry.RegistryChanged(
+                "", plan.id(), registry.with(registry.approvals().with(approval, known))));
     }
 }

@@ -41,7 +41,10 @@ final class AuditOutbox {
         if (waiting.size() < CAPACITY || waiting.containsKey(event.key())) {
             waiting.merge(event.key(), event, AuditEvent::merged);
         } else if (!event.outcome().rejected()) {
-            LOG.warn("{} is missing from the audit log: {} events are waiting", event.request().action(), CAPACITY);
+            LOG.warn(
+                    "{} is missing from the audit log: {} events are waiting",
+                    event.request().action(),
+                    CAPACITY);
         }
     }
 

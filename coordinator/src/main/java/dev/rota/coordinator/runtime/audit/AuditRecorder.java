@@ -96,7 +96,8 @@ public final class AuditRecorder implements Proposer.Interceptor {
             open.put(event.attempt(), event);
             early = event.origin().privileged() && !budget.exhausted(event);
         }
-        // Some changes, such as a step-down, propose no entry, but their checks wait for this one. If it fails, they go on.
+        // Some changes, such as a step-down, propose no entry, but their checks wait for this one. If it fails, they go
+        // on.
         if (early && members.leads()) {
             var unused = proposer.submit(() -> proposeOpen(e -> e.attempt() == event.attempt()));
         }
@@ -129,7 +130,8 @@ public final class AuditRecorder implements Proposer.Interceptor {
                     // Nothing was proposed while it was open, so it changed nothing.
                     AuditEvent.Result end = event.result();
                     ended = event.ended(
-                            event.target(), new AuditEvent.Result(AuditEvent.Outcome.REFUSED, end.code(), end.detail()));
+                            event.target(),
+                            new AuditEvent.Result(AuditEvent.Outcome.REFUSED, end.code(), end.detail()));
                 }
             }
             if (ended.outcome().rejected()) {

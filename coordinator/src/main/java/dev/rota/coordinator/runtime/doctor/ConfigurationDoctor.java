@@ -1,6 +1,7 @@
 package dev.rota.coordinator.runtime.doctor;
 
 import dev.rota.coordinator.domain.DiagnosticCode;
+import dev.rota.coordinator.domain.inventory.Inventory;
 import dev.rota.coordinator.runtime.inventory.ConfigurationChanges;
 import dev.rota.coordinator.runtime.loop.ClusterConfig;
 import dev.rota.coordinator.runtime.loop.CoordinatorMembers;
@@ -23,6 +24,14 @@ public final class ConfigurationDoctor {
         for (String conflict : ConfigurationChanges.conflicts(config.settings(), config.changes())) {
             all.add(finding(members.own(), conflict));
         }
+        for (Inventory.Cluster cluster : config.settings().inventory().clusters()) {
+            if (config.inventory().cluster(cluster.name()).isEmpty()) {
+                all.add(finding(
+                        members.own(),
+                        "its file has settings for cluster " + cluster.name()
+                                + ", which has no nodes, so they have no effect; check the name, or join a node"));
+            }
+        }
         members.reloadProblems().forEach((name, problem) -> all.add(finding(name, problem)));
         return all;
     }
@@ -37,6 +46,7 @@ public final class ConfigurationDoctor {
                 Optional.empty(),
                 "",
                 false,
-                "see the log of " + coordinator + ", then reload it (SIGHUP) or restart it");
+                "correct the file until 'rota-coordinator check' accepts it, then reload " + coordinator
+                        + " (SIGHUP), or restart it if a setting needs that");
     }
 }

@@ -233,7 +233,12 @@ public final class Doctor {
                         live.connected() ? Optional.empty() : live.lastSeen(),
                         "",
                         false,
-                        "repair it manually; rota why " + node + " shows the details"
+                        state.get()
+                                        .registry()
+                                        .access()
+                                        .lockout(node)
+                                        .filter(revoked -> !live.connected())
+                                        .orElse("repair it manually; rota why " + node + " shows the details")
                                 + (live.connected()
                                                 && live.observation()
                                                         .filter(NodeObservation::stopped)

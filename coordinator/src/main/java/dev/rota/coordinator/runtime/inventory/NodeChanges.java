@@ -81,7 +81,8 @@ public final class NodeChanges {
         requireRecipe(recipe);
         Optional<Cluster> current = config.inventory().clusterOf(node);
         if (current.isPresent()) {
-            requireCluster(node, current.get(), cluster.isEmpty() ? current.get().name() : cluster);
+            requireCluster(
+                    node, current.get(), cluster.isEmpty() ? current.get().name() : cluster);
             requireSameRecipe(current.get().name(), current.get().recipe(), recipe);
             return current.get().name();
         }
@@ -157,7 +158,8 @@ public final class NodeChanges {
             throw new Refusal(
                     Kind.NOT_FOUND,
                     RefusalCode.NO_CLUSTER,
-                    "there is no cluster '" + cluster + "'" + Nearest.hint(cluster, clusterNames().toList())
+                    "there is no cluster '" + cluster + "'"
+                            + Nearest.hint(cluster, clusterNames().toList())
                             + "; to create it, name its recipe with --recipe");
         }
         String used = existing.isEmpty() ? recipe : existing;
@@ -189,7 +191,8 @@ public final class NodeChanges {
             changes = changes.with(changed, cluster.name(), cluster.recipe(), name);
             done.add("its zone was changed");
         } else if (!changes.retired(name).isEmpty()) {
-            changes = changes.with(name, new Replacement(changes.replacedAt(name).orElseThrow(), List.of()));
+            changes =
+                    changes.with(name, new Replacement(changes.replacedAt(name).orElseThrow(), List.of()));
             done.add("the agents of its replaced machines are admitted again");
         }
         String already = name + " was already in cluster " + cluster.name() + "; ";
@@ -231,7 +234,8 @@ public final class NodeChanges {
         check(cluster, changes);
         CoordinatorState s = state.get();
         SortedMap<String, RecordedNode> peers = new TreeMap<>();
-        for (String peer : s.inventory().cluster(cluster).map(Cluster::nodeNames).orElse(List.of())) {
+        for (String peer :
+                s.inventory().cluster(cluster).map(Cluster::nodeNames).orElse(List.of())) {
             Optional.ofNullable(s.clusterFacts().recorded().get(peer))
                     .filter(recorded -> !recorded.members().isEmpty())
                     .ifPresent(recorded -> peers.put(peer, Drift.withoutMembers(recorded)));
@@ -403,8 +407,8 @@ public final class NodeChanges {
     }
 
     private static String joinHint(String node) {
-        return "if " + node + " has no agent yet, 'rota tokens create --node " + node
-                + "' prints the command that sets one up";
+        return "a running agent connects within 30 s; if " + node + " has no agent yet, 'rota tokens create --node "
+                + node + "' prints the command that sets one up";
     }
 
     private Optional<Result> repeated(String requestId) {

@@ -83,7 +83,8 @@ public final class CoordinatorMembers implements Leadership {
         if (digest.equals(InventoryDigest.of(state.get().inventory()))) {
             return Optional.of(true);
         }
-        // Run-time changes and clusters without nodes make every file differ from the journal; the leader's is in force.
+        // Run-time changes and clusters without nodes make every file differ from the journal; the leader's is in
+        // force.
         return Optional.ofNullable(inventories.get(journal.leaderName())).map(digest::equals);
     }
 

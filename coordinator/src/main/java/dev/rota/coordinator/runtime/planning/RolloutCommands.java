@@ -77,7 +77,8 @@ public final class RolloutCommands {
         return proposer.prepare(() -> repeated(requestId), () -> {
             Plan plan = state.plan(planRef);
             preconditions.notApplied(plan);
-            Inventory.Cluster cluster = plan.upgradesRota() ? preconditions.cluster(plan) : config.cluster(plan.cluster());
+            Inventory.Cluster cluster =
+                    plan.upgradesRota() ? preconditions.cluster(plan) : config.cluster(plan.cluster());
             return () -> observer.survey(cluster)
                     .thenCompose(seen -> modules(plan)
                             .thenCompose(modules -> proposer.submit(() -> repeated(requestId), () -> {

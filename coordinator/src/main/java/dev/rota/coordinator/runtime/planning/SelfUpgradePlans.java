@@ -79,8 +79,8 @@ public final class SelfUpgradePlans {
             return () -> queries.packages(selected, recipe)
                     .thenCompose(answers -> observer.observe(nodes)
                             .thenApply(view -> new RotaHosts(request, inventory, view, ReloadCodec.fromWire(answers))))
-                    .thenCompose(hosts ->
-                            proposer.submit(() -> repeated(requestId), () -> store(requestId, request, recipe, hosts, by)));
+                    .thenCompose(hosts -> proposer.submit(
+                            () -> repeated(requestId), () -> store(requestId, request, recipe, hosts, by)));
         });
     }
 
@@ -89,8 +89,9 @@ public final class SelfUpgradePlans {
             throw new Refusal(
                     Refusal.Kind.REFUSED,
                     RefusalCode.FEATURE_LEVEL,
-                    "a self-upgrade needs feature level " + FeatureLevel.OUTCOMES + ", and the coordinators are at level "
-                            + members.featureLevel() + "; upgrade them manually first");
+                    "a self-upgrade needs feature level " + FeatureLevel.OUTCOMES
+                            + ", and the coordinators are at level " + members.featureLevel()
+                            + "; upgrade them manually first");
         }
         if (state.get().inventory().cluster(Operation.SelfUpgrade.CLUSTER).isPresent()) {
             throw new Refusal(

@@ -56,7 +56,8 @@ public final class RotaObserver {
 
     /** Supplies this coordinator's version, and the call that asks another one for its version. */
     public void connect(String ownVersion, Function<String, CompletableFuture<String>> others) {
-        versions = name -> name.equals(members.own()) ? CompletableFuture.completedFuture(ownVersion) : others.apply(name);
+        versions =
+                name -> name.equals(members.own()) ? CompletableFuture.completedFuture(ownVersion) : others.apply(name);
     }
 
     /** Asks every coordinator now, and adds those of the nodes whose agents are connected. Completes on the loop. */

@@ -53,7 +53,8 @@ public final class EnrollmentService {
     /** The CA certificates, which are public. */
     public AuthorityCertificates authority() {
         return AuthorityCertificates.newBuilder()
-                .addAllCertificates(issuer.trusted().stream().map(RotaCertificates::pem).toList())
+                .addAllCertificates(
+                        issuer.trusted().stream().map(RotaCertificates::pem).toList())
                 .build();
     }
 
@@ -78,7 +79,9 @@ public final class EnrollmentService {
         return gate.respond(
                 records.transaction(() -> {
                     if (!known.renewable()) {
-                        throw new Refusal(Refusal.Kind.REFUSED, RefusalCode.NO_AUTHORITY,
+                        throw new Refusal(
+                                Refusal.Kind.REFUSED,
+                                RefusalCode.NO_AUTHORITY,
                                 "Rota renews only the certificates that its own authority issued");
                     }
                     // A connection can outlive the certificate that it was opened with.
@@ -98,9 +101,10 @@ public final class EnrollmentService {
         JoinToken token = usable(sha256, keySha256);
         boolean forNode = token.principal().kind() == Principal.Kind.AGENT;
         if (forNode != q.hasNode()) {
-            throw Requests.usage(forNode
-                    ? "this token is for a node; use it with 'rota-agent join'"
-                    : "this token is for an operator; use it with 'rota join'");
+            throw Requests.usage(
+                    forNode
+                            ? "this token is for a node; use it with 'rota-agent join'"
+                            : "this token is for an operator; use it with 'rota join'");
         }
         issuer.requireAuthority();
         Identity identity;
@@ -111,10 +115,15 @@ public final class EnrollmentService {
             identity = new Identity.Agent(node);
             cluster = nodes.admit(node, q.getNode().getRecipe(), token.cluster(), token.zone(), token.by());
         } else {
-            identity = new Identity.Operator(token.principal().name(), Role.of(token.role()).orElseThrow());
+            identity = new Identity.Operator(
+                    token.principal().name(), Role.of(token.role()).orElseThrow());
         }
         Issuer.Grant grant = issuer.grant(identity, key, cluster, records.get());
-        records.put("", records.get().with(token.usedBy(identity.principal(), keySha256)).with(grant.certificate()));
+        records.put(
+                "",
+                records.get()
+                        .with(token.usedBy(identity.principal(), keySha256))
+                        .with(grant.certificate()));
         return grant;
     }
 
@@ -127,7 +136,8 @@ public final class EnrollmentService {
             throw badToken("token " + token.id() + " was already used by " + token.principal());
         }
         if (token.expired(clock.now())) {
-            throw badToken("token " + token.id() + " expired at " + token.expiresAt().truncatedTo(ChronoUnit.SECONDS));
+            throw badToken(
+                    "token " + token.id() + " expired at " + token.expiresAt().truncatedTo(ChronoUnit.SECONDS));
         }
         return token;
     }
@@ -143,8 +153,12 @@ public final class EnrollmentService {
         }
         String name = node.getName().isEmpty() ? node.getHostName() : node.getName();
         requireName(name);
-        if (records.get().certificateOf(new Principal(Principal.Kind.AGENT, name)).isPresent()) {
-            throw new Refusal(Refusal.Kind.REFUSED, RefusalCode.NAME_TAKEN,
+        if (records.get()
+                .certificateOf(new Principal(Principal.Kind.AGENT, name))
+                .isPresent()) {
+            throw new Refusal(
+                    Refusal.Kind.REFUSED,
+                    RefusalCode.NAME_TAKEN,
                     "node " + name + " has joined before; choose another name with --node, or use a token from"
                             + " 'rota tokens create --node " + name + "'");
         }
@@ -173,6 +187,7 @@ public final class EnrollmentService {
     }
 
     private static Refusal badToken(String why) {
-        return new Refusal(Refusal.Kind.DENIED, RefusalCode.BAD_TOKEN, why + "; create another with 'rota tokens create'");
+        return new Refusal(
+                Refusal.Kind.DENIED, RefusalCode.BAD_TOKEN, why + "; create another with 'rota tokens create'");
     }
 }

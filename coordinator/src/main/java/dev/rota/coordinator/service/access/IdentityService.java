@@ -43,21 +43,30 @@ public final class IdentityService {
     public static void requireNotRevoked(Access access, KnownCertificate certificate) throws Refusal {
         Optional<Revocation> revocation = access.revocationOf(certificate);
         if (revocation.isPresent()) {
-            throw new Refusal(Refusal.Kind.DENIED, RefusalCode.REVOKED,
+            throw new Refusal(
+                    Refusal.Kind.DENIED,
+                    RefusalCode.REVOKED,
                     "the certificate of " + certificate.principal() + " was revoked at "
-                            + revocation.get().at().truncatedTo(ChronoUnit.SECONDS) + "; ask an admin for a new token");
+                            + revocation.get().at().truncatedTo(ChronoUnit.SECONDS)
+                            + "; ask an admin to run 'rota tokens create "
+                            + (certificate.principal().kind() == Principal.Kind.AGENT
+                                    ? "--node "
+                                    : "--role ROLE --operator ")
+                            + certificate.principal().name() + "'");
         }
     }
 
     public CompletableFuture<IdentityList> list(Identity caller, ListIdentitiesRequest q) {
         return gate.read(caller, () -> {
             Access access = records.get();
-            return view(access, Stream.concat(
-                            access.certificates().values().stream().map(KnownCertificate::principal),
-                            access.revocations().values().stream().map(Revocation::principal))
-                    .distinct()
-                    .sorted(Comparator.comparing(Principal::key))
-                    .toList());
+            return view(
+                    access,
+                    Stream.concat(
+                                    access.certificates().values().stream().map(KnownCertificate::principal),
+                                    access.revocations().values().stream().map(Revocation::principal))
+                            .distinct()
+                            .sorted(Comparator.comparing(Principal::key))
+                            .toList());
         });
     }
 
@@ -92,7 +101,8 @@ public final class IdentityService {
                 .orElseThrow();
         boolean operator = principal.kind() == Principal.Kind.OPERATOR;
         return access.with(new Revocation(principal, by, reason, at))
-                .withoutTokens(token -> token.principal().equals(principal) || (operator && token.by().equals(principal.name())));
+                .withoutTokens(token -> token.principal().equals(principal)
+                        || (operator && token.by().equals(principal.name())));
     }
 
     /** A certificate from {@code issue} may never have been used, so an unknown name is revoked for both kinds. */
@@ -104,13 +114,18 @@ public final class IdentityService {
         if (candidates.isEmpty()) {
             throw Requests.usage("--kind must be agent or operator");
         }
-        List<Principal> known = candidates.stream().filter(p -> access.certificateOf(p).isPresent()).toList();
+        List<Principal> known = candidates.stream()
+                .filter(p -> access.certificateOf(p).isPresent())
+                .toList();
         if (known.size() > 1) {
             throw Requests.usage("an agent and an operator are named " + q.getName() + "; choose one with --kind");
         }
-        if (known.isEmpty() && q.getKind().isEmpty()
-                && access.certificateOf(new Principal(Principal.Kind.COORDINATOR, q.getName())).isPresent()) {
-            throw Requests.usage(q.getName() + " is a coordinator, which cannot be revoked; see 'rota coordinators remove'");
+        if (known.isEmpty()
+                && q.getKind().isEmpty()
+                && access.certificateOf(new Principal(Principal.Kind.COORDINATOR, q.getName()))
+                        .isPresent()) {
+            throw Requests.usage(
+                    q.getName() + " is a coordinator, which cannot be revoked; see 'rota coordinators remove'");
         }
         return known.isEmpty() ? candidates : known;
     }
@@ -121,13 +136,17 @@ public final class IdentityService {
             KnownIdentity.Builder b = list.addIdentitiesBuilder()
                     .setKind(principal.kind().label())
                     .setName(principal.name())
-                    .setState(access.certificateOf(principal).map(c -> state(access, c)).orElse("revoked"));
-            access.certificateOf(principal).ifPresent(c -> b.setRole(c.role())
-                    .setExpiresAt(TimeCodec.timestamp(c.expiresAt()))
-                    .setRenewedAutomatically(c.renewable()));
-            access.revocationOf(principal).ifPresent(r -> b.setRevokedAt(TimeCodec.timestamp(r.at()))
-                    .setRevokedBy(r.by())
-                    .setRevocationReason(r.reason()));
+                    .setState(access.certificateOf(principal)
+                            .map(c -> state(access, c))
+                            .orElse("revoked"));
+            access.certificateOf(principal)
+                    .ifPresent(c -> b.setRole(c.role())
+                            .setExpiresAt(TimeCodec.timestamp(c.expiresAt()))
+                            .setRenewedAutomatically(c.renewable()));
+            access.revocationOf(principal)
+                    .ifPresent(r -> b.setRevokedAt(TimeCodec.timestamp(r.at()))
+                            .setRevokedBy(r.by())
+                            .setRevocationReason(r.reason()));
         }
         return list.build();
     }

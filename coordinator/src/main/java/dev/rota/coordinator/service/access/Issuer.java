@@ -34,7 +34,9 @@ public final class Issuer {
     /** Refuses unless this coordinator can sign. */
     void requireAuthority() throws Refusal {
         if (store.authority().isEmpty()) {
-            throw new Refusal(Refusal.Kind.REFUSED, RefusalCode.NO_AUTHORITY,
+            throw new Refusal(
+                    Refusal.Kind.REFUSED,
+                    RefusalCode.NO_AUTHORITY,
                     "coordinator " + members.own() + " does not have the key of the certificate authority; issue"
                             + " certificates with your company PKI, or with 'rota-coordinator issue' where the key is");
         }
@@ -49,14 +51,22 @@ public final class Issuer {
                 .filter(now::isBefore)
                 .orElse(now)
                 .truncatedTo(ChronoUnit.SECONDS);
-        return new Grant(identity, key,
-                new KnownCertificate(identity.principal(), identity.roleLabel(), at, at.plus(Authority.CLIENT_VALIDITY), true),
+        return new Grant(
+                identity,
+                key,
+                new KnownCertificate(
+                        identity.principal(), identity.roleLabel(), at, at.plus(Authority.CLIENT_VALIDITY), true),
                 cluster);
     }
 
     IssuedCertificate sign(Grant grant) {
         return IssuedCertificate.newBuilder()
-                .setCertificate(store.authority().orElseThrow().certify(grant.identity(), grant.key(), grant.certificate().issuedAt()))
+                .setCertificate(store.authority()
+                        .orElseThrow()
+                        .certify(
+                                grant.identity(),
+                                grant.key(),
+                                grant.certificate().issuedAt()))
                 .setName(grant.identity().principal().name())
                 .setRole(grant.identity().roleLabel())
                 .setCluster(grant.cluster())

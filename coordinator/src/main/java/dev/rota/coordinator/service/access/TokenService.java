@@ -50,7 +50,8 @@ public final class TokenService {
     public CompletableFuture<CreatedToken> create(Identity caller, CreateTokenRequest q) {
         return gate.call(caller, Role.ADMIN, by -> {
             JoinToken requested = token(q, by);
-            return gate.respond(records.transaction(() -> add(q.getRequestId(), requested)),
+            return gate.respond(
+                    records.transaction(() -> add(q.getRequestId(), requested)),
                     token -> CreatedToken.newBuilder()
                             .setToken(view(token))
                             .setCaFingerprint(RotaCertificates.fingerprint(issuer.trusted()))
@@ -60,7 +61,10 @@ public final class TokenService {
     }
 
     public CompletableFuture<TokenList> list(Identity caller, ListTokensRequest q) {
-        return gate.call(caller, Role.ADMIN, by -> gate.read(caller, () -> view(records.get().tokens().values())));
+        return gate.call(
+                caller,
+                Role.ADMIN,
+                by -> gate.read(caller, () -> view(records.get().tokens().values())));
     }
 
     /** Returns the deleted token, or nothing for a repeated request. */
@@ -83,7 +87,9 @@ public final class TokenService {
         }
         Access access = records.get().withoutTokens(t -> t.expired(clock.now().minus(RETENTION)));
         if (access.tokens().size() >= MAX_TOKENS) {
-            throw new Refusal(Refusal.Kind.REFUSED, RefusalCode.TOO_MANY_TOKENS,
+            throw new Refusal(
+                    Refusal.Kind.REFUSED,
+                    RefusalCode.TOO_MANY_TOKENS,
                     "there are already " + MAX_TOKENS + " tokens; delete some with 'rota tokens delete'");
         }
         records.put(requestId, access.with(token));
@@ -96,7 +102,8 @@ public final class TokenService {
         }
         JoinToken token = records.get().tokens().get(q.getId());
         if (token == null) {
-            throw new Refusal(Refusal.Kind.NOT_FOUND, RefusalCode.NO_TOKEN, "no token has this id; see 'rota tokens list'");
+            throw new Refusal(
+                    Refusal.Kind.NOT_FOUND, RefusalCode.NO_TOKEN, "no token has this id; see 'rota tokens list'");
         }
         records.put(q.getRequestId(), records.get().withoutTokens(token::equals));
         return List.of(token);
@@ -127,13 +134,23 @@ public final class TokenService {
         } else {
             principal = new Principal(Principal.Kind.OPERATOR, q.getOperator());
         }
-        return new JoinToken(q.getTokenSha256(), principal, q.getRole(), q.getCluster(), q.getZone(), by,
-                clock.now().truncatedTo(ChronoUnit.MILLIS).plus(lifetime), "");
+        return new JoinToken(
+                q.getTokenSha256(),
+                principal,
+                q.getRole(),
+                q.getCluster(),
+                q.getZone(),
+                by,
+                clock.now().truncatedTo(ChronoUnit.MILLIS).plus(lifetime),
+                "");
     }
 
     private TokenList view(Collection<JoinToken> tokens) {
         return TokenList.newBuilder()
-                .addAllTokens(tokens.stream().sorted(Comparator.comparing(JoinToken::expiresAt)).map(this::view).toList())
+                .addAllTokens(tokens.stream()
+                        .sorted(Comparator.comparing(JoinToken::expiresAt))
+                        .map(this::view)
+                        .toList())
                 .build();
     }
 

@@ -43,9 +43,12 @@ final class AuditTargets {
         Stream<String> named = Stream.concat(
                 texts(request, Set.of("cluster", "clusters"), MAX_DEPTH),
                 texts(request, Set.of("subject", "node", "nodes", "restore_node"), 0)
-                        .flatMap(name -> now.inventory().cluster(name).or(() -> now.inventory()
-                                        .clusterOf(name))
-                                .stream())
+                        .flatMap(name ->
+                                now
+                                        .inventory()
+                                        .cluster(name)
+                                        .or(() -> now.inventory().clusterOf(name))
+                                        .stream())
                         .map(Inventory.Cluster::name));
         Stream<String> resolved = Stream.concat(
                 plan.map(Plan::cluster).stream(), run.stream().flatMap(r -> r.script().clusters().stream()));
@@ -99,7 +102,8 @@ final class AuditTargets {
                     ? list.stream().limit(MAX_ELEMENTS)
                     : Stream.of(field.getValue());
             return values.flatMap(value -> {
-                if (value instanceof String text && names.contains(field.getKey().getName())) {
+                if (value instanceof String text
+                        && names.contains(field.getKey().getName())) {
                     return Stream.of(text);
                 }
                 return value instanceof Message nested && depth > 0 ? texts(nested, names, depth - 1) : Stream.empty();

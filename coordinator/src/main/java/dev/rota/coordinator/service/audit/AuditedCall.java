@@ -1,10 +1,14 @@
 package dev.rota.coordinator.service.audit;
 
 import com.google.protobuf.Message;
+import dev.rota.contract.Digest;
+import dev.rota.coordinator.domain.access.JoinToken;
 import dev.rota.coordinator.domain.audit.AuditEvent;
 import dev.rota.coordinator.runtime.audit.AuditRecorder;
 import dev.rota.coordinator.runtime.loop.Refusal;
 import dev.rota.coordinator.security.Identity;
+import dev.rota.wire.enrollment.v1.EnrollRequest;
+import dev.rota.wire.enrollment.v1.IssuedCertificate;
 import dev.rota.wire.operator.v1.ScriptAnswer;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -79,6 +83,11 @@ public final class AuditedCall {
                     AuditEvent.Outcome.REFUSED,
                     answer.getProblems(0).getCode(),
                     answer.getProblems(0).getSentence());
+        } else if (response instanceof IssuedCertificate issued) {
+            String token = request instanceof EnrollRequest enroll
+                    ? " with token " + JoinToken.id(Digest.sha256(enroll.getToken()))
+                    : "";
+            end(new AuditEvent.Result(AuditEvent.Outcome.DONE, "", "certificate for " + issued.getName() + token));
         } else {
             end(AuditEvent.Result.DONE);
         }

@@ -6,6 +6,7 @@ import dev.rota.coordinator.codec.domain.TimeCodec;
 import dev.rota.coordinator.domain.DiagnosticCode;
 import dev.rota.coordinator.domain.calendar.CalendarAdmission;
 import dev.rota.coordinator.domain.inventory.Inventory;
+import dev.rota.coordinator.domain.plan.Operation;
 import dev.rota.coordinator.domain.plan.Plan;
 import dev.rota.coordinator.explain.WaitExplanation;
 import dev.rota.coordinator.ledger.Finalization;
@@ -249,10 +250,30 @@ public final class ExplanationViews {
                     "rota plan approve " + shortId(p)));
         }
         if (found.stream().anyMatch(h -> h.code().equals(CalendarAdmission.STALE_PLAN))) {
-            String command = p.upgradesRota() ? "rota self-upgrade" : "rota plan " + p.cluster();
-            b.addAnswers(answer("plan", "make a new plan from the current state", command + " --to " + p.to()));
+            b.addAnswers(answer("plan", "make a new plan from the current state", planAgain(p)));
         }
         return b.build();
+    }
+
+    /** The command for the same operation, without the plan's options. */
+    private static String planAgain(Plan p) {
+        String cluster = p.cluster();
+        if (p.operation().rollbackOf().isPresent()) {
+            return "rota plan " + cluster + " --rollback-of "
+                    + p.operation().rollbackOf().get();
+        }
+        if (p.operation() instanceof Operation.Restore restore) {
+            return "rota nodes restore " + restore.node();
+        }
+        return switch (p.operation().kind()) {
+            case UPGRADE, ROLLBACK, RESTORE -> "rota plan " + cluster + " --to " + p.to();
+            case SELF_UPGRADE -> "rota self-upgrade --to " + p.to();
+            case RESTART -> "rota restart " + cluster;
+            case PATCH -> "rota patch " + cluster;
+            case RELOAD -> "rota reload " + cluster + " --modules MODULES";
+            case REPAIR -> "rota doctor " + cluster + " --fix";
+            case FINALIZE -> "rota rollouts finalize " + cluster;
+        };
     }
 
     /** When a plan that is bound to a window would take out its first node. */

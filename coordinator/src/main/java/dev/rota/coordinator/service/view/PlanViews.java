@@ -79,11 +79,13 @@ public final class PlanViews {
             patch.packages().forEach((node, changes) -> changes.forEach(c -> b.addPackages(module(node, c))));
         });
         if (p.upgradesRota()) {
-            p.turns().order().forEach(place -> b.addHostsBuilder()
-                    .setNode(place.node())
-                    .setCoordinator(p.member(place.node()).member())
-                    .setVersion(p.member(place.node()).version().text())
-                    .setBatch(place.batch()));
+            p.turns()
+                    .order()
+                    .forEach(place -> b.addHostsBuilder()
+                            .setNode(place.node())
+                            .setCoordinator(p.member(place.node()).member())
+                            .setVersion(p.member(place.node()).version().text())
+                            .setBatch(place.batch()));
         }
         deciding.reasons().forEach(r -> b.addReasons(reason(r)));
         p.path().forEach(v -> b.addPath(v.text()));

@@ -350,7 +350,12 @@ public final class StatusViews {
             modules.stale(node).ifPresent(s -> b.addEvidence(s.sentence(node)));
             return b.setState("disconnected")
                     .setCode(HoldCode.AGENT_SILENT.name())
-                    .setWaitingFor("the agent of " + node + " to connect; run 'rota-agent check' on the node")
+                    .setWaitingFor("the agent of " + node + " to connect; "
+                            + state.get()
+                                    .registry()
+                                    .access()
+                                    .lockout(node)
+                                    .orElse("run 'rota-agent check' on the node"))
                     .build();
         }
         boolean serving = serving(c, node);

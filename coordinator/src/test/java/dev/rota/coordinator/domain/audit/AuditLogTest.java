@@ -12,7 +12,8 @@ import org.junit.jupiter.api.Test;
 final class AuditLogTest {
     @Test
     void theOutcomeReplacesTheIntentOfTheSameCall() {
-        AuditLog log = with(AuditLog.EMPTY, event("a", 1, "admin", Outcome.UNKNOWN), event("a", 1, "admin", Outcome.DENIED));
+        AuditLog log =
+                with(AuditLog.EMPTY, event("a", 1, "admin", Outcome.UNKNOWN), event("a", 1, "admin", Outcome.DENIED));
 
         assertThat(log.events().values()).extracting(AuditEvent::outcome).containsExactly(Outcome.DENIED);
         assertThat(log.with(List.of(event("a", 1, "admin", Outcome.DENIED)))).isEmpty();
@@ -33,7 +34,8 @@ final class AuditLogTest {
 
     @Test
     void aSuccessfulRetrySettlesTheEvent() {
-        AuditLog log = with(AuditLog.EMPTY, event("a", 1, "admin", Outcome.UNKNOWN), event("a", 2, "admin", Outcome.DONE));
+        AuditLog log =
+                with(AuditLog.EMPTY, event("a", 1, "admin", Outcome.UNKNOWN), event("a", 2, "admin", Outcome.DONE));
 
         assertThat(log.events().values())
                 .extracting(AuditEvent::outcome, AuditEvent::sequence, AuditEvent::at, AuditEvent::lastAt)

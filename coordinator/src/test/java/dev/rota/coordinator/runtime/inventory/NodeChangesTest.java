@@ -88,7 +88,8 @@ class NodeChangesTest {
                         new Node("n3", ""),
                         new Node("y9", "b"),
                         new Node("a1", ""));
-        assertThat(coordinator.config().inventory()).isEqualTo(coordinator.state().inventory());
+        assertThat(coordinator.config().inventory())
+                .isEqualTo(coordinator.state().inventory());
     }
 
     @Test
@@ -116,7 +117,10 @@ class NodeChangesTest {
         assertRefused(add("queue", "n1", "rabbitmq"), "NAME_TAKEN", "already in cluster chat");
         assertRefused(changes.replace(id(), "n1", "n2", NO_ZONE, "ada"), "NAME_TAKEN", "n2");
         assertRefused(remove("n9"), "NO_NODE", "n9");
-        assertThat(add("chat", "n1", "").join().hints()).singleElement().asString().contains("nothing was changed");
+        assertThat(add("chat", "n1", "").join().hints())
+                .singleElement()
+                .asString()
+                .contains("nothing was changed");
 
         assertThat(shop.journal().committedIndex()).isEqualTo(index);
     }
@@ -162,7 +166,8 @@ class NodeChangesTest {
         changes.replace(id(), "n2", "n2", NO_ZONE, "ada").join();
 
         assertThat(coordinator.state().clusterFacts().recorded()).containsOnlyKeys("n1", "n3");
-        assertThat(coordinator.state().clusterFacts().recorded().values()).allMatch(r -> r.members().isEmpty());
+        assertThat(coordinator.state().clusterFacts().recorded().values())
+                .allMatch(r -> r.members().isEmpty());
         assertThat(coordinator.agents().node("n2")).isEqualTo(LiveNode.unknown());
         assertThat(nodes("chat")).containsExactly("n1", "n2", "n3");
         assertThat(refusal("n2", "old")).get().asString().contains("was replaced");
@@ -195,7 +200,10 @@ class NodeChangesTest {
         assertRefused(add("chat", "n4", ""), "CLUSTER_BUSY", rollout);
         assertRefused(remove("n3"), "CLUSTER_BUSY", rollout);
         assertRefused(changes.replace(id(), "n3", "n3", NO_ZONE, "ada"), "CLUSTER_BUSY", rollout);
-        assertThat(reload(cluster("chat", "shop", "n1", "n2"))).singleElement().asString().contains(rollout);
+        assertThat(reload(cluster("chat", "shop", "n1", "n2")))
+                .singleElement()
+                .asString()
+                .contains(rollout);
         assertThat(reload()).singleElement().asString().contains(rollout);
         assertThat(nodes("chat")).containsExactly("n1", "n2", "n3");
 
@@ -212,7 +220,8 @@ class NodeChangesTest {
                 "backup", new Check.Run(List.of("true")), Duration.ofSeconds(1), Duration.ofSeconds(1));
         ExternalMonitoring blocked = new ExternalMonitoring(
                 plain.outside().checks(), Map.of("chat", new ClusterChecks(Optional.empty(), List.of(blocker))));
-        assertThat(reload(new Settings(plain.inventory(), plain.recipes(), blocked))).isEmpty();
+        assertThat(reload(new Settings(plain.inventory(), plain.recipes(), blocked)))
+                .isEmpty();
         String rollout = apply(plan()).join().id();
 
         assertThat(reload(plain)).singleElement().asString().contains(rollout, "blockers");
@@ -242,14 +251,20 @@ class NodeChangesTest {
 
     @Test
     void aFullClusterTakesAReplacementButNoFurtherNode() {
-        String[] full = IntStream.range(0, ClusterLimits.MAX_NODES).mapToObj(i -> "m" + i).toArray(String[]::new);
+        String[] full = IntStream.range(0, ClusterLimits.MAX_NODES)
+                .mapToObj(i -> "m" + i)
+                .toArray(String[]::new);
         add("big", "extra", "shop").join();
-        assertThat(reload(cluster("big", "shop", full))).singleElement().asString().contains("1001 nodes");
+        assertThat(reload(cluster("big", "shop", full)))
+                .singleElement()
+                .asString()
+                .contains("1001 nodes");
         remove("extra").join();
         assertThat(reload(cluster("big", "shop", full))).isEmpty();
 
         assertRefused(add("big", "extra", ""), "TOO_MANY_NODES", "1000");
-        assertThat(changes.replace(id(), "m7", "extra", NO_ZONE, "ada").join().nodes()).hasSize(full.length);
+        assertThat(changes.replace(id(), "m7", "extra", NO_ZONE, "ada").join().nodes())
+                .hasSize(full.length);
     }
 
     @Test
@@ -367,7 +382,8 @@ class NodeChangesTest {
     }
 
     private static Cluster cluster(String name, String recipe, String... nodes) {
-        return new Cluster(name, recipe, Stream.of(nodes).map(n -> new Node(n, "")).toList());
+        return new Cluster(
+                name, recipe, Stream.of(nodes).map(n -> new Node(n, "")).toList());
     }
 
     private List<String> nodes(String cluster) {
@@ -377,7 +393,12 @@ class NodeChangesTest {
     private Hello hello(String instance) {
         return Hello.newBuilder()
                 .setRecipe("shop")
-                .setRecipeDigest(coordinator.config().recipes().find("shop").map(Recipe::digest).orElse(""))
+                .setRecipeDigest(coordinator
+                        .config()
+                        .recipes()
+                        .find("shop")
+                        .map(Recipe::digest)
+                        .orElse(""))
                 .setInstance(instance)
                 .build();
     }

@@ -104,7 +104,8 @@ final class ApprovalTest {
         assertThat(refusal(() -> site.approve(VIC, id))).startsWith("PERMISSION_DENIED");
 
         assertThat(refusal(() -> site.apply(ADA, id))).startsWith("APPROVAL_REQUIRED");
-        assertThat(site.list(ListAuditEventsRequest.newBuilder().setDenied(true)).getEventsList())
+        assertThat(site.list(ListAuditEventsRequest.newBuilder().setDenied(true))
+                        .getEventsList())
                 .extracting(AuditEvent::getAction, AuditEvent::getPlanId)
                 .hasSize(3)
                 .containsOnly(tuple("approve-plan", id));
@@ -252,7 +253,8 @@ final class ApprovalTest {
                 .submit(() -> approvals.seconded(c.stateReader().rollout(rollout), digest, by))
                 .join();
 
-        assertThatThrownBy(() -> adopt.apply("cat", "d1")).hasMessageContaining("an admin other than cat must also run");
+        assertThatThrownBy(() -> adopt.apply("cat", "d1"))
+                .hasMessageContaining("an admin other than cat must also run");
         assertThatThrownBy(() -> adopt.apply("cat", "d1")).hasMessageContaining("an admin other than cat");
         assertThatThrownBy(() -> adopt.apply("dan", "d2")).hasMessageContaining("an admin other than dan");
         assertThat(adopt.apply("dan", "d1")).contains("cat");
@@ -276,7 +278,8 @@ final class ApprovalTest {
                 .submit(() -> {
                     Registry before = c.stateReader().get().registry();
                     return c.proposer()
-                            .propose(new Entry.RegistryChanged("", "", before.with(before.access().with(revocation))));
+                            .propose(new Entry.RegistryChanged(
+                                    "", "", before.with(before.access().with(revocation))));
                 })
                 .join();
     }

@@ -56,8 +56,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 final class AuditTrailTest {
-    private static final HoldAllRequest HOLD =
-            HoldAllRequest.newBuilder().setRequestId("hold").setReason("disk failure").build();
+    private static final HoldAllRequest HOLD = HoldAllRequest.newBuilder()
+            .setRequestId("hold")
+            .setReason("disk failure")
+            .build();
 
     private AuditedShop site;
     private MemoryJournal journal;
@@ -140,7 +142,8 @@ final class AuditTrailTest {
         CoordinatorState survived = SnapshotCodec.decode(
                 RecordedHistory.snapshot(site.shop.coordinator().state()));
         assertThat(survived.calendar().globalPause()).isPresent();
-        assertThat(survived.registry()).isEqualTo(site.shop.coordinator().state().registry());
+        assertThat(survived.registry())
+                .isEqualTo(site.shop.coordinator().state().registry());
         assertThat(survived.registry().audit().events().values())
                 .extracting(e -> e.origin().actor(), e -> e.request().summary(), e -> e.outcome())
                 .containsExactly(tuple("ada", "reason=\"disk failure\"", Outcome.UNKNOWN));
@@ -160,7 +163,8 @@ final class AuditTrailTest {
                 .submit(() -> {
                     Registry before = c.stateReader().get().registry();
                     return c.proposer()
-                            .propose(new Entry.RegistryChanged("", "", before.with(before.access().with(change))));
+                            .propose(new Entry.RegistryChanged(
+                                    "", "", before.with(before.access().with(change))));
                 })
                 .join();
 
@@ -168,7 +172,10 @@ final class AuditTrailTest {
         assertThat(site.events())
                 .extracting(AuditEvent::getRole, AuditEvent::getSource, AuditEvent::getRequest, AuditEvent::getOutcome)
                 .containsExactly(tuple(
-                        "anonymous", "192.0.2.7", "token=[hidden] public_key=[hidden] node.name=\"n4  [2J\" node.recipe=[hidden]", "unknown"));
+                        "anonymous",
+                        "192.0.2.7",
+                        "token=[hidden] public_key=[hidden] node.name=\"n4  [2J\" node.recipe=[hidden]",
+                        "unknown"));
     }
 
     @Test
@@ -208,7 +215,8 @@ final class AuditTrailTest {
         for (int i = 0; i < 100; i++) {
             script.addStepsBuilder().getOperationBuilder().setCluster(i + "\uD83D\uDE00".repeat(1_000));
         }
-        RunScriptRequest request = RunScriptRequest.newBuilder().setScript(script).build();
+        RunScriptRequest request =
+                RunScriptRequest.newBuilder().setScript(script).build();
 
         assertThat(refusal(() -> site.as(VIC).runScript(request))).startsWith("PERMISSION_DENIED");
 

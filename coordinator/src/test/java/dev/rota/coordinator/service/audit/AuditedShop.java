@@ -111,21 +111,31 @@ final class AuditedShop implements AutoCloseable {
     }
 
     CreatePlanRequest.Builder upgrade() {
-        return CreatePlanRequest.newBuilder().setRequestId(id()).setCluster("chat").setTo("2.0");
+        return CreatePlanRequest.newBuilder()
+                .setRequestId(id())
+                .setCluster("chat")
+                .setTo("2.0");
     }
 
     Rollout apply(Identity identity, String plan) {
         return as(identity)
-                .applyPlan(ApplyPlanRequest.newBuilder().setRequestId(id()).setPlanId(plan).build());
+                .applyPlan(ApplyPlanRequest.newBuilder()
+                        .setRequestId(id())
+                        .setPlanId(plan)
+                        .build());
     }
 
     Plan approve(Identity identity, String plan) {
         return PlanApprovalsGrpc.newBlockingStub(channel(identity))
-                .approvePlan(ApprovePlanRequest.newBuilder().setRequestId(id()).setPlanId(plan).build());
+                .approvePlan(ApprovePlanRequest.newBuilder()
+                        .setRequestId(id())
+                        .setPlanId(plan)
+                        .build());
     }
 
     Rollout get(String rollout) {
-        return as(VIC).getRollout(GetRolloutRequest.newBuilder().setRollout(rollout).build());
+        return as(VIC).getRollout(
+                        GetRolloutRequest.newBuilder().setRollout(rollout).build());
     }
 
     Rollout reached(Rollout rollout, String state) {
