@@ -69,7 +69,6 @@ import java.util.TreeMap;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.junit.jupiter.api.AfterAll;
@@ -307,7 +306,7 @@ class AccessTest {
 
             revoke("n2");
 
-            assertThat(received.awaitCompletion(60, TimeUnit.SECONDS)).isTrue();
+            await().atMost(PATIENCE).until(() -> received.getError() != null);
             assertThat(Status.fromThrowable(received.getError()).getCode()).isEqualTo(Status.Code.PERMISSION_DENIED);
             await().atMost(PATIENCE).until(() -> !connected("n2"));
             assertThat(as("root", c -> OperatorGrpc.newBlockingStub(c).diagnose(DiagnoseRequest.getDefaultInstance()))
