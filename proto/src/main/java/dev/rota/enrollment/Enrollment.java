@@ -26,6 +26,7 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Exchanges a join token for a certificate. The token is sent only to a coordinator that the fingerprint vouches for. */
@@ -96,6 +97,9 @@ public final class Enrollment {
                     files.ca() + " belongs to another installation of Rota and is never overwritten; move "
                             + files.ca().getParent() + " away first",
                     null);
+        }
+        if (Stream.of(files.ca(), files.certificate(), files.key()).distinct().count() < 3) {
+            throw invalid("joining writes the CA, the certificate and the key, so 'tls' must name three files", null);
         }
         EnrollRequest.Builder request = EnrollRequest.newBuilder()
                 .setToken(token.strip())

@@ -20,6 +20,7 @@ import java.security.GeneralSecurityException;
 import java.security.KeyPair;
 import java.security.cert.CertificateException;
 import java.security.cert.X509Certificate;
+import java.util.Arrays;
 import java.util.Base64;
 import java.util.Objects;
 import java.util.Set;
@@ -31,6 +32,7 @@ public record IdentityFiles(Path ca, Path certificate, Path key) {
     /** The file in an operator's identity directory that lists coordinators, one {@code host:port} on each line. */
     public static final String COORDINATORS = "coordinators";
 
+    private static final Pattern CERTIFICATE = Pattern.compile("-----BEGIN CERTIFICATE-----([^-]*)-----END CERTIFICATE-----");
     private static final Pattern PUBLIC_KEY = Pattern.compile("-----BEGIN PUBLIC KEY-----([^-]*)");
 
     /** The files with their usual names. */
@@ -50,18 +52,31 @@ public record IdentityFiles(Path ca, Path certificate, Path key) {
         if (!Files.isWritable(directory)) {
             throw new IOException(directory + " is not writable");
         }
+        if (!CERTIFICATE.matcher(Files.readString(certificate, StandardCharsets.ISO_8859_1)).find()) {
+            throw new IOException(certificate + " is not in PEM format");
+        }
     }
 
-    /** Replaces the certificate with a new one for the same key. */
+    /** Replaces the certificate with a new one for the same key. The rest of its file, which may hold the key, stays as it is. */
     public void renew(String pem) throws IOException {
+        X509Certificate old = leaf();
+        Path file = certificate.toRealPath();
+        String text = Files.readString(file, StandardCharsets.ISO_8859_1);
         try {
-            if (!RotaCertificates.parse(pem).getPublicKey().equals(leaf().getPublicKey())) {
+            if (!RotaCertificates.parse(pem).getPublicKey().equals(old.getPublicKey())) {
                 throw new IOException(certificate + " was replaced while it was being renewed");
+            }
+            for (Matcher block = CERTIFICATE.matcher(text); block.find(); ) {
+                if (Arrays.equals(Base64.getMimeDecoder().decode(block.group(1)), old.getEncoded())) {
+                    String renewed = text.substring(0, block.start()) + pem.strip() + text.substring(block.end());
+                    replace(file, StandardCharsets.ISO_8859_1.encode(renewed), Files.getPosixFilePermissions(file));
+                    return;
+                }
             }
         } catch (CertificateException e) {
             throw new IOException("the coordinator sent a damaged certificate", e);
         }
-        replace(certificate.toRealPath(), pem, "rw-r--r--");
+        throw new IOException(certificate + " is not in PEM format");
     }
 
     /** The public key to certify. The pair is stored before the token is used, so a repeated enrolment presents the same key. */
@@ -102,12 +117,15 @@ public record IdentityFiles(Path ca, Path certificate, Path key) {
 
     /** Writes a file atomically and durably. One that exists keeps its owner. */
     public static void replace(Path file, String text, String permissions) throws IOException {
+        replace(file, StandardCharsets.UTF_8.encode(text), PosixFilePermissions.fromString(permissions));
+    }
+
+    private static void replace(Path file, ByteBuffer bytes, Set<PosixFilePermission> permissions) throws IOException {
         Path directory = directoryOf(file);
-        Path temporary = Files.createTempFile(directory, "." + file.getFileName(), ".tmp", mode(permissions));
+        Path temporary = Files.createTempFile(directory, "." + file.getFileName(), ".tmp", PosixFilePermissions.asFileAttribute(permissions));
         try {
             try (FileChannel channel =
                     FileChannel.open(temporary, StandardOpenOption.WRITE, LinkOption.NOFOLLOW_LINKS)) {
-                ByteBuffer bytes = StandardCharsets.UTF_8.encode(text);
                 while (bytes.hasRemaining()) {
                     channel.write(bytes);
                 }
