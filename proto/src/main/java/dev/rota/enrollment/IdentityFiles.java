@@ -32,7 +32,8 @@ public record IdentityFiles(Path ca, Path certificate, Path key) {
     /** The file in an operator's identity directory that lists coordinators, one {@code host:port} on each line. */
     public static final String COORDINATORS = "coordinators";
 
-    private static final Pattern CERTIFICATE = Pattern.compile("-----BEGIN CERTIFICATE-----([^-]*)-----END CERTIFICATE-----");
+    private static final Pattern CERTIFICATE =
+            Pattern.compile("-----BEGIN CERTIFICATE-----([^-]*)-----END CERTIFICATE-----");
     private static final Pattern PUBLIC_KEY = Pattern.compile("-----BEGIN PUBLIC KEY-----([^-]*)");
 
     /** The files with their usual names. */
@@ -52,7 +53,9 @@ public record IdentityFiles(Path ca, Path certificate, Path key) {
         if (!Files.isWritable(directory)) {
             throw new IOException(directory + " is not writable");
         }
-        if (!CERTIFICATE.matcher(Files.readString(certificate, StandardCharsets.ISO_8859_1)).find()) {
+        if (!CERTIFICATE
+                .matcher(Files.readString(certificate, StandardCharsets.ISO_8859_1))
+                .find()) {
             throw new IOException(certificate + " is not in PEM format");
         }
     }
@@ -122,7 +125,8 @@ public record IdentityFiles(Path ca, Path certificate, Path key) {
 
     private static void replace(Path file, ByteBuffer bytes, Set<PosixFilePermission> permissions) throws IOException {
         Path directory = directoryOf(file);
-        Path temporary = Files.createTempFile(directory, "." + file.getFileName(), ".tmp", PosixFilePermissions.asFileAttribute(permissions));
+        Path temporary = Files.createTempFile(
+                directory, "." + file.getFileName(), ".tmp", PosixFilePermissions.asFileAttribute(permissions));
         try {
             try (FileChannel channel =
                     FileChannel.open(temporary, StandardOpenOption.WRITE, LinkOption.NOFOLLOW_LINKS)) {

@@ -144,7 +144,7 @@ public final class Redactor {
         StringBuilder masked = new StringBuilder();
         int end = 0;
         for (int start = hidden.nextSetBit(0); start >= 0; start = hidden.nextSetBit(end)) {
-            masked.append(text, end, start);
+            masked.append(text, /* start= */ end, /* end= */ start);
             end = hidden.nextClearBit(start);
             masked.append(MASK, 0, Math.min(MASK.length(), end - start));
         }

@@ -28,7 +28,8 @@ class CertificateRenewalTest {
 
     @BeforeEach
     void issue() throws IOException {
-        authority = Authority.init(directory.resolve("ca"), "c1", () -> Instant.now().minus(Duration.ofDays(300)));
+        authority = Authority.init(
+                directory.resolve("ca"), "c1", () -> Instant.now().minus(Duration.ofDays(300)));
         old = authority.issueAgent("n1");
     }
 
@@ -36,14 +37,17 @@ class CertificateRenewalTest {
     @ValueSource(strings = {"\n", "\r\n"})
     void aFileThatAlsoHoldsTheKeyKeepsItAndStaysPrivate(String newline) throws IOException {
         Path all = directory.resolve("all.pem");
-        IdentityFiles.replace(all, ("# Büro\n" + old.ca() + old.certificate() + old.key()).replace("\n", newline), "rw-------");
+        IdentityFiles.replace(
+                all, ("# Büro\n" + old.ca() + old.certificate() + old.key()).replace("\n", newline), "rw-------");
         Path link = Files.createSymbolicLink(directory.resolve("cert.pem"), all);
         IdentityFiles files = new IdentityFiles(all, link, all);
-        assertThat(RotaCertificates.isDueForRenewal(files.leaf(), Instant.now())).isTrue();
+        assertThat(RotaCertificates.isDueForRenewal(files.leaf(), Instant.now()))
+                .isTrue();
 
         files.renew(authority.certify(new Identity.Agent("n1"), files.leaf().getPublicKey(), Instant.now()));
 
-        new TlsCredentials(all, link, all, Instant.now().plus(Duration.ofDays(300))).verify(TlsCredentials.Usage.CLIENT);
+        new TlsCredentials(all, link, all, Instant.now().plus(Duration.ofDays(300)))
+                .verify(TlsCredentials.Usage.CLIENT);
         assertThat(link).isSymbolicLink();
         assertThat(Files.readString(all)).startsWith("# Büro");
         assertThat(Files.getPosixFilePermissions(all)).isEqualTo(PosixFilePermissions.fromString("rw-------"));
@@ -54,7 +58,8 @@ class CertificateRenewalTest {
         old.writeTo(directory.resolve("n1"));
         IdentityFiles files = IdentityFiles.in(directory.resolve("n1"));
 
-        assertThatThrownBy(() -> files.renew(authority.issueAgent("n1").certificate())).hasMessageContaining("was replaced");
+        assertThatThrownBy(() -> files.renew(authority.issueAgent("n1").certificate()))
+                .hasMessageContaining("was replaced");
 
         assertThat(files.certificate()).hasContent(old.certificate());
     }
