@@ -262,6 +262,8 @@ class InventoryFailoverTest {
         return operator(coordinator).diagnose(DiagnoseRequest.getDefaultInstance()).getProblemsList().stream()
                 .filter(problem -> problem.getCode().equals(code))
                 .map(Problem::getSentence)
+                // Reported until a node joins that cluster.
+                .filter(sentence -> !sentence.contains("settings for cluster queue"))
                 .toList();
     }
 

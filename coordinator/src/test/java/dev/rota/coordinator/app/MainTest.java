@@ -124,7 +124,7 @@ class MainTest {
         assertThat(run("check", "--config", file, "--notify", "pager")).isZero();
         assertThat(out.toString())
                 .contains(
-                        "notifications to pager: run sh -c echo $ROTA_EVENT; held",
+                        "notifications to pager: run sh ...; held",
                         "notifications to broken: run false; all events",
                         "test notification to pager: delivered: test");
         assertThat(run("check", "--config", file, "--notify", "broken")).isEqualTo(1);

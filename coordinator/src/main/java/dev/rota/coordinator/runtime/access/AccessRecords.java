@@ -61,6 +61,15 @@ public final class AccessRecords {
         }
     }
 
+    /** The state with the certificates that were observed and are not journaled yet. */
+    public Access withObserved() {
+        Access access = get();
+        for (KnownCertificate certificate : seen.values()) {
+            access = access.isNew(certificate) ? access.with(certificate) : access;
+        }
+        return access;
+    }
+
     /** Journals the observed certificates in one record, if this coordinator leads. */
     public void recordObserved() {
         seen.values().removeIf(certificate -> !get().isNew(certificate));
@@ -71,11 +80,7 @@ public final class AccessRecords {
             return;
         }
         var unused = transaction(() -> {
-                    Access access = get();
-                    for (KnownCertificate certificate : seen.values()) {
-                        access = access.isNew(certificate) ? access.with(certificate) : access;
-                    }
-                    put("", access);
+                    put("", withObserved());
                     return true;
                 })
                 .whenComplete((done, failure) -> {

@@ -79,7 +79,7 @@ public final class IdentityService {
                 throw Requests.usage("a revocation needs a reason of 1 to " + MAX_REASON + " characters");
             }
             return records.transaction(() -> {
-                Access access = records.get();
+                Access access = records.withObserved();
                 List<Principal> principals = principals(access, q);
                 for (Principal principal : principals) {
                     access = revoked(access, principal, by, q.getReason().strip());
