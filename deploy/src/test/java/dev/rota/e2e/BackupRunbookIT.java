@@ -72,6 +72,8 @@ class BackupRunbookIT {
             await().atMost(Scene.LONG).until(() -> state(rota).matches("held|paused"));
             assertThat(runbook.run("rota why").replaceAll("\\s+", " ")).contains("which is not in the journal");
             runbook.run("rota rollouts abort");
+            // Drift is reported once a second observation confirms it.
+            await().atMost(Scene.LONG).until(() -> rota.rota("doctor").output().contains("DRIFT"));
             assertThat(runbook.attempt("rota doctor").output()).contains("1.1");
             runbook.run("rota nodes accept");
             runbook.run("rota hold --release");
