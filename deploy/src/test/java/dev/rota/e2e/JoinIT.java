@@ -70,7 +70,7 @@ class JoinIT {
                 exits 8 $join --identity again
                 rota restart idle --apply --mode full-stop --identity ops >follow.log 2>&1 &
                 follower=$!
-                eventually grep -q idle-1 follow.log
+                eventually grep -q 'n1 *stop *running' follow.log
                 rota identities revoke ops --reason 'laptop stolen'
                 exits 8 wait "$follower"
                 rota identities list
