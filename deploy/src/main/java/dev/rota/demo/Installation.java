@@ -122,6 +122,23 @@ public final class Installation {
             startAgent(node);
         }
         awaitServing();
+        if (coordinators.names().size() > 1) {
+            awaitFeatureLevel();
+        }
+    }
+
+    /** A majority serves before the last coordinator has started, but only with the features of the first release. */
+    private void awaitFeatureLevel() throws IOException, InterruptedException {
+        Until.holds("the coordinators have raised the feature level", CONNECTED_WITHIN, () -> {
+            Processes.Outcome outcome = rota("coordinators", "list", "--output", "json");
+            if (outcome.exit() != 0) {
+                return false;
+            }
+            JsonObject list = Json.parse(outcome.output());
+            long level = Json.number(list, "featureLevel");
+            return Json.list(list, "coordinators").asList().stream()
+                    .allMatch(c -> Json.number(c.getAsJsonObject(), "supportedFeatureLevel") <= level);
+        });
     }
 
     /** Waits until the leading coordinator sees every node serve. */

@@ -235,8 +235,11 @@ class SelfUpgradeIT {
                 hosts().sh(host, PRODUCT);
             }
         });
+        Until.holds(
+                "every coordinator has started and the feature level is raised",
+                Duration.ofMinutes(3),
+                () -> rota("coordinators list").output().contains("feature level 7"));
         Until.holds("all agents are connected", Duration.ofMinutes(3), () -> {
-            Thread.sleep(1000);
             String status = rota("status").output();
             return Pattern.compile("(?m)^\\w+ +(rota|shop) +(\\d) +\\2 +\\2 ")
                             .matcher(status)

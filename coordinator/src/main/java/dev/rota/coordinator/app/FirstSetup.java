@@ -158,7 +158,7 @@ record FirstSetup(
         return List.copyOf(all);
     }
 
-    /** Where the CLI looks for the identity of whoever runs this command, also through sudo. */
+    /** Where the CLI looks for the identity of the invoking user, also through sudo. */
     static Path defaultIdentity() throws IOException {
         String chosen = System.getenv().getOrDefault("ROTA_IDENTITY", "");
         if (!chosen.isBlank()) {

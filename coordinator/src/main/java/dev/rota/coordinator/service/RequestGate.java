@@ -1,6 +1,5 @@
 package dev.rota.coordinator.service;
 
-import dev.rota.contract.RefusalCode;
 import dev.rota.coordinator.codec.FeatureLevel;
 import dev.rota.coordinator.domain.plan.NodeSelection;
 import dev.rota.coordinator.domain.plan.RolloutOptions;
@@ -51,12 +50,7 @@ public final class RequestGate {
         boolean needed = !options.selection().equals(NodeSelection.ALL) || options.deferFinalize();
         if (needed && members.featureLevel() < FeatureLevel.OUTCOMES) {
             requireLeader();
-            throw new Refusal(
-                    Refusal.Kind.REFUSED,
-                    RefusalCode.FEATURE_LEVEL,
-                    "--nodes, --exclude and --defer-finalize need feature level " + FeatureLevel.OUTCOMES
-                            + ", and the coordinators are at level " + members.featureLevel()
-                            + "; upgrade all coordinators first");
+            members.requireCurrentLevel("each of --nodes, --exclude and --defer-finalize");
         }
     }
 

@@ -265,7 +265,8 @@ public final class NodeChanges {
                     RefusalCode.FEATURE_LEVEL,
                     "changing nodes at run time needs feature level " + FeatureLevel.OUTCOMES
                             + ", and the coordinators are at level " + featureLevel.getAsInt()
-                            + "; upgrade all coordinators first, or list the nodes in their configuration files");
+                            + "; upgrade and start every coordinator ('rota coordinators list'), or list the nodes in"
+                            + " their configuration files");
         }
         Optional<Cluster> before = config.inventory().cluster(cluster);
         Optional<Cluster> after = changes.applyTo(configured()).cluster(cluster);

@@ -146,6 +146,32 @@ public final class CoordinatorMembers implements Leadership {
                         .allMatch(m -> m.connected() && supportedLevel(m.name()).orElse(0) >= level);
     }
 
+    /** Refuses a feature that the journal formats before {@link FeatureLevel#OUTCOMES} cannot store. */
+    public void requireCurrentLevel(String feature) throws Refusal {
+        if (featureLevel() < FeatureLevel.OUTCOMES) {
+            throw new Refusal(
+                    Refusal.Kind.REFUSED,
+                    RefusalCode.FEATURE_LEVEL,
+                    feature + " needs feature level " + FeatureLevel.OUTCOMES + ", and the coordinators are at level "
+                            + featureLevel() + "; " + levelAdvice());
+        }
+    }
+
+    /** New coordinators also start at the initial level, so upgrading is not always the remedy. */
+    private String levelAdvice() {
+        for (Journal.Member member : all()) {
+            if (!member.connected()) {
+                return "coordinator " + member.name() + " is not connected: start it, or remove it if it is gone";
+            }
+            if (supportedLevel(member.name())
+                    .filter(level -> level < FeatureLevel.OUTCOMES)
+                    .isPresent()) {
+                return "coordinator " + member.name() + " runs an older release: upgrade it first";
+            }
+        }
+        return "the level is raised once every coordinator has reported its release: try again in a few seconds";
+    }
+
     /** Why a coordinator may not become a voter: it cannot read the journal. */
     public Optional<Refusal> incompatibility(String name) {
         return supportedLevel(name)

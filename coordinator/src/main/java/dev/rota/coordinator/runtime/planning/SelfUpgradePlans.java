@@ -3,7 +3,6 @@ package dev.rota.coordinator.runtime.planning;
 import dev.rota.contract.Recipe;
 import dev.rota.contract.RefusalCode;
 import dev.rota.contract.Version;
-import dev.rota.coordinator.codec.FeatureLevel;
 import dev.rota.coordinator.codec.domain.PlanCodec;
 import dev.rota.coordinator.codec.domain.ReloadCodec;
 import dev.rota.coordinator.domain.catalogue.Release;
@@ -85,14 +84,7 @@ public final class SelfUpgradePlans {
     }
 
     private void requireSupport() throws Refusal {
-        if (members.featureLevel() < FeatureLevel.OUTCOMES) {
-            throw new Refusal(
-                    Refusal.Kind.REFUSED,
-                    RefusalCode.FEATURE_LEVEL,
-                    "a self-upgrade needs feature level " + FeatureLevel.OUTCOMES
-                            + ", and the coordinators are at level " + members.featureLevel()
-                            + "; upgrade them manually first");
-        }
+        members.requireCurrentLevel("a self-upgrade");
         if (state.get().inventory().cluster(Operation.SelfUpgrade.CLUSTER).isPresent()) {
             throw new Refusal(
                     Refusal.Kind.REFUSED,

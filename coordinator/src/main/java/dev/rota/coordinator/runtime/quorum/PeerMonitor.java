@@ -24,7 +24,7 @@ public final class PeerMonitor {
     private final ClockSkewMonitor clocks;
     private final Map<String, Boolean> told = new ConcurrentHashMap<>();
 
-    /** Creates it for the coordinators as {@code members} knows them; {@code clocks} is told their time. */
+    /** Creates it for the coordinators as {@code members} knows them; their time is reported to {@code clocks}. */
     public PeerMonitor(CoordinatorMembers members, ArtifactPeers peers, ClockSkewMonitor clocks) {
         this.members = members;
         this.peers = peers;

@@ -30,7 +30,7 @@ import java.util.concurrent.CompletableFuture;
 public final class TokenService {
     private static final Duration MAX_LIFETIME = Duration.ofDays(7);
 
-    /** An expired token is kept this long, so that its holder is told why it is refused. */
+    /** An expired token is kept this long, so that the refusal can state the reason. */
     private static final Duration RETENTION = Duration.ofDays(1);
 
     private static final int MAX_TOKENS = 5_000;

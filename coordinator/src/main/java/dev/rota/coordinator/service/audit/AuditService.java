@@ -1,14 +1,11 @@
 package dev.rota.coordinator.service.audit;
 
 import com.google.protobuf.Timestamp;
-import dev.rota.contract.RefusalCode;
-import dev.rota.coordinator.codec.FeatureLevel;
 import dev.rota.coordinator.codec.domain.TimeCodec;
 import dev.rota.coordinator.domain.audit.AuditEvent;
 import dev.rota.coordinator.domain.audit.AuditLog;
 import dev.rota.coordinator.runtime.audit.AuditRecorder;
 import dev.rota.coordinator.runtime.loop.CoordinatorMembers;
-import dev.rota.coordinator.runtime.loop.Refusal;
 import dev.rota.coordinator.runtime.loop.StateReader;
 import dev.rota.coordinator.security.Identity;
 import dev.rota.coordinator.security.Role;
@@ -57,14 +54,7 @@ public final class AuditService {
                 throw Requests.usage("at most " + MAX_LIMIT + " audit events can be listed in one request");
             }
             gate.requireLeader();
-            if (members.featureLevel() < FeatureLevel.OUTCOMES) {
-                throw new Refusal(
-                        Refusal.Kind.REFUSED,
-                        RefusalCode.FEATURE_LEVEL,
-                        "the audit log needs feature level " + FeatureLevel.OUTCOMES
-                                + ", and the coordinators are at level " + members.featureLevel()
-                                + "; upgrade all coordinators first");
-            }
+            members.requireCurrentLevel("the audit log");
             return recorder.flush()
                     .thenApply(done -> true)
                     .completeOnTimeout(false, FLUSH_SECONDS, TimeUnit.SECONDS)

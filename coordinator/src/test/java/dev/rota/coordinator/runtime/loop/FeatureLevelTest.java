@@ -1,6 +1,7 @@
 package dev.rota.coordinator.runtime.loop;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.rota.coordinator.ledger.CoordinatorStateMachine;
 import dev.rota.coordinator.port.Journal;
@@ -43,6 +44,22 @@ class FeatureLevelTest {
         assertThat(levelWith(Journal.Role.FOLLOWER, true)).isEqualTo(5);
         members.supports("c2", 7);
         assertThat(levelWith(Journal.Role.FOLLOWER, true)).isEqualTo(7);
+    }
+
+    @Test
+    void aRefusalNamesWhatKeepsTheLevel() throws Refusal {
+        levelWith(Journal.Role.FOLLOWER, false);
+        assertThatThrownBy(() -> members.requireCurrentLevel("it")).hasMessageContaining("c2 is not connected");
+
+        levelWith(Journal.Role.FOLLOWER, true);
+        assertThatThrownBy(() -> members.requireCurrentLevel("it")).hasMessageContaining("try again");
+
+        members.supports("c2", 0);
+        assertThatThrownBy(() -> members.requireCurrentLevel("it")).hasMessageContaining("c2 runs an older release");
+
+        members.supports("c2", 7);
+        levelWith(Journal.Role.FOLLOWER, true);
+        members.requireCurrentLevel("it");
     }
 
     @Test
