@@ -47,6 +47,6 @@ public final class NotesReader {
                         + " findings, the rest was not read; check that this file is a release note");
             }
         }
-        return new NotesReading(verdicts.verdict(problems), findings, problems);
+        return new NotesReading(verdicts.verdict(problems), findings, problems, List.of());
     }
 }
