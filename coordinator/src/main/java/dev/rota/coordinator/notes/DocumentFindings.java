@@ -3,10 +3,14 @@ package dev.rota.coordinator.notes;
 import dev.rota.coordinator.notes.Finding.Kind;
 import dev.rota.coordinator.notes.Sections.Relation;
 import dev.rota.coordinator.notes.language.Condition;
+import dev.rota.coordinator.notes.language.SectionKind;
 import dev.rota.coordinator.notes.language.SentenceReader;
 import dev.rota.coordinator.notes.language.Statement;
 import dev.rota.coordinator.notes.language.VersionHop;
 import dev.rota.coordinator.notes.phrase.StatementKind;
+import dev.rota.coordinator.notes.phrase.Tokenizer;
+import dev.rota.coordinator.notes.phrase.Words;
+import dev.rota.coordinator.notes.review.Suspicion;
 import dev.rota.coordinator.notes.sql.SqlBlock;
 import dev.rota.coordinator.notes.sql.SqlBlocks;
 import dev.rota.coordinator.notes.text.Block;
@@ -42,6 +46,7 @@ final class DocumentFindings {
     private final VersionHop hop;
     private final SentenceReader reader;
     private final VerdictBuilder verdicts;
+    private final ReviewList review;
     private final Sections sections;
     private final Timings timings = new Timings();
     private final List<Finding> findings = new ArrayList<>();
@@ -49,7 +54,9 @@ final class DocumentFindings {
     private Optional<Sentence> introSentence = Optional.empty();
     private int introUnit = -1;
 
-    DocumentFindings(Document document, VersionHop hop, SentenceReader reader, VerdictBuilder verdicts) {
+    DocumentFindings(
+            Document document, VersionHop hop, SentenceReader reader, VerdictBuilder verdicts, ReviewList review) {
+        this.review = review;
         this.document = document;
         this.hop = hop;
         this.reader = reader;
@@ -72,6 +79,13 @@ final class DocumentFindings {
         }
         verdicts.endOfNote();
         return findings;
+    }
+
+    /** Whether the note has a section for the hop, or is not divided by releases. */
+    boolean coversHop() {
+        Set<Relation> relations = EnumSet.noneOf(Relation.class);
+        document.blocks().forEach(block -> relations.add(sections.of(block)));
+        return relations.contains(Relation.HOP) || relations.equals(EnumSet.of(Relation.GENERAL));
     }
 
     /** Whether there is more to find than anybody could look through; the rest was not read. */
@@ -139,6 +153,7 @@ final class DocumentFindings {
         List<Condition> inherited = intro(block);
         boolean item = block.kind() == BlockKind.LIST_ITEM;
         boolean leads = !item && (block.text().endsWith(":") || block.text().endsWith(":**"));
+        Words previous = Words.of(List.of());
         List<Condition> own = new ArrayList<>();
         Optional<Sentence> before = item && block.unit() == introUnit ? introSentence : Optional.empty();
         for (Sentence sentence : Sentence.of(block)) {
@@ -147,12 +162,22 @@ final class DocumentFindings {
             }
             timings.read(sentence);
             verdicts.sentence(sentence);
+            boolean explained = false;
             for (Statement statement : reader.read(sentence, before)) {
                 if (isAbout(statement, relation)) {
+                    explained |= !statement.tentative()
+                            && EnumSet.of(StatementKind.FORBIDS, StatementKind.DEMANDS_STOP, StatementKind.ALLOWS)
+                                    .contains(statement.says());
                     take(statement, relation, item ? inherited : List.of());
                 }
             }
             link(sentence);
+            Words words = Words.of(Tokenizer.of(sentence));
+            Suspicion suspicion = Suspicion.of(words, previous, block.kind(), SectionKind.of(block.headings()));
+            if (suspicion.notable() && !explained && relation != Relation.PARTLY) {
+                review.add(document.source(), sentence, suspicion);
+            }
+            previous = words;
             if (leads) {
                 own.addAll(reader.conditions(sentence));
             }

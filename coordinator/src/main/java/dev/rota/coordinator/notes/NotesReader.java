@@ -39,14 +39,25 @@ public final class NotesReader {
         List<String> problems = notes.problems();
         VerdictBuilder verdicts = new VerdictBuilder(hop, assumptions, phrases.schemaChangesNeedPermission());
         List<Finding> findings = new ArrayList<>();
+        ReviewList review = new ReviewList();
+        notes.unreadable().forEach(note -> review.skipped(note.path(), note.problem()));
+        boolean covered = false;
         for (Document document : notes.documents()) {
-            DocumentFindings found = new DocumentFindings(document, hop, sentences, verdicts);
+            String path = document.source().path();
+            DocumentFindings found = new DocumentFindings(document, hop, sentences, verdicts, review);
             findings.addAll(found.read());
+            covered |= found.coversHop();
+            document.damage().ifPresent(damage -> review.skipped(path, damage));
             if (found.tooMany()) {
-                problems.add(document.source().path() + ": more than " + DocumentFindings.MAX_FINDINGS
-                        + " findings, the rest was not read; check that this file is a release note");
+                String why = "more than " + DocumentFindings.MAX_FINDINGS
+                        + " findings, the rest was not read; check that this file is a release note";
+                problems.add(path + ": " + why);
+                review.skipped(path, why);
             }
         }
-        return new NotesReading(verdicts.verdict(problems), findings, problems, List.of());
+        if (!covered) {
+            review.missing("release notes are missing: no note is about the upgrade from " + hop);
+        }
+        return new NotesReading(verdicts.verdict(problems), findings, problems, review.passages());
     }
 }

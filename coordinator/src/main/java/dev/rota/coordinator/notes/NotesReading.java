@@ -9,7 +9,8 @@ import java.util.List;
  * @param problems why parts of the notes may be missing, for an operator
  * @param review what an operator should read, most suspicious first
  */
-public record NotesReading(NotesVerdict verdict, List<Finding> findings, List<String> problems, List<ReviewPassage> review) {
+public record NotesReading(
+        NotesVerdict verdict, List<Finding> findings, List<String> problems, List<ReviewPassage> review) {
     /** Copies the lists. */
     public NotesReading {
         findings = List.copyOf(findings);

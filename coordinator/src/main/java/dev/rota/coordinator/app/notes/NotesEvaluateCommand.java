@@ -45,6 +45,14 @@ final class NotesEvaluateCommand implements Callable<Integer> {
             description = "The directory that contains the table's files.")
     private Path root;
 
+    @Option(
+            names = "--score",
+            description = "Compare the answers with labels, and print the mistakes and totals instead. The table's"
+                    + " columns are then product, from, to, path, label (forbids, forbids-if, allows or silent) and"
+                    + " evidence_lines (such as 8,370-371). A path that is not below --root is looked for in the"
+                    + " subdirectory that the column repository names.")
+    private boolean score;
+
     @Mixin
     private RecipesOption recipes;
 
@@ -64,8 +72,12 @@ final class NotesEvaluateCommand implements Callable<Integer> {
         }
         PrintWriter out = spec.commandLine().getOut();
         NotesEvaluation evaluation = new NotesEvaluation(root, recipes.load());
-        for (NotesRow row : NotesRow.table(rowsText())) {
-            out.println(evaluation.answer(row).line());
+        if (score) {
+            out.print(NotesScore.report(rowsText(), evaluation));
+        } else {
+            for (NotesRow row : NotesRow.table(rowsText())) {
+                out.println(evaluation.answer(row).line());
+            }
         }
         out.flush();
         return ExitCode.OK.code();

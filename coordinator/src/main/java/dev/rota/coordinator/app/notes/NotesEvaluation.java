@@ -5,6 +5,7 @@ import dev.rota.contract.Version;
 import dev.rota.coordinator.domain.Mode;
 import dev.rota.coordinator.notes.Finding;
 import dev.rota.coordinator.notes.HopDecision;
+import dev.rota.coordinator.notes.NotesReading;
 import dev.rota.coordinator.notes.ParsedNotes;
 import dev.rota.coordinator.notes.language.Assumptions;
 import dev.rota.coordinator.notes.language.ReleaseRange;
@@ -33,7 +34,7 @@ final class NotesEvaluation {
     }
 
     /** The answer to one row. */
-    record Answer(NotesRow row, Mode mode, String code, Optional<Finding> evidence) {
+    record Answer(NotesRow row, Mode mode, String code, Optional<Finding> evidence, Optional<NotesReading> reading) {
         /** The fields, separated by tabs. */
         String line() {
             String place = evidence.map(f -> f.file() + "\t" + f.firstLine() + "\t" + f.lastLine() + "\t" + f.quote())
@@ -46,19 +47,19 @@ final class NotesEvaluation {
     Answer answer(NotesRow row) throws IOException {
         if (MODULES.contains(row.from()) && MODULES.contains(row.to())) {
             // A module is exchanged node by node, whatever the notes of the product say about upgrades.
-            return new Answer(row, Mode.SOFT, "PROCEDURE_DEFAULT", Optional.empty());
+            return new Answer(row, Mode.SOFT, "PROCEDURE_DEFAULT", Optional.empty(), Optional.empty());
         }
         Optional<Version> from = version(row.from());
         Optional<Version> to = version(row.to());
         if (from.isEmpty() || to.isEmpty()) {
-            return new Answer(row, Mode.FULL_STOP, "NOTES_UNCLEAR", Optional.empty());
+            return new Answer(row, Mode.FULL_STOP, "NOTES_UNCLEAR", Optional.empty(), Optional.empty());
         }
         HopDecision decision = HopDecision.of(
                 NotesProduct.of(row.product(), recipes),
                 new VersionHop(from.get(), to.get()),
                 parsed(row.file()),
                 Assumptions.none());
-        return new Answer(row, decision.mode(), decision.code(), decision.evidence());
+        return new Answer(row, decision.mode(), decision.code(), decision.evidence(), Optional.of(decision.reading()));
     }
 
     /** The first word that is a release; 2.1.1x is the lowest of them. */
@@ -67,13 +68,19 @@ final class NotesEvaluation {
         return Version.tryParse(word).or(() -> ReleaseRange.of(word).map(ReleaseRange::low));
     }
 
+    /** Whether a file of the table is below the root. */
+    boolean exists(String file) {
+        Path path = root.resolve(file).normalize();
+        return !file.isEmpty() && path.startsWith(root) && Files.isRegularFile(path);
+    }
+
     private ParsedNotes parsed(String file) throws IOException {
         if (!notes.containsKey(file)) {
-            Path path = root.resolve(file).normalize();
-            boolean inside = !file.isEmpty() && path.startsWith(root) && Files.isRegularFile(path);
-            Note note = inside ? NotesFiles.read(path, file) : new Note.Unreadable(file, "does not exist");
+            Note note = exists(file)
+                    ? NotesFiles.read(root.resolve(file).normalize(), file)
+                    : new Note.Unreadable(file, "does not exist");
             notes.put(file, ParsedNotes.of(List.of(note)));
         }
-        return notes.getOrDefault(file, new ParsedNotes(List.of(), List.of()));
+        return notes.getOrDefault(file, ParsedNotes.of(List.of()));
     }
 }

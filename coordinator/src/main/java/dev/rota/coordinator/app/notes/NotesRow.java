@@ -2,6 +2,8 @@ package dev.rota.coordinator.app.notes;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
 
 /** One hop of a table of hops. */
 record NotesRow(String product, String from, String to, String file) {
@@ -9,37 +11,43 @@ record NotesRow(String product, String from, String to, String file) {
 
     /** Reads the four columns by their names in the first line; the others are not looked at. */
     static List<NotesRow> table(String text) {
+        return fields(text, COLUMNS).stream()
+                .map(fields -> of(fields, fields.getOrDefault("file", "")))
+                .toList();
+    }
+
+    static NotesRow of(Map<String, String> fields, String file) {
+        return new NotesRow(
+                fields.getOrDefault("product", ""),
+                fields.getOrDefault("from", ""),
+                fields.getOrDefault("to", ""),
+                file);
+    }
+
+    /** The fields of each row by the names in the first line, which must include the required ones. */
+    static List<Map<String, String>> fields(String text, List<String> required) {
         List<String> lines = text.lines().toList();
         List<String> names =
                 lines.isEmpty() ? List.of() : List.of(lines.get(0).strip().split("\t", -1));
-        List<Integer> places = COLUMNS.stream().map(names::indexOf).toList();
-        if (places.contains(-1)) {
+        if (!names.containsAll(required)) {
             throw new IllegalArgumentException(
-                    "the first line of the table must name the columns " + COLUMNS + ", found " + names);
+                    "the first line of the table must name the columns " + required + ", found " + names);
         }
-        List<NotesRow> rows = new ArrayList<>();
+        List<Map<String, String>> rows = new ArrayList<>();
         for (String line : lines.subList(1, lines.size())) {
             if (!line.isBlank()) {
-                List<String> fields =
-                        places.stream().map(place -> field(line, place)).toList();
-                rows.add(new NotesRow(fields.get(0), fields.get(1), fields.get(2), fields.get(3)));
+                String[] values = line.split("\t", -1);
+                Map<String, String> fields = new TreeMap<>();
+                for (int i = 0; i < Math.min(names.size(), values.length); i++) {
+                    fields.putIfAbsent(names.get(i), unquoted(values[i].strip()));
+                }
+                rows.add(fields);
             }
         }
         return rows;
     }
 
-    /** A field without the ones around it; quotes around it are taken off. */
-    private static String field(String line, int place) {
-        int start = 0;
-        for (int i = 0; i < place; i++) {
-            int tab = line.indexOf('\t', start);
-            if (tab < 0) {
-                return "";
-            }
-            start = tab + 1;
-        }
-        int end = line.indexOf('\t', start);
-        String field = (end < 0 ? line.substring(start) : line.substring(start, end)).strip();
+    private static String unquoted(String field) {
         boolean quoted = field.length() > 1 && field.startsWith("\"") && field.endsWith("\"");
         return quoted ? field.substring(1, field.length() - 1) : field;
     }

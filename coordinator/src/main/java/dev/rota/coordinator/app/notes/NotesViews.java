@@ -4,6 +4,7 @@ import dev.rota.coordinator.codec.notification.JsonText;
 import dev.rota.coordinator.notes.Finding;
 import dev.rota.coordinator.notes.HopDecision;
 import dev.rota.coordinator.notes.NotesVerdict.Reason;
+import dev.rota.coordinator.notes.ReviewPassage;
 import dev.rota.coordinator.notes.language.VersionHop;
 import dev.rota.coordinator.notes.sql.SqlBlock;
 import dev.rota.coordinator.notes.sql.SqlStatement;
@@ -33,7 +34,21 @@ final class NotesViews {
         document.put(
                 "findings",
                 decision.reading().findings().stream().map(NotesViews::finding).toList());
+        document.put(
+                "review",
+                decision.reading().review().stream().map(NotesViews::passage).toList());
         return JsonText.of(document);
+    }
+
+    private static Map<String, Object> passage(ReviewPassage passage) {
+        Map<String, Object> view = JsonText.object();
+        view.put("topic", passage.topic());
+        view.put("file", passage.file());
+        view.put("firstLine", passage.firstLine());
+        view.put("lastLine", passage.lastLine());
+        view.put("quote", passage.quote());
+        view.put("suspicion", passage.suspicion());
+        return view;
     }
 
     private static Map<String, Object> reason(Reason reason) {
@@ -122,6 +137,10 @@ final class NotesViews {
                         .toList());
         section(
                 out,
+                "To review, most suspicious first",
+                decision.reading().review().stream().map(NotesViews::line).toList());
+        section(
+                out,
                 "Findings",
                 decision.reading().findings().stream().map(NotesViews::line).toList());
         return out.toString();
@@ -132,6 +151,11 @@ final class NotesViews {
             out.append('\n').append(title).append('\n');
             lines.forEach(line -> out.append("  ").append(line).append('\n'));
         }
+    }
+
+    private static String line(ReviewPassage passage) {
+        String text = passage.firstLine() == 0 ? passage.quote() : "\"" + passage.quote() + "\"";
+        return passage.topic() + "\n      " + (passage.place() + " " + text).strip();
     }
 
     private static String line(Finding finding) {

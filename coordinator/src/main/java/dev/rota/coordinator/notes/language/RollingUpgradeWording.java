@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.Set;
 
 /** Detects wording about rolling upgrades and doubts about them. */
-final class RollingUpgradeWording {
+public final class RollingUpgradeWording {
     private static final Set<String> KINDS = Set.of(
             "rolling",
             "soft",
@@ -69,7 +69,7 @@ final class RollingUpgradeWording {
     }
 
     /** Whether words name a gradual upgrade. */
-    static boolean isNamed(List<Token> tokens) {
+    public static boolean isNamed(List<Token> tokens) {
         for (int i = 0; i < tokens.size(); i++) {
             if (startsAt(tokens, i)) {
                 return true;

@@ -1,0 +1,85 @@
+package dev.rota.coordinator.notes;
+
+import dev.rota.coordinator.notes.review.Suspicion;
+import dev.rota.coordinator.notes.text.Block;
+import dev.rota.coordinator.notes.text.Sentence;
+import dev.rota.coordinator.notes.text.SourceText;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+
+/** Collects what an operator should read, and merges neighbouring sentences of a section into passages. */
+final class ReviewList {
+    /** Above any sentence: nothing is known about a note that was not read. */
+    private static final int UNREAD = 100;
+
+    /** Lines between two sentences of one passage. */
+    private static final int MAX_GAP = 6;
+
+    /** A passage fits on a screen. */
+    private static final int MAX_LINES = 30;
+
+    private final List<ReviewPassage> passages = new ArrayList<>();
+    private int unit = -1;
+
+    /** Adds a sentence; those of one note come in the order of the text. */
+    void add(SourceText source, Sentence sentence, Suspicion suspicion) {
+        Block block = sentence.block();
+        boolean whole = block.lastLine() - block.firstLine() < MAX_GAP;
+        ReviewPassage next = new ReviewPassage(
+                source.path(),
+                whole ? block.firstLine() : line(block, sentence.start()),
+                whole ? block.lastLine() : line(block, sentence.end() - 1),
+                Quotes.of(source.text(), sentence, sentence.start(), sentence.end()),
+                suspicion.topic(),
+                suspicion.score());
+        int last = passages.size() - 1;
+        if (block.unit() == unit && adjacent(passages.get(last), next)) {
+            passages.set(last, merged(passages.get(last), next));
+        } else {
+            passages.add(next);
+        }
+        unit = block.unit();
+    }
+
+    /** Adds a note that was not read, or not all of it. */
+    void skipped(String file, String why) {
+        passages.add(new ReviewPassage(file, 0, 0, why, ReviewPassage.SKIPPED_NOTE, UNREAD));
+        unit = -1;
+    }
+
+    /** Says that no note is about the hop. */
+    void missing(String why) {
+        passages.add(new ReviewPassage("", 0, 0, why, ReviewPassage.MISSING_NOTES, UNREAD));
+        unit = -1;
+    }
+
+    /** The passages, most suspicious first, and otherwise in the order of the notes. */
+    List<ReviewPassage> passages() {
+        return passages.stream()
+                .sorted(Comparator.comparingInt(ReviewPassage::suspicion).reversed())
+                .toList();
+    }
+
+    private static int line(Block block, int position) {
+        return block.pieces().get(block.pieceAt(position)).line();
+    }
+
+    private static boolean adjacent(ReviewPassage first, ReviewPassage second) {
+        return first.file().equals(second.file())
+                && second.firstLine() - first.lastLine() <= MAX_GAP
+                && second.lastLine() - first.firstLine() < MAX_LINES;
+    }
+
+    /** The more suspicious one speaks for both. */
+    private static ReviewPassage merged(ReviewPassage first, ReviewPassage second) {
+        ReviewPassage top = second.suspicion() > first.suspicion() ? second : first;
+        return new ReviewPassage(
+                top.file(),
+                Math.min(first.firstLine(), second.firstLine()),
+                Math.max(first.lastLine(), second.lastLine()),
+                top.quote(),
+                top.topic(),
+                top.suspicion());
+    }
+}

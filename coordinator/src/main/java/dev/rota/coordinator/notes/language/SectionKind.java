@@ -1,0 +1,48 @@
+package dev.rota.coordinator.notes.language;
+
+import dev.rota.coordinator.notes.phrase.Tokenizer;
+import dev.rota.coordinator.notes.phrase.WordClass;
+import dev.rota.coordinator.notes.phrase.Words;
+import java.util.List;
+import java.util.Set;
+
+/** What the headings above a block announce. */
+public enum SectionKind {
+    /** Advice on upgrading, breaking changes or known problems. */
+    ADVICE,
+    /** A list of fixes or features. */
+    CHANGELOG,
+    OTHER;
+
+    private static final Set<String> ADVISING = Set.of("known", "action", "actions", "migration", "migrating");
+    private static final Set<String> LISTING = Set.of(
+            "fix",
+            "fixes",
+            "fixed",
+            "bugfixes",
+            "bugs",
+            "features",
+            "enhancements",
+            "improvements",
+            "added",
+            "performance",
+            "dependency",
+            "dependencies",
+            "documentation",
+            "contributors");
+
+    /** The innermost heading that announces anything decides. */
+    public static SectionKind of(List<String> headings) {
+        for (int i = headings.size() - 1; i >= 0; i--) {
+            Words words = Words.of(Tokenizer.of(headings.get(i)));
+            boolean urgent = words.has(WordClass.COMPATIBILITY, WordClass.WARNING) || words.has(ADVISING);
+            if (!urgent && words.has(LISTING)) {
+                return CHANGELOG;
+            }
+            if (urgent || words.has(WordClass.UPGRADE, WordClass.OUTAGE)) {
+                return ADVICE;
+            }
+        }
+        return OTHER;
+    }
+}

@@ -1,0 +1,55 @@
+package dev.rota.coordinator.notes.review;
+
+import dev.rota.coordinator.notes.language.SectionKind;
+import dev.rota.coordinator.notes.phrase.WordClass;
+import dev.rota.coordinator.notes.phrase.Words;
+import dev.rota.coordinator.notes.text.BlockKind;
+import java.util.EnumSet;
+import java.util.Set;
+
+/**
+ * How likely a sentence is to matter for an upgrade: the sum of its signals and of those of its place in the note.
+ *
+ * @param topic upgrading, compatibility, data-format or stopping; empty if the sentence concerns none of them
+ */
+public record Suspicion(String topic, int score) {
+    private static final int NOTABLE = 6;
+
+    /** A signal counts for less if it is in the previous sentence. */
+    private static final int DISTANCE = 2;
+
+    private static final int ROUTINE = 2;
+
+    /**
+     * Rates a sentence.
+     *
+     * @param previous the sentence before it in the same block, or no words
+     */
+    public static Suspicion of(Words words, Words previous, BlockKind block, SectionKind section) {
+        Set<Signal> own = Signal.in(words);
+        String topic = own.stream().map(signal -> signal.topic).findFirst().orElse("");
+        if (topic.isEmpty()) {
+            return new Suspicion(topic, 0);
+        }
+        Set<Signal> both = EnumSet.copyOf(own);
+        both.addAll(Signal.in(previous));
+        int score = Math.max(weight(own), weight(both) - DISTANCE);
+        score += (block == BlockKind.ADMONITION ? 1 : 0) + (section == SectionKind.ADVICE ? 1 : 0);
+        boolean routine = section == SectionKind.CHANGELOG || words.within(0, 2, WordClass.NEWS);
+        return new Suspicion(topic, routine ? score - ROUTINE : score);
+    }
+
+    private static int weight(Set<Signal> signals) {
+        return signals.stream().mapToInt(signal -> signal.weight).sum();
+    }
+
+    /** The same for a sentence that a rule took for a possible ban: always notable, and above sentences like it. */
+    public Suspicion raised() {
+        return new Suspicion(topic.isEmpty() ? "upgrading" : topic, Math.max(score, 0) + NOTABLE);
+    }
+
+    /** Whether an operator should read the sentence. */
+    public boolean notable() {
+        return score >= NOTABLE;
+    }
+}
