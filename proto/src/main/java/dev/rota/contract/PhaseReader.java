@@ -1,5 +1,6 @@
 package dev.rota.contract;
 
+import dev.rota.contract.Recipe.Rehearsal.Stage;
 import dev.rota.contract.yaml.Nearest;
 import dev.rota.contract.yaml.Units;
 import dev.rota.contract.yaml.YamlMap;
@@ -12,6 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /** Reads the phases of a recipe. */
 final class PhaseReader {
@@ -49,6 +51,9 @@ final class PhaseReader {
             EnumSet.of(Phase.STAGE, Phase.CHECK, Phase.INSTALL, Phase.RELOAD, Phase.VERIFY, Phase.CLEANUP);
 
     private static final Set<Phase> MODULES_BACK = EnumSet.of(Phase.INSTALL, Phase.RELOAD, Phase.VERIFY);
+
+    private static final Set<Stage> REQUIRED_STAGES = EnumSet.of(Stage.BACKUP, Stage.RESTORE, Stage.START, Stage.STOP);
+    private static final Duration STAGE_WITHIN = Duration.ofHours(1);
 
     private final TemplateCheck templates;
     private final boolean membersKnown;
@@ -117,6 +122,109 @@ final class PhaseReader {
                 actions(Phase.MIGRATE, map.require("do"), templates.in(TemplateCheck.Scope.SQL), within);
         return new Recipe.PhaseSpec(
                 Phase.MIGRATE, Recipe.On.SELF, true, false, within, estimate(map, within), actions, List.of());
+    }
+
+    /** The section {@code rehearsal}, whose stages are read like phases. */
+    Recipe.Rehearsal readRehearsal(YamlNode node) {
+        YamlMap map = node.map();
+        map.allowOnly(Stream.concat(
+                        Stream.of("left_out", "needs", "mounts", "hosts"),
+                        Stream.of(Stage.values()).map(Stage::label))
+                .toArray(String[]::new));
+        TemplateCheck here = templates.in(TemplateCheck.Scope.REHEARSAL);
+        Map<Stage, Recipe.PhaseSpec> stages = new EnumMap<>(Stage.class);
+        for (Stage stage : Stage.values()) {
+            if (REQUIRED_STAGES.contains(stage) || map.has(stage.label())) {
+                stages.put(stage, stage(stage, map.require(stage.label()), here));
+            }
+        }
+        return new Recipe.Rehearsal(
+                map.get("left_out").map(n -> n.list(here::word)).orElse(List.of()),
+                map.get("needs")
+                        .map(new ConditionReader(here, membersKnown)::list)
+                        .orElse(List.of()),
+                map.get("mounts").map(n -> n.list(item -> mount(item, here))).orElse(List.of()),
+                map.get("hosts").map(n -> n.list(here::word)).orElse(List.of()),
+                Collections.unmodifiableMap(stages));
+    }
+
+    private Recipe.PhaseSpec stage(Stage stage, YamlNode node, TemplateCheck here) {
+        YamlMap map = node.map();
+        Duration within =
+                map.get("within").map(n -> n.duration(MIN_WITHIN, MAX_WITHIN)).orElse(STAGE_WITHIN);
+        boolean single = stage == Stage.SCHEMA && map.has("run");
+        if (!single) {
+            map.allowOnly("within", "do");
+        }
+        List<Recipe.Action> actions = single
+                ? List.of(action(stage.phase(), node, here, within))
+                : actions(stage.phase(), map.require("do"), here, within);
+        for (int i = 0; i < actions.size(); i++) {
+            YamlNode written = single ? node : map.require("do").list().get(i);
+            objection(stage, actions.get(i).work()).ifPresent(written::problem);
+        }
+        return new Recipe.PhaseSpec(
+                stage.phase(), Recipe.On.SELF, false, false, within, Optional.empty(), actions, List.of());
+    }
+
+    /** Why a stage of a rehearsal must not do this work. */
+    private static Optional<String> objection(Stage stage, Work work) {
+        if (stage == Stage.SCHEMA && !(work instanceof Work.Run)) {
+            return Optional.of("'schema' can only run commands, which print the listing");
+        }
+        if (work instanceof Work.Haproxy
+                || work instanceof Work.Nginx
+                || (work instanceof Work.Packages p && p.operation() != Work.Packages.Operation.STAGE)
+                || (work instanceof Work.Service s && !(stage.isolated() && s.unit().isEmpty()))) {
+            return Optional.of("a rehearsal cannot change production's proxy, packages or services;"
+                    + " start the copy in the sandbox with service: {start: [PROGRAM], pid: FILE}");
+        }
+        if (stage.isolated()) {
+            return work instanceof Work.Fetch || work instanceof Work.Packages
+                    ? Optional.of("the sandbox has no network; move this action to 'stage'")
+                    : Optional.empty();
+        }
+        return written(work).stream()
+                .filter(path -> !isScratch(path))
+                .findFirst()
+                .map(path -> "'" + stage.label() + "' runs outside the sandbox and may write only below"
+                        + " ${rehearsal.dir} or ${backup.dir}, not to '" + path + "'");
+    }
+
+    private static List<String> written(Work work) {
+        if (work instanceof Work.Unpack w) {
+            return List.of(w.to());
+        } else if (work instanceof Work.Copy w) {
+            return List.of(w.to());
+        } else if (work instanceof Work.Archive w) {
+            return List.of(w.to());
+        } else if (work instanceof Work.Restore w) {
+            return List.of(w.to());
+        } else if (work instanceof Work.Link w) {
+            return List.of(w.link());
+        } else if (work instanceof Work.Packages w) {
+            return w.to().stream().toList();
+        }
+        return work instanceof Work.Remove w ? w.paths() : List.of();
+    }
+
+    /** An empty path has been reported already. */
+    private static boolean isScratch(String path) {
+        return path.isEmpty()
+                || (path.matches("\\$\\{(rehearsal|backup|state)\\.dir}(/.*)?") && !(path + "/").contains("/../"));
+    }
+
+    private static Recipe.Rehearsal.Mount mount(YamlNode node, TemplateCheck here) {
+        YamlMap map = node.map();
+        map.allowOnly("path", "from", "when");
+        String from = here.path(map.require("from"));
+        if (!isScratch(from)) {
+            map.require("from").problem("expected a path below ${rehearsal.dir}, found '" + from + "'");
+        }
+        return new Recipe.Rehearsal.Mount(
+                here.path(map.require("path")),
+                from,
+                map.get("when").map(here::matches).orElse(Map.of()));
     }
 
     private void unknown(YamlMap map, String key) {
@@ -222,31 +330,32 @@ final class PhaseReader {
         if (node.isList() && node.list().isEmpty()) {
             node.problem("expected at least one action");
         }
-        ActionReader works = new ActionReader(here);
+        return node.list(item -> action(phase, item, here, phaseWithin));
+    }
+
+    private Recipe.Action action(Phase phase, YamlNode item, TemplateCheck here, Duration phaseWithin) {
         ConditionReader conditions = new ConditionReader(here, membersKnown);
-        return node.list(item -> {
-            Work work = works.work(item);
-            YamlMap map = item.map();
-            Recipe.Action action = new Recipe.Action(
-                    map.get("title").map(here::word).orElseGet(() -> title(work)),
-                    work,
-                    map.get("unless").map(conditions::list).orElse(List.of()),
-                    map.get("until").map(conditions::list).orElse(List.of()),
-                    map.get("alive").map(conditions::list).orElse(List.of()),
-                    map.get("within").map(n -> within(n, phaseWithin)).orElse(phaseWithin),
-                    map.get("every").map(n -> n.duration(MIN_EVERY, MAX_EVERY)).orElse(DEFAULT_EVERY),
-                    map.get("when").map(here::matches).orElse(Map.of()));
-            if (!action.alive().isEmpty() && action.until().isEmpty()) {
-                map.problems()
-                        .add(
-                                map.at("alive"),
-                                "'alive' needs 'until': it is checked while the action waits for 'until'");
-            }
-            if (phase == Phase.STOP) {
-                provenWhenSkipped(action, map);
-            }
-            return action;
-        });
+        Work work = new ActionReader(here).work(item);
+        YamlMap map = item.map();
+        Recipe.Action action = new Recipe.Action(
+                map.get("title").map(here::word).orElseGet(() -> title(work)),
+                work,
+                map.get("unless").map(conditions::list).orElse(List.of()),
+                map.get("until").map(conditions::list).orElse(List.of()),
+                map.get("alive").map(conditions::list).orElse(List.of()),
+                map.get("within").map(n -> within(n, phaseWithin)).orElse(phaseWithin),
+                map.get("every").map(n -> n.duration(MIN_EVERY, MAX_EVERY)).orElse(DEFAULT_EVERY),
+                map.get("when").map(here::matches).orElse(Map.of()));
+        if (!action.alive().isEmpty() && action.until().isEmpty()) {
+            map.problems()
+                    .add(
+                            map.at("alive"),
+                            "'alive' needs 'until': it is checked while the action waits for 'until'");
+        }
+        if (phase == Phase.STOP) {
+            provenWhenSkipped(action, map);
+        }
+        return action;
     }
 
     /** A product that is taken for stopped and runs all the same would be upgraded in place: a stop that is skipped is proven, too. */

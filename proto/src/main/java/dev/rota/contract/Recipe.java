@@ -6,6 +6,7 @@ import java.util.Collection;
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -162,12 +163,76 @@ public record Recipe(
      * @param survey finds facts and warnings for a plan; groups {@code name} and {@code value}
      * @param sql runs the SQL statements of a plan
      * @param secrets where the product keeps secrets that the agent must redact
+     * @param rehearsal tries an upgrade on a copy of the installation
      */
     public record Installation(
-            Optional<Query> discover, Optional<Query> survey, Optional<PhaseSpec> sql, List<SecretFile> secrets) {
+            Optional<Query> discover,
+            Optional<Query> survey,
+            Optional<PhaseSpec> sql,
+            List<SecretFile> secrets,
+            Optional<Rehearsal> rehearsal) {
         /** None of these. */
         public static final Installation NONE =
-                new Installation(Optional.empty(), Optional.empty(), Optional.empty(), List.of());
+                new Installation(Optional.empty(), Optional.empty(), Optional.empty(), List.of(), Optional.empty());
+    }
+
+    /** The section {@code rehearsal}, if the recipe has one. */
+    public Optional<Rehearsal> rehearsal() {
+        return installation.rehearsal();
+    }
+
+    /**
+     * How an upgrade is tried on an isolated copy.
+     *
+     * @param leftOut what is not copied or not tried, for the report
+     * @param needs conditions without which the rehearsal is refused
+     * @param hosts templates of host names and addresses that lead to the sandbox itself
+     */
+    public record Rehearsal(
+            List<String> leftOut,
+            List<Condition> needs,
+            List<Mount> mounts,
+            List<String> hosts,
+            Map<Stage, PhaseSpec> stages) {
+        /** The stages in order. */
+        public enum Stage {
+            STAGE(Phase.STAGE),
+            BACKUP(Phase.BACKUP),
+            RESTORE(Phase.RESTORE),
+            SCHEMA(Phase.CHECK),
+            MIGRATE(Phase.MIGRATE),
+            START(Phase.START),
+            VERIFY(Phase.VERIFY),
+            STOP(Phase.STOP);
+
+            private final Phase phase;
+
+            Stage(Phase phase) {
+                this.phase = phase;
+            }
+
+            /** The phase whose rules apply to its actions. */
+            public Phase phase() {
+                return phase;
+            }
+
+            /** The key in recipes, and the word in reports. */
+            public String label() {
+                return name().toLowerCase(Locale.ROOT);
+            }
+
+            /** Whether it runs in the sandbox. */
+            public boolean isolated() {
+                return this != STAGE && this != BACKUP;
+            }
+        }
+
+        /**
+         * A part of the scratch directory that appears at one of production's paths in the sandbox.
+         *
+         * @param when as of an {@link Action}
+         */
+        public record Mount(String path, String from, Map<String, String> when) {}
     }
 
     /**

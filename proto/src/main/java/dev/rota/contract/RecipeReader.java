@@ -88,7 +88,8 @@ final class RecipeReader {
                 "discover",
                 "survey",
                 "sql",
-                "secrets");
+                "secrets",
+                "rehearsal");
         required("format").integer(FORMAT, FORMAT);
         boolean clustered = flag("clustered", true);
         YamlMap version = required("version").map();
@@ -145,7 +146,8 @@ final class RecipeReader {
                         root.get("discover").map(n -> queries.each(n, "name", "value")),
                         root.get("survey").map(n -> queries.each(n, "name", "value")),
                         root.get("sql").map(new PhaseReader(templates, membersKnown, false)::readSql),
-                        root.get("secrets").map(n -> n.list(this::secretFile)).orElse(List.of())),
+                        root.get("secrets").map(n -> n.list(this::secretFile)).orElse(List.of()),
+                        root.get("rehearsal").map(new PhaseReader(templates, membersKnown, false)::readRehearsal)),
                 AvailabilityReader.read(root, templates, clustered, membersKnown));
         RecipeRules.check(recipe, root, templates.used());
         if (root.problems().isEmpty()) {

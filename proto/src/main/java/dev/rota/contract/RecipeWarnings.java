@@ -1,5 +1,6 @@
 package dev.rota.contract;
 
+import dev.rota.contract.Recipe.Rehearsal.Stage;
 import dev.rota.contract.yaml.Problems;
 import dev.rota.contract.yaml.YamlMap;
 import dev.rota.contract.yaml.YamlNode;
@@ -37,6 +38,8 @@ final class RecipeWarnings {
     void find() {
         YamlMap phases = root.require("phases").map();
         recipe.phases().values().forEach(spec -> phase(spec, phases));
+        recipe.rehearsal()
+                .ifPresent(section -> rehearsal(section, root.require("rehearsal").map()));
         if (has(Phase.DRAIN) && !has(Phase.UNDRAIN)) {
             warn(phases, Phase.DRAIN, "the node never receives clients again; add the phase 'undrain'");
         }
@@ -50,6 +53,27 @@ final class RecipeWarnings {
         if (has(Phase.INSTALL) && !stops) {
             warn(phases, Phase.INSTALL, "files are replaced while the product is running; add the phase 'stop'");
         }
+    }
+
+    private void rehearsal(Recipe.Rehearsal rehearsal, YamlMap section) {
+        if (!rehearsal.stages().containsKey(Stage.SCHEMA)) {
+            warnings.add(root.at("rehearsal"), "the rehearsal cannot find schema changes; add 'schema'");
+        }
+        rehearsal.stages().forEach((stage, spec) -> {
+            YamlNode node = section.require(stage.label());
+            List<YamlNode> written = node.map().get("do").map(YamlNode::list).orElse(List.of(node));
+            boolean proven = spec.actions().stream().anyMatch(RecipeWarnings::isProven);
+            if (stage == Stage.START && !proven && !rehearsal.stages().containsKey(Stage.VERIFY)) {
+                warnings.add(
+                        section.at(stage.label()),
+                        "nothing proves that the copy has started; add 'until', or the stage 'verify'");
+            }
+            for (int i = 0; i < spec.actions().size(); i++) {
+                if (spec.actions().get(i).work() instanceof Work.Run run) {
+                    command(run, proven, written.get(i).map());
+                }
+            }
+        });
     }
 
     private boolean has(Phase phase) {

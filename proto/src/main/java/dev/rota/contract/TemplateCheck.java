@@ -35,7 +35,9 @@ final class TemplateCheck {
         /** A phase that loads modules again. */
         MODULES,
         /** The section that runs SQL statements. */
-        SQL;
+        SQL,
+        /** The section that tries an upgrade on a copy. */
+        REHEARSAL;
 
         private Set<String> known() {
             return switch (this) {
@@ -44,6 +46,9 @@ final class TemplateCheck {
                 case NODE -> Set.of(Values.NODE_NAME, Values.NODE_MEMBER, Values.STATE_DIR);
                 case SQL ->
                     Stream.concat(PHASE.known().stream(), Stream.of(Values.SQL_DIR))
+                            .collect(Collectors.toSet());
+                case REHEARSAL ->
+                    Stream.concat(SQL.known().stream(), Stream.of(Values.REHEARSAL_DIR))
                             .collect(Collectors.toSet());
                 case PHASE -> all(v -> !isPeer(v) && !v.equals(Values.MODULE_NAMES));
                 case PEER -> all(v -> !v.equals(Values.MODULE_NAMES));

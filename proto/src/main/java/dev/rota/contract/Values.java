@@ -51,6 +51,8 @@ public final class Values {
     /** Directory of the statements to run, one in each file, in the order of their names; only in the section {@code sql}. */
     public static final String SQL_DIR = "sql.dir";
 
+    /** The scratch directory of a rehearsal; only in the section {@code rehearsal}. */
+    public static final String REHEARSAL_DIR = "rehearsal.dir";
     /** Those that only the recipe {@link Recipes#SYSTEM} has. */
     static final Set<String> OF_SYSTEM = Set.of(PATCH_PACKAGES, PATCH_REBOOT);
 
