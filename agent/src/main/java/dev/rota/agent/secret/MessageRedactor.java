@@ -7,6 +7,7 @@ import dev.rota.wire.agent.v1.BackupList;
 import dev.rota.wire.agent.v1.Module;
 import dev.rota.wire.agent.v1.ModuleList;
 import dev.rota.wire.agent.v1.Observation;
+import dev.rota.wire.agent.v1.RehearsalResult;
 import dev.rota.wire.agent.v1.StepProgress;
 import dev.rota.wire.agent.v1.StepResult;
 import java.util.List;
@@ -45,6 +46,12 @@ public final class MessageRedactor {
             case RESULT -> b.setResult(redact(b.getResult())).build();
             case BACKUPS -> b.setBackups(redact(b.getBackups())).build();
             case MODULES -> b.setModules(redact(b.getModules())).build();
+            case REHEARSAL_PROGRESS ->
+                b.setRehearsalProgress(b.getRehearsalProgress().toBuilder()
+                                .setAction(secrets.text(b.getRehearsalProgress().getAction())))
+                        .build();
+            case REHEARSAL_RESULT ->
+                b.setRehearsalResult(redact(b.getRehearsalResult())).build();
             case HELLO, HEARTBEAT, BODY_NOT_SET -> message;
         };
     }
@@ -60,6 +67,15 @@ public final class MessageRedactor {
                 .setFailedAction(secrets.text(r.getFailedAction()))
                 .clearFacts()
                 .putAllFacts(entries(r.getFactsMap(), (key, value) -> value(value, STEP_FACT, key)))
+                .build();
+    }
+
+    private RehearsalResult redact(RehearsalResult r) {
+        return r.toBuilder()
+                .setMessage(secrets.text(r.getMessage()))
+                .setOutputTail(secrets.tail(r.getOutputTail()))
+                .clearLeftOut()
+                .addAllLeftOut(r.getLeftOutList().stream().map(secrets::text).toList())
                 .build();
     }
 
