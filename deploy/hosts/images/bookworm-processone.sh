@@ -109,7 +109,7 @@ END
 }
 
 use_debian bookworm
-mirror bookworm haproxy
+mirror bookworm haproxy bubblewrap
 apt-get -y --no-install-recommends install ejabberd makeself
 mkdir /srv/processone
 for version in 23.01 23.04; do
