@@ -1,5 +1,6 @@
 package dev.rota.coordinator.notes;
 
+import dev.rota.coordinator.notes.action.OperatorAction;
 import dev.rota.coordinator.notes.sql.SqlBlock;
 import java.util.List;
 import java.util.Optional;
@@ -17,6 +18,7 @@ import java.util.Optional;
  * @param timing when it is to be done, if the note says so
  * @param optional whether the note leaves it to the reader
  * @param sql the statements, for a change of a database
+ * @param action what to do, for an action or advice
  */
 public record Finding(
         Kind kind,
@@ -29,11 +31,28 @@ public record Finding(
         List<String> conditions,
         Optional<Timing> timing,
         boolean optional,
-        Optional<SqlBlock> sql) {
+        Optional<SqlBlock> sql,
+        Optional<OperatorAction> action) {
     /** Copies the lists. */
     public Finding {
         headings = List.copyOf(headings);
         conditions = List.copyOf(conditions);
+    }
+
+    /** A finding that is neither an action nor advice. */
+    public Finding(
+            Kind kind,
+            String file,
+            int firstLine,
+            int lastLine,
+            List<String> headings,
+            String quote,
+            String rule,
+            List<String> conditions,
+            Optional<Timing> timing,
+            boolean optional,
+            Optional<SqlBlock> sql) {
+        this(kind, file, firstLine, lastLine, headings, quote, rule, conditions, timing, optional, sql, Optional.empty());
     }
 
     /** What was found. */
@@ -54,7 +73,11 @@ public record Finding(
         ONE_WAY("one-way"),
         PROXY_CHANGE("proxy-change"),
         DNS_CHANGE("dns-change"),
-        LINK("link");
+        LINK("link"),
+        /** An operator must do it: it becomes a manual step. */
+        ACTION("action"),
+        /** It may be worth doing, but no rollout waits for it. */
+        ADVICE("advice");
 
         private final String label;
 

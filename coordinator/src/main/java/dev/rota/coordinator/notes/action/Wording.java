@@ -1,0 +1,144 @@
+package dev.rota.coordinator.notes.action;
+
+import dev.rota.coordinator.notes.phrase.PhraseBook;
+import dev.rota.coordinator.notes.phrase.StatementKind;
+import dev.rota.coordinator.notes.phrase.Token;
+import dev.rota.coordinator.notes.phrase.Tokenizer;
+import dev.rota.coordinator.notes.text.Sentence;
+import java.util.ArrayList;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Map;
+import java.util.OptionalInt;
+import java.util.Set;
+
+/** The words, signals and mood of one sentence. */
+final class Wording {
+    private static final PhraseBook BOOK = book();
+    private static final Set<String> VERBS = Lexicon.set(Lexicon.VERBS);
+    private static final Set<String> FILLERS =
+            Lexicon.set("please|first|then|also|next|finally|now|just|simply|manually|either|re|afterwards|so");
+    /** A sentence that starts with one of these has its main clause after a comma. */
+    private static final Set<String> OPENERS = Lexicon.set(
+            "if|when|unless|before|after|once|prior|to|for|on|in|with|while|during|otherwise|as|since|because|start");
+
+    private static final Set<String> FINITE = Lexicon.set("is|are|was|were|has|have|will|can|now|of|no|does|fails");
+    private static final Set<String> OBJECTS = Lexicon.set("the|a|an|your|all|any|each|every|it|them|this|these|that|`");
+    private static final List<String> FILE_TYPES =
+            List.of(".yml", ".yaml", ".conf", ".cfg", ".toml", ".ini", ".json", ".env", ".properties", ".xml");
+
+    private final Sentence sentence;
+    private final List<Token> tokens;
+    private final Map<Signal, Integer> signals = new EnumMap<>(Signal.class);
+
+    Wording(Sentence sentence) {
+        this.sentence = sentence;
+        this.tokens = Tokenizer.of(sentence);
+        BOOK.in(tokens).forEach(hit -> signals.putIfAbsent(Signal.valueOf(hit.entry().rule()), hit.from()));
+    }
+
+    private static PhraseBook book() {
+        PhraseBook book = new PhraseBook();
+        for (Signal signal : Signal.values()) {
+            // Only the rule's name is read back.
+            book.add(signal.name(), StatementKind.CONFIGURATION, signal.patterns());
+        }
+        return book;
+    }
+
+    Sentence sentence() {
+        return sentence;
+    }
+
+    List<Token> tokens() {
+        return tokens;
+    }
+
+    boolean has(Signal... any) {
+        for (Signal signal : any) {
+            if (signals.containsKey(signal)) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    /** The token at which a signal first occurs; behind the last token if it does not. */
+    int at(Signal signal) {
+        return signals.getOrDefault(signal, tokens.size());
+    }
+
+    boolean mentions(Set<String> words) {
+        return tokens.stream().anyMatch(t -> words.contains(t.word()));
+    }
+
+    boolean mentions(String word) {
+        return tokens.stream().anyMatch(t -> t.is(word));
+    }
+
+    /** The word at a position, or the empty string outside the sentence. */
+    String word(int at) {
+        return at >= 0 && at < tokens.size() ? tokens.get(at).word() : "";
+    }
+
+    /** The position of the first word that is neither a number nor a filler such as "then". */
+    int head() {
+        int at = 0;
+        while (at < tokens.size() && (FILLERS.contains(word(at)) || Character.isDigit(word(at).charAt(0)))) {
+            at++;
+        }
+        return at;
+    }
+
+    /** The position of a verb of change in the imperative mood. */
+    OptionalInt imperative() {
+        int head = head();
+        boolean subordinate = OPENERS.contains(word(head));
+        boolean opens = true;
+        for (int i = head; i < tokens.size(); i++) {
+            Token token = tokens.get(i);
+            opens |= token.stop() || token.is("please") || (subordinate && (token.comma() || token.is("then")));
+            opens |= token.is("so") && token.comma();
+            if (opens && VERBS.contains(token.word()) && !isNoun(i)) {
+                return OptionalInt.of(i);
+            }
+            opens &= FILLERS.contains(token.word());
+        }
+        return OptionalInt.empty();
+    }
+
+    /** Tells "Update checks are faster" from "Update the checks". */
+    private boolean isNoun(int at) {
+        if (at + 1 >= tokens.size() || tokens.get(at + 1).stop() || Set.of("note", "notes").contains(word(at + 1))) {
+            return true;
+        }
+        return !OBJECTS.contains(word(at + 1))
+                && (FINITE.contains(word(at + 1)) || FINITE.contains(word(at + 2)) || FINITE.contains(word(at + 3)));
+    }
+
+    /** The contents of its code spans. */
+    List<String> code() {
+        List<String> spans = new ArrayList<>();
+        for (Token token : tokens) {
+            if (token.is("`")) {
+                spans.add(sentence.block()
+                        .text()
+                        .substring(token.start(), token.end())
+                        .replace("`", ""));
+            }
+        }
+        return spans;
+    }
+
+    boolean namesConfigurationFile() {
+        return tokens.stream().anyMatch(t -> isFile(t.word())) || code().stream().anyMatch(Wording::isFile);
+    }
+
+    private static boolean isFile(String name) {
+        return FILE_TYPES.stream().anyMatch(name::endsWith) || name.contains("config.") || name.contains("settings.");
+    }
+
+    boolean hasNumber() {
+        return tokens.stream().anyMatch(t -> t.word().chars().anyMatch(Character::isDigit));
+    }
+}
