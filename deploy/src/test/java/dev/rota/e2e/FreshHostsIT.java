@@ -55,6 +55,11 @@ class FreshHostsIT {
                     .until(() -> Json.list(Json.parse(hosts.sh("c1", "rota nodes -o json")), "nodes").asList().stream()
                             .allMatch(node ->
                                     node.getAsJsonObject().get("connected").getAsBoolean()));
+            hosts.sh("c1", readme("rota releases add"));
+            assertThat(hosts.run("c1", readme("rota upgrade") + " --yes").output()).contains("[REVIEW_REQUIRED]");
+            assertThat(hosts.sh("c1", readme("rota releases review"))).contains("23.01 -> 24.12", "no release notes");
+            hosts.sh("c1", readme("rota releases review") + " --accept");
+
             Processes.Outcome upgrade = hosts.run("c1", readme("rota upgrade") + " --yes");
 
             assertThat(upgrade.exit()).as(upgrade.output()).isZero();

@@ -96,6 +96,7 @@ public enum RefusalCode {
     RELEASE_WITHDRAWN,
     REQUEST_ID,
     RESTORED,
+    REVIEW_REQUIRED,
     REVOKED,
     ROLLED_BACK_BEFORE,
     ROLLOUT_EXISTS,

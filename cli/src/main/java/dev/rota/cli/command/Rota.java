@@ -28,6 +28,7 @@ import dev.rota.cli.command.catalogue.AddReleaseCommand;
 import dev.rota.cli.command.catalogue.ImportNotesCommand;
 import dev.rota.cli.command.catalogue.RecipesCommand;
 import dev.rota.cli.command.catalogue.ReleasesCommand;
+import dev.rota.cli.command.catalogue.ReviewCommand;
 import dev.rota.cli.command.catalogue.WithdrawCommands;
 import dev.rota.cli.command.option.Choices;
 import dev.rota.cli.command.option.Converters;
@@ -150,6 +151,7 @@ public final class Rota {
                         .addSubcommand(new ReleasesCommand.List(context))
                         .addSubcommand(new ReleasesCommand.Show(context))
                         .addSubcommand(new ImportNotesCommand(context))
+                        .addSubcommand(new ReviewCommand(context))
                         .addSubcommand(new WithdrawCommands.Withdraw(context))
                         .addSubcommand(new WithdrawCommands.Remove(context));
             case "upgrade" -> new UpgradeCommand(context);

@@ -59,7 +59,7 @@ final class ConfigReloader {
                 .apply(new ClusterConfig.Settings(
                         next.inventory(),
                         next.recipes(),
-                        new ExternalMonitoring(checks, next.checks(), next.commands())))
+                        new ExternalMonitoring(checks, next.checks(), next.commands(), next.review())))
                 .join();
         if (!objections.isEmpty()) {
             String reasons = String.join(". Also, ", objections);

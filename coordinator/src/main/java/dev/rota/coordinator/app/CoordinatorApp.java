@@ -12,11 +12,13 @@ import dev.rota.coordinator.grpc.agent.AgentLinkService;
 import dev.rota.coordinator.grpc.agent.AgentLinkSettings;
 import dev.rota.coordinator.grpc.operator.InventoryEndpoint;
 import dev.rota.coordinator.grpc.operator.OperatorEndpoint;
+import dev.rota.coordinator.grpc.operator.ReviewEndpoint;
 import dev.rota.coordinator.grpc.transport.GrpcServer;
 import dev.rota.coordinator.grpc.transport.TlsFiles;
 import dev.rota.coordinator.journal.RaftJournal;
 import dev.rota.coordinator.logs.DirectoryNotificationStore;
 import dev.rota.coordinator.logs.ReplicatedStepLogs;
+import dev.rota.coordinator.notes.text.Note;
 import dev.rota.coordinator.port.Clock;
 import dev.rota.coordinator.port.JournalException;
 import dev.rota.coordinator.port.check.ExternalMonitoring;
@@ -24,9 +26,12 @@ import dev.rota.coordinator.runtime.Coordinator;
 import dev.rota.coordinator.runtime.catalogue.Catalogue;
 import dev.rota.coordinator.runtime.loop.CoordinatorAddresses;
 import dev.rota.coordinator.runtime.planning.PlanCreation;
+import dev.rota.coordinator.runtime.review.ReviewCommands;
 import dev.rota.coordinator.security.VerifiedCertificateCache;
 import dev.rota.coordinator.service.OperatorApi;
 import dev.rota.coordinator.service.OperatorWiring;
+import dev.rota.coordinator.service.RequestGate;
+import dev.rota.coordinator.service.review.ReviewService;
 import io.grpc.BindableService;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -34,9 +39,11 @@ import java.net.InetSocketAddress;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.Executor;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -99,7 +106,7 @@ public final class CoordinatorApp implements AutoCloseable {
                 logs,
                 clock,
                 fatal,
-                new ExternalMonitoring(outside, config.checks(), config.commands())));
+                new ExternalMonitoring(outside, config.checks(), config.commands(), config.review())));
         coordinator.clocks().limit(config.clockSkew());
         if (!config.notifications().isEmpty()) {
             DirectoryNotificationStore notices =
@@ -129,6 +136,7 @@ public final class CoordinatorApp implements AutoCloseable {
         AccessWiring access = AccessWiring.start(config, coordinator, peers.clients(), watchers, resources);
         List<BindableService> services = new ArrayList<>(access.services());
         services.addAll(List.of(agentLink, operators, new InventoryEndpoint(api.inventory()), peers.service()));
+        services.add(reviews(coordinator, peers::notes, watchers));
         services.addAll(audit.start(peers.clients()::channel, api.plans(), watchers, resources)
                 .all());
         TlsFiles tls = ConfigOption.tls(config);
@@ -167,5 +175,14 @@ public final class CoordinatorApp implements AutoCloseable {
     @Override
     public void close() {
         resources.close();
+    }
+
+    private static ReviewEndpoint reviews(Coordinator c, Function<String, List<Note>> notes, Executor executor) {
+        return new ReviewEndpoint(new ReviewService(
+                new RequestGate(c.reads(), c.members(), executor),
+                c.stateReader(),
+                c.members(),
+                new ReviewCommands(c.stateReader(), c.config(), c.revisions(), c.agents(), notes, c.proposer()),
+                c.clock()));
     }
 }

@@ -106,6 +106,8 @@ record FirstSetup(
                 name: %s
                 data: %s
                 listen: %s
+                # No upgrade starts while passages of its release notes are unreviewed; see 'rota help releases review'.
+                review: required
                 """.formatted(quoted(name), quoted(data), quoted(listen)), "rw-r-----");
         if (Ownership.isRoot()) {
             Files.getFileAttributeView(config, PosixFileAttributeView.class)

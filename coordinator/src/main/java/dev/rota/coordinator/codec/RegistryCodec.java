@@ -21,6 +21,9 @@ final class RegistryCodec {
         if (!Deltas.same(before.approvals(), after.approvals())) {
             b.setApprovals(AuditCodec.diff(before.approvals(), after.approvals()));
         }
+        if (!Deltas.same(before.reviews(), after.reviews())) {
+            b.setReviews(ReviewCodec.diff(before.reviews(), after.reviews()));
+        }
         return b.build();
     }
 
@@ -37,6 +40,9 @@ final class RegistryCodec {
         }
         if (change.hasApprovals()) {
             after = after.with(AuditCodec.apply(before.approvals(), change.getApprovals()));
+        }
+        if (change.hasReviews()) {
+            after = after.with(ReviewCodec.apply(before.reviews(), change.getReviews()));
         }
         return after;
     }

@@ -52,6 +52,7 @@ final class ConfigReader {
                 "clock_skew",
                 "commands",
                 "notifications",
+                "review",
                 "clusters");
         String name = name(map.require("name"));
         Path data = path(map.require("data"));
@@ -62,7 +63,8 @@ final class ConfigReader {
         Duration observe = duration(map, "observe", DEFAULT_OBSERVE, Duration.ofMillis(100), Duration.ofHours(1));
         Duration clockSkew = duration(map, "clock_skew", DEFAULT_SKEW, Duration.ofMillis(500), Duration.ofMinutes(5));
         Optional<Recipes> recipes = recipes(map);
-        InventoryReader clusters = new InventoryReader(recipes);
+        boolean review = InventoryReader.review(map, false);
+        InventoryReader clusters = new InventoryReader(recipes, review);
         Inventory inventory = map.get("clusters").map(clusters::read).orElse(new Inventory(List.of()));
         List<Member> coordinators = map.get("coordinators")
                 .map(list -> new CoordinatorsReader().read(list, name))
@@ -89,7 +91,8 @@ final class ConfigReader {
                 clockSkew,
                 clusters.checks(),
                 commands,
-                notifications);
+                notifications,
+                review);
     }
 
     static String name(YamlNode node) {

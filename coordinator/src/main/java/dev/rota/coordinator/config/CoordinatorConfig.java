@@ -28,6 +28,7 @@ import java.util.Map;
  * @param checks external checks by cluster name
  * @param commands what scripts may have run, by name
  * @param notifications the notification targets
+ * @param review whether clusters require a review of release notes unless they say otherwise
  */
 public record CoordinatorConfig(
         String name,
@@ -43,7 +44,8 @@ public record CoordinatorConfig(
         Duration clockSkew,
         Map<String, ClusterChecks> checks,
         Map<String, NamedCommand> commands,
-        List<NotificationTarget> notifications) {
+        List<NotificationTarget> notifications,
+        boolean review) {
     /** Copies the collections. */
     public CoordinatorConfig {
         coordinators = List.copyOf(coordinators);

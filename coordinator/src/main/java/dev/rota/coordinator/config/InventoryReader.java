@@ -25,12 +25,21 @@ final class InventoryReader {
     private static final int MAX_ZONE = Node.MAX_ZONE;
 
     private final Optional<Recipes> recipes;
+    private final boolean reviewByDefault;
     private final Map<String, String> placeOfNode = new HashMap<>();
     private final SortedMap<String, ClusterChecks> checks = new TreeMap<>();
 
     /** {@code recipes} is empty when they could not be read; then recipe names are not checked. */
-    InventoryReader(Optional<Recipes> recipes) {
+    InventoryReader(Optional<Recipes> recipes, boolean reviewByDefault) {
         this.recipes = recipes;
+        this.reviewByDefault = reviewByDefault;
+    }
+
+    /** The key {@code review} of a cluster or of the whole file. */
+    static boolean review(YamlMap map, boolean otherwise) {
+        return map.get("review")
+                .map(rule -> rule.oneOf("optional", "required").equals("required"))
+                .orElse(otherwise);
     }
 
     Inventory read(YamlNode clusters) {
@@ -52,7 +61,7 @@ final class InventoryReader {
 
     private Cluster cluster(String name, YamlNode node) {
         YamlMap map = node.map();
-        map.allowOnly("recipe", "nodes", "assume", "probe", "blockers", "quorum", "defaults", "approval");
+        map.allowOnly("recipe", "nodes", "assume", "probe", "blockers", "quorum", "defaults", "approval", "review");
         List<Node> members = map.get("nodes").map(list -> list.list(this::node)).orElse(List.of());
         Optional<YamlNode> recipe = members.isEmpty() ? map.get("recipe") : Optional.of(map.require("recipe"));
         if (members.size() > ClusterLimits.MAX_NODES) {
@@ -72,7 +81,8 @@ final class InventoryReader {
                                 .orElse(PlanDefaults.NONE),
                         map.get("approval")
                                 .filter(rule -> rule.oneOf("none", "required").equals("required"))
-                                .isPresent()));
+                                .isPresent(),
+                        review(map, reviewByDefault)));
         return new Cluster(name, recipe.map(this::recipe).orElse(""), members, assume(map.get("assume")));
     }
 

@@ -4,25 +4,30 @@ import dev.rota.coordinator.domain.access.Access;
 import dev.rota.coordinator.domain.audit.Approvals;
 import dev.rota.coordinator.domain.audit.AuditLog;
 import dev.rota.coordinator.domain.inventory.InventoryChanges;
+import dev.rota.coordinator.domain.review.NotesReviews;
 
 /** The administrative part of the replicated state, which rollouts never change. Immutable. */
-public record Registry(Access access, InventoryChanges inventory, AuditLog audit, Approvals approvals) {
+public record Registry(Access access, InventoryChanges inventory, AuditLog audit, Approvals approvals, NotesReviews reviews) {
     public static final Registry EMPTY =
-            new Registry(Access.NONE, InventoryChanges.NONE, AuditLog.EMPTY, Approvals.NONE);
+            new Registry(Access.NONE, InventoryChanges.NONE, AuditLog.EMPTY, Approvals.NONE, NotesReviews.NONE);
 
     public Registry with(Access changed) {
-        return new Registry(changed, inventory, audit, approvals);
+        return new Registry(changed, inventory, audit, approvals, reviews);
     }
 
     public Registry with(InventoryChanges changed) {
-        return new Registry(access, changed, audit, approvals);
+        return new Registry(access, changed, audit, approvals, reviews);
     }
 
     public Registry with(AuditLog changed) {
-        return new Registry(access, inventory, changed, approvals);
+        return new Registry(access, inventory, changed, approvals, reviews);
     }
 
     public Registry with(Approvals changed) {
-        return new Registry(access, inventory, audit, changed);
+        return new Registry(access, inventory, audit, changed, reviews);
+    }
+
+    public Registry with(NotesReviews changed) {
+        return new Registry(access, inventory, audit, approvals, changed);
     }
 }

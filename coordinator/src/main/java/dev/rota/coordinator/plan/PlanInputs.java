@@ -15,6 +15,7 @@ import dev.rota.coordinator.domain.inventory.Survey;
 import dev.rota.coordinator.domain.plan.NodeSelection;
 import dev.rota.coordinator.domain.plan.Plan;
 import dev.rota.coordinator.domain.plan.Safeguards;
+import dev.rota.coordinator.domain.review.NotesReviews;
 import dev.rota.coordinator.notes.text.Note;
 import dev.rota.coordinator.plan.PlanResult.Refused;
 import dev.rota.coordinator.plan.path.KnownReleases;
@@ -42,6 +43,7 @@ import java.util.function.UnaryOperator;
  * @param monitoring the cluster's external checks and current probe result
  * @param recorded the version that each node was last recorded to run
  * @param absent excluded nodes that are down; {@code cluster} omits them
+ * @param reviews of release notes; empty while the journal cannot store review lists
  */
 public record PlanInputs(
         Inventory.Cluster cluster,
@@ -56,7 +58,8 @@ public record PlanInputs(
         String by,
         MonitoringInputs monitoring,
         Map<String, Version> recorded,
-        List<String> absent) {
+        List<String> absent,
+        Optional<NotesReviews> reviews) {
 
     /** For a whole cluster without records. */
     public PlanInputs(
@@ -84,7 +87,8 @@ public record PlanInputs(
                 by,
                 monitoring,
                 Map.of(),
-                List.of());
+                List.of(),
+                Optional.empty());
     }
     /** The release of that version in the catalogue. */
     public Optional<Release> release(Version version) {
@@ -228,7 +232,8 @@ public record PlanInputs(
                 by,
                 monitoring,
                 recorded,
-                down);
+                down,
+                reviews);
     }
 
     /** The running version; of a stopped node, the release on its disk, or else the one that it last ran. */

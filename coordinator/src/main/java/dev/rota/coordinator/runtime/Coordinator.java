@@ -340,7 +340,8 @@ public final class Coordinator implements AutoCloseable {
                 dispatcher::announce,
                 clock,
                 notes,
-                planning);
+                planning,
+                members::featureLevel);
     }
 
     /** Builds the planning of self-upgrades. */

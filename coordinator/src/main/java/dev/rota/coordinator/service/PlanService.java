@@ -20,6 +20,7 @@ import dev.rota.coordinator.runtime.loop.Refusal;
 import dev.rota.coordinator.runtime.loop.StateReader;
 import dev.rota.coordinator.runtime.planning.PlanCreation;
 import dev.rota.coordinator.runtime.planning.SelfUpgradePlans;
+import dev.rota.coordinator.runtime.review.ReviewPolicy;
 import dev.rota.coordinator.security.Identity;
 import dev.rota.coordinator.security.Role;
 import dev.rota.coordinator.service.request.InheritedDefaults;
@@ -28,6 +29,7 @@ import dev.rota.coordinator.service.view.ApprovalViews;
 import dev.rota.coordinator.service.view.DefaultsViews;
 import dev.rota.coordinator.service.view.LimitViews;
 import dev.rota.coordinator.service.view.PlanViews;
+import dev.rota.coordinator.service.view.ReviewViews;
 import dev.rota.coordinator.service.view.ScheduleViews;
 import dev.rota.wire.operator.v1.CreatePlanRequest;
 import dev.rota.wire.operator.v1.GetPlanRequest;
@@ -126,6 +128,7 @@ public final class PlanService {
                 .orElseGet(TreeMap::new);
         var b = PlanViews.plan(plan, dryRun).toBuilder().addAllLimits(LimitViews.of(plan, recipe, took, heartbeat));
         b.addAllWarnings(revisions.warnings(plan));
+        ReviewViews.add(plan, new ReviewPolicy(state, config), state.get().registry().reviews(), b);
         ApprovalViews.of(plan, new ApprovalPolicy(state, config)).ifPresent(b::setApproval);
         if (plan.options().binding().isPresent()) {
             ScheduleViews.binding(plan, forecasts.of(plan)).ifPresent(b::setBinding);

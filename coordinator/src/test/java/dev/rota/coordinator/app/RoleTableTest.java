@@ -55,6 +55,8 @@ final class RoleTableTest {
             NodeInventory/RemoveNode         - - x - - -  audited
             NodeInventory/ReplaceNode        - - x - - -  audited
             Operator/AcceptNodes             - x x - - -  audited
+            NotesReviews/GetReview           x x x - - -
+            NotesReviews/RecordReview        - x x - - -  audited
             Operator/AddCoordinator          - - x - - -  audited
             Operator/AddFreeze               - x x - - -  audited
             Operator/AddRelease              - x x - - -  audited

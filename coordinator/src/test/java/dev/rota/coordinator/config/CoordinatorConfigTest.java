@@ -11,6 +11,7 @@ import dev.rota.coordinator.config.CoordinatorConfig.Tls;
 import dev.rota.coordinator.domain.inventory.Inventory;
 import dev.rota.coordinator.domain.inventory.Inventory.Cluster;
 import dev.rota.coordinator.domain.inventory.Inventory.Node;
+import dev.rota.coordinator.port.check.ClusterChecks;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -133,6 +134,20 @@ class CoordinatorConfigTest {
                 .isInstanceOf(ConfigException.class)
                 .hasMessageContaining(":6:52: node 'n1' is listed twice, first at ")
                 .hasMessageContaining("rota.yaml:5:");
+    }
+
+    @Test
+    void reviewIsOptionalUnlessTheFileOrAClusterRequiresIt() throws IOException {
+        String head = "name: c1\ndata: data\nlisten: 127.0.0.1:7443\n";
+        String clusters = "clusters: {chat: {}, lab: {review: optional}, shop: {review: required}}\n";
+
+        assertThat(load(head).review()).isFalse();
+        assertThat(load(head + "review: required\n").review()).isTrue();
+        assertThat(load(head + clusters).checks()).extractingByKeys("chat", "lab", "shop").extracting(ClusterChecks::review)
+                .containsExactly(false, false, true);
+        assertThat(load(head + "review: required\n" + clusters).checks()).extractingByKeys("chat", "lab", "shop")
+                .extracting(ClusterChecks::review)
+                .containsExactly(true, false, true);
     }
 
     @Test

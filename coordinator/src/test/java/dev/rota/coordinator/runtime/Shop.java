@@ -107,7 +107,7 @@ public final class Shop implements AutoCloseable {
         coordinator.start();
         agents = new FakeAgents(ARTIFACT, RecipeLoader.load(recipe, "shop").digest(), coordinator, "1.0", NODES);
         relay.to(agents);
-        operations = coordinator.newOperations(store, product -> List.of(), Runnable::run);
+        operations = coordinator.newOperations(store, product -> catalogue().notes(product), Runnable::run);
         agents.connectAll(coordinator);
         catalogue = coordinator.newCatalogue(store, ArtifactReplication.ALONE);
         catalogue.add("add 1.0", release("1.0")).join();

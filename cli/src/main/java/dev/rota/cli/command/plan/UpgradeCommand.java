@@ -10,6 +10,7 @@ import dev.rota.cli.exit.CommandFailure;
 import dev.rota.cli.exit.ExitCode;
 import dev.rota.cli.view.IdFormat;
 import dev.rota.cli.view.plan.ApprovalView;
+import dev.rota.cli.view.plan.ReviewView;
 import dev.rota.wire.operator.v1.Cluster;
 import dev.rota.wire.operator.v1.Plan;
 import dev.rota.wire.operator.v1.Status;
@@ -100,8 +101,8 @@ public final class UpgradeCommand extends RemoteCommand {
         if (!context().json()) {
             context().show(client, plan, explain::preview);
         }
-        // There is nothing to confirm about a plan that will be refused for want of an approval.
-        ExitCode answer = yes || ApprovalView.pending(plan)
+        // There is nothing to confirm about a plan that will be refused for want of a review or an approval.
+        ExitCode answer = yes || ApprovalView.pending(plan) || !ReviewView.pending(plan).isEmpty()
                 ? ExitCode.DONE
                 : context().session().interrupts().guard(() -> confirm(plan));
         return answer == ExitCode.DONE

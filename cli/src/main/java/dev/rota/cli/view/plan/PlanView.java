@@ -37,6 +37,7 @@ public final class PlanView {
         if (!explain) {
             text.line("Details:  rota plan show " + id + " --explain");
         }
+        ReviewView.pending(plan).forEach(command -> text.line("Review:   " + command));
         if (ApprovalView.pending(plan)) {
             text.line("Approve:  " + ApprovalView.command(plan));
         }
@@ -73,12 +74,14 @@ public final class PlanView {
             RollbackStatement.add(plan, text);
             SafeguardsView.addFinalize(plan, text);
         }
+        ReviewView.addVerdicts(plan, text);
         ApprovalView.add(plan, text);
         ScheduleView.add(plan, text);
         PackagesView.add(plan, text, complete);
         HostsView.add(plan, text, complete);
         ModulesView.add(plan, text, complete);
         warnings(plan, text);
+        ReviewView.addPassages(plan, text, complete);
         MonitoringView.broken(plan.getOversight().getAlreadyBrokenList(), text);
         PlanStepsView.add(plan, text, complete);
         if (complete) {

@@ -1,15 +1,18 @@
 package dev.rota.coordinator.codec.domain;
 
+import dev.rota.contract.Version;
 import dev.rota.coordinator.domain.Citation;
 import dev.rota.coordinator.domain.plan.Evidence;
 import dev.rota.coordinator.domain.plan.ManualStep;
 import dev.rota.coordinator.domain.plan.Reason;
 import dev.rota.coordinator.domain.plan.RollbackNote;
 import dev.rota.coordinator.domain.plan.SqlStep;
+import dev.rota.coordinator.domain.review.PlannedReview;
 import dev.rota.wire.journal.v1.CitationRecord;
 import dev.rota.wire.journal.v1.EvidenceRecord;
 import dev.rota.wire.journal.v1.ManualStepRecord;
 import dev.rota.wire.journal.v1.ReasonRecord;
+import dev.rota.wire.journal.v1.PlannedReviewRecord;
 import dev.rota.wire.journal.v1.SqlStepRecord;
 import dev.rota.wire.journal.v1.UndoRecord;
 import java.util.Optional;
@@ -25,6 +28,7 @@ public final class EvidenceCodec {
                 .setAgain(e.again())
                 .putAllDetected(e.detected())
                 .addAllWarnings(e.warnings());
+        e.review().forEach(list -> b.addReview(encode(list)));
         e.sql().forEach(step -> b.addSql(encode(step)));
         e.findings().forEach(f -> b.addFindings(encode(f)));
         e.manual().forEach(step -> b.addManual(encode(step)));
@@ -40,7 +44,31 @@ public final class EvidenceCodec {
                 r.getAgain(),
                 ObservationCodec.sorted(r.getDetectedMap()),
                 r.getWarningsList(),
-                r.getSqlList().stream().map(EvidenceCodec::decode).toList());
+                r.getSqlList().stream().map(EvidenceCodec::decode).toList(),
+                r.getReviewList().stream().map(EvidenceCodec::decode).toList());
+    }
+
+    private static PlannedReviewRecord encode(PlannedReview list) {
+        return PlannedReviewRecord.newBuilder()
+                .setFrom(list.from().text())
+                .setTo(list.to().text())
+                .setDigest(list.digest())
+                .addAllPassages(list.passages().stream().map(EvidenceCodec::encode).toList())
+                .setCount(list.count())
+                .setAlarm(list.alarm().name())
+                .setEffect(list.effect().name())
+                .build();
+    }
+
+    private static PlannedReview decode(PlannedReviewRecord r) {
+        return new PlannedReview(
+                Version.parse(r.getFrom()),
+                Version.parse(r.getTo()),
+                r.getDigest(),
+                r.getPassagesList().stream().map(EvidenceCodec::decode).toList(),
+                r.getCount(),
+                PlannedReview.Alarm.valueOf(r.getAlarm()),
+                PlannedReview.Effect.valueOf(r.getEffect()));
     }
 
     private static SqlStepRecord encode(SqlStep step) {

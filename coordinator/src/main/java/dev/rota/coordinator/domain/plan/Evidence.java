@@ -1,6 +1,7 @@
 package dev.rota.coordinator.domain.plan;
 
 import dev.rota.coordinator.domain.Citation;
+import dev.rota.coordinator.domain.review.PlannedReview;
 import java.util.Collections;
 import java.util.List;
 import java.util.SortedMap;
@@ -17,6 +18,7 @@ import java.util.TreeMap;
  * @param detected facts that all nodes reported alike; the plan is stale when one changes
  * @param warnings what an operator should know before applying the plan
  * @param sql the statements that Rota runs
+ * @param review one list for each hop of an upgrade; none in plans of journal formats before 7
  */
 public record Evidence(
         List<Citation> findings,
@@ -26,7 +28,8 @@ public record Evidence(
         String again,
         SortedMap<String, String> detected,
         List<String> warnings,
-        List<SqlStep> sql) {
+        List<SqlStep> sql,
+        List<PlannedReview> review) {
     /** More than a person reads. */
     public static final int MAX_FINDINGS = 200;
 
@@ -38,6 +41,7 @@ public record Evidence(
         detected = Collections.unmodifiableSortedMap(new TreeMap<>(detected));
         warnings = List.copyOf(warnings);
         sql = List.copyOf(sql);
+        review = List.copyOf(review);
     }
 
     /** Of a plan that no notes were read for. */
@@ -47,7 +51,7 @@ public record Evidence(
 
     /** Of a plan that has only manual steps and warnings. */
     public static Evidence of(List<ManualStep> manual, List<String> warnings) {
-        return new Evidence(List.of(), manual, new TreeMap<>(), "", "", new TreeMap<>(), warnings, List.of());
+        return new Evidence(List.of(), manual, new TreeMap<>(), "", "", new TreeMap<>(), warnings, List.of(), List.of());
     }
 
     /** The SQL statements of a batch; none for most. */

@@ -2,7 +2,6 @@ package dev.rota.coordinator.plan.mode;
 
 import dev.rota.contract.Version;
 import dev.rota.coordinator.domain.Citation;
-import dev.rota.coordinator.domain.catalogue.Release;
 import dev.rota.coordinator.domain.plan.Evidence;
 import dev.rota.coordinator.notes.Finding;
 import dev.rota.coordinator.notes.NotesReading;
@@ -14,7 +13,6 @@ import dev.rota.coordinator.plan.FactValues;
 import dev.rota.coordinator.plan.OperationRequest;
 import dev.rota.coordinator.plan.PlanInputs;
 import dev.rota.coordinator.plan.path.Hop;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -44,19 +42,8 @@ public record HopNotes(
                 .filter(key -> !in.assumptions(request).containsKey(key))
                 .forEach(forProse::remove);
         NotesReading reading = notes.read(hop, forProse);
-        List<Version> missing = in.recipe().notes().required() ? missing(in, hop, notes) : List.of();
+        List<Version> missing = in.recipe().notes().required() ? notes.missing(in.recipe(), in.releases(), hop) : List.of();
         return new HopNotes(reading.verdict(), reading.findings(), assumed, missing);
-    }
-
-    /** An operator who added a release with --soft or --full-stop has said what its notes say. */
-    private static List<Version> missing(PlanInputs in, Hop hop, ProductNotes notes) {
-        List<Version> way = new ArrayList<>(hop.skipped());
-        way.add(hop.to());
-        return way.stream()
-                .filter(v -> !in.recipe().notes().none().contains(v))
-                .filter(v -> in.release(v).flatMap(Release::soft).isEmpty())
-                .filter(v -> !notes.about(v))
-                .toList();
     }
 
     /** Whether statements are for the database the cluster is known to use; what is not known concerns it. */

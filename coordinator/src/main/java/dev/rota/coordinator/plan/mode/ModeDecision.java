@@ -39,14 +39,15 @@ public record ModeDecision(Mode mode, List<Reason> reasons) {
             Hop hop,
             Release target,
             HopNotes notes,
+            HopReview review,
             SqlSchedule sql) {
         List<Reason> looked = new ArrayList<>();
         for (Rule rule : List.<Rule>of(
                 (i, r, h) -> operatorChoice(r),
                 (i, r, h) -> notClustered(i, r),
                 (i, r, h) -> pathSkips(i, h, target),
-                (i, r, h) -> notesBan(i, h, notes),
-                (i, r, h) -> notesUnclear(i, upgrade, notes),
+                (i, r, h) -> notesBan(i, h, notes, review),
+                (i, r, h) -> review.applyTo(notesUnclear(i, upgrade, notes, review.cleared())),
                 (i, r, h) -> SchemaHazards.find(i, h, notes, sql))) {
             Reason reason = rule.look(in, request, hop);
             looked.add(reason);
@@ -54,9 +55,10 @@ public record ModeDecision(Mode mode, List<Reason> reasons) {
                 return new ModeDecision(Mode.FULL_STOP, List.copyOf(looked));
             }
         }
-        Reason procedure = procedure(in, hop, target, notes);
+        boolean stops = notes.stops() && !review.cleared();
+        Reason procedure = procedure(in, hop, target, notes, stops);
         looked.add(procedure);
-        boolean soft = softlyReleased(target) || in.recipe().procedure().soft(hop.change(), notes.stops());
+        boolean soft = softlyReleased(target) || in.recipe().procedure().soft(hop.change(), stops);
         return new ModeDecision(soft ? Mode.SOFT : Mode.FULL_STOP, List.copyOf(looked));
     }
 
@@ -64,7 +66,7 @@ public record ModeDecision(Mode mode, List<Reason> reasons) {
         return target.soft().equals(Optional.of(true));
     }
 
-    private static Reason procedure(PlanInputs in, Hop hop, Release target, HopNotes notes) {
+    private static Reason procedure(PlanInputs in, Hop hop, Release target, HopNotes notes, boolean stops) {
         if (softlyReleased(target)) {
             return new Reason(
                     Code.PROCEDURE_DEFAULT,
@@ -72,7 +74,7 @@ public record ModeDecision(Mode mode, List<Reason> reasons) {
                     true);
         }
         boolean allowed = notes.verdict().outcome() == Outcome.SOFT;
-        if (in.recipe().procedure().soft(hop.change(), notes.stops())) {
+        if (in.recipe().procedure().soft(hop.change(), stops)) {
             return new Reason(
                     Code.PROCEDURE_DEFAULT,
                     allowed
@@ -196,7 +198,10 @@ public record ModeDecision(Mode mode, List<Reason> reasons) {
     }
 
     /** A release's notes speak of the step up to it, whichever way it is taken. */
-    private static Reason notesBan(PlanInputs in, Hop hop, HopNotes notes) {
+    private static Reason notesBan(PlanInputs in, Hop hop, HopNotes notes, HopReview review) {
+        if (review.ban().isPresent()) {
+            return review.ban().get();
+        }
         Version older = older(hop.from(), hop.to());
         Version newer = newer(hop.from(), hop.to());
         List<Release> banned = in.releases().stream()
@@ -204,7 +209,7 @@ public record ModeDecision(Mode mode, List<Reason> reasons) {
                 .filter(r -> r.soft().equals(Optional.of(false)))
                 .toList();
         if (banned.isEmpty() && notes.verdict().outcome() == Outcome.FULL_STOP) {
-            return new Reason(Code.NOTES_BAN, notes.sentence(), true, notes.cited());
+            return review.applyTo(new Reason(Code.NOTES_BAN, notes.sentence(), true, notes.cited()));
         }
         if (banned.isEmpty()) {
             Optional<Finding> passed = notes.passedBan();
@@ -221,7 +226,7 @@ public record ModeDecision(Mode mode, List<Reason> reasons) {
                 Code.NOTES_BAN, "release " + first.version() + " forbids a soft upgrade: " + first.reason(), true);
     }
 
-    private static Reason notesUnclear(PlanInputs in, OperationRequest.Upgrade request, HopNotes notes) {
+    private static Reason notesUnclear(PlanInputs in, OperationRequest.Upgrade request, HopNotes notes, boolean cleared) {
         boolean overridden = !request.overrideNotes().isEmpty();
         String passed = overridden ? "; overridden by " + in.by() + ": " + request.overrideNotes() : "";
         if (notes.verdict().outcome() != Outcome.UNCLEAR && !notes.missing().isEmpty()) {
@@ -236,7 +241,8 @@ public record ModeDecision(Mode mode, List<Reason> reasons) {
                             : "nothing in the release notes is unclear",
                     false);
         }
-        String answer = overridden ? passed : "; use --assume NAME=VALUE or --override-notes WHY";
+        String remedy = in.reviews().isPresent() ? "'rota releases review'" : "--override-notes WHY";
+        String answer = overridden || cleared ? passed : "; use --assume NAME=VALUE or " + remedy;
         return new Reason(Code.NOTES_UNCLEAR, notes.sentence() + answer, !overridden, notes.cited());
     }
 

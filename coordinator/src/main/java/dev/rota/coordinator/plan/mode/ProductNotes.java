@@ -1,6 +1,8 @@
 package dev.rota.coordinator.plan.mode;
 
+import dev.rota.contract.Recipe;
 import dev.rota.contract.Version;
+import dev.rota.coordinator.domain.catalogue.Release;
 import dev.rota.coordinator.notes.Finding;
 import dev.rota.coordinator.notes.FoundHop;
 import dev.rota.coordinator.notes.HopFinder;
@@ -11,12 +13,14 @@ import dev.rota.coordinator.notes.RecipePhrases;
 import dev.rota.coordinator.notes.language.Assumptions;
 import dev.rota.coordinator.notes.language.VersionHop;
 import dev.rota.coordinator.notes.sql.SqlConditions;
-import dev.rota.coordinator.plan.PlanInputs;
+import dev.rota.coordinator.notes.text.Note;
 import dev.rota.coordinator.plan.path.Hop;
+import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** A product's release notes, parsed once for all hops of a plan. */
 public final class ProductNotes {
@@ -24,21 +28,34 @@ public final class ProductNotes {
     private final ParsedNotes notes;
     private final List<FoundHop> index;
 
-    public ProductNotes(PlanInputs in) {
-        this.reader = new NotesReader(RecipePhrases.of(in.recipe()));
-        this.notes = ParsedNotes.of(in.notes());
+    public ProductNotes(Recipe recipe, List<Note> all) {
+        this.reader = new NotesReader(RecipePhrases.of(recipe));
+        this.notes = ParsedNotes.of(all);
         this.index = HopFinder.told(notes.documents());
     }
 
     /** What they say about a hop. */
     NotesReading read(Hop hop, Map<String, String> assumed) {
+        return reader.read(concerning(hop), new VersionHop(hop.from(), hop.to()), new Assumptions(assumed));
+    }
+
+    /** The notes that are read for a hop. */
+    ParsedNotes concerning(Hop hop) {
         var way = new VersionHop(hop.from(), hop.to());
-        ParsedNotes concerned = new ParsedNotes(
+        return new ParsedNotes(
                 notes.documents().stream()
                         .filter(d -> HopFinder.concerns(d, way))
                         .toList(),
                 notes.unreadable());
-        return reader.read(concerned, way, new Assumptions(assumed));
+    }
+
+    /** The releases of a hop that no note is about. An operator who added one with --soft or --full-stop has said what its notes say. */
+    List<Version> missing(Recipe recipe, Collection<Release> releases, Hop hop) {
+        return Stream.concat(hop.skipped().stream(), Stream.of(hop.to()))
+                .filter(v -> !recipe.notes().none().contains(v))
+                .filter(v -> releases.stream().noneMatch(r -> r.version().equals(v) && r.soft().isPresent()))
+                .filter(v -> !about(v))
+                .toList();
     }
 
     /** Whether a note is about the release: it leads there, or from a range of releases that contains it. */

@@ -127,7 +127,8 @@ public final class RollbackPlanner {
                 in.by(),
                 in.monitoring(),
                 in.recorded(),
-                Stream.concat(in.absent().stream(), down.stream()).toList());
+                Stream.concat(in.absent().stream(), down.stream()).toList(),
+                in.reviews());
     }
 
     /** Whether nodes that join each other were all stopped as members, and have not formed the cluster again. */

@@ -21,6 +21,7 @@ import dev.rota.coordinator.domain.plan.Plan;
 import dev.rota.coordinator.domain.plan.PlannedHop;
 import dev.rota.coordinator.domain.plan.SqlStep;
 import dev.rota.coordinator.domain.plan.WindowBinding;
+import dev.rota.coordinator.domain.review.PlannedReview;
 import dev.rota.coordinator.plan.AvailabilityWarnings;
 import dev.rota.coordinator.plan.ClusterSurvey;
 import dev.rota.coordinator.plan.OperationRequest;
@@ -37,6 +38,7 @@ import dev.rota.coordinator.plan.layout.Estimates;
 import dev.rota.coordinator.plan.layout.TurnOrder;
 import dev.rota.coordinator.plan.layout.TurnsBuilder;
 import dev.rota.coordinator.plan.mode.HopNotes;
+import dev.rota.coordinator.plan.mode.HopReview;
 import dev.rota.coordinator.plan.mode.ModeDecision;
 import dev.rota.coordinator.plan.mode.ProductNotes;
 import dev.rota.coordinator.plan.mode.SqlSchedule;
@@ -63,6 +65,7 @@ final class HopPlanner {
     private final List<Citation> findings = new ArrayList<>();
     private final List<ManualStep> manual = new ArrayList<>();
     private final List<SqlStep> sqlSteps = new ArrayList<>();
+    private final List<PlannedReview> reviewLists = new ArrayList<>();
 
     /**
      * Creates it.
@@ -81,7 +84,7 @@ final class HopPlanner {
         this.request = request;
         this.upgrade = upgrade;
         this.todo = todo;
-        this.notes = new ProductNotes(in);
+        this.notes = new ProductNotes(in.recipe(), in.notes());
         this.gate = request.options().gate().applyTo(in.recipe().gate());
         this.bounds =
                 AvailabilityBounds.of(request.options(), in.cluster().nodes().size());
@@ -155,7 +158,8 @@ final class HopPlanner {
                 again(hops),
                 detected,
                 warnings,
-                sqlSteps);
+                sqlSteps,
+                reviewLists);
     }
 
     private String rollbackObstacle() {
@@ -194,7 +198,8 @@ final class HopPlanner {
     private Optional<Refused> add(Hop hop, Release target, boolean last) {
         HopNotes read = HopNotes.of(in, upgrade, hop, notes);
         SqlSchedule sql = SqlSchedule.of(in, hop, read, notes);
-        ModeDecision decision = ModeDecision.of(in, request, upgrade, hop, target, read, sql);
+        HopReview review = HopReview.of(in, hop, notes, read);
+        ModeDecision decision = ModeDecision.of(in, request, upgrade, hop, target, read, review, sql);
         Optional<Refused> refused = refused(decision, hop);
         if (refused.isPresent()) {
             return refused;
@@ -249,6 +254,7 @@ final class HopPlanner {
                 .filter(step -> !partial || step.beforeBatch() <= lastTurn)
                 .forEach(manual::add);
         findings.addAll(read.citations());
+        review.list().ifPresent(reviewLists::add);
         sqlSteps.addAll(layout.steps(first));
         places.add(turns, first, own, soft && request.options().canaries().pauseAfter());
         batches.addAll(own);

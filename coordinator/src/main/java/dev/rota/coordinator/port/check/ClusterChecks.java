@@ -14,12 +14,19 @@ import java.util.Optional;
  * @param blockers each with a name of its own
  * @param quorum a majority of the members must stay up, whatever the recipe says
  * @param approval a second operator must approve a plan before it is applied
+ * @param review a plan cannot be applied while passages of its notes are unreviewed
  */
 public record ClusterChecks(
-        Optional<Probe> probe, List<Blocker> blockers, boolean quorum, PlanDefaults defaults, boolean approval) {
+        Optional<Probe> probe, List<Blocker> blockers, boolean quorum, PlanDefaults defaults, boolean approval, boolean review) {
     /** Copies the list. */
     public ClusterChecks {
         blockers = List.copyOf(blockers);
+    }
+
+    /** Without the need for a review. */
+    public ClusterChecks(
+            Optional<Probe> probe, List<Blocker> blockers, boolean quorum, PlanDefaults defaults, boolean approval) {
+        this(probe, blockers, quorum, defaults, approval, false);
     }
 
     /** Without the need for approval. */
@@ -64,6 +71,10 @@ public record ClusterChecks(
         public BlockerPlan plan() {
             return new BlockerPlan(name, check.what());
         }
+    }
+
+    public ClusterChecks withReview(boolean required) {
+        return new ClusterChecks(probe, blockers, quorum, defaults, approval, required);
     }
 
     /** The probe as a plan names it. */

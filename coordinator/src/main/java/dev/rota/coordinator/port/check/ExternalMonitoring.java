@@ -7,13 +7,19 @@ import java.util.Map;
  *
  * @param clusters by name; a cluster that is missing is not watched
  * @param commands what scripts may have run, by name
+ * @param review whether a cluster that is missing requires a review of release notes
  */
 public record ExternalMonitoring(
-        ExternalChecks checks, Map<String, ClusterChecks> clusters, Map<String, NamedCommand> commands) {
+        ExternalChecks checks, Map<String, ClusterChecks> clusters, Map<String, NamedCommand> commands, boolean review) {
     /** Copies the maps. */
     public ExternalMonitoring {
         clusters = Map.copyOf(clusters);
         commands = Map.copyOf(commands);
+    }
+
+    /** Without a required review by default. */
+    public ExternalMonitoring(ExternalChecks checks, Map<String, ClusterChecks> clusters, Map<String, NamedCommand> commands) {
+        this(checks, clusters, commands, false);
     }
 
     /** Without commands for scripts. */
@@ -29,6 +35,6 @@ public record ExternalMonitoring(
 
     /** What is configured for a cluster. */
     public ClusterChecks of(String cluster) {
-        return clusters.getOrDefault(cluster, ClusterChecks.none());
+        return clusters.getOrDefault(cluster, ClusterChecks.none().withReview(review));
     }
 }

@@ -2,6 +2,7 @@ package dev.rota.coordinator.runtime.planning;
 
 import dev.rota.contract.Recipe;
 import dev.rota.contract.Version;
+import dev.rota.coordinator.codec.FeatureLevel;
 import dev.rota.coordinator.codec.domain.PlanCodec;
 import dev.rota.coordinator.domain.inventory.Inventory;
 import dev.rota.coordinator.domain.plan.Plan;
@@ -36,6 +37,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.IntSupplier;
 
 /** Creates plans: observes the cluster, runs the planner off the event loop and stores the result. Thread-safe. */
 public final class PlanCreation {
@@ -53,6 +55,7 @@ public final class PlanCreation {
     private final Clock clock;
     private final Function<String, List<Note>> notes;
     private final Executor planning;
+    private final IntSupplier featureLevel;
 
     public PlanCreation(
             StateReader state,
@@ -67,7 +70,8 @@ public final class PlanCreation {
             Consumer<Plan> prefetch,
             Clock clock,
             Function<String, List<Note>> notes,
-            Executor planning) {
+            Executor planning,
+            IntSupplier featureLevel) {
         this.state = state;
         this.config = config;
         this.revisions = revisions;
@@ -81,6 +85,7 @@ public final class PlanCreation {
         this.clock = clock;
         this.notes = notes;
         this.planning = planning;
+        this.featureLevel = featureLevel;
     }
 
     /** Makes a plan from fresh observations. A dry run is not stored, and is allowed during a rollout. */
@@ -149,7 +154,9 @@ public final class PlanCreation {
                                 by,
                                 new MonitoringInputs(checks.probePlan(), checks.blockerPlans(), seen.probeFailure()),
                                 recorded,
-                                List.of()),
+                                List.of(),
+                                Optional.of(s.registry().reviews())
+                                        .filter(reviews -> featureLevel.getAsInt() >= FeatureLevel.OUTCOMES)),
                         request);
         if (result instanceof PlanResult.Refused no) {
             throw Refusal.of(no);

@@ -24,6 +24,7 @@ import dev.rota.coordinator.runtime.loop.ClusterConfig;
 import dev.rota.coordinator.runtime.loop.Refusal;
 import dev.rota.coordinator.runtime.loop.Refusal.Kind;
 import dev.rota.coordinator.runtime.loop.StateReader;
+import dev.rota.coordinator.runtime.review.ReviewPolicy;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -41,6 +42,7 @@ public final class PlanPreconditions {
     private final PlanStaleness staleness;
     private final Forecasts forecasts;
     private final ApprovalPolicy approvals;
+    private final ReviewPolicy reviews;
 
     public PlanPreconditions(
             StateReader state,
@@ -56,6 +58,7 @@ public final class PlanPreconditions {
         this.staleness = staleness;
         this.forecasts = forecasts;
         this.approvals = new ApprovalPolicy(state, config);
+        this.reviews = new ReviewPolicy(state, config);
     }
 
     /** What would keep a plan from being applied now, as far as the nodes were seen last; empty when nothing would. */
@@ -107,7 +110,17 @@ public final class PlanPreconditions {
                 () -> noDrift(cluster(plan), view),
                 () -> stillToFinalize(plan),
                 () -> forecasts.fits(plan),
+                () -> reviewed(plan),
                 () -> approved(plan));
+    }
+
+    /** No review contradicts the plan, and none that it needs is missing. */
+    void reviewed(Plan plan) throws Refusal {
+        Optional<String> changed = reviews.staleness(plan);
+        if (changed.isPresent()) {
+            throw stale(plan, changed.get());
+        }
+        reviews.check(plan);
     }
 
     /** The plan has a second operator's approval, if it needs one. */

@@ -95,8 +95,9 @@ public final class RolloutCommands {
         });
     }
 
-    /** Starts the rollout of a stored plan, inside the transaction that checked it. Refuses one that lacks its approval. */
+    /** Starts the rollout of a stored plan, inside the transaction that checked it. Refuses one that lacks its review or approval. */
     public RolloutState start(String requestId, Plan plan, List<BaselineProblem> known, String by) throws Refusal {
+        preconditions.reviewed(plan);
         preconditions.approved(plan);
         String id = RolloutIds.next(state.get(), plan.cluster(), agents::node);
         proposer.propose(

@@ -243,6 +243,13 @@ public final class ExplanationViews {
         state.get()
                 .active(p.cluster())
                 .ifPresent(r -> b.addAnswers(answer("why", "show why the cluster is busy", "rota why " + r.id())));
+        if (RefusalCode.REVIEW_REQUIRED.matches(first.code())) {
+            p.evidence().review().stream()
+                    .filter(list -> list.count() > 0
+                            && state.get().registry().reviews().current(p.product(), list).isEmpty())
+                    .forEach(list -> b.addAnswers(
+                            answer("review", "review the release notes for " + list.to(), list.command(p.product()))));
+        }
         if (RefusalCode.APPROVAL_REQUIRED.matches(first.code())) {
             b.addAnswers(answer(
                     "approve",

@@ -225,7 +225,7 @@ public final class PlanViews {
         return b.build();
     }
 
-    private static dev.rota.wire.operator.v1.Citation citation(Citation c) {
+    static dev.rota.wire.operator.v1.Citation citation(Citation c) {
         return dev.rota.wire.operator.v1.Citation.newBuilder()
                 .setKind(c.kind())
                 .setFile(c.file())

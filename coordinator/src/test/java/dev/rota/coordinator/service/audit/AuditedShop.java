@@ -6,6 +6,7 @@ import dev.rota.coordinator.grpc.audit.ApprovalEndpoint;
 import dev.rota.coordinator.grpc.audit.AuditEndpoint;
 import dev.rota.coordinator.grpc.audit.AuditInterceptor;
 import dev.rota.coordinator.grpc.operator.OperatorEndpoint;
+import dev.rota.coordinator.grpc.operator.ReviewEndpoint;
 import dev.rota.coordinator.grpc.operator.ShopCalls;
 import dev.rota.coordinator.grpc.transport.Callers;
 import dev.rota.coordinator.port.check.ClusterChecks;
@@ -14,10 +15,12 @@ import dev.rota.coordinator.runtime.Shop;
 import dev.rota.coordinator.runtime.approval.ApprovalCommands;
 import dev.rota.coordinator.runtime.audit.AuditRecorder;
 import dev.rota.coordinator.runtime.audit.AutomaticChanges;
+import dev.rota.coordinator.runtime.review.ReviewCommands;
 import dev.rota.coordinator.security.Identity;
 import dev.rota.coordinator.security.Role;
 import dev.rota.coordinator.service.OperatorApi;
 import dev.rota.coordinator.service.RequestGate;
+import dev.rota.coordinator.service.review.ReviewService;
 import dev.rota.wire.operator.v1.ApplyPlanRequest;
 import dev.rota.wire.operator.v1.ApprovePlanRequest;
 import dev.rota.wire.operator.v1.AuditEvent;
@@ -76,11 +79,14 @@ final class AuditedShop implements AutoCloseable {
         OperatorApi api = ShopCalls.api(shop);
         RequestGate gate = new RequestGate(c.reads(), c.members(), Runnable::run);
         ApprovalCommands approvals = new ApprovalCommands(c.stateReader(), c.config(), c.proposer(), c.clock());
+        ReviewCommands reviews = new ReviewCommands(
+                c.stateReader(), c.config(), c.revisions(), c.agents(), shop.catalogue()::notes, c.proposer());
         String name = InProcessServerBuilder.generateName();
         server = InProcessServerBuilder.forName(name)
                 .addService(new OperatorEndpoint(api))
                 .addService(new AuditEndpoint(new AuditService(gate, c.stateReader(), c.members(), recorder)))
                 .addService(new ApprovalEndpoint(new ApprovalService(gate, approvals, api.plans())))
+                .addService(new ReviewEndpoint(new ReviewService(gate, c.stateReader(), c.members(), reviews, c.clock())))
                 .intercept(new AuditInterceptor(trail))
                 .intercept(new AsCaller())
                 .build()

@@ -1,0 +1,128 @@
+package dev.rota.cli.view.plan;
+
+import dev.rota.cli.view.TimeFormat;
+import dev.rota.cli.view.layout.Page;
+import dev.rota.cli.view.layout.Text;
+import dev.rota.cli.view.layout.TextWidth;
+import dev.rota.cli.view.layout.Tone;
+import dev.rota.wire.operator.v1.Citation;
+import dev.rota.wire.operator.v1.ReleaseReview;
+import dev.rota.wire.operator.v1.Plan;
+import dev.rota.wire.operator.v1.ReviewVerdict;
+import java.util.List;
+
+/** Renders the passages of release notes that an operator should read, and the verdict on them. */
+public final class ReviewView {
+    private static final int SHOWN_IN_PLANS = 3;
+    private static final int DIGEST_SHOWN = 12;
+
+    private ReviewView() {}
+
+    /** The commands that must be run before the plan can be applied. */
+    public static List<String> pending(Plan plan) {
+        return plan.getReviewList().stream()
+                .filter(review -> plan.getReviewRequired() && open(review))
+                .map(ReviewView::command)
+                .toList();
+    }
+
+    /** The whole list, with the commands that record a verdict. */
+    public static String text(ReleaseReview review, Page page) {
+        Text text = new Text(page)
+                .line(page.paint(
+                        Tone.STRONG,
+                        "release notes of " + review.getProduct() + ", " + review.getFrom() + " -> " + review.getTo()))
+                .field("reader", outcome(review))
+                .field("digest", digest(review))
+                .field("verdict", verdict(review), review.getReviewed() ? Tone.GOOD : Tone.WARN);
+        if (review.getObjectionsCount() > 0) {
+            text.heading("Against a soft upgrade");
+            review.getObjectionsList()
+                    .forEach(r -> text.item(r.getSentence() + (r.hasCited() ? ": " + ReasonView.quote(r.getCited()) : "")));
+        }
+        if (review.getPassageCount() > 0) {
+            text.heading("To review, most suspicious first");
+            review.getPassagesList().forEach(passage -> text.item(passage(passage)));
+        } else {
+            text.line("").line("No passage is left to review.");
+        }
+        if (!review.getReviewed()) {
+            text.heading("Read these lines in the notes, then record a verdict")
+                    .line("  " + command(review) + " --digest " + digest(review) + " VERDICT")
+                    .line("    --accept                    keep the reader's conclusion")
+                    .line("    --soft --reason TEXT        nothing in the notes forbids a soft upgrade"
+                            + (review.getOutcome().equals("full-stop") ? " (needs an admin)" : ""))
+                    .line("    --full-stop --reason TEXT   the notes forbid a soft upgrade");
+        }
+        return text.toString();
+    }
+
+    /** The fields of a plan's summary. */
+    static void addVerdicts(Plan plan, Text text) {
+        if (!pending(plan).isEmpty()) {
+            text.field("review", "required before the plan can be applied", Tone.WARN);
+        }
+        plan.getReviewList().stream()
+                .filter(ReleaseReview::getReviewed)
+                .forEach(r -> text.field("review", (plan.getHopsCount() > 1 ? r.getTo() + ": " : "") + verdict(r)));
+    }
+
+    /** The top of each unreviewed list. Missing notes are among the warnings. */
+    static void addPassages(Plan plan, Text text, boolean complete) {
+        for (ReleaseReview review : plan.getReviewList()) {
+            List<Citation> passages = review.getPassagesList().stream()
+                    .filter(p -> complete || (open(review) && !p.getFile().isEmpty()))
+                    .limit(complete ? Long.MAX_VALUE : SHOWN_IN_PLANS)
+                    .toList();
+            if (!passages.isEmpty()) {
+                text.heading((review.getReviewed() ? "Reviewed for " : "To review for ") + review.getTo()
+                        + (passages.size() < review.getPassageCount()
+                                ? " (" + passages.size() + " of " + review.getPassageCount() + ")"
+                                : ""));
+                passages.forEach(passage -> text.item(passage(passage)));
+            }
+        }
+    }
+
+    private static boolean open(ReleaseReview review) {
+        return review.getPassageCount() > 0 && !review.getReviewed();
+    }
+
+    private static String command(ReleaseReview review) {
+        return "rota releases review " + review.getProduct() + " " + review.getTo() + " --from " + review.getFrom();
+    }
+
+    private static String digest(ReleaseReview review) {
+        return review.getDigest().substring(0, Math.min(DIGEST_SHOWN, review.getDigest().length()));
+    }
+
+    private static String passage(Citation c) {
+        if (c.getFirstLine() > 0) {
+            return ReasonView.quote(c);
+        }
+        return TextWidth.printable((c.getFile().isEmpty() ? "" : c.getFile() + ": ") + c.getQuote());
+    }
+
+    private static String outcome(ReleaseReview review) {
+        return switch (review.getOutcome()) {
+            case "full-stop" -> "the notes forbid a soft upgrade";
+            case "unclear" -> "unclear, which counts as a ban";
+            case "soft" -> "the notes allow a soft upgrade";
+            default -> "found neither a ban nor a permission";
+        };
+    }
+
+    private static String verdict(ReleaseReview review) {
+        if (!review.hasVerdict()) {
+            return "none yet";
+        }
+        ReviewVerdict v = review.getVerdict();
+        String recorded = v.getVerdict() + ", by " + v.getBy() + " at " + TimeFormat.full(v.getAt())
+                + (v.getReason().isEmpty() ? "" : ": " + v.getReason());
+        if (review.getReviewed()) {
+            return recorded;
+        }
+        return recorded + "; the notes have changed since"
+                + (v.getVerdict().equals("full-stop") ? ", and the ban still holds" : "");
+    }
+}

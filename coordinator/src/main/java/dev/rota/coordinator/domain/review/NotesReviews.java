@@ -1,0 +1,65 @@
+package dev.rota.coordinator.domain.review;
+
+import dev.rota.contract.Version;
+import java.util.Comparator;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import org.pcollections.TreePMap;
+
+/**
+ * The latest review of each hop. Immutable.
+ *
+ * @param all by {@link NotesReview#key}
+ */
+public record NotesReviews(SortedMap<String, NotesReview> all) {
+    public static final NotesReviews NONE = new NotesReviews(TreePMap.empty());
+    /** Beyond this number, the oldest review that forbids nothing is dropped. */
+    static final int KEPT = 2_000;
+
+    /** The latest review of exactly this hop, whatever notes it was about. */
+    public Optional<NotesReview> latest(String product, Version from, Version to) {
+        return all.values().stream()
+                .filter(r -> r.product().equals(product) && r.from().equals(from) && r.to().equals(to))
+                .findFirst();
+    }
+
+    /** The review of the notes as the list has them. */
+    public Optional<NotesReview> current(String product, PlannedReview list) {
+        return latest(product, list.from(), list.to()).filter(r -> r.digest().equals(list.digest()));
+    }
+
+    /** A ban also holds for a longer hop, and after the notes have changed. */
+    public Optional<NotesReview> ban(String product, Version from, Version to) {
+        return all.values().stream()
+                .filter(r -> r.product().equals(product) && r.verdict() == NotesReview.Verdict.FULL_STOP)
+                .filter(r -> from.compareTo(r.from()) <= 0 && r.to().compareTo(to) <= 0)
+                .findFirst();
+    }
+
+    public PlannedReview.Effect effect(String product, PlannedReview list) {
+        if (ban(product, list.from(), list.to()).isPresent()) {
+            return PlannedReview.Effect.FORBIDDEN;
+        }
+        boolean cleared = list.alarm() != PlannedReview.Alarm.NONE
+                && current(product, list)
+                        .filter(r -> r.verdict() == NotesReview.Verdict.SOFT)
+                        .filter(r -> r.admin() || list.alarm() == PlannedReview.Alarm.DOUBT)
+                        .isPresent();
+        return cleared ? PlannedReview.Effect.CLEARED : PlannedReview.Effect.NONE;
+    }
+
+    /** Adds a review, which replaces the earlier one of its hop. */
+    public NotesReviews with(NotesReview review) {
+        SortedMap<String, NotesReview> kept = new TreeMap<>(all);
+        latest(review.product(), review.from(), review.to()).ifPresent(earlier -> kept.remove(earlier.key()));
+        if (kept.size() >= KEPT) {
+            kept.values().stream()
+                    .filter(r -> r.verdict() != NotesReview.Verdict.FULL_STOP)
+                    .min(Comparator.comparing(NotesReview::at))
+                    .ifPresent(oldest -> kept.remove(oldest.key()));
+        }
+        kept.put(review.key(), review);
+        return new NotesReviews(TreePMap.fromSortedMap(kept));
+    }
+}

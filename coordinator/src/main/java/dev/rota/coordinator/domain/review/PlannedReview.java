@@ -1,0 +1,50 @@
+package dev.rota.coordinator.domain.review;
+
+import dev.rota.contract.Version;
+import dev.rota.coordinator.domain.Citation;
+import java.util.List;
+
+/**
+ * What a plan records about the review of one hop's notes.
+ *
+ * @param digest of the notes and passages; a review counts only for the same digest
+ * @param passages the most suspicious ones, at most {@value #MAX_PASSAGES}
+ * @param count of all passages
+ * @param alarm what the reader holds against a soft upgrade
+ * @param effect of the verdicts that were recorded at the time of planning
+ */
+public record PlannedReview(
+        Version from, Version to, String digest, List<Citation> passages, int count, Alarm alarm, Effect effect) {
+    public static final int MAX_PASSAGES = 20;
+    /** The kind of the passage that stands for releases without notes. */
+    public static final String MISSING = "missing-notes";
+
+    public PlannedReview {
+        passages = List.copyOf(passages);
+    }
+
+    /** The reader's objection to a soft upgrade. */
+    public enum Alarm {
+        NONE,
+        /** Unclear or missing notes, or a stop step. Any operator can clear it. */
+        DOUBT,
+        /** A definite ban, which only an admin can override. */
+        BAN
+    }
+
+    /** How reviews change the choice of the mode. */
+    public enum Effect {
+        NONE,
+        CLEARED,
+        FORBIDDEN
+    }
+
+    public PlannedReview with(Effect changed) {
+        return new PlannedReview(from, to, digest, passages, count, alarm, changed);
+    }
+
+    /** The command that shows all passages. */
+    public String command(String product) {
+        return "rota releases review " + product + " " + to + " --from " + from;
+    }
+}

@@ -1,0 +1,100 @@
+package dev.rota.coordinator.plan.mode;
+
+import dev.rota.contract.Digest;
+import dev.rota.contract.Recipe;
+import dev.rota.contract.Version;
+import dev.rota.coordinator.domain.Citation;
+import dev.rota.coordinator.domain.catalogue.Release;
+import dev.rota.coordinator.domain.review.PlannedReview.Alarm;
+import dev.rota.coordinator.notes.Finding;
+import dev.rota.coordinator.notes.NotesReading;
+import dev.rota.coordinator.notes.NotesVerdict;
+import dev.rota.coordinator.notes.ParsedNotes;
+import dev.rota.coordinator.domain.review.PlannedReview;
+import dev.rota.coordinator.plan.path.Hop;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * What a reviewer of a hop is shown. It is read without the facts of a cluster, so that one review serves all clusters.
+ *
+ * @param passages most suspicious first
+ * @param objections the reader's reasons against a soft upgrade
+ */
+public record ReviewReading(
+        Hop hop, String digest, List<Citation> passages, List<NotesVerdict.Reason> objections, NotesVerdict.Outcome outcome) {
+    private static final Set<Finding.Kind> BANS = Set.of(Finding.Kind.BAN, Finding.Kind.CONDITIONAL_BAN);
+    private static final int MAX_NAMED = 10;
+
+    /** Reads the notes of a hop to a newer release. */
+    public static ReviewReading of(Recipe recipe, Collection<Release> releases, ProductNotes notes, Hop hop) {
+        NotesReading reading = notes.read(hop, Map.of());
+        List<Citation> passages = new ArrayList<>();
+        List<Version> missing = notes.missing(recipe, releases, hop);
+        if (!missing.isEmpty()) {
+            passages.add(new Citation(PlannedReview.MISSING, "", 0, 0, "there are no release notes for " + named(missing)));
+        }
+        reading.review().stream()
+                .filter(p -> !p.topic().equals(PlannedReview.MISSING))
+                .forEach(p -> passages.add(new Citation(p.topic(), p.file(), p.firstLine(), p.lastLine(), p.quote())));
+        return new ReviewReading(
+                hop,
+                digest(notes.concerning(hop), passages),
+                List.copyOf(passages),
+                objections(recipe, hop, reading),
+                reading.verdict().outcome());
+    }
+
+    /** The summary that a plan stores. */
+    public PlannedReview list(Alarm alarm) {
+        return new PlannedReview(
+                hop.from(),
+                hop.to(),
+                digest,
+                passages.stream().limit(PlannedReview.MAX_PASSAGES).toList(),
+                passages.size(),
+                alarm,
+                PlannedReview.Effect.NONE);
+    }
+
+    /** Whether a stop step in the notes turns the product's soft procedure into a full stop. */
+    static boolean stopStepsDecide(Recipe recipe, Hop hop) {
+        return recipe.procedure().soft(hop.change(), false) && !recipe.procedure().soft(hop.change(), true);
+    }
+
+    private static List<NotesVerdict.Reason> objections(Recipe recipe, Hop hop, NotesReading reading) {
+        List<NotesVerdict.Reason> all = new ArrayList<>();
+        if (reading.verdict().forbidsSoft()) {
+            reading.verdict().reasons().stream()
+                    .filter(r -> r.decided() || r.finding().filter(f -> BANS.contains(f.kind())).isPresent())
+                    .forEach(all::add);
+        }
+        if (stopStepsDecide(recipe, hop)) {
+            reading.findings().stream()
+                    .filter(f -> f.kind() == Finding.Kind.STOP_STEP && !f.optional())
+                    .forEach(f -> all.add(new NotesVerdict.Reason("the procedure stops the server", true, Optional.of(f))));
+        }
+        return List.copyOf(all);
+    }
+
+    private static String named(List<Version> versions) {
+        return versions.size() > MAX_NAMED
+                ? versions.size() + " releases from " + versions.get(0) + " to " + versions.get(versions.size() - 1)
+                : versions.stream().map(Version::text).collect(Collectors.joining(", "));
+    }
+
+    /** The passages count too, because another release of Rota or of the recipe may list others for the same notes. */
+    private static String digest(ParsedNotes notes, List<Citation> passages) {
+        Stream<String> texts = notes.documents().stream()
+                .map(d -> d.source().path() + "\n" + Digest.sha256(d.source().text()))
+                .sorted();
+        Stream<String> listed = passages.stream().map(p -> p.file() + "\n" + p.firstLine() + "\n" + p.quote());
+        return Digest.sha256(Stream.concat(texts, listed).map(Digest::sha256).collect(Collectors.joining()));
+    }
+}

@@ -1,0 +1,96 @@
+package dev.rota.coordinator.runtime.review;
+
+import dev.rota.contract.RefusalCode;
+import dev.rota.contract.Version;
+import dev.rota.coordinator.codec.FeatureLevel;
+import dev.rota.coordinator.domain.Citation;
+import dev.rota.coordinator.domain.Mode;
+import dev.rota.coordinator.domain.plan.Operation;
+import dev.rota.coordinator.domain.plan.Plan;
+import dev.rota.coordinator.domain.plan.PlannedHop;
+import dev.rota.coordinator.domain.review.NotesReviews;
+import dev.rota.coordinator.domain.review.PlannedReview;
+import dev.rota.coordinator.runtime.loop.ClusterConfig;
+import dev.rota.coordinator.runtime.loop.Refusal;
+import dev.rota.coordinator.runtime.loop.StateReader;
+import dev.rota.coordinator.domain.review.NotesReview;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Decides whether the reviews of release notes allow a plan to be applied. Thread-safe. */
+public final class ReviewPolicy {
+    private final StateReader state;
+    private final ClusterConfig config;
+
+    public ReviewPolicy(StateReader state, ClusterConfig config) {
+        this.state = state;
+        this.config = config;
+    }
+
+    public boolean required(Plan plan) {
+        return plan.operation() instanceof Operation.Upgrade && config.checks(plan.cluster()).review();
+    }
+
+    /** The review of a hop's notes as the plan has them. */
+    public Optional<NotesReview> review(Plan plan, PlannedReview list) {
+        return state.get().registry().reviews().current(plan.product(), list);
+    }
+
+    /** The hops with passages that nobody has reviewed. */
+    public List<PlannedReview> unreviewed(Plan plan) {
+        return plan.evidence().review().stream()
+                .filter(list -> list.count() > 0 && review(plan, list).isEmpty())
+                .toList();
+    }
+
+    /** A verdict that was recorded after planning and would change the choice of the mode. */
+    public Optional<String> staleness(Plan plan) {
+        NotesReviews reviews = state.get().registry().reviews();
+        Stream<Version> changed = plan.evidence().review().stream()
+                .filter(list -> !list.digest().isEmpty() && reviews.effect(plan.product(), list) != list.effect())
+                .map(PlannedReview::to);
+        Stream<Version> banned = plan.hops().stream()
+                .filter(hop -> plan.operation() instanceof Operation.Upgrade && hop.mode() == Mode.SOFT)
+                .filter(hop -> reviews.ban(plan.product(), hop.from(), hop.to()).isPresent())
+                .map(PlannedHop::to);
+        return Stream.concat(changed, banned)
+                .findFirst()
+                .map(to -> "a review of the notes for " + to + " has changed what they allow");
+    }
+
+    /** Refuses a plan of a cluster with {@code review: required} that has unreviewed passages. */
+    public void check(Plan plan) throws Refusal {
+        if (!required(plan)) {
+            return;
+        }
+        if (plan.evidence().review().isEmpty()) {
+            throw refusal(
+                    plan,
+                    "this plan was made before every coordinator supported reviews; make a new plan once"
+                            + " 'rota coordinators list' shows feature level " + FeatureLevel.OUTCOMES);
+        }
+        List<PlannedReview> open = unreviewed(plan);
+        if (!open.isEmpty()) {
+            throw refusal(plan, open.stream().map(list -> sentence(plan, list)).collect(Collectors.joining("; ")));
+        }
+    }
+
+    /** What is unreviewed in a hop, with the command that shows it. */
+    public static String sentence(Plan plan, PlannedReview list) {
+        Citation first = list.passages().get(0);
+        String what = list.count() == 1 && first.kind().equals(PlannedReview.MISSING)
+                ? first.quote() + ": import them, or run"
+                : list.count() + (list.count() == 1 ? " passage" : " passages") + " of the notes for " + list.to()
+                        + (list.count() == 1 ? " is" : " are") + " unreviewed: run";
+        return what + " '" + list.command(plan.product()) + "'";
+    }
+
+    private static Refusal refusal(Plan plan, String why) {
+        return new Refusal(
+                Refusal.Kind.REFUSED,
+                RefusalCode.REVIEW_REQUIRED,
+                "cluster " + plan.cluster() + " requires a review of release notes, and " + why);
+    }
+}
