@@ -108,6 +108,7 @@ public final class DoctorService {
         if (cluster.isEmpty()) {
             calendar.general().forEach(f -> b.addProblems(problem(f)));
             doctor.configuration().forEach(f -> b.addProblems(problem(f)));
+            doctor.selfUpgrade().ifPresent(f -> b.addProblems(problem(f)));
             doctor.gone().forEach(f -> b.addProblems(problem(f)));
             members.all().forEach(c -> outOfStep(c).ifPresent(b::addProblems));
             b.addAllProblems(notifications.problems());

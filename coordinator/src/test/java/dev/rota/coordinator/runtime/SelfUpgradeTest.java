@@ -3,6 +3,7 @@ package dev.rota.coordinator.runtime;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowable;
+import static org.awaitility.Awaitility.await;
 
 import dev.rota.coordinator.fixture.Drive;
 import dev.rota.coordinator.fixture.Situation;
@@ -17,6 +18,7 @@ import dev.rota.wire.operator.v1.Answer;
 import dev.rota.wire.operator.v1.ApplyPlanRequest;
 import dev.rota.wire.operator.v1.ControlRolloutRequest;
 import dev.rota.wire.operator.v1.CreatePlanRequest;
+import dev.rota.wire.operator.v1.DiagnoseRequest;
 import dev.rota.wire.operator.v1.GetRolloutRequest;
 import dev.rota.wire.operator.v1.GetStatusRequest;
 import dev.rota.wire.operator.v1.Hold;
@@ -157,6 +159,12 @@ class SelfUpgradeTest {
                         .getClustersList())
                 .extracting(c -> c.getName() + " " + c.getActiveRolloutState())
                 .contains("self-upgrade held");
+        assertThat(fleet.api()
+                        .doctor()
+                        .diagnose(ADMIN, DiagnoseRequest.getDefaultInstance())
+                        .join()
+                        .getProblemsList())
+                .anyMatch(problem -> problem.getSentence().startsWith("rollout self-upgrade-1 is held"));
     }
 
     @Test

@@ -7,6 +7,7 @@ import dev.rota.coordinator.domain.DiagnosticCode;
 import dev.rota.coordinator.domain.calendar.Calendar;
 import dev.rota.coordinator.domain.inventory.Inventory;
 import dev.rota.coordinator.domain.inventory.NodeObservation;
+import dev.rota.coordinator.domain.plan.Operation;
 import dev.rota.coordinator.domain.plan.Plan;
 import dev.rota.coordinator.explain.ReloadAnswers;
 import dev.rota.coordinator.explain.WaitExplanation;
@@ -271,6 +272,14 @@ public final class Doctor {
     /** What is wrong with the coordinators' configuration files. */
     public List<Finding> configuration() {
         return configuration.findings();
+    }
+
+    /** A self-upgrade that waits for an operator. It belongs to no cluster of the inventory. */
+    public Optional<Finding> selfUpgrade() {
+        return state.get()
+                .active(Operation.SelfUpgrade.CLUSTER)
+                .filter(r -> r.plan().upgradesRota())
+                .flatMap(this::waits);
     }
 
     /** What was left over in clusters that are not there any more. */
