@@ -58,6 +58,7 @@ public final class NotesReader {
         if (!covered) {
             review.missing("release notes are missing: no note is about the upgrade from " + hop);
         }
+        findings.addAll(ActionFindings.of(notes.documents(), hop, phrases.names(), sentences, assumptions));
         return new NotesReading(verdicts.verdict(problems), findings, problems, review.passages());
     }
 }
