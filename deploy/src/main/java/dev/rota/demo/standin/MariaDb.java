@@ -39,6 +39,16 @@ public final class MariaDb {
         this.port = site.ports().next();
     }
 
+    /** Puts the clients into that directory, and the server programs that a rehearsal needs. */
+    public static void installPrograms(Tools tools, Path bin) throws IOException {
+        for (String program : List.of("mysql", "mysqldump", "mariadbd")) {
+            Tools.program(bin, program, tools.command(program));
+        }
+        List<String> installer = new ArrayList<>(tools.command("mariadb-install-db"));
+        installer.add("--basedir=" + tools.tree().resolve("usr"));
+        Tools.program(bin, "mariadb-install-db", installer);
+    }
+
     /** Port on 127.0.0.1. */
     public int port() {
         return port;
