@@ -103,11 +103,14 @@ environment:
   ROTA_PREFLIGHT_ERL: "${script.preflight-erl}"
   ROTA_INSTALLATION: "${script.installation}"
   ROTA_INSTALLER: "${script.installer}"
+  ROTA_BACKUP: "${script.backup}"
   ROTA_BACKUP_ERL: "${script.backup-erl}"
   ROTA_DATABASE: "${script.database}"
   ROTA_DATABASE_LIB: "${script.database-lib}"
   ROTA_DATABASE_ERL: "${script.database-erl}"
   ROTA_MODULES_ERL: "${script.modules-erl}"
+  ROTA_REHEARSAL_ERL: "${script.rehearsal-erl}"
+  ROTA_REHEARSAL_LIB: "${script.rehearsal-lib}"
 discover: {run: [sh, "${script.discover}"], each: '^(?<name>\w+)=(?<value>.*)$'}
 survey: {run: [sh, "${script.node}", survey], each: '^(?<name>\w+)=(?<value>.*)$'}
 member: "${erlang_node}"
@@ -129,7 +132,7 @@ phases:
         unpack: {from: "${artifact.file}", to: "${root}/releases/${release.version}"}
       - title: extract the installer
         when: {layout: installer, artifact.file: .+}
-        run: [sh, "${script.installer}", stage, "${artifact.file}"]
+        run: [sh, "${script.installer}", stage, "${artifact.file}", "${state.dir}/staged"]
   check:
     within: 10m
     estimate: 3s
@@ -318,6 +321,67 @@ sql:
   do:
     - title: run the SQL statements of the plan
       run: [sh, "${script.database}", apply, "${sql.dir}", "${hop.id}"]
+rehearsal:
+  left_out:
+    - Uploaded files
+    - Other nodes, other XMPP servers and ACME, which the copy cannot reach
+    - The release's installation scripts, unit and ejabberdctl
+  needs:
+    - run: [sh, "${script.rehearsal}", possible, "${rehearsal.dir}"]
+  stage:
+    within: 30m
+    do:
+      - when: {layout: package}
+        package: {do: stage, name: "${package}", to: "${rehearsal.dir}/releases/${release.version}"}
+      - when: {layout: tree|installer}
+        fetch: artifact
+      - when: {layout: tree}
+        unpack: {from: "${artifact.file}", to: "${rehearsal.dir}/releases/${release.version}"}
+      - title: extract the installer
+        when: {layout: installer}
+        run: [sh, "${script.installer}", stage, "${artifact.file}", "${rehearsal.dir}/releases/${release.version}"]
+  backup:
+    within: 2h
+    do:
+      - title: dump and verify the databases, and collect the node's files
+        run: [sh, "${script.rehearsal}", backup, "${rehearsal.dir}", "${backup.dir}/content"]
+      - title: archive the backup
+        archive:
+          paths: ["${backup.dir}/content/rota.backup", "${backup.dir}/content/conf", "${backup.dir}/content/node"]
+          to: "${backup.dir}/ejabberd.tar.zst"
+      - remove: {paths: ["${backup.dir}/content"]}
+  # The stage backup adds the directories of the logs and of SQLite, and the addresses of listeners and database servers.
+  mounts:
+    - {path: "${config}", from: "${rehearsal.dir}/conf"}
+    - {path: "${spool}", from: "${rehearsal.dir}/spool"}
+  restore:
+    within: 2h
+    do:
+      - restore: {from: "${backup.dir}/ejabberd.tar.zst", to: "${backup.dir}/content"}
+      - title: restore the files and databases, as a cluster of one node
+        run: [sh, "${script.rehearsal}", restore, "${rehearsal.dir}", "${backup.dir}/content"]
+      - remove: {paths: ["${backup.dir}/content", "${backup.dir}/ejabberd.tar.zst"]}
+  schema: {run: [sh, "${script.rehearsal}", schema, "${rehearsal.dir}"]}
+  migrate:
+    within: 2h
+    do:
+      - title: run the SQL statements of the plan
+        run: [sh, "${script.rehearsal}", migrate, "${rehearsal.dir}", "${sql.dir}", "${release.version}"]
+  start:
+    within: 2h
+    do:
+      - title: start the release, which converts its tables
+        run: [sh, "${script.rehearsal}", start, "${rehearsal.dir}", "${release.version}"]
+  verify:
+    within: 10m
+    do:
+      - title: the tables, modules and listeners work, and an account can be used
+        run: [sh, "${script.rehearsal}", verify, "${rehearsal.dir}", "${release.version}"]
+  stop:
+    within: 6m
+    do:
+      - title: stop the copy
+        run: [sh, "${script.rehearsal}", stop, "${rehearsal.dir}"]
 # Modules are loaded again without ejabberd's own "update": that unloads a module whose file is cut off, does not see a change under the same
 # -vsn, kills processes at the second load, and ends with 0 whatever happened.
 modules:
@@ -399,3 +463,6 @@ scripts:
   database-erl: {file: ejabberd/database.erl}
   modules: {file: ejabberd/modules.sh}
   modules-erl: {file: ejabberd/modules.erl}
+  rehearsal: {file: ejabberd/rehearsal.sh}
+  rehearsal-erl: {file: ejabberd/rehearsal.erl}
+  rehearsal-lib: {file: lib/rehearsal.sh}

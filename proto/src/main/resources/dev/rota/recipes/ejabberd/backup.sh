@@ -5,8 +5,9 @@ set -eu
 . "$ROTA_COMMON"
 directory=$2
 # ejabberd's unit may not be able to write anywhere else.
-dump=$ROTA_SPOOL/rota.backup
+dump=${ROTA_DUMP_DIRECTORY:-$ROTA_SPOOL}/rota.backup
 trap 'as_user rm -f "$dump" "$dump.read"' EXIT
+trap 'exit 143' INT TERM
 
 free_kb() { df -Pk "$1" | awk 'NR == 2 { print $4 }'; }
 

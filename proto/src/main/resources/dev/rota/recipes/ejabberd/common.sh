@@ -216,3 +216,31 @@ release_directory() (
   done
   fail "release $2 is not at $1$2"
 )
+
+# release_application DIRECTORY VERSION: the ejabberd.app of an unpacked release, which must be that version.
+release_application() (
+  app_file=$(find "$1/" -path '*/ebin/ejabberd.app' | head -n 1)
+  [ -n "$app_file" ] || fail "release $2 contains no ejabberd"
+  contained=$(sed -n 's/.*{vsn, *"\([^"]*\)".*/\1/p' "$app_file")
+  same_release "$contained" "$2" || fail "release $2 contains ejabberd $contained"
+  printf '%s\n' "$app_file"
+)
+
+# release_erlang DIRECTORY BINDIR PROGRAM [ARGUMENT]...: evaluates a program with the code of an unpacked release, if DIRECTORY is not empty.
+# The Erlang is the release's, or else the installed one in BINDIR.
+release_erlang() (
+  tree=$1 installed=${2%/erts-*} text=$3 erlexec='' libraries=''
+  if [ -n "$tree" ]; then
+    erlexec=$(find "$tree/" -path '*/erts-*/bin/erlexec' | head -n 1)
+    libraries=$(find "$tree/" -path '*/ebin/*.app' | sed 's|/[^/]*/ebin/[^/]*$||' | sort -u | tr '\n' :)
+  fi
+  : "${erlexec:=$2/erlexec}"
+  shift 3
+  erlang=${erlexec%/erts-*}
+  # Packages that do not change are not staged. A release with an Erlang of its own must not see the installed release's code.
+  case $erlang in *"$installed") libraries=$libraries$installed/lib ;; esac
+  boot=$(find "$erlang/bin/" "$erlang/releases/" -name start_clean.boot 2>/dev/null | head -n 1)
+  case $erlexec in */erts-13.*) set -- -enable-feature maybe_expr "$@" ;; esac
+  cd "$ROTA_SPOOL" && as_user "ROOTDIR=$erlang" "BINDIR=${erlexec%/*}" EMU=beam PROGNAME=erl "ERL_LIBS=${libraries%:}" ERL_CRASH_DUMP_BYTES=0 \
+    "ROTA_PROGRAM=$text" "$erlexec" ${boot:+-boot "${boot%.boot}"} -boot_var RELEASE_LIB "$erlang/lib" -noinput "$@" -eval "$bootstrap"
+)

@@ -7,6 +7,12 @@
 #   restorable DIR [SHARED]  fails unless restore has all it needs
 #   restore DIR [SHARED]     replaces the databases with their dumps; no node may run
 #   apply DIR KEY            runs DIR/0001.sql, ... once per database and KEY
+#   can-rehearse             fails unless every database can be copied to this node
+#   describe                 records the settings of the database servers for a rehearsal
+#   load DIR                 in a rehearsal's sandbox: loads the dumps into private servers
+#   migrate DIR KEY          there: as apply
+#   schema                   there: lists the schemas
+# The commands of a rehearsal also need ROTA_REHEARSAL_LIB and ROTA_SCRATCH.
 # Environment: ROTA_COMMON, ROTA_DATABASE_LIB, ROTA_DATABASE_ERL, ROTA_STATE, ROTA_USER, ROTA_APPLY_SQL, ROTA_SQL_BACKUP.
 #
 # Each database type implements TYPE_connect, _run, _check, _dump, _restorable and _execute. Clients run as ejabberd's user,
@@ -16,6 +22,8 @@ set -eu
 . "$ROTA_COMMON"
 # shellcheck source=../lib/database.sh
 . "$ROTA_DATABASE_LIB"
+# shellcheck source=/dev/null
+[ -z "${ROTA_SCRATCH:-}" ] || . "$ROTA_REHEARSAL_LIB"
 
 : "${ROTA_APPLY_SQL:=no}" "${ROTA_SQL_BACKUP:=yes}"
 connections=$ROTA_STATE/sql-connections
@@ -85,6 +93,10 @@ postgresql_dump() { postgresql_archive database_dump "$dump"; }
 
 postgresql_restorable() {
   pg_restore --list "$dump" >/dev/null || fail "pg_restore cannot read $dump: install the package postgresql-client-$major"
+  postgresql_may_restore
+}
+
+postgresql_may_restore() {
   query "SELECT 'does not own ' || name FROM ($postgresql_objects) o WHERE NOT pg_has_role(owner, 'USAGE')
     UNION ALL SELECT 'may not create tables' WHERE NOT has_schema_privilege(current_schema(), 'CREATE') LIMIT 1"
   [ -z "$rows" ] || fail "cannot restore $label: the user $login $rows. $opt_out"
@@ -332,6 +344,48 @@ apply_statements() {
   for statement in "$directory"/[0-9]*.sql; do apply_statement; done
 }
 
+# A rehearsal
+
+check_rehearsable() {
+  is_supported || fail "Rota cannot copy $label"
+  [ "$ROTA_SQL_BACKUP" != no ] || fail "a rehearsal needs a dump of $label, but the parameter sql_backup is \"no\""
+  opt_out='A rehearsal needs a copy of the database'
+  check_database
+  [ "$type" != postgresql ] || postgresql_may_restore
+  rehearsal_check
+}
+
+describe_database() {
+  "${type}_connect"
+  (umask 022 && mkdir -p "$copy")
+  rehearsal_describe
+  rehearsal_address "${server#unix:}"
+}
+
+load_copy() {
+  [ "$(digest <"$dump")" = "$(cat "$dump.sha256")" ] || fail "the dump of $label is damaged: $dump does not match its checksum"
+  [ "$type" != sqlite ] || sqlite_restorable
+  # shellcheck disable=SC2034 # read by rehearsal_start
+  owner=$ROTA_USER
+  rehearsal_start "${server#unix:}" "$port"
+  rehearsal_load "$dump"
+  rehearsal_login "$login" "$password"
+}
+
+migrate_copy() {
+  # The private server has a self-signed certificate.
+  [ "$tls" != verify ] || tls=on
+  apply_statements
+}
+
+# Databases on different servers may have the same name.
+list_schema() {
+  store="$type ${database##*/}"
+  [ "$(grep -c . "$connections")" -eq 1 ] || store="$store at ${server:-${database%/*}}${port:+:$port}"
+  listing=$(rehearsal_schema "$store")
+  printf '%s\n' "$listing" | awk -F '\t' '$3 != "rota_applied"'
+}
+
 # Connection settings: one line per database, its id followed by base64 fields.
 
 setting() { printf '%s\n' "$connection" | cut -d : -f "$1" | base64 -d; }
@@ -345,7 +399,7 @@ for_each_database() {
     password=$(setting 6 && echo .) # the dot protects a final newline
     password=${password%.}
     label="the $type database $database${server:+ at $server}"
-    dump=$directory/$id.dump
+    dump=$directory/$id.dump copy=${ROTA_SCRATCH:-}/sql/$id
     ("$1") </dev/null
   done <"$connections"
 }
@@ -407,7 +461,7 @@ case ${1:-}/$# in
     if [ "$node_runs" = yes ] && [ -f "$directory/connections" ]; then fail "stop ejabberd before restoring its SQL database"; fi
     for_each_database restore_database
     ;;
-  apply/3)
+  apply/3 | migrate/3)
     key=$3
     require_connections
     grep -q . "$connections" || exit 0
@@ -415,7 +469,18 @@ case ${1:-}/$# in
     [ "$(cut -d - -f 1 "$connections" | sort -u | wc -l)" -eq 1 ] || fail "cannot apply the same SQL to databases of different types"
     [ -f "$directory/0001.sql" ] || fail "there are no statements in $directory"
     for statement in "$directory"/[0-9]*.sql; do validate_statement; done
-    for_each_database apply_statements
+    if [ "$1" = apply ]; then for_each_database apply_statements; else for_each_database migrate_copy; fi
     ;;
-  *) fail "usage: database facts | health | check | dump DIR SHARED | restorable DIR [SHARED] | restore DIR [SHARED] | apply DIR KEY" ;;
+  can-rehearse/1)
+    require_connections
+    for_each_database check_rehearsable
+    ;;
+  describe/1)
+    require_connections
+    for_each_database describe_database
+    ;;
+  load/2) for_each_database load_copy ;;
+  schema/1) for_each_database list_schema ;;
+  *) fail "usage: database facts | health | check | dump DIR SHARED | restorable DIR [SHARED] | restore DIR [SHARED] | apply DIR KEY" \
+    "| can-rehearse | describe | load DIR | migrate DIR KEY | schema" ;;
 esac

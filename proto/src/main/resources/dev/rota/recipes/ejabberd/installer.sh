@@ -18,11 +18,11 @@ case $1 in
       release_directory /opt/ejabberd- "${known##*/}" >/dev/null 2>&1 || rm -r "$known"
     done
     ;;
-  stage) # INSTALLER
+  stage) # INSTALLER DIRECTORY
     head -c 1000 "$2" | grep -aqi makeself || fail "this node was installed with ProcessOne's installer, but ${2##*/} is not a .run installer"
-    rm -rf "${ROTA_WORK:?}/staged"
-    sh "$2" --quiet --nox11 --noexec --target "$ROTA_WORK/staged"
-    chmod -R a+rX,ug-s "$ROTA_WORK/staged"
+    rm -rf "$3"
+    sh "$2" --quiet --nox11 --noexec --target "$3"
+    chmod -R a+rX,ug-s "$3"
     ;;
   install) # VERSION INSTALLER; no installer is needed for a release that is still installed
     # The installer overwrites the unit; local changes to it must survive.

@@ -8,6 +8,14 @@ Contributed = fun() ->
         File <- filelib:wildcard(Pattern, ext_mod:modules_dir())]
 end,
 Name = fun(File) -> list_to_atom(filename:basename(File, ".beam")) end,
+Callable = fun(Version) ->
+    case [io_lib:format("~s calls ~s:~s/~b", [Caller | tuple_to_list(Call)])
+            || Calls =/= "", {Call, Caller} <- binary_to_term(base64:decode(Calls)), not Exported(Call)] of
+        [] -> ok;
+        Removed -> Fail("contributed module ~ts, which ejabberd ~ts does not have; update or uninstall the module",
+            [lists:join(", ", lists:sublist(Removed, 3)), Version])
+    end
+end,
 case Command of
     "version" -> application:load(ejabberd), Say("~ts", [element(2, application:get_key(ejabberd, vsn))]);
     "code" -> Say("~ts", [code:which(ejabberd)]);
@@ -19,16 +27,12 @@ case Command of
             {ok, {_, [{imports, All}]}} <- [beam_lib:chunks(File, [imports])],
             {Module, _, _} = Call <- All, not lists:member(Module, Own), Exported(Call)]),
         Say("~s", [base64:encode(term_to_binary(maps:to_list(Imports), [compressed]))]);
+    "callable" -> Callable(element(2, application:get_key(ejabberd, vsn)));
     "validate" ->
         application:load(ejabberd),
         {ok, Version} = application:get_key(ejabberd, vsn),
         code:add_pathsz(lists:usort([filename:dirname(File) || File <- Contributed()])),
-        case [io_lib:format("~s calls ~s:~s/~b", [Caller | tuple_to_list(Call)])
-                || Calls =/= "", {Call, Caller} <- binary_to_term(base64:decode(Calls)), not Exported(Call)] of
-            [] -> ok;
-            Removed -> Fail("contributed module ~ts, which ejabberd ~ts does not have; update or uninstall the module",
-                [lists:join(", ", lists:sublist(Removed, 3)), Version])
-        end,
+        Callable(Version),
         [{ok, _} = application:ensure_all_started(Application) || Application <- [yconf, xmpp]],
         logger:remove_handler(default),
         case ejabberd_config:load() of

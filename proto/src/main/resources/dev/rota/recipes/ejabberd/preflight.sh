@@ -79,16 +79,10 @@ refuse_pinned() {
 # Loads the configuration with the staged code, and with the staged Erlang if the release brings one.
 validate() {
   calls=$(evaluate "$ROTA_PREFLIGHT_ERL" Command=calls Calls=)
-  erlexec=$(find "$staged/" -path '*/erts-*/bin/erlexec' | head -n 1)
-  : "${erlexec:=$(vm_argument "$vm" -bindir)/erlexec}"
-  erlang=${erlexec%/erts-*}
-  boot=$(find "$erlang/bin/" "$erlang/releases/" -name start_clean.boot 2>/dev/null | head -n 1)
-  libraries=$(find "$staged/" -path '*/ebin/*.app' | sed 's|/[^/]*/ebin/[^/]*$||' | sort -u | tr '\n' :)$(vm_argument "$vm" -root)/lib
-  case $erlexec in */erts-13.*) set -- -enable-feature maybe_expr ;; *) set -- ;; esac
   as_user test -r "$application" || fail "the user $ROTA_USER cannot read $application"
-  answer "$(cd "$ROTA_SPOOL" && as_user "ROOTDIR=$erlang" "BINDIR=${erlexec%/*}" EMU=beam PROGNAME=erl "ERL_LIBS=$libraries" ERL_CRASH_DUMP_BYTES=0 \
-    "EJABBERD_CONFIG_PATH=$ROTA_CONFIG_FILE" "EJABBERD_LOG_PATH=$(field log "$node")" "ROTA_PROGRAM=$(program "$ROTA_PREFLIGHT_ERL" Command=validate "Calls=$calls")" \
-    "$erlexec" "$@" ${boot:+-boot "${boot%.boot}"} -boot_var RELEASE_LIB "$erlang/lib" -noinput -eval "$bootstrap" 2>&1)"
+  EJABBERD_LOG_PATH=$(field log "$node")
+  export EJABBERD_LOG_PATH EJABBERD_CONFIG_PATH="$ROTA_CONFIG_FILE"
+  answer "$(release_erlang "$staged" "$(vm_argument "$vm" -bindir)" "$(program "$ROTA_PREFLIGHT_ERL" Command=validate "Calls=$calls")" 2>&1)"
 }
 
 node=$(status installation)
@@ -106,9 +100,6 @@ case $ROTA_LAYOUT in
   installer) staged=$(release_directory "$ROTA_WORK/staged/ejabberd-" "$version" 2>/dev/null || release_directory /opt/ejabberd- "$version") ;;
   *) fail "ejabberd runs from $code, which belongs to no package, installer or $ROTA_ROOT/releases; Rota can restart and reload it, but not install a release" ;;
 esac
-application=$(find "$staged/" -path '*/ebin/ejabberd.app' | head -n 1)
-[ -n "$application" ] || fail "release $version contains no ejabberd"
-contained=$(sed -n 's/.*{vsn, *"\([^"]*\)".*/\1/p' "$application")
-same_release "$contained" "$version" || fail "release $version contains ejabberd $contained"
+application=$(release_application "$staged" "$version")
 check_install_takes_effect
 [ "$ROTA_VALIDATE" = no ] || validate

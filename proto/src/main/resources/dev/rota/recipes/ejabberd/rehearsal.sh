@@ -1,0 +1,189 @@
+# shellcheck shell=sh
+# Rehearses an upgrade on a copy of the node: sh rehearsal COMMAND SCRATCH [ARGUMENT]...
+#   Outside the sandbox   possible | backup DIRECTORY
+#   Inside the sandbox    restore DIRECTORY | schema | migrate SQL VERSION | start VERSION | verify VERSION | stop
+# Each release is unpacked in SCRATCH/releases/VERSION. Inside, the configuration, spool, log and SQLite directories are scratch ones.
+# The copy has the node's name, which may resolve to another host. It therefore takes its requests from files, not over the network.
+set -eu
+command=$1 scratch=$2
+shift 2
+# shellcheck source-path=SCRIPTDIR source=common.sh
+. "$ROTA_COMMON"
+umask 022
+cd /
+control=$scratch/control
+console=$scratch/console.log
+# Settings that need a service or a certificate that the sandbox lacks.
+uses_redis='^([^#]*_(db|db_type)["'\'']?: *["'\'']?)redis\b'
+verifies_sql='^([^#]*sql_ssl_verify["'\'']?: *["'\'']?)(true|yes|on)\b'
+
+described() { sed -n "s/^$1=//p" "$ROTA_STATE/rehearsal-node"; }
+ask_node() { evaluate "$ROTA_REHEARSAL_ERL" "Command=$1" Argument=; }
+in_configuration() { grep -RlsE --include='*.yml' --include='*.yaml' "$1" "$ROTA_CONFIG/"; }
+give_to_user() { [ "$agent_user" != root ] || chown -hR "${ROTA_USER:-root}:" "$@"; }
+sql() { ROTA_SCRATCH=$scratch sh "$ROTA_DATABASE" "$@"; }
+
+# Production
+
+possible() {
+  [ "$ROTA_LAYOUT" != other ] || fail "ejabberd belongs to no package, installer or $ROTA_ROOT/releases, so Rota cannot stage a release"
+  services=$(ask_node describe)
+  if [ -n "$(field redis "$services")" ] && ! in_configuration "$uses_redis" >/dev/null; then
+    fail "the copy cannot reach Redis, and can use Mnesia instead only if a .yml file in $ROTA_CONFIG names redis without a macro"
+  fi
+  if [ -n "$(field sql_verify "$services")" ] && ! in_configuration "$verifies_sql" >/dev/null; then
+    fail "the private database server has no valid certificate, so sql_ssl_verify must be set in a .yml file in $ROTA_CONFIG, without a macro"
+  fi
+  sql can-rehearse
+}
+
+# Unless its unit forbids it, the node writes its dump into the scratch area, which is limited in size and always removed.
+backup() {
+  mkdir -m 700 "$scratch/dump"
+  give_to_user "$scratch/dump"
+  evaluate "$ROTA_REHEARSAL_ERL" Command=touch "Argument=$scratch/dump/probe"
+  if [ -e "$scratch/dump/probe" ]; then export ROTA_DUMP_DIRECTORY="$scratch/dump"; else sh "$ROTA_BACKUP" check "$scratch"; fi
+  sh "$ROTA_BACKUP" collect "$1" yes
+  sql describe
+  describe
+}
+
+# Records how the node runs, and saves the files that its configuration names in the directories that the sandbox replaces.
+describe() {
+  vm=$(vm_pid)
+  calls=$(evaluate "$ROTA_PREFLIGHT_ERL" Command=calls Calls=)
+  { printf '%s\n' "bindir=$(vm_argument "$vm" -bindir)" "calls=$calls" && ask_node describe; } >"$ROTA_STATE/rehearsal-node"
+  sed -n '/^fact: /p' "$ROTA_STATE/rehearsal-node"
+  {
+    cat "$ROTA_STATE/environment"
+    tr '\0' '\n' 2>/dev/null <"/proc/$vm/environ" | grep -E '^(ERL_INETRC|ERL_MAX_PORTS|LANG|LC_ALL|LC_CTYPE)=' || true
+  } >"$ROTA_STATE/rehearsal-environment"
+  tr '\0' '\n' <"/proc/$vm/cmdline" | awk '/^[-+]/ { kept = /^-(mnesia|ejabberd|config|pa|pz)$/ } kept' >"$ROTA_STATE/rehearsal-arguments"
+  described named | sed 's/^/./' | as_user tar --create --dereference --no-recursion --verbatim-files-from --files-from - >"$ROTA_STATE/rehearsal-files.tar"
+}
+
+# The copy
+
+# run_copy RELEASE PROGRAM [ARGUMENT]...: a VM with the node's name, settings and database. Without RELEASE, on the installed Erlang.
+run_copy() (
+  release=$1 text=$2
+  shift 2
+  while IFS= read -r argument; do set -- "$@" "$argument"; done <"$ROTA_STATE/rehearsal-arguments"
+  case $ROTA_NODE in *.*) set -- -name "$ROTA_NODE" "$@" ;; *) set -- -sname "$ROTA_NODE" "$@" ;; esac
+  unset NOTIFY_SOCKET
+  EJABBERD_LOG_PATH=$(described log)
+  export EJABBERD_CONFIG_PATH="$ROTA_CONFIG_FILE" EJABBERD_LOG_PATH
+  release_erlang "$release" "$(described bindir)" "$text" +sbwt none +sbwtdcpu none +sbwtdio none -dist_listen false -setcookie rehearsal "$@"
+)
+
+offline() { answer "$(run_copy '' "$(program "$@")" 2>&1)"; }
+
+runs() { [ -d "$control" ] && [ ! -e "$scratch/exited" ]; }
+
+# shellcheck disable=SC2016 # expanded by the inner shell
+send() { program "$@" | as_user sh -c 'cat >"$1.part" && mv "$1.part" "$1"' sh "$control/request"; }
+
+# ask_copy FILE [Name=value]...: as evaluate.
+ask_copy() {
+  send "$@"
+  until [ -e "$control/answer" ]; do
+    runs || explain_exit
+    sleep 0.1
+  done
+  output=$(cat "$control/answer")
+  rm "$control/answer"
+  answer "$output"
+}
+
+explain_exit() {
+  tail -n 40 "$console" | cut -c 1-300 >&2
+  cause=$(awk '/^[0-9]+-[0-9]+-[0-9]+ / { inside = /\[critical\]/; sub(/.*\[critical\] (<[0-9.]*>[^ ]* )?/, "") } inside' "$console" | head -n 6)
+  fail "ejabberd exited on the copy: $(printf %s "${cause:-$(tail -n 3 "$console")}" | tr -s '[:space:]' ' ' | cut -c 1-600)"
+}
+
+# replace_setting PATTERN VALUE: in the copy of the configuration.
+replace_setting() { in_configuration "$1" | while IFS= read -r file; do sed -Ei "s/$1/\\1$2/" "$file"; done; }
+
+restore_files() {
+  tar --extract --file "$ROTA_STATE/rehearsal-files.tar" --directory /
+  described replaced | while IFS= read -r directory; do
+    saved=$1/node/files$(realpath "$directory")
+    [ ! -d "$saved" ] || cp -a "$saved/." "$directory/"
+  done
+  cp -a "$1/conf/." "$ROTA_CONFIG/"
+  [ -z "$(described redis)" ] || replace_setting "$uses_redis" mnesia
+  [ -z "$(described sql_verify)" ] || replace_setting "$verifies_sql" false
+  mv "$1/rota.backup" "$ROTA_SPOOL/"
+  give_to_user "$ROTA_CONFIG/"
+  described replaced | while IFS= read -r directory; do give_to_user "$directory/"; done
+}
+
+restore() {
+  restore_files "$1"
+  offline "$ROTA_BACKUP_ERL" Command=restore "File=$ROTA_SPOOL/rota.backup"
+  rm "$ROTA_SPOOL/rota.backup" "$ROTA_SPOOL/rota.backup.read"
+  sql load "$1/node/sql"
+}
+
+schema() {
+  if runs; then ask_copy "$ROTA_REHEARSAL_ERL" Command=schema Argument=; else offline "$ROTA_REHEARSAL_ERL" Command=schema Argument=; fi
+  sql schema
+}
+
+# Prints the variables for a release. Packages may bring shared libraries; those of the C library only work with its loader.
+release_environment() {
+  mkdir -p "$1.libraries"
+  find "$1/" -maxdepth 4 -regextype posix-extended -regex '.*/lib(64|/[^/]*-linux-[^/]*)?/lib[^/]*\.so\.[0-9.]*' \
+    ! -regex '.*/lib(c|m|mvec|dl|rt|pthread|resolv|util|anl|nsl|nss_[a-z]*)\.so[^/]*' -exec ln -sf -t "$1.libraries" {} +
+  installed=$(sed -n 's/^LD_LIBRARY_PATH=//p' "$ROTA_STATE/rehearsal-environment")
+  sed '/^LD_LIBRARY_PATH=/d' "$ROTA_STATE/rehearsal-environment"
+  echo "LD_LIBRARY_PATH=$1.libraries${installed:+:$installed}"
+}
+
+start() {
+  release=$scratch/releases/$1
+  application=$(release_application "$release" "$1")
+  rm -rf "$control" "$scratch/exited"
+  mkdir -m 700 "$control"
+  give_to_user "$control"
+  release_environment "$release" >"$ROTA_STATE/release-environment"
+  # init runs -s and -eval in order, so the first answer comes when ejabberd has started.
+  (
+    environment=$ROTA_STATE/release-environment
+    run_copy "$release" "$(program "$ROTA_REHEARSAL_ERL" Command=serve "Argument=$control")" -s ejabberd || true
+    : >"$scratch/exited"
+  ) >"$console" 2>&1 </dev/null &
+  node=$(ask_copy "$ROTA_STATUS_ERL" Command=installation C2s=)
+  [ "$(readlink -f "$(field code "$node")")" = "$(readlink -f "${application%/ebin/*}")" ] ||
+    fail "the copy runs from $(field code "$node") instead of release $1"
+}
+
+verify() {
+  version=$(ask_copy "$ROTA_STATUS_ERL" Command=version C2s=)
+  same_release "$version" "$1" || fail "expected version $1, found $version"
+  ask_copy "$ROTA_REHEARSAL_ERL" Command=started Argument=
+  [ "$ROTA_VALIDATE" = no ] || ask_copy "$ROTA_PREFLIGHT_ERL" Command=callable "Calls=$(described calls)"
+  ask_copy "$ROTA_STATUS_ERL" Command=listening C2s=
+  ask_copy "$ROTA_STATUS_ERL" Command=stream C2s=
+  ask_copy "$ROTA_DATABASE_ERL" Command=health Id= Apply=no Backup=yes
+  ask_copy "$ROTA_REHEARSAL_ERL" Command=round-trip Argument=
+  # ejabberd only logs these errors, and goes on without storing anything.
+  problem=$(grep -aE -m 1 'Failed to update SQL schema|column .* does not exist|Unknown column|no such column|has no column named' "$console") || return 0
+  grep -aF -B 3 -m 1 -- "$problem" "$console" | cut -c 1-300 >&2
+  fail "the SQL schema does not fit ejabberd $1: $(printf %s "$problem" | tr -s '[:space:]' ' ' | cut -c 1-600)"
+}
+
+stop() {
+  send "$ROTA_REHEARSAL_ERL" Command=stop Argument=
+  while runs; do sleep 0.1; done
+}
+
+migrate() {
+  export ROTA_APPLY_SQL=yes
+  [ ! -f "$1/0001.sql" ] || sql migrate "$1" "rehearsal $2"
+}
+
+case $command in
+  possible | backup | restore | schema | migrate | start | verify | stop) "$command" "$@" ;;
+  *) fail "unknown command $command" ;;
+esac
