@@ -32,7 +32,7 @@ final class ActionFindings {
         List<Finding> findings = new ArrayList<>();
         for (Document document : documents) {
             Sections own = new Sections(document, hop);
-            Scope general = isGuide(document) ? Scope.GUIDE : Scope.UNDATED;
+            Scope general = isGuide(document) || isHistory(document, own, hop) ? Scope.GUIDE : Scope.UNDATED;
             Set<Integer> sql = sqlLines(document, own);
             new ActionFinder(document, hop, names, reader, facts)
                     .find(b -> scope(own.of(b), general), b -> b.kind() == BlockKind.CODE && sql.contains(b.firstLine()))
@@ -49,6 +49,14 @@ final class ActionFindings {
                 .map(b -> b.text().toLowerCase(Locale.ROOT))
                 .orElse("");
         return title.startsWith("how to") || title.contains("procedure") || title.contains("guide");
+    }
+
+    /** Whether the note covers other releases too, so that its preface and appendix are for all of them. */
+    private static boolean isHistory(Document document, Sections sections, VersionHop hop) {
+        boolean named = FileNameVersions.read(document.source().path())
+                .filter(name -> name.isFor(hop))
+                .isPresent();
+        return !named && document.blocks().stream().anyMatch(b -> sections.of(b) == Relation.OTHER);
     }
 
     private static Scope scope(Relation relation, Scope general) {
@@ -81,7 +89,7 @@ final class ActionFindings {
                 found.firstLine(),
                 found.lastLine(),
                 sentence.block().headings(),
-                Quotes.of(document.source().text(), sentence, sentence.start(), sentence.end()),
+                Quotes.of(document.source().text(), sentence, found.focus(), sentence.end()),
                 "action-" + found.action().topic().name().toLowerCase(Locale.ROOT),
                 found.conditions(),
                 Optional.of(found.action().due() == Due.AFTER ? Timing.AFTER : Timing.BEFORE),

@@ -12,26 +12,29 @@ import java.util.Set;
 
 /** Collects the sentences, list items and code that describe one action. */
 final class ActionDraft {
-    private static final int MAX_CODE_LINES = 20;
+    /** Beyond this, only sentences that call for the action are added. */
+    private static final int MAX_LINES = 30;
+
     private static final Set<String> SEQUELS = Lexicon.set("and|also");
 
     private final Due due;
     private final boolean binding;
-    private final int firstLine;
+    private int firstLine;
     private final List<String> conditions;
     private final List<String> lines = new ArrayList<>();
     private final List<String> commands = new ArrayList<>();
-    private Sentence title;
+    private Wording title;
     private Topic topic;
     private int lastLine;
     private boolean onlyCommands = true;
+    private boolean cut;
 
     ActionDraft(Wording first, Cue cue, Due due, List<String> conditions) {
-        this.title = first.sentence();
+        this.title = first;
         this.topic = cue.topic();
         this.due = due;
         this.binding = cue.binding();
-        this.firstLine = line(title, title.start());
+        this.firstLine = line(first.sentence(), first.sentence().start());
         this.conditions = new ArrayList<>(conditions);
     }
 
@@ -42,37 +45,58 @@ final class ActionDraft {
     /** Adds a sentence that calls for the action. */
     void add(Wording w, Cue cue, List<String> ownConditions) {
         conditions.retainAll(ownConditions);
-        // A heading or a vague sentence gives way to one that says what the action is about.
-        if (title.block().kind() == BlockKind.HEADING || (topic == Topic.OTHER && cue.topic() != Topic.OTHER)) {
-            title = w.sentence();
+        // A vague sentence gives way to one that says what the action is about.
+        boolean vague = topic == Topic.OTHER || topic == Topic.COMMAND;
+        if (vague && cue.topic() != Topic.OTHER && cue.topic() != Topic.COMMAND) {
+            title = w;
             topic = cue.topic();
         }
         if (w.sentence().block().kind() != BlockKind.HEADING) {
             onlyCommands &= cue.topic() == Topic.COMMAND && !w.mentions(SEQUELS);
             commands.addAll(w.code());
         }
-        add(w.sentence());
+        lines.add(Whitespace.fold(w.sentence().text()));
+        lastLine = line(w.sentence(), w.sentence().end() - 1);
     }
 
     /** Adds a sentence that explains it. */
     void add(Sentence sentence) {
-        lines.add(Whitespace.fold(sentence.text()));
-        lastLine = line(sentence, sentence.end() - 1);
+        if (fits(1)) {
+            lines.add(Whitespace.fold(sentence.text()));
+            lastLine = line(sentence, sentence.end() - 1);
+        }
     }
 
-    void addCode(Block code) {
-        List<String> all = code.text().stripIndent().strip().lines().toList();
-        all.stream().limit(MAX_CODE_LINES).forEach(line -> lines.add("  " + line));
-        if (all.size() > MAX_CODE_LINES) {
-            lines.add("  (incomplete: copy lines " + code.firstLine() + "-" + code.lastLine() + " from the notes)");
+    /** Puts the sentence before the first one in front, which that may refer to. */
+    void precede(Sentence sentence) {
+        if (lines.size() == 1) {
+            lines.add(0, Whitespace.fold(sentence.text()));
+            firstLine = line(sentence, sentence.start());
         }
-        all.stream().filter(line -> !line.isBlank()).forEach(commands::add);
-        lastLine = code.lastLine();
+    }
+
+    /** Adds a code block, whole or not at all: half a command must not be copied. */
+    void addCode(Block code) {
+        List<String> all = code.text().stripIndent().lines().filter(line -> !line.isBlank()).toList();
+        if (fits(all.size())) {
+            all.forEach(line -> lines.add("  " + line));
+            commands.addAll(all);
+            lastLine = code.lastLine();
+        }
+    }
+
+    private boolean fits(int more) {
+        cut |= lines.size() + more > MAX_LINES;
+        return !cut;
     }
 
     FoundAction finish() {
-        OperatorAction action = new OperatorAction(topic, due, lines, onlyCommands ? commands : List.of());
-        return new FoundAction(action, title, firstLine, lastLine, conditions, binding);
+        List<String> shown = new ArrayList<>(lines);
+        if (cut) {
+            shown.add("(incomplete: read the whole section in the notes)");
+        }
+        OperatorAction action = new OperatorAction(topic, due, shown, onlyCommands && !cut ? commands : List.of());
+        return new FoundAction(action, title.sentence(), title.focus(), firstLine, lastLine, conditions, binding);
     }
 
     private static int line(Sentence sentence, int position) {

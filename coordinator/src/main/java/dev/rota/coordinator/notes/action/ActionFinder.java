@@ -8,6 +8,7 @@ import dev.rota.coordinator.notes.language.ReleaseRange;
 import dev.rota.coordinator.notes.language.SentenceReader;
 import dev.rota.coordinator.notes.language.VersionHop;
 import dev.rota.coordinator.notes.phrase.Token;
+import dev.rota.coordinator.notes.phrase.Tokenizer;
 import dev.rota.coordinator.notes.text.Block;
 import dev.rota.coordinator.notes.text.BlockKind;
 import dev.rota.coordinator.notes.text.Document;
@@ -20,8 +21,10 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -31,25 +34,30 @@ public final class ActionFinder {
     private static final int MAX_FOUND = 200;
 
     private static final int MAX_CONDITIONS = 8;
-    private static final Set<String> SEQUELS = Lexicon.set("then|afterwards|next|finally");
 
     private final Document document;
     private final VersionHop hop;
+    private final Set<String> names;
     private final SentenceReader sentences;
     private final ClusterFacts facts;
     private final CueReader cues;
     private final Procedure procedure;
     private final Map<String, Wording> headings = new TreeMap<>();
+    private final Set<String> titles = new TreeSet<>();
     private final List<ActionDraft> actions = new ArrayList<>();
     private final List<ActionDraft> advice = new ArrayList<>();
 
-    private Section section = new Section(Genre.UNKNOWN, List.of(), List.of(), Optional.empty(), false);
+    private Section section = Section.NONE;
     private int unit = -1;
     private boolean hasSql;
+    /** Whether no list or code has followed the last paragraph. */
+    private boolean awaited;
     /** The action that further sentences join. */
     private @Nullable ActionDraft open;
     /** The action that the next code block belongs to. */
     private @Nullable ActionDraft illustrated;
+    /** The names in the previous block, if that called for an action. */
+    private Set<String> previous = Set.of();
     /** The sentence that introduces the list being read. */
     private @Nullable Lead lead;
     /** A heading in the imperative, which counts if only code follows it. */
@@ -68,6 +76,7 @@ public final class ActionFinder {
             Document document, VersionHop hop, Set<String> names, SentenceReader sentences, Assumptions assumptions) {
         this.document = document;
         this.hop = hop;
+        this.names = names;
         this.sentences = sentences;
         this.facts = new ClusterFacts(assumptions);
         this.cues = new CueReader(names);
@@ -82,6 +91,7 @@ public final class ActionFinder {
     public List<FoundAction> find(Function<Block, Scope> scopes, Predicate<Block> sql) {
         List<Block> blocks = document.blocks();
         hasSql = blocks.stream().anyMatch(sql);
+        blocks.stream().filter(b -> b.kind() == BlockKind.HEADING).forEach(b -> titles.add(words(b)));
         for (int i = 0; i < blocks.size() && actions.size() < MAX_FOUND; i++) {
             Block block = blocks.get(i);
             Scope scope = scopes.apply(block);
@@ -93,6 +103,9 @@ public final class ActionFinder {
                 continue;
             }
             enter(block);
+            if (block.kind() == BlockKind.LIST_ITEM && titles.contains(words(block))) {
+                continue; // a table of contents
+            }
             if (block.kind() != BlockKind.CODE) {
                 prose(block, scope, i + 1 < blocks.size() && sql.test(blocks.get(i + 1)));
             } else if (!sql.test(block)) {
@@ -103,6 +116,10 @@ public final class ActionFinder {
                 .map(ActionDraft::finish)
                 .sorted(Comparator.comparingInt(FoundAction::firstLine))
                 .toList();
+    }
+
+    private static String words(Block block) {
+        return Tokenizer.of(block.text()).stream().map(Token::word).collect(Collectors.joining(" "));
     }
 
     private void heading(Block block, Scope scope) {
@@ -118,25 +135,38 @@ public final class ActionFinder {
         if (block.unit() == unit) {
             return;
         }
-        List<Condition> conditions = new ArrayList<>();
-        Optional<Due> due = Optional.empty();
-        boolean spared = false;
-        for (String title : block.headings()) {
-            Wording w = headings.get(title);
-            if (w != null) {
-                conditions.addAll(sentences.conditions(w.sentence()));
-                due = Procedure.named(w).isPresent() ? Procedure.named(w) : due;
-                spared |= facts.spare(w.tokens().stream().map(Token::word).toList());
-            }
-        }
-        List<String> subject = Genre.subject(block.headings());
-        if (subject.isEmpty() || !subject.equals(section.subject())) {
-            open = null;
-        }
-        section = new Section(Genre.of(document.source().path(), block.headings()), subject, conditions, due, spared);
+        Section next = section(block.headings());
+        boolean sameSubject = !next.subject().isEmpty() && next.subject().equals(section.subject());
+        boolean announced = lead != null && lead.draft() != null && section.subject().isEmpty() && awaited;
+        open = sameSubject || announced ? open : null;
+        section = next;
         unit = block.unit();
         lead = null;
         illustrated = null;
+        previous = Set.of();
+    }
+
+    private Section section(List<String> path) {
+        List<Wording> above = path.stream()
+                .filter(headings::containsKey)
+                .map(headings::get)
+                .toList();
+        return new Section(
+                Genre.of(document.source().path(), path),
+                Genre.subject(path),
+                above.stream()
+                        .flatMap(w -> sentences.conditions(w.sentence()).stream())
+                        .toList(),
+                above.stream().flatMap(w -> Procedure.named(w).stream()).reduce((outer, inner) -> inner),
+                above.stream()
+                        .map(CueReader::topic)
+                        .filter(topic -> topic != Topic.OTHER && topic != Topic.COMMAND)
+                        .reduce(Topic.OTHER, (outer, inner) -> inner),
+                above.stream()
+                        .anyMatch(w ->
+                                facts.spare(w.tokens().stream().map(Token::word).toList())),
+                above.stream().anyMatch(procedure::stopsOrStarts),
+                above.stream().anyMatch(w -> w.has(Signal.INTERFACE)));
     }
 
     private void code(Block block, Scope scope) {
@@ -145,67 +175,82 @@ public final class ActionFinder {
             cues.read(heading, false)
                     .ifPresent(cue -> illustrated = take(heading, cue, scope, section.conditions(), section.due()));
         }
-        order = null;
-        if (illustrated != null) {
-            illustrated.addCode(block);
+        ActionDraft draft = illustrated == null ? subject() : illustrated;
+        if (draft != null) {
+            draft.addCode(block);
         }
+        order = null;
+        awaited = false;
+    }
+
+    /** The action of a section with a subject, which the rest of the section explains. */
+    private @Nullable ActionDraft subject() {
+        boolean apart = section.subject().isEmpty() || section.genre() == Genre.CHANGELOG || section.spared();
+        return apart ? null : open;
     }
 
     private void prose(Block block, Scope scope, boolean beforeSql) {
         boolean item = block.kind() == BlockKind.LIST_ITEM;
         Lead intro = item ? lead : null;
         List<Wording> all = Sentence.of(block).stream().map(Wording::new).toList();
-        boolean changelog = (section.genre() == Genre.CHANGELOG || (section.genre() == Genre.UNKNOWN && item))
-                && all.stream().noneMatch(w -> w.at(Signal.ALERT) <= 1 && w.has(Signal.ALERT))
-                && (intro == null || (intro.draft() == null && Procedure.named(intro.wording()).isEmpty()));
-        ActionDraft listed = intro == null ? null : intro.draft();
-        if (listed != null) {
-            open = listed;
-        } else if (section.subject().isEmpty() || changelog) {
+        Set<String> named = all.stream().flatMap(w -> w.names().stream()).collect(Collectors.toSet());
+        boolean changelog = isChangelog(all, item, intro);
+        ActionDraft current = intro == null ? null : intro.draft();
+        boolean continues = !item && named.stream().anyMatch(n -> previous.contains(n) && !names.contains(n));
+        if (current != null) {
+            open = current;
+        } else if (!continues && (section.subject().isEmpty() || changelog)) {
             open = null;
         }
-        List<Condition> inherited = new ArrayList<>(section.conditions());
-        inherited.addAll(intro == null ? List.of() : intro.conditions());
-        Optional<Due> time = Optional.ofNullable(intro)
+        List<Condition> inherited = intro == null ? section.conditions() : intro.conditions();
+        List<Condition> conditions = inherited;
+        Optional<Due> listTime = Optional.ofNullable(intro)
                 .flatMap(l -> Procedure.named(l.wording()))
                 .or(section::due);
-        boolean free = intro != null && listed == null && intro.wording().has(Signal.OPTIONAL, Signal.REMEDY);
-        ActionDraft current = listed;
-        List<Condition> conditions = inherited;
-        for (Wording w : all) {
+        Optional<Due> time = listTime;
+        boolean free = intro != null && current == null && intro.wording().has(Signal.OPTIONAL, Signal.REMEDY);
+        boolean automatic = all.stream().anyMatch(w -> w.has(Signal.AUTOMATIC));
+        boolean remedy = false;
+        for (int i = 0; i < all.size(); i++) {
+            Wording w = all.get(i);
             procedure.read(w);
-            boolean sequel = SEQUELS.contains(w.word(0));
+            boolean sequel = w.isSequel();
+            boolean waived = free || (remedy && sequel);
             Optional<Cue> cue = cues.read(w, changelog && !(sequel && current != null))
                     .filter(c -> !isSqlStep(w, c, beforeSql))
-                    .map(c -> free ? c.asAdvice() : c);
-            if (cue.isPresent() || introduces(w)) {
-                conditions = with(sequel ? conditions : inherited, w);
-            }
+                    .map(c -> waived || (automatic && c.topic() == Topic.RENAME) ? c.asAdvice() : c);
+            conditions = with(sequel ? conditions : inherited, w);
+            remedy = w.has(Signal.REMEDY) || (remedy && sequel);
             ActionDraft taken = cue.isPresent() ? take(w, cue.get(), scope, conditions, time) : null;
+            ActionDraft explained = current == null ? subject() : current;
             if (taken != null) {
+                if (current == null && i > 0 && w.refersBack()) {
+                    taken.precede(all.get(i - 1).sentence());
+                }
                 current = taken;
-                time = cue.get().request() ? Procedure.named(w).or(section::due) : time;
-            } else if (current != null && conditions.stream().noneMatch(facts::refute)) {
-                current.add(w.sentence());
+                time = cue.get().request() ? Procedure.named(w).or(() -> listTime) : time;
+            } else if (explained != null && conditions.stream().noneMatch(facts::refute)) {
+                explained.add(w.sentence());
             }
             order = cue.isPresent() ? null : order;
         }
         if (!item && !all.isEmpty()) {
             Wording last = all.get(all.size() - 1);
-            lead = introduces(last) ? new Lead(last, conditions, current) : null;
+            lead = last.introduces() ? new Lead(last, conditions, current) : null;
         }
-        // A short label such as "On Debian:" stands between an instruction and its code.
-        boolean label = all.size() == 1 && all.get(0).tokens().size() <= 8 && open != null && illustrated == open;
-        if (current == null && label && illustrated != null && !changelog) {
-            illustrated.add(all.get(0).sentence());
-        } else {
-            illustrated = current;
-        }
+        awaited = !item;
+        illustrated = current;
+        previous = current == null || item ? Set.of() : named;
     }
 
-    private static boolean introduces(Wording w) {
-        String text = w.sentence().text();
-        return text.endsWith(":") || text.endsWith(":**");
+    /** An entry that is marked as breaking, and a list under an instruction, are instructions wherever they stand. */
+    private boolean isChangelog(List<Wording> block, boolean item, @Nullable Lead intro) {
+        boolean marked = block.stream().anyMatch(w -> w.has(Signal.ALERT) && w.at(Signal.ALERT) <= 1);
+        boolean instructed = intro != null
+                && (intro.draft() != null
+                        || intro.wording().has(Signal.ALERT)
+                        || Procedure.named(intro.wording()).isPresent());
+        return !marked && !instructed && (section.genre() == Genre.CHANGELOG || (section.genre() == Genre.UNKNOWN && item));
     }
 
     private List<Condition> with(List<Condition> inherited, Wording w) {
@@ -218,7 +263,7 @@ public final class ActionFinder {
     /** A sentence that only asks for the note's SQL to be run. */
     private boolean isSqlStep(Wording w, Cue cue, boolean beforeSql) {
         boolean vague = cue.topic() == Topic.OTHER || cue.topic() == Topic.COMMAND;
-        return cue.request() && ((beforeSql && introduces(w)) || (hasSql && vague && w.has(Signal.SCHEMA)));
+        return cue.request() && ((beforeSql && w.introduces()) || (hasSql && vague && w.has(Signal.SCHEMA)));
     }
 
     /** Files a cue, and returns the action that it became a part of, if it is binding. */
@@ -229,7 +274,7 @@ public final class ActionFinder {
         Due due = procedure.due(w, cue, time);
         List<String> texts = conditions.stream().map(Condition::text).distinct().toList();
         if (!binds(w, cue, scope, conditions)) {
-            if (advice.size() < MAX_FOUND && scope != Scope.GUIDE) {
+            if (advice.size() < MAX_FOUND) {
                 ActionDraft draft = new ActionDraft(w, cue.asAdvice(), due, texts);
                 draft.add(w, cue, texts);
                 advice.add(draft);
@@ -237,8 +282,10 @@ public final class ActionFinder {
             return null;
         }
         ActionDraft draft = open;
-        if (draft == null || draft.due() != due) {
-            draft = new ActionDraft(w, cue, due, texts);
+        boolean undated = due == Due.BEFORE && cue.request() && Procedure.named(w).isEmpty();
+        if (draft == null || (draft.due() != due && !(undated && draft.due() == Due.BETWEEN))) {
+            boolean vague = cue.topic() == Topic.OTHER;
+            draft = new ActionDraft(w, vague ? new Cue(section.topic(), true, true) : cue, due, texts);
             actions.add(draft);
             open = draft;
         }
@@ -253,8 +300,10 @@ public final class ActionFinder {
                 && section.genre() != Genre.ASIDE
                 && (!routine || namesRelease(w) || pressing || cue.topic() == Topic.REQUIREMENT)
                 && !section.spared()
+                && !(section.automated() && cue.topic() == Topic.COMMAND)
+                && !(section.programming() && !cue.request() && !w.has(Signal.SETTING) && cue.topic() != Topic.REQUIREMENT)
                 && conditions.stream().noneMatch(facts::refute)
-                && !(cue.topic() == Topic.REMOVAL && facts.spare(w));
+                && (cue.request() || !facts.spare(w));
     }
 
     /** Whether a sentence names a release on the way. */

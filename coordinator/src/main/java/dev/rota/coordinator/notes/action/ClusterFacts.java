@@ -28,7 +28,10 @@ final class ClusterFacts {
             "sql", SQL);
     private static final Map<String, String> EDITIONS =
             Map.of("community", "free", "ce", "free", "pro", "paid", "professional", "paid", "enterprise", "paid");
-    private static final Set<String> NEGATIONS = Lexicon.set("not|no|without|never|other|except|disabled|non|neither");
+    private static final Set<String> NEGATIONS = Lexicon.set("not|no|without|never|disabled|non|neither");
+    private static final Set<String> EXCEPTIONS = Lexicon.set("other|except|but|besides|instead|than");
+    private static final Set<String> FILLERS = Lexicon.set("if|when|unless|you|your|are|re|is|do|not|use|using|used|uses"
+            + "|have|run|running|a|an|the|enabled|configured|behind|reverse|authentication|for|only|with|on");
     private static final Set<String> NO = Lexicon.set("no|false|off|disabled");
     private static final Set<String> YES = Lexicon.set("yes|true|on|enabled");
 
@@ -42,12 +45,12 @@ final class ClusterFacts {
     boolean refute(Condition condition) {
         List<String> words = condition.words();
         if (words.stream().anyMatch(NEGATIONS::contains)) {
-            return !condition.unless() && words.contains("not") && isPlain(words) && switched(words, YES);
+            return !condition.unless() && words.contains("not") && switched(words, YES);
         }
         if (condition.unless()) {
-            return isPlain(words) && switched(words, YES);
+            return switched(words, YES);
         }
-        return otherDatabase(words) || (!words.contains("or") && (otherEdition(words) || switched(words, NO)));
+        return otherDatabase(words) || otherEdition(words) || switched(words, NO);
     }
 
     /** Whether a sentence ends the support of a database, and of nothing else, that the cluster does not use. */
@@ -55,6 +58,7 @@ final class ClusterFacts {
         List<String> words = removal.tokens().stream().map(Token::word).toList();
         return removal.has(Signal.UNSUPPORTED)
                 && !words.contains("and")
+                && !words.contains("only")
                 && removal.tokens().stream().noneMatch(t -> t.comma() || t.stop() || t.is("`"))
                 && Math.abs(removal.at(Signal.PLATFORM) - removal.at(Signal.UNSUPPORTED)) <= 4
                 && otherDatabase(words);
@@ -66,15 +70,10 @@ final class ClusterFacts {
                 && otherDatabase(heading);
     }
 
-    /** "If you do not use LDAP" is about LDAP; "if you have not renewed the LDAP certificate" is not. */
-    private static boolean isPlain(List<String> words) {
-        return words.size() <= 6 && (words.contains("use") || words.contains("using"));
-    }
-
-    private boolean switched(List<String> words, Set<String> position) {
-        return facts.entrySet().stream()
-                .anyMatch(fact -> position.contains(fact.getValue())
-                        && words.containsAll(List.of(fact.getKey().split("_", -1))));
+    /** Whether the words name a fact that has this value, and nothing else: an "image proxy" is not the {@code proxy}. */
+    private boolean switched(List<String> words, Set<String> values) {
+        String key = words.stream().filter(w -> !FILLERS.contains(w)).collect(Collectors.joining("_"));
+        return values.contains(facts.getOrDefault(key, ""));
     }
 
     private boolean otherDatabase(List<String> words) {
@@ -90,6 +89,7 @@ final class ClusterFacts {
                 .map(String::strip)
                 .toList();
         return !named.isEmpty()
+                && words.stream().noneMatch(EXCEPTIONS::contains)
                 && DATABASES.keySet().containsAll(used)
                 && meanings(used, DATABASES).stream().noneMatch(u -> named.stream().anyMatch(n -> same(u, n)));
     }
@@ -101,7 +101,11 @@ final class ClusterFacts {
     private boolean otherEdition(List<String> words) {
         Set<String> named = meanings(words, EDITIONS);
         String used = EDITIONS.get(facts.getOrDefault("edition", ""));
-        return words.contains("edition") && used != null && !named.isEmpty() && !named.contains(used);
+        return words.contains("edition")
+                && words.stream().noneMatch(w -> w.equals("or") || EXCEPTIONS.contains(w))
+                && used != null
+                && !named.isEmpty()
+                && !named.contains(used);
     }
 
     private static Set<String> meanings(List<String> words, Map<String, String> synonyms) {

@@ -14,6 +14,7 @@ final class CueReader {
     private static final Set<String> VERBS = Lexicon.set(Lexicon.VERBS);
     private static final Set<String> READING = Lexicon.set("read|review|see|consult|refer|know|note|notice|monitor"
             + "|aware|able|not|never|stop|start|restart|shut|back|backup|backups");
+    private static final Set<String> BACKUPS = Lexicon.set("backup|backups");
     private static final Set<String> MODALS = Lexicon.set("must|should|to|sure");
     private static final Set<String> INSTALLING = Lexicon.set("upgrade|update|install|deploy");
     private static final Set<String> RELEASE = Lexicon.set("the|a|to|from|new|latest|this|your|all|each|every|one|other"
@@ -48,10 +49,12 @@ final class CueReader {
         boolean ordered = verb.isPresent() && !installsProduct(w, verb.getAsInt());
         boolean obliged = w.has(Signal.OBLIGATION) && demandsChange(w, w.at(Signal.OBLIGATION));
         boolean needed = w.has(Signal.BREAKAGE)
-                || (w.has(Signal.NECESSITY) && !(w.has(Signal.OBLIGATION) && !obliged) && !w.mentions("not"));
+                || (w.has(Signal.NECESSITY) && !(w.has(Signal.OBLIGATION) && !obliged) && !denied(w, Signal.NECESSITY));
         boolean offered = w.has(Signal.OPTIONAL) && w.mentions(VERBS) && (!changelog || w.has(Signal.REINDEX));
         int start = Math.min(verb.orElse(w.tokens().size()), Math.min(w.at(Signal.OBLIGATION), w.at(Signal.NECESSITY)));
-        if (w.has(Signal.POINTER) || (w.has(Signal.NEEDLESS) && w.at(Signal.NEEDLESS) <= start + 4 && !ordered)) {
+        boolean needless = (w.has(Signal.NEEDLESS) && w.at(Signal.NEEDLESS) <= start + 4)
+                || (w.has(Signal.AUTOMATIC) && !obliged);
+        if (w.has(Signal.POINTER) || asksForBackup(w) || (needless && !ordered)) {
             return Optional.empty();
         }
         boolean timed = w.has(Signal.BEFORE, Signal.AFTER, Signal.BETWEEN);
@@ -62,11 +65,19 @@ final class CueReader {
         if (!direct && !indirect) {
             return offered ? Optional.of(new Cue(topic(w), true, false)) : Optional.empty();
         }
-        boolean free = w.at(Signal.OPTIONAL) <= start + 1
+        boolean free = (w.has(Signal.OPTIONAL) && w.at(Signal.OPTIONAL) <= start + 1)
                 || w.word(w.tokens().size() - 1).equals("optional")
                 || w.has(Signal.REMEDY);
         boolean feature = changelog && w.word(0).equals("to") && PURPOSES.contains(w.word(1));
         return Optional.of(new Cue(topic(w), true, !free && !feature));
+    }
+
+    /** Whether the sentence asks for a backup, which Rota makes, and for nothing else. */
+    private static boolean asksForBackup(Wording w) {
+        return w.mentions(BACKUPS)
+                && !w.has(Signal.SETTING, Signal.PROGRAM)
+                && !w.mentions("`")
+                && w.tokens().stream().allMatch(t -> !VERBS.contains(t.word()) || t.is("create") || t.is("upgrade"));
     }
 
     /** Whether an imperative in a changelog speaks to the reader, unlike the subject of a commit. */
@@ -113,7 +124,8 @@ final class CueReader {
         return true;
     }
 
-    private static Topic topic(Wording w) {
+    /** What a request or a heading is about. */
+    static Topic topic(Wording w) {
         if (w.has(Signal.REINDEX)) {
             return Topic.REINDEX;
         }
@@ -126,7 +138,8 @@ final class CueReader {
         if (w.has(Signal.SETTING) || w.namesConfigurationFile()) {
             return Topic.CONFIGURATION;
         }
-        return w.mentions(RUNNING) ? Topic.COMMAND : Topic.OTHER;
+        boolean shown = w.mentions("`") || w.introduces() || w.has(Signal.PROGRAM);
+        return shown && w.mentions(RUNNING) ? Topic.COMMAND : Topic.OTHER;
     }
 
     private static Optional<Cue> change(Wording w, boolean changelog) {
@@ -138,13 +151,14 @@ final class CueReader {
             return Optional.of(new Cue(Topic.REQUIREMENT, false, binding));
         }
         boolean configured = w.has(Signal.SETTING) || w.namesConfigurationFile();
-        boolean named = w.mentions("`");
+        boolean named = w.code().stream().anyMatch(name -> !name.contains(" "));
         boolean operated = configured || named || w.has(Signal.BACKEND, Signal.PROGRAM, Signal.PLATFORM, Signal.FEATURE);
         boolean programmed = w.has(Signal.INTERFACE) || w.has(Signal.SCHEMA);
         if (w.has(Signal.UNSUPPORTED) || (w.has(Signal.REMOVED) && operated && !denied(w, Signal.REMOVED))) {
             boolean ended = w.has(Signal.UNSUPPORTED) && endsPlatform(w);
             boolean vital = ended || near(w, Signal.REMOVED, Signal.BACKEND) || near(w, Signal.REMOVED, Signal.PROGRAM);
-            return report(Topic.REMOVAL, binding && (vital || (!changelog && !programmed)), !changelog || configured);
+            Topic topic = ended && w.hasNumber() ? Topic.REQUIREMENT : Topic.REMOVAL;
+            return report(topic, binding && (vital || (!changelog && !programmed)), !changelog || configured);
         }
         if (w.has(Signal.RENAMED) && operated && !denied(w, Signal.RENAMED)) {
             boolean vital = near(w, Signal.RENAMED, Signal.PROGRAM);

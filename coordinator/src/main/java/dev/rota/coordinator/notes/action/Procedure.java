@@ -31,16 +31,18 @@ final class Procedure {
             reached = Due.BEFORE;
         }
         boolean step = block.kind() == BlockKind.LIST_ITEM || block.kind() == BlockKind.HEADING;
+        if (step && stopsOrStarts(w)) {
+            boolean stops = STOP.contains(w.word(w.head()));
+            section = stops ? headings : section;
+            reached = stops ? Due.BETWEEN : begun() ? Due.AFTER : reached;
+        }
+    }
+
+    /** Whether a sentence or heading tells the reader to stop or to start the product, which Rota does. */
+    boolean stopsOrStarts(Wording w) {
         int head = w.head();
-        if (!step || !namesProduct(w, head)) {
-            return;
-        }
-        if (STOP.contains(w.word(head))) {
-            reached = Due.BETWEEN;
-            section = headings;
-        } else if (reached == Due.BETWEEN && w.word(head).equals("start") && !w.word(head + 1).equals("from")) {
-            reached = Due.AFTER;
-        }
+        boolean starts = w.word(head).equals("start") && !w.word(head + 1).equals("from");
+        return (starts || STOP.contains(w.word(head))) && namesProduct(w, head);
     }
 
     private boolean namesProduct(Wording w, int verb) {
@@ -65,7 +67,9 @@ final class Procedure {
         if (w.has(Signal.BETWEEN)) {
             return Optional.of(Due.BETWEEN);
         }
-        return w.has(Signal.AFTER) ? Optional.of(Due.AFTER) : Optional.empty();
+        boolean after = (w.has(Signal.AFTER) && !w.has(Signal.PLATFORM_UPGRADE))
+                || w.word(w.tokens().size() - 1).equals("afterwards");
+        return after ? Optional.of(Due.AFTER) : Optional.empty();
     }
 
     /**

@@ -23,7 +23,7 @@ enum Signal {
             "must be `",
             "need|needs `",
             "require|requires|need|needs ..4 migration|reindex*|rebuild|conversion|upgrading|updating",
-            "require|requires ..12 privilege|privileges|permission|permissions",
+            "require|requires ..15 privilege|privileges|permission|permissions",
             "migration|reindex*|rebuild|conversion ..3 required|needed|necessary",
             "is|are now required|mandatory"),
     /** Without an action, the product does not start or work. */
@@ -50,7 +50,10 @@ enum Signal {
             "is|are now? unsupported"),
     REMOVED(
             "is|are|was|were|been|being ..2 removed|dropped|retired|discontinued|gone",
-            "removed|removes|dropped|drops|remove|drop|removal"),
+            "we|release|version ..2 removed|removes|dropped|drops",
+            "removal of"),
+    /** A removal only at the start of a sentence: "Removed the X". */
+    REMOVE("removed|removes|dropped|drops|remove|drop"),
     RENAMED(
             "renamed|renames|rename",
             "now called|named",
@@ -72,22 +75,21 @@ enum Signal {
             "you ..1 can|could",
             "you may|might ..1 want|wish|like|prefer|choose",
             "if ..2 want|wish|prefer|like"),
-    /** There is nothing to do, or the product does it. */
+    /** There is nothing to do. */
     NEEDLESS(
             "no|not|never ..1 need|needed|required|necessary|require|requires",
             "not have to",
             "no ..3 action|actions|intervention|step|steps|change|changes|migration ..3 required|needed|necessary",
             "no longer ..1 need*|require*|necessary|have|has",
-            "automatic|automatically",
-            "upgrade|migration script|scripts|tool will",
             "new|fresh installs|installations|deployments|customers"),
+    AUTOMATIC("automatic|automatically", "upgrade|migration script|scripts|tool will"),
     FUTURE(
             "will|to ..1 be ..1 removed|dropped|retired|discontinued|deprecated|required",
             "future|upcoming|next ..1 release|releases|version|versions",
             "in the future",
             "is|are targeted|planned|scheduled"),
     /** It applies only after something went wrong. */
-    REMEDY("if|when ..3 encounter|see|get|hit|experience|downgrade|downgrading", "in case of", "roll back"),
+    REMEDY("if|when ..3 encounter|see|get|hit|experience|downgrade|downgrades|downgrading", "in case of", "roll back"),
     /** It points to another part of the note. */
     POINTER("explained|described|documented|detailed|listed|shown above|below|later"),
     /** A block that announces a break among ordinary changelog entries. */
@@ -99,12 +101,17 @@ enum Signal {
             "in advance"),
     BETWEEN("while ..3 stopped|down|offline|upgrading", "during ..1 upgrade", "after ..1 stopping"),
     AFTER(
-            "after|once|following ..5 upgrad*|updat*",
+            "after ..3 upgrade|upgrading",
+            "after|once ..5 upgraded",
+            "following|once the upgrade",
+            "after the update",
+            "after|once ..1 updating|update|upgrade to",
             "after ..2 start|starting|restart|restarting",
             "when ..4 upgrade ..2 complete*|finished|done",
             "once|after|when all|every ..3 run|runs|running",
-            "post upgrade",
-            "afterwards"),
+            "post upgrade"),
+    /** The upgrade that it speaks of is not the product's. */
+    PLATFORM_UPGRADE("after ..2 upgrade|upgrading ..1 " + Lexicon.PLATFORMS),
 
     PLATFORM(Lexicon.PLATFORMS),
     BACKEND("backend|backends|driver|drivers|engine|engines|adapter|adapters|storage", "back end|ends"),

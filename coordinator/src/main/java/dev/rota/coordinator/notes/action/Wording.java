@@ -22,8 +22,13 @@ final class Wording {
     private static final Set<String> OPENERS = Lexicon.set(
             "if|when|unless|before|after|once|prior|to|for|on|in|with|while|during|otherwise|as|since|because|start");
 
+    /** Imperatives that lead up to a change: "Open the file and remove X". */
+    private static final Set<String> PREPARING = Lexicon.set("check|review|find|locate|look|search|go|stop|download");
+
     private static final Set<String> FINITE = Lexicon.set("is|are|was|were|has|have|will|can|now|of|no|does|fails");
     private static final Set<String> OBJECTS = Lexicon.set("the|a|an|your|all|any|each|every|it|them|this|these|that|`");
+    private static final Set<String> SEQUELS = Lexicon.set("then|afterwards|next|finally");
+    private static final Set<String> PRONOUNS = Lexicon.set("this|these|those|it|its|they|them|such");
     private static final List<String> FILE_TYPES =
             List.of(".yml", ".yaml", ".conf", ".cfg", ".toml", ".ini", ".json", ".env", ".properties", ".xml");
 
@@ -35,6 +40,13 @@ final class Wording {
         this.sentence = sentence;
         this.tokens = Tokenizer.of(sentence);
         BOOK.in(tokens).forEach(hit -> signals.putIfAbsent(Signal.valueOf(hit.entry().rule()), hit.from()));
+        if (mentions("not") || mentions("no") || mentions("manually")) {
+            signals.remove(Signal.AUTOMATIC);
+        }
+        int verb = at(Signal.REMOVE);
+        if (has(Signal.REMOVE) && (verb == head() || tokens.get(verb).stop())) {
+            signals.merge(Signal.REMOVED, verb, Math::min);
+        }
     }
 
     private static PhraseBook book() {
@@ -94,11 +106,11 @@ final class Wording {
     OptionalInt imperative() {
         int head = head();
         boolean subordinate = OPENERS.contains(word(head));
-        boolean opens = true;
+        boolean opens = !sentence.text().startsWith("import ");
         for (int i = head; i < tokens.size(); i++) {
             Token token = tokens.get(i);
             opens |= token.stop() || token.is("please") || (subordinate && (token.comma() || token.is("then")));
-            opens |= token.is("so") && token.comma();
+            opens |= (token.is("so") && token.comma()) || (PREPARING.contains(word(head)) && word(i - 1).equals("and"));
             if (opens && VERBS.contains(token.word()) && !isNoun(i)) {
                 return OptionalInt.of(i);
             }
@@ -110,7 +122,7 @@ final class Wording {
     /** Tells "Update checks are faster" from "Update the checks". */
     private boolean isNoun(int at) {
         if (at + 1 >= tokens.size() || tokens.get(at + 1).stop() || Set.of("note", "notes").contains(word(at + 1))) {
-            return true;
+            return !word(at).equals("run") && !word(at).equals("execute");
         }
         return !OBJECTS.contains(word(at + 1))
                 && (FINITE.contains(word(at + 1)) || FINITE.contains(word(at + 2)) || FINITE.contains(word(at + 3)));
@@ -128,6 +140,37 @@ final class Wording {
             }
         }
         return spans;
+    }
+
+    /** Its code spans and proper names, in lower case. */
+    List<String> names() {
+        List<String> names = new ArrayList<>(code());
+        tokens.stream()
+                .skip(1)
+                .filter(t -> Character.isUpperCase(sentence.block().text().charAt(t.start())))
+                .forEach(t -> names.add(t.word()));
+        return names;
+    }
+
+    /** Whether it leads up to a list or to code. */
+    boolean introduces() {
+        return sentence.text().endsWith(":") || sentence.text().endsWith(":**");
+    }
+
+    /** Where its request starts in the text of the block, or else the sentence itself. */
+    int focus() {
+        int at = Math.min(imperative().orElse(tokens.size()), Math.min(at(Signal.OBLIGATION), at(Signal.NECESSITY)));
+        return at < tokens.size() ? tokens.get(at).start() : sentence.start();
+    }
+
+    /** Whether it has a pronoun that may stand for something in the previous sentence. */
+    boolean refersBack() {
+        return mentions(PRONOUNS);
+    }
+
+    /** Whether it continues the previous sentence, under the same conditions. */
+    boolean isSequel() {
+        return SEQUELS.contains(word(0)) || (word(0).equals("in") && word(2).equals("case"));
     }
 
     boolean namesConfigurationFile() {

@@ -7,6 +7,7 @@ import dev.rota.coordinator.domain.plan.ManualStep;
 import dev.rota.coordinator.domain.plan.Plan;
 import dev.rota.coordinator.notes.Finding;
 import dev.rota.coordinator.notes.Finding.Timing;
+import dev.rota.coordinator.notes.action.OperatorAction;
 import dev.rota.coordinator.notes.sql.Database;
 import dev.rota.coordinator.notes.sql.Schema;
 import dev.rota.coordinator.notes.sql.SqlBlock;
@@ -18,7 +19,9 @@ import dev.rota.coordinator.plan.mode.SchemaHazards;
 import dev.rota.coordinator.plan.mode.SqlSchedule;
 import dev.rota.coordinator.plan.path.Hop;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
@@ -76,9 +79,15 @@ public final class ManualSteps {
                 .filter(m -> SchemaHazards.mayHold(m.when(), notes.assumed()))
                 .forEach(steps::own);
         layout.manual().forEach((batch, items) -> steps.leftToOperator(items, first + batch));
+        RecipeCommands automated = new RecipeCommands(recipe, hop, batches);
+        List<String> files =
+                notes.findings().stream().map(Finding::file).distinct().toList();
         notes.findings().stream()
                 .filter(f -> !f.optional())
                 .filter(f -> statements || f.kind() != Finding.Kind.DATABASE_CHANGE)
+                .filter(f -> f.action().filter(a -> automated.include(a.commands())).isEmpty())
+                .sorted(Comparator.comparingInt((Finding f) -> files.indexOf(f.file()))
+                        .thenComparingInt(Finding::firstLine))
                 .forEach(steps::take);
         return List.copyOf(steps.steps);
     }
@@ -133,11 +142,8 @@ public final class ManualSteps {
     private void take(Finding f) {
         switch (f.kind()) {
             case DATABASE_CHANGE -> f.sql().filter(notes::concerns).ifPresent(sql -> statements(f, sql));
-            case CONFIGURATION_CHANGE -> step(f, "check the configuration", List.of());
-            case PROXY_CHANGE -> step(f, "check the proxy", List.of());
-            case DNS_CHANGE -> step(f, "check DNS", List.of());
-            case MINIMUM_VERSION -> step(f, "check the requirements", List.of());
-            case ONE_WAY -> step(f, "a rollback needs a backup", List.of());
+            case ACTION -> f.action().ifPresent(action -> action(f, action));
+            case ONE_WAY -> oneWay(f);
             default -> {}
         }
     }
@@ -198,12 +204,34 @@ public final class ManualSteps {
         put(f, beforeBatch, title, lines);
     }
 
-    private void step(Finding f, String what, List<String> lines) {
-        put(f, timed(f), what + ": " + f.quote(), lines);
+    private void action(Finding f, OperatorAction action) {
+        String what =
+                switch (action.topic()) {
+                    case REQUIREMENT -> "check the requirements";
+                    case REMOVAL -> "check what was removed";
+                    case RENAME -> "check what was renamed";
+                    case REINDEX -> "rebuild the index";
+                    case CONFIGURATION -> "check the configuration";
+                    case PROXY -> "check the proxy";
+                    case DNS -> "check DNS";
+                    case COMMAND -> "run a command";
+                    case OTHER -> "follow the notes";
+                };
+        int batch =
+                switch (action.due()) {
+                    case BEFORE -> start;
+                    case BETWEEN -> installed;
+                    case AFTER -> end;
+                };
+        boolean quoted = action.lines().equals(List.of(f.quote()));
+        put(f, batch, what + ": " + f.quote(), quoted ? List.of() : action.lines());
     }
 
-    private int timed(Finding f) {
-        return f.timing().equals(Optional.of(Timing.AFTER)) ? end : start;
+    /** The warning comes first, whenever the change happens. "Fixed an unrecoverable error" is not one. */
+    private void oneWay(Finding f) {
+        if (!f.quote().toLowerCase(Locale.ROOT).startsWith("fix")) {
+            put(f, start, "a rollback needs a backup: " + f.quote(), List.of());
+        }
     }
 
     private void put(Finding f, int beforeBatch, String title, List<String> lines) {
