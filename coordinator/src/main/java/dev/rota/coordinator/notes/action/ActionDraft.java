@@ -15,6 +15,7 @@ final class ActionDraft {
     /** Beyond this, only sentences that call for the action are added. */
     private static final int MAX_LINES = 30;
 
+    private static final int MAX_SUMMARY = 160;
     private static final Set<String> SEQUELS = Lexicon.set("and|also");
 
     private final Due due;
@@ -95,8 +96,22 @@ final class ActionDraft {
         if (cut) {
             shown.add("(incomplete: read the whole section in the notes)");
         }
-        OperatorAction action = new OperatorAction(topic, due, shown, onlyCommands && !cut ? commands : List.of());
+        OperatorAction action = new OperatorAction(topic, due, summary(), shown, onlyCommands && !cut ? commands : List.of());
         return new FoundAction(action, title.sentence(), title.focus(), firstLine, lastLine, conditions, binding);
+    }
+
+    /** The title's sentence; of a long one, the part with the request. */
+    private String summary() {
+        Sentence sentence = title.sentence();
+        String text = Whitespace.fold(sentence.text());
+        if (text.length() > MAX_SUMMARY && title.focus() - sentence.start() > MAX_SUMMARY / 2) {
+            text = "... " + Whitespace.fold(sentence.block().text().substring(title.focus(), sentence.end()));
+        }
+        if (text.length() <= MAX_SUMMARY) {
+            return text;
+        }
+        int space = text.lastIndexOf(' ', MAX_SUMMARY);
+        return text.substring(0, space > MAX_SUMMARY / 4 ? space : MAX_SUMMARY) + " ...";
     }
 
     private static int line(Sentence sentence, int position) {

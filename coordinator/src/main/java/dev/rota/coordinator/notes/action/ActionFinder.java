@@ -193,10 +193,14 @@ public final class ActionFinder {
         boolean item = block.kind() == BlockKind.LIST_ITEM;
         Lead intro = item ? lead : null;
         List<Wording> all = Sentence.of(block).stream().map(Wording::new).toList();
-        Set<String> named = all.stream().flatMap(w -> w.names().stream()).collect(Collectors.toSet());
+        Set<String> named = all.stream()
+                .flatMap(w -> (item ? w.code() : w.names()).stream())
+                .filter(name -> !names.contains(name))
+                .collect(Collectors.toSet());
         boolean changelog = isChangelog(all, item, intro);
         ActionDraft current = intro == null ? null : intro.draft();
-        boolean continues = !item && named.stream().anyMatch(n -> previous.contains(n) && !names.contains(n));
+        boolean continues = named.stream().anyMatch(previous::contains)
+                || (illustrated != null && !all.isEmpty() && all.get(0).isSequel());
         if (current != null) {
             open = current;
         } else if (!continues && (section.subject().isEmpty() || changelog)) {
@@ -240,7 +244,7 @@ public final class ActionFinder {
         }
         awaited = !item;
         illustrated = current;
-        previous = current == null || item ? Set.of() : named;
+        previous = current == null ? Set.of() : named;
     }
 
     /** An entry that is marked as breaking, and a list under an instruction, are instructions wherever they stand. */
@@ -295,7 +299,7 @@ public final class ActionFinder {
 
     private boolean binds(Wording w, Cue cue, Scope scope, List<Condition> conditions) {
         boolean routine = scope == Scope.GUIDE || (scope == Scope.UNDATED && procedure.begun());
-        boolean pressing = w.has(Signal.OBLIGATION, Signal.NECESSITY) && Procedure.named(w).isPresent();
+        boolean pressing = scope == Scope.UNDATED && w.has(Signal.OBLIGATION, Signal.NECESSITY);
         return cue.binding()
                 && section.genre() != Genre.ASIDE
                 && (!routine || namesRelease(w) || pressing || cue.topic() == Topic.REQUIREMENT)

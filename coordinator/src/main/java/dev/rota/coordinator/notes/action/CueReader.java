@@ -12,13 +12,15 @@ import java.util.Set;
 final class CueReader {
     private static final Set<String> FIXES = Lexicon.set("fix|fixed|fixes|resolve|resolved|resolves");
     private static final Set<String> VERBS = Lexicon.set(Lexicon.VERBS);
-    private static final Set<String> READING = Lexicon.set("read|review|see|consult|refer|know|note|notice|monitor"
-            + "|aware|able|not|never|stop|start|restart|shut|back|backup|backups");
+    private static final Set<String> READING = Lexicon.set("read|review|see|consult|refer|know|note|notice|monitor|test|plan"
+            + "|expect|schedule|aware|able|not|never|stop|start|restart|shut|back|backup|backups|stopped|started|restarted|backed|running");
+    private static final Set<String> INSTALLED = Lexicon.set("upgraded|updated|installed|deployed");
     private static final Set<String> BACKUPS = Lexicon.set("backup|backups");
     private static final Set<String> MODALS = Lexicon.set("must|should|to|sure");
     private static final Set<String> INSTALLING = Lexicon.set("upgrade|update|install|deploy");
     private static final Set<String> RELEASE = Lexicon.set("the|a|to|from|new|latest|this|your|all|each|every|one|other"
             + "|remaining|version|release|node|nodes|server|servers|cluster|package|packages|binary|binaries");
+    private static final Set<String> NODES = Lexicon.set("node|nodes|server|servers|cluster|members");
     private static final Set<String> LINKS = Lexicon.set("on|at|in|as|by|first|before|after|and|then|using|with|for");
     private static final Set<String> RUNNING = Lexicon.set("run|rerun|execute|executed|running");
     private static final Set<String> PURPOSES = Lexicon.set("use|enable|try|activate|benefit|take|opt");
@@ -47,11 +49,14 @@ final class CueReader {
     private Optional<Cue> request(Wording w, boolean changelog) {
         OptionalInt verb = w.imperative();
         boolean ordered = verb.isPresent() && !installsProduct(w, verb.getAsInt());
-        boolean obliged = w.has(Signal.OBLIGATION) && demandsChange(w, w.at(Signal.OBLIGATION));
+        boolean obliged = (w.has(Signal.OBLIGATION) && demandsChange(w, w.at(Signal.OBLIGATION))) || reminds(w, changelog);
         boolean needed = w.has(Signal.BREAKAGE)
-                || (w.has(Signal.NECESSITY) && !(w.has(Signal.OBLIGATION) && !obliged) && !denied(w, Signal.NECESSITY));
+                || (w.has(Signal.NECESSITY)
+                        && (obliged || !w.has(Signal.OBLIGATION))
+                        && !denied(w, Signal.NECESSITY)
+                        && demandsChange(w, w.at(Signal.NECESSITY)));
         boolean offered = w.has(Signal.OPTIONAL) && w.mentions(VERBS) && (!changelog || w.has(Signal.REINDEX));
-        int start = Math.min(verb.orElse(w.tokens().size()), Math.min(w.at(Signal.OBLIGATION), w.at(Signal.NECESSITY)));
+        int start = w.request();
         boolean needless = (w.has(Signal.NEEDLESS) && w.at(Signal.NEEDLESS) <= start + 4)
                 || (w.has(Signal.AUTOMATIC) && !obliged);
         if (w.has(Signal.POINTER) || asksForBackup(w) || (needless && !ordered)) {
@@ -70,6 +75,12 @@ final class CueReader {
                 || w.has(Signal.REMEDY);
         boolean feature = changelog && w.word(0).equals("to") && PURPOSES.contains(w.word(1));
         return Optional.of(new Cue(topic(w), true, !free && !feature));
+    }
+
+    private boolean reminds(Wording w, boolean changelog) {
+        int at = w.at(Signal.REMINDER);
+        boolean purpose = w.word(at - 1).equals("to");
+        return w.has(Signal.REMINDER) && !purpose && (!changelog || addressed(w, at)) && demandsChange(w, at);
     }
 
     /** Whether the sentence asks for a backup, which Rota makes, and for nothing else. */
@@ -96,6 +107,10 @@ final class CueReader {
                 for (int verb = i + 1; verb <= i + 3; verb++) {
                     if (VERBS.contains(w.word(verb))) {
                         return !installsProduct(w, verb);
+                    }
+                    if (INSTALLED.contains(w.word(verb))) {
+                        String subject = w.word(w.word(i).equals("to") ? i - 2 : i - 1);
+                        return !NODES.contains(subject) && !names.contains(subject);
                     }
                     if (READING.contains(w.word(verb))) {
                         return false;
@@ -166,8 +181,9 @@ final class CueReader {
             boolean due = !changelog && !programmed && identified && !w.has(Signal.DEPRECATED);
             return report(Topic.RENAME, vital || due, configured);
         }
-        if (w.has(Signal.CHANGED) && w.has(Signal.PROXY)) {
-            return report(Topic.PROXY, !changelog, false);
+        if (w.has(Signal.CHANGED) && (configured || w.has(Signal.PROXY))) {
+            boolean due = !changelog && !programmed && !w.mentions("default") && !w.mentions("not") && !w.mentions("no");
+            return report(w.has(Signal.PROXY) ? Topic.PROXY : Topic.CONFIGURATION, due, !changelog);
         }
         return report(Topic.CONFIGURATION, false, w.has(Signal.DEPRECATED) && configured);
     }

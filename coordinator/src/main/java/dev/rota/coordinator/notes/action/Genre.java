@@ -18,7 +18,7 @@ enum Genre {
     private static final Set<String> ASIDES = Lexicon.set("faq|faqs|troubleshooting|optional|example|examples"
             + "|downgrade|downgrading|rollback|testing|tests|documentation|docs|development|contributors");
     private static final Set<String> URGENT = Lexicon.set("breaking|incompatible|incompatibilities|compatibility"
-            + "|important|action|actions|required|requirements|prerequisites|removed|removals");
+            + "|important|needed|required|requirements|prerequisites|removed|removals");
     private static final Set<String> UPGRADE = Lexicon.set("upgrade|upgrades|upgrading|migration|migrations|migrating");
     private static final Set<String> NEWS =
             Lexicon.set("fixes|fixed|bugfixes|features|improvements|enhancements|highlights|added|changelog");
@@ -26,7 +26,7 @@ enum Genre {
     /** A heading of only these words says nothing about the subject of its section. */
     private static final Set<String> GENERIC = Lexicon.set("change|release|releases|note|notes|system|configuration"
             + "|options|steps|instructions|procedure|guide|other|and|to|for|the|of|before|after|you|pre|post|new|what"
-            + "|deprecations|deprecated|warning|manual|miscellaneous|version|backward|backwards|security");
+            + "|action|actions|deprecations|deprecated|warning|manual|miscellaneous|version|backward|backwards|security");
 
     /** The innermost heading that tells decides, and the file's name counts as the outermost. */
     static Genre of(String path, List<String> headings) {

@@ -5,10 +5,11 @@ import java.util.List;
 /**
  * Something that a note asks an operator to do.
  *
+ * @param summary one line
  * @param lines the sentences and code of the note that describe it
  * @param commands the commands to run, if the action consists of nothing else
  */
-public record OperatorAction(Topic topic, Due due, List<String> lines, List<String> commands) {
+public record OperatorAction(Topic topic, Due due, String summary, List<String> lines, List<String> commands) {
     /** Copies the lists. */
     public OperatorAction {
         lines = List.copyOf(lines);

@@ -62,7 +62,8 @@ final class Procedure {
     /** The time that a sentence or heading names. */
     static Optional<Due> named(Wording w) {
         if (w.has(Signal.BEFORE)) {
-            return Optional.of(w.has(Signal.AFTER, Signal.BETWEEN) ? Due.BETWEEN : Due.BEFORE);
+            boolean between = w.has(Signal.BEFORE_START) && w.has(Signal.AFTER, Signal.BETWEEN);
+            return Optional.of(between ? Due.BETWEEN : Due.BEFORE);
         }
         if (w.has(Signal.BETWEEN)) {
             return Optional.of(Due.BETWEEN);

@@ -7,14 +7,13 @@ enum Signal {
     /** The operator is told that something is necessary. */
     OBLIGATION(
             Lexicon.OPERATOR + " ..9 must|should",
-            Lexicon.OPERATOR + " ..9 need|needs|have|has|required|expected to",
+            Lexicon.OPERATOR + " ..9 need|needs|have|has|required|requested|asked|expected to",
             "you will|ll need",
             "it is ..1 necessary|required|mandatory|essential to",
             "action|intervention|step|steps ..1 required|needed|necessary",
-            "require|requires ..3 intervention|manual|manually|administrators|admins|operators|you",
-            "make|be sure",
-            "remember to",
-            "not forget"),
+            "require|requires ..3 intervention|manual|manually|administrators|admins|operators|you"),
+    /** An imperative whose own verb changes nothing. */
+    REMINDER("make|be sure", "remember to", "not forget"),
     /** Something is necessary, and the sentence does not say who does it. */
     NECESSITY(
             "must|should ..2 be ..2 " + Lexicon.DONE,
@@ -61,7 +60,7 @@ enum Signal {
             "is|are|was|were|been ..3 replaced|superseded by|with",
             "is|are|was|were|been|has|have ..1 moved to|from|into"),
     DEPRECATED("deprecated|deprecates|deprecate|deprecation"),
-    CHANGED("configuration|config|format|syntax|path|location ..3 changed"),
+    CHANGED("configuration|config|settings|format|syntax|path|location ..3 changed"),
     REINDEX(
             "reindex*",
             "re index*",
@@ -82,7 +81,7 @@ enum Signal {
             "no ..3 action|actions|intervention|step|steps|change|changes|migration ..3 required|needed|necessary",
             "no longer ..1 need*|require*|necessary|have|has",
             "new|fresh installs|installations|deployments|customers"),
-    AUTOMATIC("automatic|automatically", "upgrade|migration script|scripts|tool will"),
+    AUTOMATIC("automatic|automatically", "upgrade|migration script|scripts|tool will", "converts|migrates"),
     FUTURE(
             "will|to ..1 be ..1 removed|dropped|retired|discontinued|deprecated|required",
             "future|upcoming|next ..1 release|releases|version|versions",
@@ -99,6 +98,7 @@ enum Signal {
             "before|prior ..4 upgrad*|updat*|start|starting|restart|restarting|install*|deploy*",
             "pre upgrade",
             "in advance"),
+    BEFORE_START("before|prior ..2 start|starting"),
     BETWEEN("while ..3 stopped|down|offline|upgrading", "during ..1 upgrade", "after ..1 stopping"),
     AFTER(
             "after ..3 upgrade|upgrading",

@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.OptionalInt;
 import java.util.Set;
+import java.util.stream.IntStream;
 
 /** The words, signals and mood of one sentence. */
 final class Wording {
@@ -23,7 +24,7 @@ final class Wording {
             "if|when|unless|before|after|once|prior|to|for|on|in|with|while|during|otherwise|as|since|because|start");
 
     /** Imperatives that lead up to a change: "Open the file and remove X". */
-    private static final Set<String> PREPARING = Lexicon.set("check|review|find|locate|look|search|go|stop|download");
+    private static final Set<String> PREPARING = Lexicon.set("check|review|find|locate|look|search|go|use|stop|download");
 
     private static final Set<String> FINITE = Lexicon.set("is|are|was|were|has|have|will|can|now|of|no|does|fails");
     private static final Set<String> OBJECTS = Lexicon.set("the|a|an|your|all|any|each|every|it|them|this|these|that|`");
@@ -106,11 +107,13 @@ final class Wording {
     OptionalInt imperative() {
         int head = head();
         boolean subordinate = OPENERS.contains(word(head));
+        boolean prepared = false;
         boolean opens = !sentence.text().startsWith("import ");
         for (int i = head; i < tokens.size(); i++) {
             Token token = tokens.get(i);
             opens |= token.stop() || token.is("please") || (subordinate && (token.comma() || token.is("then")));
-            opens |= (token.is("so") && token.comma()) || (PREPARING.contains(word(head)) && word(i - 1).equals("and"));
+            opens |= (token.is("so") && token.comma()) || (prepared && Set.of("and", "or").contains(word(i - 1)));
+            prepared |= opens && PREPARING.contains(token.word());
             if (opens && VERBS.contains(token.word()) && !isNoun(i)) {
                 return OptionalInt.of(i);
             }
@@ -157,10 +160,15 @@ final class Wording {
         return sentence.text().endsWith(":") || sentence.text().endsWith(":**");
     }
 
+    /** The token at which its request starts; behind the last token if it has none. */
+    int request() {
+        return IntStream.of(at(Signal.OBLIGATION), at(Signal.REMINDER), at(Signal.NECESSITY))
+                .reduce(imperative().orElse(tokens.size()), Math::min);
+    }
+
     /** Where its request starts in the text of the block, or else the sentence itself. */
     int focus() {
-        int at = Math.min(imperative().orElse(tokens.size()), Math.min(at(Signal.OBLIGATION), at(Signal.NECESSITY)));
-        return at < tokens.size() ? tokens.get(at).start() : sentence.start();
+        return request() < tokens.size() ? tokens.get(request()).start() : sentence.start();
     }
 
     /** Whether it has a pronoun that may stand for something in the previous sentence. */

@@ -223,8 +223,8 @@ public final class ManualSteps {
                     case BETWEEN -> installed;
                     case AFTER -> end;
                 };
-        boolean quoted = action.lines().equals(List.of(f.quote()));
-        put(f, batch, what + ": " + f.quote(), quoted ? List.of() : action.lines());
+        boolean quoted = action.lines().equals(List.of(action.summary()));
+        put(f, batch, what + ": " + action.summary(), quoted ? List.of() : action.lines());
     }
 
     /** The warning comes first, whenever the change happens. "Fixed an unrecoverable error" is not one. */

@@ -60,6 +60,7 @@ class ManualStepsTest {
             After the upgrade, shop will refuse to start without a `region`.    | before 3 follow the notes
             Administrators need to grant the role `packer` to their staff.      | before 3 follow the notes
             Keys are not converted automatically and must be regenerated.       | before 3 follow the notes
+            Disable imports before upgrading, and enable them after the upgrade. | before 3 follow the notes
             Open port 7443 in the firewall.                                     | before 3 check DNS
             Java 11 is no longer supported.                                     | before 3 check the requirements
             """)
@@ -79,6 +80,8 @@ class ManualStepsTest {
                 "Staff can add or remove files in the gallery.",
                 "You must read the announcement.",
                 "Upgrade the nodes one by one.",
+                "All nodes must be upgraded.",
+                "If you use LDAP, all nodes have to be stopped.",
                 "Create a backup before you upgrade.",
                 "If you encounter a timeout, run `shopctl retry`.",
                 "The `/v1/carts` endpoint has been removed.",
@@ -98,6 +101,7 @@ class ManualStepsTest {
                 "Update the nginx example",
                 "Rename `total` to `sum` for clarity",
                 "Remove dead code from the start script",
+                "Make sure that carts are saved",
                 "Run the tests on Debian 13",
                 "Python 3.14 removed support for the old parser",
                 "Fix a crash when the index must be rebuilt",
@@ -162,6 +166,16 @@ class ManualStepsTest {
                         "Then add this to the configuration:",
                         "  payment:",
                         "    key_file: /etc/shop/key");
+    }
+
+    @Test
+    void theTitleOfALongSentenceIsItsRequest() {
+        String sentence = "If you keep " + "very ".repeat(40) + "old carts, set `cart_dir` in shop.yml.";
+
+        assertThat(notes(sentence).plan().evidence().manual()).singleElement().satisfies(step -> {
+            assertThat(step.title()).startsWith("check the configuration: ... set `cart_dir` in shop.yml.");
+            assertThat(step.lines()).containsExactly(sentence);
+        });
     }
 
     @Test
