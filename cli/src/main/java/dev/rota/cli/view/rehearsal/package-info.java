@@ -1,0 +1,5 @@
+/** Renders rehearsals. */
+@NullMarked
+package dev.rota.cli.view.rehearsal;
+
+import org.jspecify.annotations.NullMarked;

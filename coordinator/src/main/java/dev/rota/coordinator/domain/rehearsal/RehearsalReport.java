@@ -1,0 +1,102 @@
+package dev.rota.coordinator.domain.rehearsal;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Locale;
+import java.util.stream.IntStream;
+
+/**
+ * How a rehearsal ended.
+ *
+ * @param code the cause, unless it passed
+ * @param restored a fresh backup was restored
+ * @param hops those that were begun
+ * @param leftOut what the agent did not copy or try
+ */
+public record RehearsalReport(
+        Outcome outcome,
+        String code,
+        String message,
+        String failedStage,
+        String outputTail,
+        boolean restored,
+        Duration backup,
+        Duration restore,
+        List<HopResult> hops,
+        List<String> leftOut,
+        Instant at) {
+    /** Copies the lists. */
+    public RehearsalReport {
+        hops = List.copyOf(hops);
+        leftOut = List.copyOf(leftOut);
+    }
+
+    /** Only {@link #PASSED} and {@link #FAILED} say something about the upgrade. */
+    public enum Outcome {
+        PASSED,
+        FAILED,
+        REFUSED,
+        INTERRUPTED;
+
+        public String label() {
+            return name().toLowerCase(Locale.ROOT);
+        }
+    }
+
+    /**
+     * What happened in one hop.
+     *
+     * @param changes meaningful only if the schema was compared; those that break old nodes first
+     */
+    public record HopResult(
+            boolean migrated,
+            boolean started,
+            boolean verified,
+            Duration migration,
+            Duration start,
+            boolean schemaCompared,
+            List<SchemaChange> changes,
+            int changesOmitted) {
+        /** Copies the list. */
+        public HopResult {
+            changes = List.copyOf(changes);
+        }
+    }
+
+    /** A difference between the schemas before and after a hop. */
+    public record SchemaChange(String store, String object, String change, boolean breaksOldNodes) {}
+
+    /** The report of a rehearsal that ended without a result from its agent. */
+    public static RehearsalReport interrupted(String code, String message, Instant at) {
+        return new RehearsalReport(
+                Outcome.INTERRUPTED,
+                code,
+                message,
+                "",
+                "",
+                false,
+                Duration.ZERO,
+                Duration.ZERO,
+                List.of(),
+                List.of(),
+                at);
+    }
+
+    /** Whether the hop with this index ran to its end. */
+    public boolean passed(int hop) {
+        return outcome == Outcome.PASSED || (outcome == Outcome.FAILED && hop < firstSuspect());
+    }
+
+    /** Whether the failure may concern the hop with this index. One before the first hop concerns all. */
+    public boolean failed(int hop) {
+        return outcome == Outcome.FAILED && hop >= firstSuspect() && (hop < hops.size() || hops.isEmpty() || !restored);
+    }
+
+    private int firstSuspect() {
+        return IntStream.range(0, hops.size())
+                .filter(i -> !hops.get(i).verified())
+                .findFirst()
+                .orElse(Math.max(0, hops.size() - 1));
+    }
+}

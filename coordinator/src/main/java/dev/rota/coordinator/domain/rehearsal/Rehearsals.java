@@ -1,0 +1,130 @@
+package dev.rota.coordinator.domain.rehearsal;
+
+import dev.rota.contract.Version;
+import dev.rota.coordinator.domain.plan.Plan;
+import dev.rota.coordinator.domain.plan.PlannedHop;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.function.Predicate;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.pcollections.TreePMap;
+
+/**
+ * The retained rehearsals of all clusters. Immutable.
+ *
+ * @param all by id
+ */
+public record Rehearsals(SortedMap<String, Rehearsal> all) {
+    public static final Rehearsals NONE = new Rehearsals(TreePMap.empty());
+
+    public static final int MAX_PER_CLUSTER = 20;
+
+    public Optional<Rehearsal> find(String id) {
+        return Optional.ofNullable(all.get(id));
+    }
+
+    /** Those of a cluster, newest first. */
+    public List<Rehearsal> of(String cluster) {
+        return all.values().stream()
+                .filter(r -> r.cluster().equals(cluster))
+                .sorted(Comparator.comparingLong(Rehearsal::sequence).reversed())
+                .toList();
+    }
+
+    /** A cluster has at most one. */
+    public Optional<Rehearsal> running(String cluster) {
+        return of(cluster).stream().filter(Rehearsal::running).findFirst();
+    }
+
+    public long nextSequence() {
+        return all.values().stream().mapToLong(Rehearsal::sequence).max().orElse(0) + 1;
+    }
+
+    /** The trials of a plan's hop with the plan's recipe, newest first. */
+    public List<HopTrial> trials(Plan plan, PlannedHop hop) {
+        return trials(plan.cluster(), hop.from(), hop.to(), hop.artifact().sha256())
+                .filter(t -> t.rehearsal().recipeDigest().equals(plan.recipeDigest()))
+                .toList();
+    }
+
+    /** The newest of {@link #trials(Plan, PlannedHop)} that passed or failed. */
+    public Optional<HopTrial> verdict(Plan plan, PlannedHop hop) {
+        return verdict(trials(plan, hop).stream());
+    }
+
+    /**
+     * The trial that found schema changes which break old nodes, unless a later one found none. Such a change comes from the release
+     * and the data, so it outlasts a change of the recipe.
+     */
+    public Optional<HopTrial> hazard(String cluster, Version from, Version to, String artifactSha256) {
+        return trials(cluster, from, to, artifactSha256)
+                .filter(HopTrial::decidesSchema)
+                .findFirst()
+                .filter(t -> !t.breakingChanges().isEmpty());
+    }
+
+    private Stream<HopTrial> trials(String cluster, Version from, Version to, String artifactSha256) {
+        return of(cluster).stream()
+                .flatMap(Rehearsals::trials)
+                .filter(t -> t.hop().from().equals(from)
+                        && t.hop().to().equals(to)
+                        && t.hop().artifactSha256().equals(artifactSha256));
+    }
+
+    private static Stream<HopTrial> trials(Rehearsal rehearsal) {
+        return IntStream.range(0, rehearsal.hops().size()).mapToObj(i -> new HopTrial(rehearsal, i));
+    }
+
+    private static Optional<HopTrial> verdict(Stream<HopTrial> newestFirst) {
+        return newestFirst.filter(t -> t.passed() || t.failed()).findFirst();
+    }
+
+    /** Adds or replaces a rehearsal. A cluster with too many loses the oldest of those that matter least. */
+    public Rehearsals with(Rehearsal rehearsal) {
+        TreePMap<String, Rehearsal> more = TreePMap.fromSortedMap(all).plus(rehearsal.id(), rehearsal);
+        Rehearsals added = new Rehearsals(more);
+        List<Rehearsal> own = added.of(rehearsal.cluster());
+        if (own.size() <= MAX_PER_CLUSTER) {
+            return added;
+        }
+        Rehearsal dropped = own.stream()
+                .skip(1)
+                .min(Comparator.comparingInt(added::weight).thenComparingLong(Rehearsal::sequence))
+                .orElseThrow();
+        return new Rehearsals(more.minus(dropped.id()));
+    }
+
+    /** Without those of other clusters. */
+    public Rehearsals retaining(Predicate<String> cluster) {
+        return new Rehearsals(TreePMap.fromSortedMap(all)
+                .minusAll(all.values().stream()
+                        .filter(r -> !cluster.test(r.cluster()))
+                        .map(Rehearsal::id)
+                        .toList()));
+    }
+
+    /** 2 if it restricts plans, 1 if it has the verdict on a hop, else 0. */
+    private int weight(Rehearsal rehearsal) {
+        return trials(rehearsal).mapToInt(this::weight).max().orElse(0);
+    }
+
+    private int weight(HopTrial trial) {
+        Rehearsal own = trial.rehearsal();
+        Rehearsal.Hop hop = trial.hop();
+        Predicate<HopTrial> same = t -> t.rehearsal().id().equals(own.id());
+        boolean hazard = hazard(own.cluster(), hop.from(), hop.to(), hop.artifactSha256())
+                .filter(same)
+                .isPresent();
+        boolean verdict = verdict(trials(own.cluster(), hop.from(), hop.to(), hop.artifactSha256())
+                        .filter(t -> t.rehearsal().recipeDigest().equals(own.recipeDigest())))
+                .filter(same)
+                .isPresent();
+        if (hazard || (verdict && trial.failed() && own.override().isEmpty())) {
+            return 2;
+        }
+        return verdict ? 1 : 0;
+    }
+}

@@ -1,0 +1,5 @@
+/** Operator requests about rehearsals. */
+@NullMarked
+package dev.rota.coordinator.service.rehearsal;
+
+import org.jspecify.annotations.NullMarked;
