@@ -329,6 +329,9 @@ public sealed interface Entry {
         /** The start of the request id of the daily warning about certificates. */
         public static final String CERTIFICATE_EXPIRY = "certificate-expiry/";
 
+        /** The start of the request id of news about a rehearsal, which continues with {@code ID/EVENT}. */
+        public static final String REHEARSAL = "rehearsal/";
+
         /** What a person or a script has to say. */
         public Announced(String requestId, String cluster, String text, Instant at) {
             this(requestId, cluster, text, at, Optional.empty());

@@ -142,6 +142,19 @@ public final class NotificationRules {
                         e.at(),
                         "rota why " + rollout));
             }
+            if (e.requestId().startsWith(Entry.Announced.REHEARSAL)) {
+                String[] parts = e.requestId().split("/", -1);
+                return List.of(new Notification(
+                        new NotificationId(index, 1),
+                        NotificationKind.REHEARSAL,
+                        parts[parts.length - 1],
+                        clusters,
+                        "",
+                        "",
+                        e.text(),
+                        e.at(),
+                        "rota rehearse show " + parts[1]));
+            }
             return e.requestId().startsWith(Entry.Announced.CERTIFICATE_EXPIRY)
                     ? one(index, e.at(), NotificationKind.CERTIFICATE_EXPIRY, clusters, e.text(), "rota doctor")
                     : one(index, e.at(), NotificationKind.ANNOUNCEMENT, clusters, e.text(), "");

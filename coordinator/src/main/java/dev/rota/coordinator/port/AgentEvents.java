@@ -5,6 +5,8 @@ import dev.rota.wire.agent.v1.Heartbeat;
 import dev.rota.wire.agent.v1.Hello;
 import dev.rota.wire.agent.v1.ModuleList;
 import dev.rota.wire.agent.v1.Observation;
+import dev.rota.wire.agent.v1.RehearsalProgress;
+import dev.rota.wire.agent.v1.RehearsalResult;
 import dev.rota.wire.agent.v1.StepProgress;
 import dev.rota.wire.agent.v1.StepResult;
 import java.util.Optional;
@@ -49,6 +51,12 @@ public interface AgentEvents {
 
     /** The agent has listed the modules of its product. */
     void modules(String node, ModuleList list);
+
+    /** A rehearsal has reached another stage or action. Its texts have not been checked against the limits. */
+    default void rehearsalProgress(String node, RehearsalProgress progress) {}
+
+    /** A rehearsal has ended. Its texts have not been checked against the limits. */
+    default void rehearsalResult(String node, RehearsalResult result) {}
 
     /** The term that goes into welcomes and heartbeat answers. */
     long term();

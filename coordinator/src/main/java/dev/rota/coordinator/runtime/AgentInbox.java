@@ -9,11 +9,14 @@ import dev.rota.coordinator.runtime.dispatch.Dispatcher;
 import dev.rota.coordinator.runtime.dispatch.StepResultReceiver;
 import dev.rota.coordinator.runtime.inventory.AgentRoster;
 import dev.rota.coordinator.runtime.loop.Replica;
+import dev.rota.coordinator.runtime.rehearsal.RehearsalDispatcher;
 import dev.rota.wire.agent.v1.BackupList;
 import dev.rota.wire.agent.v1.Heartbeat;
 import dev.rota.wire.agent.v1.Hello;
 import dev.rota.wire.agent.v1.ModuleList;
 import dev.rota.wire.agent.v1.Observation;
+import dev.rota.wire.agent.v1.RehearsalProgress;
+import dev.rota.wire.agent.v1.RehearsalResult;
 import dev.rota.wire.agent.v1.StepProgress;
 import dev.rota.wire.agent.v1.StepResult;
 import java.util.Optional;
@@ -32,6 +35,7 @@ final class AgentInbox implements AgentEvents {
     private final AgentQueries agentQueries;
     private final StepResultReceiver results;
     private final Dispatcher dispatcher;
+    private final RehearsalDispatcher rehearsals;
     private final Runnable reconcile;
     private final Executor loop;
 
@@ -43,6 +47,7 @@ final class AgentInbox implements AgentEvents {
             AgentQueries agentQueries,
             StepResultReceiver results,
             Dispatcher dispatcher,
+            RehearsalDispatcher rehearsals,
             Runnable reconcile,
             Executor loop) {
         this.replica = replica;
@@ -52,6 +57,7 @@ final class AgentInbox implements AgentEvents {
         this.agentQueries = agentQueries;
         this.results = results;
         this.dispatcher = dispatcher;
+        this.rehearsals = rehearsals;
         this.reconcile = reconcile;
         this.loop = loop;
     }
@@ -78,6 +84,7 @@ final class AgentInbox implements AgentEvents {
         loop.execute(() -> {
             dispatcher.connected(node);
             reconcile.run();
+            rehearsals.connected(node);
         });
     }
 
@@ -124,5 +131,17 @@ final class AgentInbox implements AgentEvents {
     public void result(String node, StepResult r) {
         nodes.seen(node);
         loop.execute(() -> results.report(node, r));
+    }
+
+    @Override
+    public void rehearsalProgress(String node, RehearsalProgress p) {
+        nodes.seen(node);
+        loop.execute(() -> rehearsals.progress(node, p));
+    }
+
+    @Override
+    public void rehearsalResult(String node, RehearsalResult r) {
+        nodes.seen(node);
+        loop.execute(() -> rehearsals.result(node, r));
     }
 }

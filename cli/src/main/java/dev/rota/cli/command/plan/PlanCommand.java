@@ -3,6 +3,7 @@ package dev.rota.cli.command.plan;
 import dev.rota.cli.client.OperatorClient;
 import dev.rota.cli.command.base.CommandContext;
 import dev.rota.cli.command.base.RemoteCommand;
+import dev.rota.cli.command.rehearsal.RehearseOption;
 import dev.rota.cli.exit.CommandFailure;
 import dev.rota.cli.exit.ExitCode;
 import dev.rota.wire.operator.v1.CreatePlanRequest;
@@ -33,6 +34,7 @@ import picocli.CommandLine.Parameters;
             "  rota plan chat --to 24.02 --max-unavailable 30%% --canary 2",
             "  rota plan chat --to 24.02 --canary n3 --pause-after canary",
             "  rota plan chat --to 24.02 --mode full-stop",
+            "  rota plan chat --to 24.02 --rehearse",
             "  rota plan chat --to 24.02 --exclude n3",
             "  rota plan chat --to 24.02 --retries 2 --on-failure rollback-node",
             "  rota plan chat --to 24.02 --assume storage=mysql --explain",
@@ -56,6 +58,9 @@ public final class PlanCommand extends RemoteCommand implements PlanRequestSourc
 
     @Mixin
     UpgradeOptions upgrade = new UpgradeOptions();
+
+    @Mixin
+    RehearseOption rehearse = new RehearseOption();
 
     @Mixin
     ExplainOption explain = new ExplainOption();
@@ -90,6 +95,8 @@ public final class PlanCommand extends RemoteCommand implements PlanRequestSourc
         require(
                 upgrade.deferFinalize == null || rollback.of.isEmpty(),
                 "--defer-finalize cannot be used with --rollback-of");
+        require(!rehearse.enabled() || rollback.of.isEmpty(), "only upgrades can be rehearsed, not --rollback-of");
+        require(!rehearse.enabled() || !dryRun, "--rehearse needs a saved plan and runs on a node; omit --dry-run");
     }
 
     @Override
@@ -103,9 +110,9 @@ public final class PlanCommand extends RemoteCommand implements PlanRequestSourc
 
     @Override
     protected ExitCode run(OperatorClient client) {
-        CreatePlanRequest request =
-                request().setRequestId(context().requestId()).build();
-        return context().show(client, client.createPlan(request), explain::text);
+        return rehearse.plan(context(), client, request())
+                .map(plan -> context().show(client, plan, explain::text))
+                .orElse(ExitCode.INTERRUPTED);
     }
 
     private static void require(boolean holds, String otherwise) {

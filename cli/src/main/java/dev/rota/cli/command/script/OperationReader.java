@@ -49,6 +49,7 @@ final class OperationReader {
             "no-backup",
             "no-wait",
             "override-notes",
+            "rehearse",
             "rollback-of",
             "wait");
 
@@ -67,7 +68,15 @@ final class OperationReader {
         CommandLine command = command(operation);
         Map<String, OptionSpec> options = command.getCommandSpec().optionsMap();
         boolean reload = operation == OperationKind.RELOAD;
-        map.allowOnly(keys(operation));
+        if (operation == OperationKind.UPGRADE && map.keys().contains("rehearse")) {
+            map.require("rehearse")
+                    .problem("a script cannot rehearse; run 'rota plan CLUSTER --to VERSION --rehearse' beforehand,"
+                            + " and the script's upgrade will use the result");
+            map.allowOnly(Stream.concat(Stream.of(keys(operation)), Stream.of("rehearse"))
+                    .toArray(String[]::new));
+        } else {
+            map.allowOnly(keys(operation));
+        }
         String cluster = map.require("cluster").word();
         if (operation == OperationKind.UPGRADE) {
             map.require("to").word();

@@ -32,6 +32,8 @@ public enum NotificationKind {
     CLOCK_PROBLEM("clock-problem"),
     /** A certificate expires within 30 days. */
     CERTIFICATE_EXPIRY("certificate-expiry"),
+    /** A rehearsal has ended, or its failure was overridden. */
+    REHEARSAL("rehearsal"),
     /** A script has something to say. */
     ANNOUNCEMENT("announcement"),
     /** Somebody tries whether it arrives; every target takes it. */

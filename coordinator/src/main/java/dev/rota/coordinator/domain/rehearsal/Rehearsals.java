@@ -108,10 +108,10 @@ public record Rehearsals(SortedMap<String, Rehearsal> all) {
 
     /** 2 if it restricts plans, 1 if it has the verdict on a hop, else 0. */
     private int weight(Rehearsal rehearsal) {
-        return trials(rehearsal).mapToInt(this::weight).max().orElse(0);
+        return trials(rehearsal).mapToInt(this::trialWeight).max().orElse(0);
     }
 
-    private int weight(HopTrial trial) {
+    private int trialWeight(HopTrial trial) {
         Rehearsal own = trial.rehearsal();
         Rehearsal.Hop hop = trial.hop();
         Predicate<HopTrial> same = t -> t.rehearsal().id().equals(own.id());

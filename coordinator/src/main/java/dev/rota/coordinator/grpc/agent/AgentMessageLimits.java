@@ -46,6 +46,9 @@ final class AgentMessageLimits {
             case BACKUPS -> bounds.backups(message.getBackups());
             case MODULES -> bounds.modules(message.getModules());
             case HEARTBEAT -> bounds.time("heartbeat.at", message.getHeartbeat().getAt());
+            case REHEARSAL_PROGRESS, REHEARSAL_RESULT -> {
+                // The receiver cuts them: a refused result would be sent again on every reconnect.
+            }
             case BODY_NOT_SET -> bounds.refuse("the message is empty or of an unknown type");
         }
         return Optional.ofNullable(bounds.problem);

@@ -156,6 +156,8 @@ final class AgentStream implements StreamObserver<AgentMessage> {
                 case RESULT -> events.result(node, message.getResult());
                 case BACKUPS -> events.backups(node, message.getBackups());
                 case MODULES -> events.modules(node, message.getModules());
+                case REHEARSAL_PROGRESS -> events.rehearsalProgress(node, message.getRehearsalProgress());
+                case REHEARSAL_RESULT -> events.rehearsalResult(node, message.getRehearsalResult());
                 case HELLO, BODY_NOT_SET ->
                     end(Status.INVALID_ARGUMENT.withDescription("agent " + node + ": Hello must be sent only once"));
             }

@@ -4,6 +4,7 @@ import dev.rota.contract.RefusalCode;
 import dev.rota.contract.Version;
 import dev.rota.coordinator.domain.catalogue.Release;
 import dev.rota.coordinator.domain.inventory.Inventory;
+import dev.rota.coordinator.domain.rehearsal.Rehearsals;
 import dev.rota.coordinator.plan.MonitoringPlanner;
 import dev.rota.coordinator.plan.OperationRequest;
 import dev.rota.coordinator.plan.PlanInputs;
@@ -13,6 +14,7 @@ import dev.rota.coordinator.plan.PlanResult.Refused;
 import dev.rota.coordinator.plan.path.Hop;
 import dev.rota.coordinator.plan.path.PathFinder;
 import dev.rota.coordinator.plan.path.PathResult;
+import dev.rota.coordinator.plan.rehearsal.RehearsedDurations;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeSet;
@@ -24,8 +26,14 @@ public final class UpgradePlanner {
 
     private UpgradePlanner() {}
 
-    /** Makes the plan that takes a cluster to the target release, or says why there can be none. */
+    /** Plans for a cluster without rehearsals. */
     public static PlanResult plan(PlanInputs in, PlanRequest request, OperationRequest.Upgrade upgrade) {
+        return plan(in, request, upgrade, Rehearsals.NONE);
+    }
+
+    /** Makes the plan that takes a cluster to the target release, or says why there can be none. */
+    public static PlanResult plan(
+            PlanInputs in, PlanRequest request, OperationRequest.Upgrade upgrade, Rehearsals rehearsals) {
         Optional<Refused> notReady =
                 in.notReady(request.options().selection()).or(() -> MonitoringPlanner.refused(in, request));
         if (notReady.isPresent()) {
@@ -107,7 +115,10 @@ public final class UpgradePlanner {
                             + hops.get(0).to()
                             + ": a cluster may run at most two versions, so bring the nodes to one version first with the product's own procedure");
         }
-        return new HopPlanner(in, request, upgrade, todo, partial).plan(hops);
+        PlanResult result = new HopPlanner(in, request, upgrade, todo, partial, rehearsals).plan(hops);
+        return result instanceof PlanResult.Planned planned
+                ? new PlanResult.Planned(RehearsedDurations.estimated(rehearsals, planned.plan(), in.measured()))
+                : result;
     }
 
     /** What is assumed may be any word of the notes, so only what looks like a word of the recipe, and is none, is refused. */

@@ -13,6 +13,7 @@ import dev.rota.coordinator.domain.plan.WindowBinding;
 import dev.rota.coordinator.history.MeasuredDurations;
 import dev.rota.coordinator.plan.layout.PhaseAllowance;
 import dev.rota.coordinator.plan.layout.PlanSegment;
+import dev.rota.coordinator.plan.rehearsal.RehearsedDurations;
 import dev.rota.coordinator.runtime.agents.ClusterRecipes;
 import dev.rota.coordinator.runtime.loop.Refusal;
 import dev.rota.coordinator.runtime.loop.Refusal.Kind;
@@ -110,7 +111,11 @@ public final class WindowBindings {
         }
         usable(state.get().calendar(), plan);
         var longest = MeasuredDurations.longest(state.get(), cluster, MeasuredDurations.What.of(plan));
-        var atMost = PhaseAllowance.of(plan, revisions.product(cluster), longest);
+        var atMost = RehearsedDurations.allowances(
+                state.get().registry().rehearsals(),
+                plan,
+                PhaseAllowance.of(plan, revisions.product(cluster), longest),
+                longest.phases());
         return plan.with(plan.options()
                 .with(new WindowBinding(asked.get().window(), asked.get().atClose(), atMost)));
     }

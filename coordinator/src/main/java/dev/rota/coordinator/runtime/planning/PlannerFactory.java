@@ -13,6 +13,7 @@ import dev.rota.coordinator.domain.inventory.Inventory;
 import dev.rota.coordinator.domain.inventory.ObservedModules;
 import dev.rota.coordinator.domain.plan.NodeSelection;
 import dev.rota.coordinator.domain.plan.Reload;
+import dev.rota.coordinator.domain.rehearsal.Rehearsals;
 import dev.rota.coordinator.history.MeasuredDurations;
 import dev.rota.coordinator.history.RolloutHistory;
 import dev.rota.coordinator.ledger.CoordinatorState;
@@ -142,7 +143,10 @@ public final class PlannerFactory {
         @Override
         public CompletableFuture<Prepared> upgrade(OperationRequest.Upgrade upgrade) throws Refusal {
             usableRelease(upgrade.to());
-            return ready(upgrade, now -> (in, request) -> UpgradePlanner.plan(in, request, upgrade));
+            return ready(upgrade, now -> {
+                Rehearsals rehearsals = now.registry().rehearsals();
+                return (in, request) -> UpgradePlanner.plan(in, request, upgrade, rehearsals);
+            });
         }
 
         @Override

@@ -2,6 +2,7 @@ package dev.rota.coordinator.runtime.planning;
 
 import dev.rota.coordinator.domain.calendar.CalendarAdmission;
 import dev.rota.coordinator.domain.plan.Plan;
+import dev.rota.coordinator.plan.PlanResult;
 import dev.rota.coordinator.rollout.state.RolloutState;
 import dev.rota.coordinator.rollout.state.RolloutStatus;
 import dev.rota.coordinator.runtime.agents.AgentRegistry;
@@ -13,8 +14,8 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Rechecks applied plans that wait for the calendar. Until a node is changed, stale inputs or a lapsed approval keep
- * the rollout from starting. Confined to the event loop.
+ * Rechecks applied plans that wait for the calendar. Until a node is changed, stale inputs, a rehearsal or a lapsed
+ * approval keep the rollout from starting. Confined to the event loop.
  */
 public final class WaitingPlans {
     /** It is looked at so often. */
@@ -49,6 +50,7 @@ public final class WaitingPlans {
             looks.put(r.id(), last);
         }
         return last.found()
+                .or(() -> preconditions.rehearsalObstacle(r.plan()).map(PlanResult.Refused::sentence))
                 .or(() -> preconditions.missingApproval(r.plan()))
                 .map(why -> CalendarAdmission.closed(CalendarAdmission.STALE_PLAN, why, Optional.empty()))
                 .orElse(calendar);

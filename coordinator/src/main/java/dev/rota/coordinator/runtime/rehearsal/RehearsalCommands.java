@@ -1,6 +1,7 @@
 package dev.rota.coordinator.runtime.rehearsal;
 
 import dev.rota.contract.Digest;
+import dev.rota.contract.Recipe;
 import dev.rota.contract.RefusalCode;
 import dev.rota.coordinator.domain.DiagnosticCode;
 import dev.rota.coordinator.domain.catalogue.Release;
@@ -29,7 +30,7 @@ import java.util.concurrent.CompletableFuture;
 
 /** Starts, cancels and overrides rehearsals. A request id that was granted before gets its rehearsal again. Thread-safe. */
 public final class RehearsalCommands {
-    /** Beyond the agent's own time limit: for its cleanup, and for a failover. */
+    /** Beyond the time-outs of the stages: for the agent's cleanup, and for a failover. */
     private static final Duration GRACE = Duration.ofMinutes(15);
 
     /** All statements go into one message to the agent. */
@@ -161,13 +162,27 @@ public final class RehearsalCommands {
         }
     }
 
-    /** The time after which the agent ends the rehearsal; refuses a recipe without the section. */
+    /** The time-outs of all stages together; refuses a recipe without the section. */
     private Duration timeLimit(Plan plan) throws Refusal {
         return config.recipes()
                 .find(plan.product(), plan.recipeDigest())
-                .flatMap(recipe -> Optional.of(Duration.ofHours(2)))
+                .flatMap(Recipe::rehearsal)
+                .map(section -> timeLimit(section, plan.hops().size()))
                 .orElseThrow(() -> notRehearsable("the plan's revision of the recipe " + plan.product()
                         + " has no section 'rehearsal'; add one, or upgrade agents that lack the current revision"));
+    }
+
+    private static Duration timeLimit(Recipe.Rehearsal section, int hops) {
+        Duration sum = Duration.ZERO;
+        for (var stage : section.stages().entrySet()) {
+            int runs = switch (stage.getKey()) {
+                case BACKUP, RESTORE -> 1;
+                case SCHEMA -> hops + 1;
+                case STAGE, MIGRATE, START, VERIFY, STOP -> hops;
+            };
+            sum = sum.plus(stage.getValue().within().multipliedBy(runs));
+        }
+        return sum;
     }
 
     private static Refusal notRehearsable(String sentence) {
