@@ -41,6 +41,7 @@ import dev.rota.cli.command.plan.RestartCommand;
 import dev.rota.cli.command.plan.RestoreCommand;
 import dev.rota.cli.command.plan.SelfUpgradeCommand;
 import dev.rota.cli.command.plan.UpgradeCommand;
+import dev.rota.cli.command.rehearsal.RehearseCommand;
 import dev.rota.cli.command.rollout.ControlCommands;
 import dev.rota.cli.command.rollout.FinalizeCommand;
 import dev.rota.cli.command.rollout.LogsCommand;
@@ -65,6 +66,7 @@ public final class Rota {
             "releases",
             "upgrade",
             "plan",
+            "rehearse",
             "patch",
             "reload",
             "restart",
@@ -159,6 +161,11 @@ public final class Rota {
                 new CommandLine(new PlanCommand(context))
                         .addSubcommand(new PlanCommand.Show(context))
                         .addSubcommand(new ApproveCommand(context));
+            case "rehearse" ->
+                new CommandLine(new RehearseCommand(context))
+                        .addSubcommand(new RehearseCommand.Show(context))
+                        .addSubcommand(new RehearseCommand.Cancel(context))
+                        .addSubcommand(new RehearseCommand.OverrideFailure(context));
             case "self-upgrade" -> new SelfUpgradeCommand(context);
             case "patch" -> new PatchCommand(context);
             case "reload" -> new ReloadCommand(context);

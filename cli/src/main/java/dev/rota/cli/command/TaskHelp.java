@@ -25,6 +25,7 @@ final class TaskHelp {
                     "upgrade chat --to 24.02 --file ejabberd-24.02.tar.gz",
                     "releases add ejabberd 24.12 --package ejabberd=24.12",
                     "plan chat --to 24.02",
+                    "rehearse 3f9a2c41d07e",
                     "apply 3f9a2c41d07e --wait"),
             new Task(
                     "Maintain",

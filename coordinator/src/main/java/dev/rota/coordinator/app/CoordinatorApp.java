@@ -12,6 +12,7 @@ import dev.rota.coordinator.grpc.agent.AgentLinkService;
 import dev.rota.coordinator.grpc.agent.AgentLinkSettings;
 import dev.rota.coordinator.grpc.operator.InventoryEndpoint;
 import dev.rota.coordinator.grpc.operator.OperatorEndpoint;
+import dev.rota.coordinator.grpc.operator.RehearsalEndpoint;
 import dev.rota.coordinator.grpc.operator.ReviewEndpoint;
 import dev.rota.coordinator.grpc.transport.GrpcServer;
 import dev.rota.coordinator.grpc.transport.TlsFiles;
@@ -31,6 +32,7 @@ import dev.rota.coordinator.security.VerifiedCertificateCache;
 import dev.rota.coordinator.service.OperatorApi;
 import dev.rota.coordinator.service.OperatorWiring;
 import dev.rota.coordinator.service.RequestGate;
+import dev.rota.coordinator.service.rehearsal.RehearsalService;
 import dev.rota.coordinator.service.review.ReviewService;
 import io.grpc.BindableService;
 import java.io.IOException;
@@ -137,6 +139,10 @@ public final class CoordinatorApp implements AutoCloseable {
         List<BindableService> services = new ArrayList<>(access.services());
         services.addAll(List.of(agentLink, operators, new InventoryEndpoint(api.inventory()), peers.service()));
         services.add(reviews(coordinator, peers::notes, watchers));
+        services.add(new RehearsalEndpoint(new RehearsalService(
+                new RequestGate(coordinator.reads(), coordinator.members(), watchers),
+                coordinator.stateReader(),
+                coordinator.rehearsals())));
         services.addAll(audit.start(peers.clients()::channel, api.plans(), watchers, resources)
                 .all());
         TlsFiles tls = ConfigOption.tls(config);

@@ -24,6 +24,9 @@ final class RegistryCodec {
         if (!Deltas.same(before.reviews(), after.reviews())) {
             b.setReviews(ReviewCodec.diff(before.reviews(), after.reviews()));
         }
+        if (!Deltas.same(before.rehearsals(), after.rehearsals())) {
+            b.setRehearsals(RehearsalCodec.diff(before.rehearsals(), after.rehearsals()));
+        }
         return b.build();
     }
 
@@ -43,6 +46,9 @@ final class RegistryCodec {
         }
         if (change.hasReviews()) {
             after = after.with(ReviewCodec.apply(before.reviews(), change.getReviews()));
+        }
+        if (change.hasRehearsals()) {
+            after = after.with(RehearsalCodec.apply(before.rehearsals(), change.getRehearsals()));
         }
         return after;
     }

@@ -4,30 +4,41 @@ import dev.rota.coordinator.domain.access.Access;
 import dev.rota.coordinator.domain.audit.Approvals;
 import dev.rota.coordinator.domain.audit.AuditLog;
 import dev.rota.coordinator.domain.inventory.InventoryChanges;
+import dev.rota.coordinator.domain.rehearsal.Rehearsals;
 import dev.rota.coordinator.domain.review.NotesReviews;
 
 /** The administrative part of the replicated state, which rollouts never change. Immutable. */
-public record Registry(Access access, InventoryChanges inventory, AuditLog audit, Approvals approvals, NotesReviews reviews) {
-    public static final Registry EMPTY =
-            new Registry(Access.NONE, InventoryChanges.NONE, AuditLog.EMPTY, Approvals.NONE, NotesReviews.NONE);
+public record Registry(
+        Access access,
+        InventoryChanges inventory,
+        AuditLog audit,
+        Approvals approvals,
+        NotesReviews reviews,
+        Rehearsals rehearsals) {
+    public static final Registry EMPTY = new Registry(
+            Access.NONE, InventoryChanges.NONE, AuditLog.EMPTY, Approvals.NONE, NotesReviews.NONE, Rehearsals.NONE);
 
     public Registry with(Access changed) {
-        return new Registry(changed, inventory, audit, approvals, reviews);
+        return new Registry(changed, inventory, audit, approvals, reviews, rehearsals);
     }
 
     public Registry with(InventoryChanges changed) {
-        return new Registry(access, changed, audit, approvals, reviews);
+        return new Registry(access, changed, audit, approvals, reviews, rehearsals);
     }
 
     public Registry with(AuditLog changed) {
-        return new Registry(access, inventory, changed, approvals, reviews);
+        return new Registry(access, inventory, changed, approvals, reviews, rehearsals);
     }
 
     public Registry with(Approvals changed) {
-        return new Registry(access, inventory, audit, changed, reviews);
+        return new Registry(access, inventory, audit, changed, reviews, rehearsals);
     }
 
     public Registry with(NotesReviews changed) {
-        return new Registry(access, inventory, audit, approvals, changed);
+        return new Registry(access, inventory, audit, approvals, changed, rehearsals);
+    }
+
+    public Registry with(Rehearsals changed) {
+        return new Registry(access, inventory, audit, approvals, reviews, changed);
     }
 }

@@ -75,6 +75,8 @@ import dev.rota.coordinator.runtime.planning.WaitingPlans;
 import dev.rota.coordinator.runtime.quorum.MemberChanges;
 import dev.rota.coordinator.runtime.quorum.ReadBarrier;
 import dev.rota.coordinator.runtime.quorum.RotaObserver;
+import dev.rota.coordinator.runtime.rehearsal.RehearsalCommands;
+import dev.rota.coordinator.runtime.rehearsal.RehearsalDispatcher;
 import dev.rota.coordinator.runtime.script.ScriptChecks;
 import dev.rota.coordinator.runtime.script.ScriptControl;
 import dev.rota.coordinator.runtime.script.ScriptRunner;
@@ -125,6 +127,7 @@ public final class Coordinator implements AutoCloseable {
     private final ClusterObserver observer;
     private final Dispatcher dispatcher;
     private final RotaObserver rota;
+    private final RehearsalDispatcher rehearsals;
     private final AdmissionScheduler admissions;
     private final ScriptChecks questions;
     private final LeaderDuties duties;
@@ -247,8 +250,9 @@ public final class Coordinator implements AutoCloseable {
                 rota::observeGate);
         StepResultReceiver results =
                 new StepResultReceiver(nodes, replica, links, logs, watchers, clock, changes::propose, post::execute);
-        this.agentEvents =
-                new AgentInbox(replica, nodes, roster, looks, agentQueries, results, dispatcher, reconcile, post);
+        this.rehearsals = new RehearsalDispatcher(replica, proposer, links, clock);
+        this.agentEvents = new AgentInbox(
+                replica, nodes, roster, looks, agentQueries, results, dispatcher, rehearsals, reconcile, post);
         this.silentAgents = new SilentAgentMonitor(state, agents, proposer, clock);
         this.moduleWatch = new ModuleMonitor(config::inventory, replica::state, agents::node, agentQueries, clock);
 
@@ -299,6 +303,7 @@ public final class Coordinator implements AutoCloseable {
         reconcile.subscribe(duties::reconcileAll);
         elected.subscribe(() -> EventLoops.execute(loop, duties::leadershipChanged));
         ticks.subscribe(moduleWatch::poll);
+        ticks.subscribe(rehearsals::tick);
     }
 
     /** Replays the journal and starts the timers. */
@@ -536,6 +541,11 @@ public final class Coordinator implements AutoCloseable {
     /** Starts and controls rollouts. */
     public RolloutCommands rollouts() {
         return rollouts;
+    }
+
+    /** Starts, cancels and overrides rehearsals. */
+    public RehearsalCommands rehearsals() {
+        return new RehearsalCommands(state, config, members, proposer, observer, preconditions, rehearsals, clock);
     }
 
     /** Runs deferred finalize phases. */

@@ -29,6 +29,7 @@ import dev.rota.coordinator.service.view.ApprovalViews;
 import dev.rota.coordinator.service.view.DefaultsViews;
 import dev.rota.coordinator.service.view.LimitViews;
 import dev.rota.coordinator.service.view.PlanViews;
+import dev.rota.coordinator.service.view.RehearsalViews;
 import dev.rota.coordinator.service.view.ReviewViews;
 import dev.rota.coordinator.service.view.ScheduleViews;
 import dev.rota.wire.operator.v1.CreatePlanRequest;
@@ -129,6 +130,7 @@ public final class PlanService {
         var b = PlanViews.plan(plan, dryRun).toBuilder().addAllLimits(LimitViews.of(plan, recipe, took, heartbeat));
         b.addAllWarnings(revisions.warnings(plan));
         ReviewViews.add(plan, new ReviewPolicy(state, config), state.get().registry().reviews(), b);
+        RehearsalViews.add(state.get().registry().rehearsals(), plan, b);
         ApprovalViews.of(plan, new ApprovalPolicy(state, config)).ifPresent(b::setApproval);
         if (plan.options().binding().isPresent()) {
             ScheduleViews.binding(plan, forecasts.of(plan)).ifPresent(b::setBinding);

@@ -107,6 +107,10 @@ final class RoleTableTest {
             PeerRecords/FetchStepLogs        - - - - x -
             PeerRecords/ForwardAuditEvents   - - - - x -
             PlanApprovals/ApprovePlan        - x x - - -  audited
+            Rehearsals/CancelRehearsal       - x x - - -  audited
+            Rehearsals/GetRehearsal          x x x - - -
+            Rehearsals/OverrideRehearsal     - - x - - -  audited
+            Rehearsals/StartRehearsal        - x x - - -  audited
             Renewal/RenewCertificate         x x x x - -  audited
             """;
 

@@ -6,6 +6,7 @@ import dev.rota.cli.command.base.RemoteCommand;
 import dev.rota.cli.command.catalogue.ArtifactOptions;
 import dev.rota.cli.command.catalogue.UploadOptions;
 import dev.rota.cli.command.console.Console;
+import dev.rota.cli.command.rehearsal.RehearseOption;
 import dev.rota.cli.exit.CommandFailure;
 import dev.rota.cli.exit.ExitCode;
 import dev.rota.cli.view.IdFormat;
@@ -69,6 +70,9 @@ public final class UpgradeCommand extends RemoteCommand {
     UpgradeOptions upgrade = new UpgradeOptions();
 
     @Mixin
+    RehearseOption rehearse = new RehearseOption();
+
+    @Mixin
     ExplainOption explain = new ExplainOption();
 
     public UpgradeCommand(CommandContext context) {
@@ -96,13 +100,18 @@ public final class UpgradeCommand extends RemoteCommand {
     @Override
     protected ExitCode run(OperatorClient client) throws IOException, InterruptedException {
         upload.ensure(context(), client, source, product(client), to);
-        Plan plan = client.createPlan(
-                upgrade.request(cluster, to).setRequestId(context().requestId()).build());
+        return rehearse.plan(context(), client, upgrade.request(cluster, to))
+                .map(plan -> apply(client, plan))
+                .orElse(ExitCode.INTERRUPTED);
+    }
+
+    private ExitCode apply(OperatorClient client, Plan plan) {
         if (!context().json()) {
             context().show(client, plan, explain::preview);
         }
-        // There is nothing to confirm about a plan that will be refused for want of a review or an approval.
-        ExitCode answer = yes || ApprovalView.pending(plan) || !ReviewView.pending(plan).isEmpty()
+        // There is nothing to confirm about a plan that will be refused for a rehearsal, a review or an approval.
+        boolean blocked = !plan.getRehearsal().getObstacle().isEmpty();
+        ExitCode answer = yes || blocked || ApprovalView.pending(plan) || !ReviewView.pending(plan).isEmpty()
                 ? ExitCode.DONE
                 : context().session().interrupts().guard(() -> confirm(plan));
         return answer == ExitCode.DONE

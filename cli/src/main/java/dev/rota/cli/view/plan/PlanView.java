@@ -6,6 +6,7 @@ import dev.rota.cli.view.layout.Page;
 import dev.rota.cli.view.layout.Text;
 import dev.rota.cli.view.layout.Tone;
 import dev.rota.cli.view.layout.Units;
+import dev.rota.cli.view.rehearsal.PlanRehearsalView;
 import dev.rota.contract.OperationKind;
 import dev.rota.wire.operator.v1.Batch;
 import dev.rota.wire.operator.v1.FailurePolicy;
@@ -74,6 +75,7 @@ public final class PlanView {
             RollbackStatement.add(plan, text);
             SafeguardsView.addFinalize(plan, text);
         }
+        PlanRehearsalView.add(plan, text);
         ReviewView.addVerdicts(plan, text);
         ApprovalView.add(plan, text);
         ScheduleView.add(plan, text);
@@ -85,6 +87,7 @@ public final class PlanView {
         MonitoringView.broken(plan.getOversight().getAlreadyBrokenList(), text);
         PlanStepsView.add(plan, text, complete);
         if (complete) {
+            PlanRehearsalView.addDetails(plan, text);
             PlanDetailsView.add(plan, text);
         }
         return text;

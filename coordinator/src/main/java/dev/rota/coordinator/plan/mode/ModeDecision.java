@@ -31,6 +31,7 @@ public record ModeDecision(Mode mode, List<Reason> reasons) {
      * Decides a hop.
      *
      * @param target the release it leads to
+     * @param rehearsed the schema hazard that a rehearsal of the hop found
      */
     public static ModeDecision of(
             PlanInputs in,
@@ -40,7 +41,8 @@ public record ModeDecision(Mode mode, List<Reason> reasons) {
             Release target,
             HopNotes notes,
             HopReview review,
-            SqlSchedule sql) {
+            SqlSchedule sql,
+            Optional<Reason> rehearsed) {
         List<Reason> looked = new ArrayList<>();
         for (Rule rule : List.<Rule>of(
                 (i, r, h) -> operatorChoice(r),
@@ -48,7 +50,7 @@ public record ModeDecision(Mode mode, List<Reason> reasons) {
                 (i, r, h) -> pathSkips(i, h, target),
                 (i, r, h) -> notesBan(i, h, notes, review),
                 (i, r, h) -> review.applyTo(notesUnclear(i, upgrade, notes, review.cleared())),
-                (i, r, h) -> SchemaHazards.find(i, h, notes, sql))) {
+                (i, r, h) -> rehearsed.orElseGet(() -> SchemaHazards.find(i, h, notes, sql)))) {
             Reason reason = rule.look(in, request, hop);
             looked.add(reason);
             if (reason.decided()) {

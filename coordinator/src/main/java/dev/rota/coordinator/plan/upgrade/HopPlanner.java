@@ -21,6 +21,7 @@ import dev.rota.coordinator.domain.plan.Plan;
 import dev.rota.coordinator.domain.plan.PlannedHop;
 import dev.rota.coordinator.domain.plan.SqlStep;
 import dev.rota.coordinator.domain.plan.WindowBinding;
+import dev.rota.coordinator.domain.rehearsal.Rehearsals;
 import dev.rota.coordinator.domain.review.PlannedReview;
 import dev.rota.coordinator.plan.AvailabilityWarnings;
 import dev.rota.coordinator.plan.ClusterSurvey;
@@ -43,6 +44,7 @@ import dev.rota.coordinator.plan.mode.ModeDecision;
 import dev.rota.coordinator.plan.mode.ProductNotes;
 import dev.rota.coordinator.plan.mode.SqlSchedule;
 import dev.rota.coordinator.plan.path.Hop;
+import dev.rota.coordinator.plan.rehearsal.RehearsalRules;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -56,6 +58,7 @@ final class HopPlanner {
     private final OperationRequest.Upgrade upgrade;
     private final List<Inventory.Node> todo;
     private final boolean partial;
+    private final Rehearsals rehearsals;
     private final ProductNotes notes;
     private final GateSettings gate;
     private final AvailabilityBounds bounds;
@@ -78,7 +81,9 @@ final class HopPlanner {
             PlanRequest request,
             OperationRequest.Upgrade upgrade,
             List<Inventory.Node> todo,
-            boolean partial) {
+            boolean partial,
+            Rehearsals rehearsals) {
+        this.rehearsals = rehearsals;
         this.partial = partial;
         this.in = in;
         this.request = request;
@@ -199,7 +204,8 @@ final class HopPlanner {
         HopNotes read = HopNotes.of(in, upgrade, hop, notes);
         SqlSchedule sql = SqlSchedule.of(in, hop, read, notes);
         HopReview review = HopReview.of(in, hop, notes, read);
-        ModeDecision decision = ModeDecision.of(in, request, upgrade, hop, target, read, review, sql);
+        var rehearsed = RehearsalRules.hazard(rehearsals, in.cluster().name(), hop.from(), hop.to(), target.artifact());
+        ModeDecision decision = ModeDecision.of(in, request, upgrade, hop, target, read, review, sql, rehearsed);
         Optional<Refused> refused = refused(decision, hop);
         if (refused.isPresent()) {
             return refused;

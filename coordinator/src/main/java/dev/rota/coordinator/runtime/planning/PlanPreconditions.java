@@ -12,6 +12,8 @@ import dev.rota.coordinator.domain.plan.PlannedHop;
 import dev.rota.coordinator.explain.RecipeStatus;
 import dev.rota.coordinator.ledger.Finalization;
 import dev.rota.coordinator.ledger.PendingCompensations;
+import dev.rota.coordinator.plan.PlanResult;
+import dev.rota.coordinator.plan.rehearsal.RehearsalRules;
 import dev.rota.coordinator.rollout.state.RolloutState;
 import dev.rota.coordinator.runtime.agents.AgentRegistry;
 import dev.rota.coordinator.runtime.agents.ClusterRecipes;
@@ -110,8 +112,21 @@ public final class PlanPreconditions {
                 () -> noDrift(cluster(plan), view),
                 () -> stillToFinalize(plan),
                 () -> forecasts.fits(plan),
+                () -> rehearsed(plan),
                 () -> reviewed(plan),
                 () -> approved(plan));
+    }
+
+    private void rehearsed(Plan plan) throws Refusal {
+        Optional<PlanResult.Refused> obstacle = rehearsalObstacle(plan);
+        if (obstacle.isPresent()) {
+            throw Refusal.of(obstacle.get());
+        }
+    }
+
+    /** A rehearsal that runs, has failed, or has made the plan stale. */
+    Optional<PlanResult.Refused> rehearsalObstacle(Plan plan) {
+        return RehearsalRules.obstacle(state.get().registry().rehearsals(), plan);
     }
 
     /** No review contradicts the plan, and none that it needs is missing. */
