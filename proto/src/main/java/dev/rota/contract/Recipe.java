@@ -232,7 +232,12 @@ public record Recipe(
          *
          * @param when as of an {@link Action}
          */
-        public record Mount(String path, String from, Map<String, String> when) {}
+        public record Mount(String path, String from, Map<String, String> when) {
+            /** Whether the mount is made with these values; a missing value counts as empty. */
+            public boolean appliesTo(Map<String, String> values) {
+                return matches(when, values);
+            }
+        }
     }
 
     /**
@@ -593,9 +598,13 @@ public record Recipe(
 
         /** Whether the action runs with these values; a missing value counts as empty. */
         public boolean appliesTo(Map<String, String> values) {
-            return when.entrySet().stream()
-                    .allMatch(e -> values.getOrDefault(e.getKey(), "").matches(e.getValue()));
+            return matches(when, values);
         }
+    }
+
+    private static boolean matches(Map<String, String> when, Map<String, String> values) {
+        return when.entrySet().stream()
+                .allMatch(e -> values.getOrDefault(e.getKey(), "").matches(e.getValue()));
     }
 
     /**

@@ -96,7 +96,7 @@ final class AgentProcess {
         if (jobs.open().isEmpty()) {
             selfTest();
         }
-        link.start(jobs, contexts, pool, Clock.systemUTC());
+        link.start(jobs, contexts, settings.rehearsal(), pool, Clock.systemUTC());
     }
 
     /** A host that fails is served nevertheless: on a full disk, say, products can still be stopped and started. */

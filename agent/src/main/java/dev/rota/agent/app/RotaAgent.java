@@ -27,7 +27,14 @@ import picocli.CommandLine.Spec;
 @Command(
         name = "rota-agent",
         description = "Run the steps of a rolling upgrade on this node.",
-        subcommands = {JoinCommand.class, RunCommand.class, CheckCommand.class, ObserveCommand.class, TryCommand.class},
+        subcommands = {
+            JoinCommand.class,
+            RunCommand.class,
+            CheckCommand.class,
+            ObserveCommand.class,
+            TryCommand.class,
+            RehearseCommand.class
+        },
         mixinStandardHelpOptions = true,
         versionProvider = RotaAgent.Version.class)
 public final class RotaAgent implements Runnable {
@@ -67,7 +74,7 @@ public final class RotaAgent implements Runnable {
 
     @Override
     public void run() {
-        throw new ParameterException(spec.commandLine(), "missing command: join, run, check, observe or try");
+        throw new ParameterException(spec.commandLine(), "missing command: join, run, check, observe, try or rehearse");
     }
 
     /** Tells users what is wrong; only {@code --verbose} shows where it comes from. */

@@ -132,7 +132,8 @@ final class TryCommand implements Callable<Integer> {
         return values;
     }
 
-    private static String version(ContextFactory contexts) throws InterruptedException {
+    /** The running version; empty if the product does not report one. */
+    static String version(ContextFactory contexts) throws InterruptedException {
         ExecutorService pool = Wiring.pool();
         try {
             return new ProductObserver(contexts.observation(), pool)

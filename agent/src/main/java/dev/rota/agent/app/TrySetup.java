@@ -141,7 +141,7 @@ record TrySetup(Recipe recipe, Optional<Path> config, Map<String, String> given)
         return new NodeParameters(recipe, node, own);
     }
 
-    private void refuseUnknown() {
+    void refuseUnknown() {
         List<String> known = new ArrayList<>(recipe.parameters().keySet());
         known.addAll(Values.ALL);
         for (String name : given.keySet()) {

@@ -1,5 +1,6 @@
 package dev.rota.agent.config;
 
+import dev.rota.agent.exec.sandbox.RehearsalSettings;
 import dev.rota.contract.Recipe;
 import dev.rota.contract.Template;
 import dev.rota.contract.Values;
@@ -35,6 +36,7 @@ public record Settings(
         List<Handling> earlier,
         Limits limits,
         int keepBackups,
+        RehearsalSettings rehearsal,
         List<String> warnings) {
     /** A recipe with the values of its parameters. */
     public record Handling(Recipe recipe, Map<String, String> parameters) {}

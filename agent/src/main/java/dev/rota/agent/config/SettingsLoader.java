@@ -3,6 +3,7 @@ package dev.rota.agent.config;
 import dev.rota.agent.config.Settings.Handling;
 import dev.rota.agent.config.Settings.Limits;
 import dev.rota.agent.config.Settings.Tls;
+import dev.rota.agent.exec.sandbox.RehearsalSettings;
 import dev.rota.contract.Parameters;
 import dev.rota.contract.Recipe;
 import dev.rota.contract.Recipes;
@@ -13,10 +14,12 @@ import dev.rota.contract.yaml.YamlNode;
 import dev.rota.input.YamlFiles;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.function.UnaryOperator;
 
 /** Loads the agent's configuration and the files it names, reporting all errors together. */
@@ -31,6 +34,9 @@ public final class SettingsLoader {
     private static final int MAX_JOBS = 10_000;
     private static final int DEFAULT_KEEP = 3;
     private static final int MAX_KEEP = 1_000;
+    private static final long MIN_REHEARSAL_MEMORY = 128 * MB;
+    private static final long MAX_REHEARSAL_BYTES = 1L << 50;
+    private static final int MAX_NICE = 19;
 
     private final Path file;
     private final Path base;
@@ -75,7 +81,8 @@ public final class SettingsLoader {
                 "parameters",
                 "system",
                 "limits",
-                "backups");
+                "backups",
+                "rehearsal");
         String node = node(map.require("node"));
         List<String> coordinators = coordinators(map.require("coordinators"));
         Path data = map.get("data").map(this::path).orElse(Path.of(DEFAULT_DATA));
@@ -83,6 +90,7 @@ public final class SettingsLoader {
         Tls tls = tls(map.require("tls"), node, checks);
         Limits limits = map.get("limits").map(SettingsLoader::limits).orElse(DEFAULT_LIMITS);
         int keepBackups = map.get("backups").map(SettingsLoader::keepBackups).orElse(DEFAULT_KEEP);
+        RehearsalSettings rehearsal = rehearsal(map.get("rehearsal").map(YamlNode::map), tls);
         Optional<Recipes> recipes = recipes(map, others);
         ParameterValues own = new ParameterValues(map.get("parameters"), base);
         ParameterValues ofSystem = new ParameterValues(map.get("system"), base);
@@ -126,6 +134,7 @@ public final class SettingsLoader {
                 List.copyOf(earlier),
                 limits,
                 keepBackups,
+                rehearsal,
                 HostChecks.exposedSecrets(file, own.inlineSecrets(recipe.orElseThrow())));
     }
 
@@ -213,6 +222,22 @@ public final class SettingsLoader {
                 map.get("output").map(n -> n.size(MIN_OUTPUT, MAX_OUTPUT)).orElse(DEFAULT_LIMITS.outputBytes()),
                 map.get("disk_floor").map(YamlNode::size).orElse(DEFAULT_LIMITS.diskFloorBytes()),
                 map.get("jobs").map(n -> n.integer(MIN_JOBS, MAX_JOBS)).orElse(DEFAULT_LIMITS.jobs()));
+    }
+
+    private RehearsalSettings rehearsal(Optional<YamlMap> map, Tls tls) {
+        map.ifPresent(m -> m.allowOnly("directory", "disk", "reserve", "memory", "time", "nice"));
+        Function<String, Optional<YamlNode>> key = name -> map.flatMap(m -> m.get(name));
+        RehearsalSettings defaults = RehearsalSettings.DEFAULT;
+        return new RehearsalSettings(
+                key.apply("directory").map(this::path),
+                key.apply("disk").map(n -> n.size(MB, MAX_REHEARSAL_BYTES)),
+                key.apply("reserve").map(YamlNode::size).orElse(defaults.reserveBytes()),
+                key.apply("memory").map(n -> n.size(MIN_REHEARSAL_MEMORY, MAX_REHEARSAL_BYTES)),
+                key.apply("time")
+                        .map(n -> n.duration(Duration.ofSeconds(1), Duration.ofHours(24)))
+                        .orElse(defaults.time()),
+                key.apply("nice").map(n -> n.integer(0, MAX_NICE)).orElse(defaults.nice()),
+                List.of(tls.key(), file));
     }
 
     private static int keepBackups(YamlNode node) {

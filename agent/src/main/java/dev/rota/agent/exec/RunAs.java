@@ -97,6 +97,11 @@ public final class RunAs {
         return ids;
     }
 
+    /** The name that {@link #user} accepts; empty for the agent's own user. */
+    public String name() {
+        return name;
+    }
+
     /** The user's home directory. */
     public String home() {
         return environment.getOrDefault("HOME", UserPaths.home());

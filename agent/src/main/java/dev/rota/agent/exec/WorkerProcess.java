@@ -4,15 +4,16 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.io.File;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
-import java.util.StringJoiner;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 
 /** Runs a class of the agent in a short-lived JVM that has the optimizing compiler and does not outlive the agent. */
 public final class WorkerProcess {
@@ -36,15 +37,8 @@ public final class WorkerProcess {
     public static int run(Class<?> main, List<String> arguments, Consumer<String> lines)
             throws IOException, InterruptedException {
         // In a session of its own, a Ctrl-C for the agent does not look like a failure of the worker.
-        List<String> command = new ArrayList<>(List.of("setsid", System.getProperty("java.home") + "/bin/java"));
-        command.addAll(OPTIONS);
-        for (String name : INHERITED_PROPERTIES) {
-            if (System.getProperty(name) != null) {
-                command.add("-D" + name + "=" + System.getProperty(name));
-            }
-        }
-        command.add("-D" + PARENT + "=" + ProcessHandle.current().pid());
-        command.addAll(List.of("-cp", classPath(), main.getName()));
+        List<String> command = new ArrayList<>(List.of("setsid"));
+        command.addAll(command(main, List.of("-D" + PARENT + "=" + ProcessHandle.current().pid())));
         command.addAll(arguments);
         ProcessBuilder builder = new ProcessBuilder(command).redirectErrorStream(true);
         builder.environment().keySet().removeAll(Set.of("JAVA_TOOL_OPTIONS", "JDK_JAVA_OPTIONS", "_JAVA_OPTIONS"));
@@ -64,13 +58,38 @@ public final class WorkerProcess {
         }
     }
 
+    /** The command line of a worker that mostly waits, and whose standard output is its own. */
+    public static List<String> command(Class<?> main) throws IOException {
+        return command(main, List.of("-XX:TieredStopAtLevel=1", "-XX:+DisplayVMOutputToStderr", "-Xlog:disable"));
+    }
+
+    private static List<String> command(Class<?> main, List<String> options) throws IOException {
+        List<String> command = new ArrayList<>(List.of(System.getProperty("java.home") + "/bin/java"));
+        command.addAll(OPTIONS);
+        command.addAll(options);
+        for (String name : INHERITED_PROPERTIES) {
+            if (System.getProperty(name) != null) {
+                command.add("-D" + name + "=" + System.getProperty(name));
+            }
+        }
+        command.addAll(List.of("-cp", String.join(File.pathSeparator, classPath()), main.getName()));
+        return command;
+    }
+
+    /** The Java runtime and the class path, which a worker must be able to read. */
+    public static List<Path> files() throws IOException {
+        return Stream.concat(Stream.of(System.getProperty("java.home")), classPath().stream())
+                .map(Path::of)
+                .toList();
+    }
+
     /** The launcher names the jars through a file descriptor, which the worker does not inherit. */
-    private static String classPath() throws IOException {
-        StringJoiner entries = new StringJoiner(File.pathSeparator);
+    private static List<String> classPath() throws IOException {
+        List<String> entries = new ArrayList<>();
         for (String entry : System.getProperty("java.class.path").split(File.pathSeparator, -1)) {
             entries.add(new File(entry).getCanonicalPath());
         }
-        return entries.toString();
+        return entries;
     }
 
     /** Called by the worker. It polls, because a thread blocked on a pipe delays the exit of a JVM by 300 ms. */

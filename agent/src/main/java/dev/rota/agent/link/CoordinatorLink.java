@@ -2,9 +2,11 @@ package dev.rota.agent.link;
 
 import com.google.protobuf.Timestamp;
 import dev.rota.agent.action.api.ArtifactSource;
+import dev.rota.agent.exec.sandbox.RehearsalSettings;
 import dev.rota.agent.job.ContextFactory;
 import dev.rota.agent.job.JobListener;
 import dev.rota.agent.job.JobManager;
+import dev.rota.agent.job.rehearsal.RehearsalManager;
 import dev.rota.agent.job.store.TermStore;
 import dev.rota.wire.agent.v1.AgentMessage;
 import dev.rota.wire.agent.v1.CoordinatorMessage;
@@ -60,6 +62,7 @@ public final class CoordinatorLink implements JobListener, AutoCloseable {
     private final List<ScheduledFuture<?>> timers = new ArrayList<>();
 
     private @Nullable JobManager jobs;
+    private @Nullable RehearsalManager rehearsals;
     private @Nullable ObservationQueue observations;
     private Executor lists = Runnable::run;
     private @Nullable LinkSession session;
@@ -99,7 +102,14 @@ public final class CoordinatorLink implements JobListener, AutoCloseable {
 
     /** Begins to connect; returns at once. */
     public void start(JobManager steps, ContextFactory contexts, ExecutorService pool, Clock time) {
+        start(steps, contexts, RehearsalSettings.DEFAULT, pool, time);
+    }
+
+    /** The same with the configured limits of rehearsals. */
+    public void start(
+            JobManager steps, ContextFactory contexts, RehearsalSettings limits, ExecutorService pool, Clock time) {
         onThread(() -> {
+            rehearsals = new RehearsalManager(steps, terms, limits, this::sendIfWelcomed);
             clock = time;
             jobs = steps;
             observations = new ObservationQueue(contexts, steps.stale(), pool, this::onThread, this::send, time);
@@ -110,9 +120,13 @@ public final class CoordinatorLink implements JobListener, AutoCloseable {
 
     @Override
     public void ended(StepResult result) {
+        sendIfWelcomed(AgentMessage.newBuilder().setResult(result).build());
+    }
+
+    private void sendIfWelcomed(AgentMessage message) {
         onThread(() -> {
             if (welcomed) {
-                send(AgentMessage.newBuilder().setResult(result).build());
+                send(message);
             }
         });
     }
@@ -244,12 +258,24 @@ public final class CoordinatorLink implements JobListener, AutoCloseable {
     private void message(LinkSession from, String coordinator, CoordinatorMessage message) throws IOException {
         JobManager steps = jobs;
         ObservationQueue looks = observations;
-        if (steps == null || looks == null) {
+        RehearsalManager copies = rehearsals;
+        if (steps == null || looks == null || copies == null) {
             return;
         }
         switch (message.getBodyCase()) {
-            case WELCOME -> welcome(from, coordinator, message.getWelcome(), steps, looks);
-            case RUN_STEP -> steps.run(message.getRunStep());
+            case WELCOME -> {
+                welcome(from, coordinator, message.getWelcome(), steps, looks);
+                copies.resend();
+            }
+            case RUN_STEP -> {
+                steps.run(message.getRunStep());
+                if (steps.busy()) {
+                    copies.interrupt("a step of rollout "
+                            + message.getRunStep().getId().getRolloutId() + " began on this node");
+                }
+            }
+            case REHEARSE -> copies.rehearse(message.getRehearse());
+            case CANCEL_REHEARSAL -> copies.cancel(message.getCancelRehearsal());
             case PREFETCH -> steps.prefetch(message.getPrefetch());
             case RESULT_ACK -> steps.acknowledge(message.getResultAck().getId());
             case OBSERVE -> {
@@ -322,12 +348,7 @@ public final class CoordinatorLink implements JobListener, AutoCloseable {
     private void list(Listing listing) {
         lists.execute(() -> {
             try {
-                AgentMessage answer = listing.list();
-                onThread(() -> {
-                    if (welcomed) {
-                        send(answer);
-                    }
-                });
+                sendIfWelcomed(listing.list());
             } catch (InterruptedException e) {
                 Thread.currentThread().interrupt();
             }
@@ -406,6 +427,9 @@ public final class CoordinatorLink implements JobListener, AutoCloseable {
 
     private void disconnect(String why) {
         closed = true;
+        if (rehearsals != null) {
+            rehearsals.interrupt(why);
+        }
         LinkSession current = session;
         if (current != null) {
             current.end(why);

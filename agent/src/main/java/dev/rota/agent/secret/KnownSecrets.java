@@ -23,6 +23,11 @@ public final class KnownSecrets {
         }
     }
 
+    /** The secrets themselves, for a worker process that must mask them too. */
+    public static synchronized List<String> all() {
+        return List.copyOf(SECRETS);
+    }
+
     /** Masks all secrets that are known now. */
     public static Redactor redactor() {
         return redactor;

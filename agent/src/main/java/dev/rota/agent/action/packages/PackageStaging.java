@@ -10,6 +10,7 @@ import dev.rota.agent.file.FileModes;
 import dev.rota.agent.file.FileTrees;
 import dev.rota.contract.Recipes;
 import dev.rota.contract.StepCode;
+import dev.rota.contract.Values;
 import dev.rota.contract.Version;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -68,8 +69,10 @@ final class PackageStaging {
         PackageResolver.Resolution resolution =
                 resolver.resolve(new PackageSet(release, digest, secured ? known.entries() : List.of()));
         RollbackPackages.requireComplete(manager.installed(resolution.set().names()));
-        // Rota never rolls itself back, and its installed package is rarely in a repository.
-        if (!current.equals(release) && !task.context().recipe().name().equals(Recipes.ROTA)) {
+        // Rota never rolls itself back, and its installed package is rarely in a repository. A rehearsal installs nothing.
+        boolean mayRollBack = !task.context().recipe().name().equals(Recipes.ROTA)
+                && !task.context().values().asMap().containsKey(Values.REHEARSAL_DIR);
+        if (!current.equals(release) && mayRollBack) {
             secure(current, resolution);
         }
         store.save(resolution.set());

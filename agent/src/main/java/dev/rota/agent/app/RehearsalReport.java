@@ -1,0 +1,77 @@
+package dev.rota.agent.app;
+
+import com.google.protobuf.Descriptors;
+import com.google.protobuf.Message;
+import dev.rota.contract.Text;
+import dev.rota.wire.agent.v1.RehearsalResult;
+import dev.rota.wire.agent.v1.RehearsedHop;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.stream.Collectors;
+
+/** Formats the result of {@code rota-agent rehearse}. */
+final class RehearsalReport {
+    private static final String OUTCOME_PREFIX = "REHEARSAL_OUTCOME_";
+
+    private RehearsalReport() {}
+
+    static List<String> text(RehearsalResult result, List<String> versions) {
+        List<String> lines = new ArrayList<>();
+        if (result.getRestored()) {
+            lines.add("backup: made in " + time(result.getBackupMs()) + ", restored in " + time(result.getRestoreMs()));
+        }
+        for (int i = 0; i < result.getHopsCount(); i++) {
+            RehearsedHop hop = result.getHops(i);
+            lines.add("hop to " + versions.get(i) + ": "
+                    + (hop.getMigrated() ? "migrated in " + time(hop.getMigrateMs()) : "not migrated")
+                    + (hop.getStarted() ? ", started in " + time(hop.getStartMs()) : ", not started")
+                    + (hop.getVerified() ? ", verified" : ", not verified"));
+            if (hop.getSchemaChangesCount() == 0) {
+                lines.add("  schema: " + (hop.getSchemaCompared() ? "unchanged" : "not compared"));
+            }
+            hop.getSchemaChangesList()
+                    .forEach(change -> lines.add("  " + change.getStore() + " " + change.getObject() + ": "
+                            + change.getChange() + (change.getBreaksOldNodes() ? " (breaks old nodes)" : "")));
+            if (hop.getSchemaChangesOmitted() > 0) {
+                lines.add("  and " + hop.getSchemaChangesOmitted() + " more changes");
+            }
+        }
+        result.getLeftOutList().forEach(line -> lines.add("left out: " + line));
+        result.getOutputTail().lines().forEach(line -> lines.add("| " + line));
+        lines.add(label(result.getOutcome().name())
+                + (result.getFailedStage().isEmpty() ? "" : " in " + result.getFailedStage())
+                + (result.getCode().isEmpty() ? "" : ": " + result.getCode())
+                + ": " + result.getMessage());
+        return lines;
+    }
+
+    private static String time(long milliseconds) {
+        return Text.duration(Duration.ofMillis(milliseconds));
+    }
+
+    private static String label(String outcome) {
+        return outcome.replace(OUTCOME_PREFIX, "").toLowerCase(Locale.ROOT);
+    }
+
+    /** A message or one of its values as JSON, with all fields. */
+    static String json(Object value) {
+        if (value instanceof Message message) {
+            return message.getDescriptorForType().getFields().stream()
+                    .map(field -> json(field.getJsonName()) + ": " + json(message.getField(field)))
+                    .collect(Collectors.joining(", ", "{", "}"));
+        } else if (value instanceof List<?> list) {
+            return list.stream().map(RehearsalReport::json).collect(Collectors.joining(", ", "[", "]"));
+        } else if (value instanceof Descriptors.EnumValueDescriptor constant) {
+            return json(label(constant.getName()));
+        } else if (value instanceof String text) {
+            return text.chars()
+                    .mapToObj(c -> c < ' ' || c == '"' || c == '\\'
+                            ? String.format(Locale.ROOT, "\\u%04x", c)
+                            : String.valueOf((char) c))
+                    .collect(Collectors.joining("", "\"", "\""));
+        }
+        return value.toString();
+    }
+}
