@@ -26,6 +26,7 @@
     <awaitility.version>4.3.0</awaitility.version>
     <bouncycastle.version>1.86</bouncycastle.version>
     <commonmark.version>0.29.0</commonmark.version>
+    <jsoup.version>1.23.1</jsoup.version>
     <commons.compress.version>1.28.0</commons.compress.version>
     <errorprone.version>2.42.0</errorprone.version>
     <grpc.version>1.83.0</grpc.version>
@@ -177,6 +178,11 @@
         <groupId>org.commonmark</groupId>
         <artifactId>commonmark-ext-gfm-tables</artifactId>
         <version>${commonmark.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.jsoup</groupId>
+        <artifactId>jsoup</artifactId>
+        <version>${jsoup.version}</version>
       </dependency>
       <dependency>
         <groupId>org.dmfs</groupId>

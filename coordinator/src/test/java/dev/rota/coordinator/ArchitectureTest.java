@@ -61,7 +61,15 @@ class ArchitectureTest {
             equivalentTo(RolloutState.class).or(equivalentTo(CoordinatorState.class));
     private static final String NOTES = "dev.rota.coordinator.notes..";
     private static final String CALENDAR = "dev.rota.coordinator.calendar";
-    private static final String[] PARSING = {"java.nio", "java.nio.charset", "org.commonmark.."};
+    private static final String[] PARSING = {
+        "java.nio",
+        "java.nio.charset",
+        "org.commonmark..",
+        "org.jsoup.nodes",
+        "org.jsoup.parser",
+        "org.jsoup.select",
+        "dev.rota.notefile"
+    };
 
     /** Anything new in the core must be argued for here: every member must come to the same state from the same entries. */
     @ArchTest
@@ -97,12 +105,12 @@ class ArchitectureTest {
             .resideInAnyPackage(PARSING);
 
     @ArchTest
-    static final ArchRule onlyNotesKnowMarkdown = noClasses()
+    static final ArchRule onlyNotesKnowMarkup = noClasses()
             .that()
             .resideOutsideOfPackage(NOTES)
             .should()
             .dependOnClassesThat()
-            .resideInAPackage("org.commonmark..");
+            .resideInAnyPackage("org.commonmark..", "org.jsoup..");
 
     /**
      * What a rule of recurrence means is a library's business, and that library is one package's. What the package finds depends on the

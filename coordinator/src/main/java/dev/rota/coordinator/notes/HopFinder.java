@@ -1,13 +1,16 @@
 package dev.rota.coordinator.notes;
 
 import dev.rota.contract.Version;
-import dev.rota.coordinator.notes.language.Heading;
 import dev.rota.coordinator.notes.language.ReleaseRange;
 import dev.rota.coordinator.notes.language.VersionHop;
+import dev.rota.coordinator.notes.scope.FileNameVersions;
+import dev.rota.coordinator.notes.scope.Heading;
+import dev.rota.coordinator.notes.scope.Heading.Certainty;
+import dev.rota.coordinator.notes.scope.NoteScope;
+import dev.rota.coordinator.notes.scope.ReleaseOutline;
 import dev.rota.coordinator.notes.text.Block;
 import dev.rota.coordinator.notes.text.BlockKind;
 import dev.rota.coordinator.notes.text.Document;
-import dev.rota.coordinator.notes.text.Whitespace;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -46,18 +49,40 @@ public final class HopFinder {
     }
 
     /**
-     * Whether a note of a collection is about a hop: a heading of it names the hop, or the name of its file does, or neither names any.
-     * A note that was picked out for a hop is about it whatever its headings say.
+     * Whether a note of a collection is read for a hop: it names the hop, or it has text that neither its name nor a
+     * heading assigns to another release. See also {@link ParsedNotes#concerning}.
      */
     public static boolean concerns(Document document, VersionHop hop) {
-        Optional<Heading> name = FileNameVersions.read(document.source().path());
-        List<FoundHop> found = of(document);
-        return name.map(n -> concerns(n, hop)).orElse(found.isEmpty())
-                || found.stream().anyMatch(h -> concerns(new Heading(h.from(), h.to()), hop));
+        return concerns(document, hop, new NoteScope(document, hop));
     }
 
-    private static boolean concerns(Heading heading, VersionHop hop) {
-        return heading.isFor(hop) || heading.isPartlyFor(hop);
+    private static boolean concerns(Document document, VersionHop hop, NoteScope scope) {
+        if (scope.namesHop()) {
+            return true;
+        }
+        List<FoundHop> listed = listed(document);
+        if (isList(listed, sections(document))) {
+            return listed.stream().anyMatch(h -> hop.reaches(h.to()));
+        }
+        return !scope.namedForOther() && scope.releases() != 1 && (scope.releases() == 0 || scope.hasGeneralText());
+    }
+
+    /** The note as it is read for a hop; nothing if no part of it can concern the hop. */
+    static Optional<Document> select(Document document, VersionHop hop) {
+        NoteScope scope = new NoteScope(document, hop);
+        if (concerns(document, hop, scope)) {
+            return Optional.of(document);
+        }
+        boolean general = scope.releases() == 1 && !scope.namedForOther() && scope.hasGeneralText();
+        return general || announces(document, hop) ? Optional.of(document.unchosen()) : Optional.empty();
+    }
+
+    /** Whether a note about earlier releases mentions the series of the hop's target. */
+    private static boolean announces(Document document, VersionHop hop) {
+        String series = hop.to().series(Math.min(2, hop.to().parts().size())).text();
+        String target = hop.from().sameSeries(hop.to(), 2) ? hop.to().text() : series;
+        return document.source().text().contains(target)
+                && of(document).stream().allMatch(h -> h.to().low().compareTo(hop.from()) <= 0);
     }
 
     /** The hops that notes tell of, without those that are only in a list of links. */
@@ -92,7 +117,9 @@ public final class HopFinder {
     private static List<FoundHop> of(Document document) {
         List<FoundHop> sections = sections(document);
         List<FoundHop> listed = listed(document);
-        Optional<Heading> name = FileNameVersions.read(document.source().path());
+        Optional<Heading> name = FileNameVersions.read(document.source().path())
+                .or(() -> Heading.of(document.title()))
+                .filter(heading -> heading.certainty() != Certainty.MENTIONED);
         if (isList(listed, sections)) {
             return listed;
         }
@@ -117,19 +144,19 @@ public final class HopFinder {
 
     /** A heading or row label that names a release opens a section, which ends where the next of its kind starts. */
     private static List<FoundHop> sections(Document document) {
+        ReleaseOutline outline = new ReleaseOutline(document);
         List<FoundHop> found = new ArrayList<>();
         Optional<Heading> open = Optional.empty();
-        String title = "";
         int first = 0;
         int last = 0;
-        for (Block block : document.blocks()) {
-            String current = title(block);
-            if (!current.isEmpty() && !current.equals(title)) {
+        for (int i = 0; i < document.blocks().size(); i++) {
+            Block block = document.blocks().get(i);
+            Optional<Heading> current = outline.release(i);
+            if (current.isPresent() && !current.equals(open)) {
                 if (open.isPresent()) {
                     found.add(hop(document, open.get(), first, last));
                 }
-                title = current;
-                open = Heading.of(current);
+                open = current;
                 first = block.firstLine();
                 last = first;
             }
@@ -145,29 +172,13 @@ public final class HopFinder {
         return new FoundHop(heading.from(), heading.to(), document.source().path(), first, last);
     }
 
-    /** The innermost heading over a block, itself included, that names a release. */
-    private static String title(Block block) {
-        if (block.kind() == BlockKind.HEADING) {
-            String own = Whitespace.fold(block.text());
-            if (Heading.of(own).isPresent()) {
-                return own;
-            }
-        }
-        for (int i = block.headings().size() - 1; i >= 0; i--) {
-            if (Heading.of(block.headings().get(i)).isPresent()) {
-                return block.headings().get(i);
-            }
-        }
-        return "";
-    }
-
     /** List items that name both ends of a hop. */
     private static List<FoundHop> listed(Document document) {
         List<FoundHop> found = new ArrayList<>();
         for (Block block : document.blocks()) {
             if (block.kind() == BlockKind.LIST_ITEM && block.text().length() <= MAX_LIST_ITEM) {
                 Heading.of(block.text())
-                        .filter(h -> h.from().isPresent())
+                        .filter(h -> h.from().isPresent() && h.certainty() != Certainty.MENTIONED)
                         .ifPresent(h -> found.add(hop(document, h, block.firstLine(), block.lastLine())));
             }
         }

@@ -4,8 +4,14 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 
-/** A paragraph, list item, table cell, code block or heading of a note. Its text is its pieces, joined by one character. */
+/**
+ * A paragraph, list item, table cell, code block or heading of a note. Its text is its pieces, joined by one character.
+ * In prose, markup such as HTML tags is replaced by as many spaces, so positions map to the source; quote from there.
+ */
 public final class Block {
+    /** Stands for a character of markup: a space in prose, and nothing in code. No note contains it. */
+    static final char HIDDEN = '\0';
+
     private final BlockKind kind;
     private final List<String> headings;
     private final String info;
@@ -14,7 +20,8 @@ public final class Block {
     private final int[] offsets;
     private final String text;
 
-    private Block(BlockKind kind, List<String> headings, String info, int unit, List<LineSpan> pieces, String source) {
+    private Block(
+            BlockKind kind, List<String> headings, String info, int unit, List<LineSpan> pieces, CharSequence visible) {
         this.kind = kind;
         this.headings = List.copyOf(headings);
         this.info = info;
@@ -27,7 +34,12 @@ public final class Block {
                 joined.append(kind == BlockKind.CODE ? '\n' : ' ');
             }
             offsets[i] = joined.length();
-            joined.append(source, pieces.get(i).start(), pieces.get(i).end());
+            for (int at = pieces.get(i).start(); at < pieces.get(i).end(); at++) {
+                char c = visible.charAt(at);
+                if (c != HIDDEN || kind != BlockKind.CODE) {
+                    joined.append(c == HIDDEN ? ' ' : c);
+                }
+            }
         }
         this.text = joined.toString();
     }
@@ -36,12 +48,24 @@ public final class Block {
      * Makes a block.
      *
      * @param headings the headings it stands under, outermost first
-     * @param info the language of a code block, otherwise empty
+     * @param info the language of a code block or the title of a heading, otherwise empty
      * @param unit blocks with the same number belong together: a section, or one cell of a table
      * @param pieces in the order of the text, at least one; prose is stripped of white space at both ends of each piece
      */
     public static Block of(
             BlockKind kind, List<String> headings, String info, int unit, List<LineSpan> pieces, String source) {
+        return of(kind, headings, info, unit, pieces, source, source);
+    }
+
+    /** Makes a block whose text comes from a copy of the source in which markup is hidden. */
+    static Block of(
+            BlockKind kind,
+            List<String> headings,
+            String info,
+            int unit,
+            List<LineSpan> pieces,
+            String source,
+            CharSequence visible) {
         List<LineSpan> kept = new ArrayList<>();
         for (LineSpan piece : pieces) {
             LineSpan stripped = kind == BlockKind.CODE ? piece.stripEnd(source) : piece.strip(source);
@@ -49,7 +73,7 @@ public final class Block {
                 kept.add(stripped);
             }
         }
-        return new Block(kind, headings, info, unit, kept.isEmpty() ? pieces.subList(0, 1) : kept, source);
+        return new Block(kind, headings, info, unit, kept.isEmpty() ? pieces.subList(0, 1) : kept, visible);
     }
 
     /** What it is. */
@@ -64,7 +88,12 @@ public final class Block {
 
     /** The language of a code block as the author named it, or empty. */
     public String info() {
-        return info;
+        return kind == BlockKind.HEADING ? "" : info;
+    }
+
+    /** The title of a heading as it appears in {@link #headings} of the blocks below it; otherwise empty. */
+    public String title() {
+        return kind == BlockKind.HEADING ? info : "";
     }
 
     /** Blocks with the same number belong together: a section, or one cell of a table. */

@@ -6,19 +6,45 @@ import java.util.Optional;
 /**
  * A note parsed into blocks.
  *
+ * @param title from the front matter or the HTML head; empty if there is none
  * @param blocks in the order of the text
+ * @param includes the files that it includes, none of which is followed
  * @param damage why parts of the note may be missing, such as a code block that never ends
+ * @param chosen whether the whole note was given or selected for the hop; if not, its name and title may exclude it
  */
-public record Document(SourceText source, Format format, List<Block> blocks, Optional<String> damage) {
-    /** Copies the blocks. */
+public record Document(
+        SourceText source,
+        Format format,
+        String title,
+        List<Block> blocks,
+        List<Include> includes,
+        Optional<String> damage,
+        boolean chosen) {
+    /** Copies the lists. */
     public Document {
         blocks = List.copyOf(blocks);
+        includes = List.copyOf(includes);
     }
+
+    /** This note as a member of a collection, about the releases that it names and no others. */
+    public Document unchosen() {
+        return new Document(source, format, title, blocks, includes, damage, false);
+    }
+
+    /**
+     * A directive that includes another file.
+     *
+     * @param target the file as the directive names it
+     */
+    public record Include(LineSpan place, String target) {}
 
     /** How a note is written. */
     public enum Format {
         MARKDOWN("markdown"),
+        MDX("MDX"),
         RESTRUCTURED_TEXT("reStructuredText"),
+        ASCIIDOC("AsciiDoc"),
+        HTML("HTML"),
         PLAIN("plain text");
 
         private final String label;

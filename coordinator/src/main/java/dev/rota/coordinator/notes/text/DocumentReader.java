@@ -1,72 +1,86 @@
 package dev.rota.coordinator.notes.text;
 
 import dev.rota.coordinator.notes.text.Document.Format;
+import dev.rota.notefile.NoteNames;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
-import java.util.Optional;
+import java.util.stream.Stream;
 
 /** Parses a note in linear time. */
 public final class DocumentReader {
     private static final int SNIFFED_LINES = 400;
-    private static final int MAX_FRONT_MATTER = 200;
 
     private DocumentReader() {}
 
     /** Reads a note in the format its name says, or that its first lines look like. */
     public static Document read(SourceText source) {
-        Format format = format(source);
-        Outline out = new Outline(source.text());
-        int first = frontMatter(source) + 1;
-        Optional<String> damage = Optional.empty();
-        if (format == Format.MARKDOWN && !OversizedParagraphs.in(source, first)) {
-            if (first <= source.lines()) {
-                damage = MarkdownReader.read(out, source, first);
-            }
-        } else {
-            List<LineSpan> lines = new ArrayList<>(source.lines());
-            for (int line = first; line <= source.lines(); line++) {
-                lines.add(new LineSpan(line, source.start(line), source.end(line)));
-            }
-            LineReader.read(out, lines);
+        Outline out = new Outline(source);
+        int first = FrontMatter.read(out, source) + 1;
+        Format format = format(source, first);
+        if (first > source.lines()) {
+            return out.document(format);
         }
-        return new Document(source, format, out.blocks(), damage);
+        switch (format) {
+            case MARKDOWN, MDX -> MarkdownReader.read(out, source, first, format == Format.MDX);
+            case HTML -> new HtmlReader(out, source).readPage(source.start(first));
+            case ASCIIDOC -> AsciiDocReader.read(out, lines(source, first));
+            case RESTRUCTURED_TEXT, PLAIN -> LineReader.read(out, lines(source, first), format == Format.PLAIN);
+        }
+        return out.document(format);
     }
 
-    /** How many lines at the start are metadata between lines of three dashes. */
-    private static int frontMatter(SourceText source) {
-        if (!source.line(1).stripTrailing().equals("---")) {
-            return 0;
+    static List<LineSpan> lines(SourceText source, int first) {
+        List<LineSpan> lines = new ArrayList<>(source.lines());
+        for (int line = first; line <= source.lines(); line++) {
+            lines.add(source.span(line));
         }
-        for (int line = 2; line <= Math.min(source.lines(), MAX_FRONT_MATTER); line++) {
-            if (source.line(line).stripTrailing().equals("---")) {
-                return line;
-            }
-        }
-        return 0;
+        return lines;
     }
 
-    private static Format format(SourceText source) {
-        String name = source.path().toLowerCase(Locale.ROOT);
-        if (name.endsWith(".md") || name.endsWith(".mdx") || name.endsWith(".markdown")) {
-            return Format.MARKDOWN;
-        }
-        if (name.endsWith(".rst") || name.endsWith(".rest")) {
-            return Format.RESTRUCTURED_TEXT;
-        }
-        return sniff(source);
+    private static Format format(SourceText source, int first) {
+        return switch (NoteNames.extension(source.path())) {
+            case "md", "markdown", "mdown", "mkd" -> Format.MARKDOWN;
+            case "mdx" -> Format.MDX;
+            case "rst", "rest" -> Format.RESTRUCTURED_TEXT;
+            case "adoc", "asciidoc" -> Format.ASCIIDOC;
+            case "html", "htm", "xhtml" -> Format.HTML;
+            default -> sniff(source, first);
+        };
     }
 
-    private static Format sniff(SourceText source) {
-        for (int line = 1; line <= Math.min(source.lines(), SNIFFED_LINES); line++) {
+    private static Format sniff(SourceText source, int first) {
+        boolean started = false;
+        for (int line = first; line <= Math.min(source.lines(), SNIFFED_LINES); line++) {
             String text = source.line(line);
-            if (text.startsWith("```") || text.startsWith("## ") || text.startsWith("# ")) {
+            if (!started && startsPage(text)) {
+                return Format.HTML;
+            }
+            if ((!started && text.startsWith("= ")) || text.startsWith("== ")) {
+                return Format.ASCIIDOC;
+            }
+            if (LineMarkers.debianVersion(text).isPresent()) {
+                return Format.PLAIN;
+            }
+            if (text.startsWith("```") || text.startsWith("## ") || (text.startsWith("# ") && alone(source, line))) {
                 return Format.MARKDOWN;
             }
             if ((text.startsWith(".. ") && text.contains("::")) || text.startsWith("+---")) {
                 return Format.RESTRUCTURED_TEXT;
             }
+            started |= !text.isBlank();
         }
         return Format.PLAIN;
+    }
+
+    private static boolean startsPage(String line) {
+        return Stream.of("<!doctype html", "<html", "<body", "<h1", "<h2", "<h3", "<p>", "<div")
+                .anyMatch(line.strip().toLowerCase(Locale.ROOT)::startsWith);
+    }
+
+    /** Consecutive lines that start with a number sign are a comment, such as a licence. */
+    private static boolean alone(SourceText source, int line) {
+        return (line == 1 || !source.line(line - 1).startsWith("#"))
+                && (line == source.lines() || !source.line(line + 1).startsWith("#"));
     }
 }

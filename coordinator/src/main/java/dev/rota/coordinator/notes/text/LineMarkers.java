@@ -1,5 +1,7 @@
 package dev.rota.coordinator.notes.text;
 
+import java.util.Optional;
+
 /** Recognizes markup at the start of a line. */
 final class LineMarkers {
     private static final String PUNCTUATION = "=-~^\"'`#*+:._<>";
@@ -94,9 +96,31 @@ final class LineMarkers {
         if (line.length() < 3 || source.charAt(line.start()) != ':') {
             return false;
         }
-        int close = source.indexOf(':', line.start() + 1);
-        int end = Math.min(line.end(), line.start() + 40);
-        return close > 0 && close < end && source.charAt(line.start() + 1) != ' ';
+        String start = source.substring(line.start(), Math.min(line.end(), line.start() + 40));
+        int close = start.indexOf(':', 1);
+        boolean role = start.indexOf(":`") > 0;
+        return close > 0 && start.charAt(1) != ' ' && !role;
+    }
+
+    /** The version of a Debian changelog entry, {@code name (1:2.4.0-1) unstable; urgency=low}, without its epoch. */
+    static Optional<String> debianVersion(String line) {
+        int open = line.indexOf(" (");
+        int close = line.indexOf(") ");
+        if (open <= 0 || open != line.indexOf(' ') || close < open || !line.contains("; urgency=")) {
+            return Optional.empty();
+        }
+        String version = line.substring(open + 2, close);
+        return Optional.of(version.substring(version.indexOf(':') + 1));
+    }
+
+    /** Whether two numbers joined by a dot start within some characters of a line. */
+    static boolean hasVersion(String source, LineSpan line, int within) {
+        for (int i = line.start() + 1; i < Math.min(line.end() - 1, line.start() + within + 2); i++) {
+            if (source.charAt(i) == '.' && isDigit(source.charAt(i - 1)) && isDigit(source.charAt(i + 1))) {
+                return true;
+            }
+        }
+        return false;
     }
 
     private static boolean isDigit(char c) {

@@ -3,6 +3,7 @@ package dev.rota.coordinator.notes.text;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.Set;
 
 /**
@@ -24,7 +25,13 @@ final class LineReader {
             "admonition",
             "versionadded",
             "versionchanged",
+            "versionremoved",
+            "seealso",
             "deprecated");
+    private static final Set<String> INCLUDES =
+            Set.of("include", "literalinclude", "mdinclude", "release-notes", "changelog");
+    private static final Set<String> TITLED = Set.of("rubric", "topic", "sidebar", "dropdown", "centered");
+    private static final int MAX_RELEASE_LINE = 100;
     private static final int MAX_DEPTH = 4;
 
     private final Outline out;
@@ -49,13 +56,13 @@ final class LineReader {
     }
 
     /** Reads a whole text. */
-    static void read(Outline out, List<LineSpan> lines) {
-        new LineReader(out, lines, BlockKind.PARAGRAPH, 0, new Levels()).run();
+    static void read(Outline out, List<LineSpan> lines, boolean plain) {
+        new LineReader(out, lines, BlockKind.PARAGRAPH, 0, new Levels(plain)).run();
     }
 
     /** Reads the inside of something: a table cell, an admonition. Headings in it are paragraphs. */
     static void readInside(Outline out, List<LineSpan> lines, BlockKind prose, int depth) {
-        new LineReader(out, lines, prose, depth + 1, new Levels()).run();
+        new LineReader(out, lines, prose, depth + 1, new Levels(false)).run();
     }
 
     private void run() {
@@ -80,13 +87,19 @@ final class LineReader {
     private void prose(LineSpan line) {
         int indent = line.indent(source);
         int marker = LineMarkers.item(source, line);
+        if (LineMarkers.rule(source, line) != 0 || isDebianTrailer(line)) {
+            flush();
+            at++;
+            return;
+        }
+        hideReferenceRoles(line);
         if (marker > 0) {
             flush();
             paragraphKind = BlockKind.LIST_ITEM;
             paragraphIndent = indent;
             paragraph.add(line.strip(source).from(marker));
         } else {
-            if (paragraphKind == BlockKind.LIST_ITEM && indent <= paragraphIndent && !paragraph.isEmpty()) {
+            if ((paragraphKind == BlockKind.LIST_ITEM && indent <= paragraphIndent) || startsRelease(line)) {
                 flush();
             }
             paragraph.add(line);
@@ -98,6 +111,34 @@ final class LineReader {
         }
     }
 
+    private boolean isDebianTrailer(LineSpan line) {
+        return source.startsWith(" -- ", line.start()) && line.in(source).contains(">  ");
+    }
+
+    /** A short line with a version, at the margin after indented text, starts the next entry of a NEWS file. */
+    private boolean startsRelease(LineSpan line) {
+        return levels.plain
+                && !paragraph.isEmpty()
+                && line.indent(source) == 0
+                && line.length() <= MAX_RELEASE_LINE
+                && lines.get(at - 1).indent(source) > 0
+                && (at + 1 == lines.size() || lines.get(at + 1).indent(source) > 0 || lines.get(at + 1).blank(source))
+                && !endsWith(line, ".")
+                && LineMarkers.hasVersion(source, line, line.length());
+    }
+
+    /** In "upgrade to :ref:`2.4 <x>`" the name of the role would separate the version from its preposition. */
+    private void hideReferenceRoles(LineSpan line) {
+        String text = line.in(source);
+        for (String role : List.of(":ref:`", ":doc:`")) {
+            for (int found = text.indexOf(role); found >= 0; found = text.indexOf(role, found + 1)) {
+                if (LineMarkers.hasVersion(source, line.from(found + role.length()), 3)) {
+                    out.hide(line.start() + found, line.start() + found + role.length() - 2);
+                }
+            }
+        }
+    }
+
     private boolean endsWith(LineSpan line, String end) {
         LineSpan stripped = line.strip(source);
         return source.startsWith(end, Math.max(stripped.start(), stripped.end() - end.length()));
@@ -105,10 +146,26 @@ final class LineReader {
 
     /** Title with a line of punctuation under it, and maybe over it; in plain text also number signs before it. */
     private boolean heading() {
-        if (depth > 0 || !paragraph.isEmpty()) {
+        if (depth > 0) {
             return false;
         }
         LineSpan line = lines.get(at);
+        Optional<String> debian = LineMarkers.debianVersion(line.in(source));
+        if (debian.isPresent()) {
+            flush();
+            out.heading(1, List.of(line), "Version " + debian.get());
+            at++;
+            return true;
+        }
+        char under = at + 1 < lines.size() ? LineMarkers.rule(source, lines.get(at + 1)) : 0;
+        boolean fitted = under != 0
+                && Math.abs(lines.get(at + 1).stripEnd(source).length() - line.stripEnd(source).length()) <= 2;
+        if (line.indent(source) == 0 && ((fitted && under != '`') || LineMarkers.numberSigns(source, line) > 1)) {
+            flush(); // No blank line precedes this heading.
+        }
+        if (!paragraph.isEmpty()) {
+            return false;
+        }
         char over = LineMarkers.rule(source, line);
         if (over != 0
                 && at + 2 < lines.size()
@@ -116,8 +173,8 @@ final class LineReader {
                 && !lines.get(at + 1).blank(source)) {
             return heading(levels.of(over, true), at + 1, 3);
         }
-        char under = at + 1 < lines.size() ? LineMarkers.rule(source, lines.get(at + 1)) : 0;
-        if (over == 0 && under != 0 && line.indent(source) == 0 && LineMarkers.item(source, line) == 0) {
+        boolean item = LineMarkers.item(source, line) > 0 && !fitted;
+        if (over == 0 && under != 0 && (under != '`' || fitted) && line.indent(source) == 0 && !item) {
             return heading(levels.of(under, false), at, 2);
         }
         int signs = LineMarkers.numberSigns(source, line);
@@ -222,6 +279,10 @@ final class LineReader {
         String words = stripped.from(2).strip(source).in(source);
         int colons = words.indexOf("::");
         at++;
+        if (colons <= 0 && (words.startsWith("[") || levels.plain) && !words.startsWith("_")) {
+            admonition(line, words, indent); // A footnote; plain text has no comments.
+            return true;
+        }
         if (colons <= 0 || words.startsWith("_")) {
             skipIndented(indent);
             return true;
@@ -229,7 +290,11 @@ final class LineReader {
         String name = words.substring(0, colons).strip().toLowerCase(Locale.ROOT);
         String argument = words.substring(colons + 2).strip();
         skipOptions();
-        if (CODE.contains(name)) {
+        if (INCLUDES.contains(name)) {
+            out.include(stripped, argument.isEmpty() ? name : argument);
+        } else if (TITLED.contains(name) && !argument.isEmpty()) {
+            out.add(prose, "", List.of(stripped.from(stripped.length() - argument.length())));
+        } else if (CODE.contains(name)) {
             literal(indent, argument);
         } else if (name.equals("list-table") && depth < MAX_DEPTH) {
             new ListTable(out, depth).read(indented(indent));
@@ -286,12 +351,23 @@ final class LineReader {
         return lines.subList(first, at);
     }
 
-    /** The order in which punctuation is first used for headings gives its level. */
+    /**
+     * The order in which punctuation is first used for headings gives its level. In plain text, equal signs outrank
+     * dashes whichever comes first.
+     */
     private static final class Levels {
         private final List<String> seen = new ArrayList<>();
+        private final boolean plain;
+
+        Levels(boolean plain) {
+            this.plain = plain;
+        }
 
         int of(char mark, boolean over) {
             String style = (over ? "^" : "_") + mark;
+            if (plain && style.equals("_-") && !seen.contains("_=")) {
+                seen.add("_=");
+            }
             if (!seen.contains(style)) {
                 seen.add(style);
             }

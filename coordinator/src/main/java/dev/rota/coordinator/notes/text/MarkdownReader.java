@@ -2,7 +2,7 @@ package dev.rota.coordinator.notes.text;
 
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
+import java.util.Set;
 import org.commonmark.ext.gfm.tables.TableRow;
 import org.commonmark.ext.gfm.tables.TablesExtension;
 import org.commonmark.node.BlockQuote;
@@ -23,32 +23,42 @@ import org.commonmark.parser.Parser;
 final class MarkdownReader {
     private static final int MAX_NESTING = 60;
     private static final int MAX_LABEL = 60;
+    private static final Set<String> CODE_DIRECTIVES = Set.of("code", "code-block", "code-cell", "sourcecode");
 
     private final Outline out;
     private final String source;
     private final int firstLine;
     private final SourceText lines;
-    private Optional<String> damage = Optional.empty();
+    private final boolean mdx;
+    private final MarkdownExtensions extensions;
+    private final HtmlReader html;
     private boolean tabbed;
+    private int headingLine;
 
-    private MarkdownReader(Outline out, SourceText lines, int firstLine) {
+    private MarkdownReader(Outline out, SourceText lines, int firstLine, boolean mdx) {
         this.out = out;
         this.source = lines.text();
         this.lines = lines;
         this.firstLine = firstLine;
+        this.mdx = mdx;
+        this.extensions = new MarkdownExtensions(out, lines, firstLine, mdx);
+        this.html = new HtmlReader(out, lines);
     }
 
-    /** Reads a text from some line on; returns what is wrong with it. */
-    static Optional<String> read(Outline out, SourceText lines, int firstLine) {
-        MarkdownReader reader = new MarkdownReader(out, lines, firstLine);
+    /** Reads a text from some line on. */
+    static void read(Outline out, SourceText lines, int firstLine, boolean mdx) {
+        MarkdownReader reader = new MarkdownReader(out, lines, firstLine, mdx);
+        if (OversizedParagraphs.in(lines, firstLine)) {
+            LineReader.read(out, DocumentReader.lines(lines, firstLine), false);
+            return;
+        }
         Parser parser = Parser.builder()
                 .extensions(List.of(TablesExtension.create()))
                 .includeSourceSpans(IncludeSourceSpans.BLOCKS)
                 .maxOpenBlockParsers(MAX_NESTING)
                 .inlineParserFactory(context -> (inline, node) -> node.appendChild(new Text("")))
                 .build();
-        reader.walk(parser.parse(lines.text().substring(lines.start(firstLine))));
-        return reader.damage;
+        reader.walk(parser.parse(reader.extensions.from(firstLine)));
     }
 
     /** Depth first without recursion: nesting is the author's. */
@@ -102,16 +112,20 @@ final class MarkdownReader {
     }
 
     private void heading(Heading heading, List<LineSpan> pieces) {
-        LineSpan title = pieces.get(0).strip(source);
+        // Of a paragraph with an underline, only the last line is the title.
+        int last = Math.max(0, pieces.size() - 2);
+        out.add(BlockKind.PARAGRAPH, "", pieces.subList(0, last));
+        LineSpan title = pieces.get(last).strip(source);
         int signs = LineMarkers.numberSigns(source, title);
         LineSpan text = title.from(signs).strip(source);
-        String words = text.in(source);
+        String words = out.visible(text.start(), text.end());
         int end = words.length();
         while (signs > 0 && end > 0 && words.charAt(end - 1) == '#') {
             end--;
         }
         out.heading(heading.getLevel(), List.of(text), words.substring(0, end));
         tabbed = false;
+        headingLine = title.line();
     }
 
     private void paragraph(Node node, List<LineSpan> pieces) {
@@ -119,13 +133,32 @@ final class MarkdownReader {
         for (LineSpan piece : pieces) {
             if (source.startsWith(":::", piece.start()) || source.startsWith("=== \"", piece.start())) {
                 tabbed |= source.charAt(piece.start()) == '=';
+                out.add(kind(node), "", kept);
+                kept.clear();
+                admonitionTitle(piece);
             } else {
-                kept.add(piece);
+                kept.add(out.trim(piece));
             }
         }
         tabbed |= source.startsWith("!!!", pieces.get(0).start())
                 || source.startsWith("???", pieces.get(0).start());
         out.add(kind(node), "", kept);
+    }
+
+    /** The text after {@code :::warning}. */
+    private void admonitionTitle(LineSpan marker) {
+        String text = marker.in(source);
+        int at = 0;
+        while (at < text.length() && ": {".indexOf(text.charAt(at)) >= 0) {
+            at++;
+        }
+        while (at < text.length() && (Character.isLetter(text.charAt(at)) || "-}".indexOf(text.charAt(at)) >= 0)) {
+            at++;
+        }
+        LineSpan title = marker.from(at).strip(source);
+        if (text.startsWith(":") && title.length() > 0) {
+            out.add(BlockKind.ADMONITION, "", List.of(title));
+        }
     }
 
     private static BlockKind kind(Node node) {
@@ -145,17 +178,36 @@ final class MarkdownReader {
     private void fenced(FencedCodeBlock code, List<LineSpan> pieces) {
         boolean closed = code.getClosingFenceLength() != null;
         if (!closed && pieces.get(pieces.size() - 1).line() >= lines.lines() - 1) {
-            damage = Optional.of("the code block that starts at line "
-                    + pieces.get(0).line() + " never ends: the file may be cut off");
+            out.neverEnds("code block", pieces.get(0).line());
         }
         int last = closed ? pieces.size() - 1 : pieces.size();
         String info = code.getInfo() == null ? "" : code.getInfo();
-        out.add(BlockKind.CODE, info, last > 1 ? pieces.subList(1, last) : List.of());
+        List<LineSpan> content = last > 1 ? pieces.subList(1, last) : List.of();
+        int brace = info.indexOf('}');
+        if (info.startsWith("{") && brace > 1 && Character.isLetter(info.charAt(1))) {
+            directive(info.substring(1, brace), info.substring(brace + 1).strip(), pieces.get(0), content);
+        } else {
+            out.add(BlockKind.CODE, info, content);
+        }
     }
 
-    /** After a tab or admonition marker of MkDocs, indented text is its content. */
+    /** MyST writes the directives of Sphinx as fences. */
+    private void directive(String name, String argument, LineSpan opening, List<LineSpan> content) {
+        if (name.endsWith("include")) {
+            out.include(opening, argument);
+        } else if (CODE_DIRECTIVES.contains(name)) {
+            out.add(BlockKind.CODE, argument, content);
+        } else {
+            if (!argument.isEmpty()) {
+                out.add(BlockKind.ADMONITION, "", List.of(opening.from(opening.in(source).indexOf('}') + 1)));
+            }
+            LineReader.readInside(out, content, BlockKind.ADMONITION, 0);
+        }
+    }
+
+    /** Indented text is prose in MDX, and after a tab, admonition or component of a site generator. */
     private void indented(List<LineSpan> pieces) {
-        if (tabbed) {
+        if (mdx || tabbed || extensions.containerAfter(headingLine) < pieces.get(0).line()) {
             LineReader.readInside(out, pieces, BlockKind.ADMONITION, 0);
         } else {
             out.add(BlockKind.CODE, "", pieces);
@@ -163,7 +215,7 @@ final class MarkdownReader {
     }
 
     private void html(List<LineSpan> pieces) {
-        if (!source.startsWith("<!--", pieces.get(0).strip(source).start())) {
+        if (!html.read(pieces.get(0).start(), pieces.get(pieces.size() - 1).end())) {
             out.add(BlockKind.PARAGRAPH, "", pieces);
         }
     }

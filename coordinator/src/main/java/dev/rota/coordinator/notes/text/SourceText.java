@@ -70,6 +70,11 @@ public final class SourceText implements Note {
         return text.substring(start(line), end(line));
     }
 
+    /** The span of a line, without its terminator. */
+    public LineSpan span(int line) {
+        return new LineSpan(line, start(line), end(line));
+    }
+
     /** The line a position is on. */
     public int lineAt(int offset) {
         int found = Arrays.binarySearch(starts, offset);

@@ -1,0 +1,200 @@
+package dev.rota.coordinator.notes.scope;
+
+import dev.rota.contract.Version;
+import dev.rota.coordinator.notes.language.ReleaseRange;
+import dev.rota.coordinator.notes.language.VersionHop;
+import dev.rota.coordinator.notes.scope.Heading.Certainty;
+import dev.rota.coordinator.notes.scope.Heading.Form;
+import dev.rota.coordinator.notes.scope.ReleaseOutline.Label;
+import dev.rota.coordinator.notes.scope.ReleaseOutline.Place;
+import dev.rota.coordinator.notes.text.BlockKind;
+import dev.rota.coordinator.notes.text.Document;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+
+/**
+ * Relates the parts of a note to a hop. Any label can bring text into the hop, but only one that certainly names
+ * another release excludes it: excluding a ban by mistake would permit a soft upgrade.
+ */
+public final class NoteScope {
+    /** So many releases under one name, or in one style, make a history of releases. */
+    private static final int HISTORY = 3;
+
+    /** What the labels above a block say about it. */
+    public enum Match {
+        HOP,
+        PARTLY,
+        OTHER,
+        /** No label decides. */
+        NONE
+    }
+
+    private final Document document;
+    private final VersionHop hop;
+    private final ReleaseOutline outline;
+    private final List<Label> labels;
+    private final Set<String> productNames = new TreeSet<>();
+    /** The targets of the labels that name the hop's source. */
+    private final Set<Version> targetsFromSource;
+
+    private final boolean sourceNamed;
+    private final Optional<Version> latestPassed;
+    private final long releases;
+    private final Optional<Heading> name;
+
+    /** Weighs the labels of a note for a hop. */
+    public NoteScope(Document document, VersionHop hop) {
+        this.document = document;
+        this.hop = hop;
+        this.outline = new ReleaseOutline(document);
+        this.labels = outline.labels();
+        findProductNames();
+        List<Heading> leaving = labels.stream().map(Label::heading).filter(h -> h.leaves(hop)).toList();
+        this.sourceNamed = !leaving.isEmpty();
+        this.targetsFromSource =
+                leaving.stream().filter(h -> !h.open()).map(h -> h.to().low()).collect(Collectors.toCollection(TreeSet::new));
+        this.latestPassed = labels.stream()
+                .flatMap(label -> label.heading().from().stream())
+                .map(ReleaseRange::low)
+                .filter(start -> start.compareTo(hop.from()) <= 0)
+                .max(Version::compareTo);
+        this.releases = labels.stream()
+                .filter(this::certain)
+                .map(label -> label.heading().to().low())
+                .distinct()
+                .count();
+        String path = document.source().path();
+        this.name = FileNameVersions.ofFile(path).or(() -> Heading.of(document.title())).or(() -> FileNameVersions.ofDirectory(path));
+    }
+
+    /** What the labels say about the block with this index. */
+    public Match of(int block) {
+        Match match = Match.NONE;
+        Optional<Heading> section = Optional.empty();
+        for (Label label : outline.above(block)) {
+            Heading heading = label.heading();
+            if (heading.isFor(hop) && !isAlternative(label)) {
+                match = Match.HOP;
+                section = section.isPresent() || !certain(label) ? section : Optional.of(heading);
+            } else if (certain(label) && section.map(parent -> excludes(parent, label)).orElse(true)) {
+                match = heading.isPartlyFor(hop) ? Match.PARTLY : Match.OTHER;
+                section = Optional.empty();
+            }
+        }
+        return match;
+    }
+
+    /** Whether the file name, the title or the directory names the hop. */
+    public boolean namedForHop() {
+        return name.filter(heading -> heading.isFor(hop)).isPresent()
+                || Heading.of(document.title()).filter(title -> title.isFor(hop)).isPresent();
+    }
+
+    /** Whether the file name, the title or the directory certainly names another release. */
+    public boolean namedForOther() {
+        return !namedForHop()
+                && name.filter(heading -> !heading.isPartlyFor(hop) && isCertainName(heading))
+                        .isPresent();
+    }
+
+    /** Whether the note's name or one of its labels names the hop, or the release in which the hop stays. */
+    public boolean namesHop() {
+        return namedForHop()
+                || hasSectionForHop()
+                || name.filter(heading -> heading.isPartlyFor(hop)).isPresent()
+                || labels.stream().anyMatch(label -> label.heading().isPartlyFor(hop));
+    }
+
+    /** Whether a label names the hop. */
+    public boolean hasSectionForHop() {
+        return labels.stream().anyMatch(label -> label.heading().isFor(hop));
+    }
+
+    /** The number of releases that labels certainly name. */
+    public long releases() {
+        return releases;
+    }
+
+    /** Whether some text other than headings stands under no release. */
+    public boolean hasGeneralText() {
+        return IntStream.range(0, document.blocks().size())
+                .anyMatch(i -> document.blocks().get(i).kind() != BlockKind.HEADING && of(i) == Match.NONE);
+    }
+
+    private boolean certain(Label label) {
+        Heading heading = label.heading();
+        if (!outline.plausible(label)) {
+            return false;
+        }
+        if (heading.form() == Form.SINCE && !heading.isFor(hop) && !superseded(heading)) {
+            return false;
+        }
+        return heading.certainty() != Certainty.NAMED || productNames.contains(heading.name());
+    }
+
+    /** "Changes since 2.0" covers every later release, until a section starts at a later one. */
+    private boolean superseded(Heading since) {
+        ReleaseRange start = since.from().orElseThrow();
+        return start.low().compareTo(hop.to()) >= 0
+                || latestPassed.filter(later -> later.compareTo(start.high()) > 0).isPresent();
+    }
+
+    /** "From 1.4 to 1.6" is not read for an upgrade from 1.5 if the note also has "From 1.5 to 1.6". */
+    private boolean isAlternative(Label label) {
+        Heading heading = label.heading();
+        return !heading.open()
+                && targetsFromSource.contains(heading.to().low())
+                && heading.from().filter(source -> source.high().compareTo(hop.from()) < 0).isPresent();
+    }
+
+    /** Within the hop's own section, a number is usually a chapter, a protocol or the release that one comes from. */
+    private boolean excludes(Heading section, Label label) {
+        Heading heading = label.heading();
+        if (heading.open()) {
+            ReleaseRange source = heading.from().orElseThrow();
+            boolean earlierMajor = !source.high().sameSeries(hop.from(), 1) && source.high().compareTo(hop.from()) < 0;
+            return sourceNamed || earlierMajor || source.text().startsWith("<=");
+        }
+        boolean patchOfSeries = !section.open() && section.to().contains(heading.to().low());
+        boolean history = label.place() == Place.HEADING
+                && releases >= HISTORY
+                && (heading.form() == Form.TARGET || section.open() || !section.to().single());
+        return patchOfSeries || heading.dated() || history || isAlternative(label);
+    }
+
+    /** A name is the product's if it is in the title, or precedes a release of the hop or a history of releases. */
+    private void findProductNames() {
+        List<String> title = outline.titleWords();
+        Map<String, Set<Version>> versions = new TreeMap<>();
+        for (Label label : labels) {
+            Heading heading = label.heading();
+            if (heading.certainty() == Certainty.NAMED) {
+                Set<Version> named = versions.computeIfAbsent(heading.name(), n -> new TreeSet<>());
+                named.add(heading.to().low());
+                if (named.size() >= HISTORY
+                        || (!heading.open() && hop.reaches(heading.to()))
+                        || title.containsAll(List.of(heading.name().split(" ", -1)))) {
+                    productNames.add(heading.name());
+                }
+            }
+        }
+    }
+
+    /** A file name with unknown words, such as {@code amqp-1.0.md}, counts only if the note's own title agrees. */
+    private boolean isCertainName(Heading heading) {
+        return switch (heading.certainty()) {
+            case CERTAIN -> heading.form() != Form.SINCE;
+            case NAMED ->
+                Heading.of(document.title()).filter(title -> title.to().meets(heading.to())).isPresent()
+                                && FileNameVersions.read(document.source().path()).isPresent()
+                        || labels.stream().anyMatch(l -> certain(l) && l.heading().to().meets(heading.to()));
+            case NUMBERED, MENTIONED -> false;
+        };
+    }
+}
