@@ -1,8 +1,8 @@
 package dev.rota.coordinator.notes.action;
 
-import dev.rota.coordinator.notes.language.Heading;
 import dev.rota.coordinator.notes.phrase.Token;
 import dev.rota.coordinator.notes.phrase.Tokenizer;
+import dev.rota.coordinator.notes.scope.Heading;
 import java.util.List;
 import java.util.Set;
 

@@ -41,12 +41,7 @@ public final class ProductNotes {
 
     /** The notes that are read for a hop. */
     ParsedNotes concerning(Hop hop) {
-        var way = new VersionHop(hop.from(), hop.to());
-        return new ParsedNotes(
-                notes.documents().stream()
-                        .filter(d -> HopFinder.concerns(d, way))
-                        .toList(),
-                notes.unreadable());
+        return notes.concerning(new VersionHop(hop.from(), hop.to()));
     }
 
     /** The releases of a hop that no note is about. An operator who added one with --soft or --full-stop has said what its notes say. */
