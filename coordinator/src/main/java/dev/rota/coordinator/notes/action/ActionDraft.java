@@ -15,6 +15,9 @@ final class ActionDraft {
     /** Beyond this, only sentences that call for the action are added. */
     private static final int MAX_LINES = 30;
 
+    /** Beyond this, nothing is added: the plan stores the text. */
+    private static final int MAX_CHARACTERS = 6_000;
+
     private static final int MAX_SUMMARY = 160;
     private static final Set<String> SEQUELS = Lexicon.set("and|also");
 
@@ -28,6 +31,7 @@ final class ActionDraft {
     private Topic topic;
     private int lastLine;
     private boolean onlyCommands = true;
+    private int characters;
     private boolean cut;
 
     ActionDraft(Wording first, Cue cue, Due due, List<String> conditions) {
@@ -56,13 +60,18 @@ final class ActionDraft {
             onlyCommands &= cue.topic() == Topic.COMMAND && !w.mentions(SEQUELS);
             commands.addAll(w.code());
         }
-        lines.add(Whitespace.fold(w.sentence().text()));
+        characters += w.sentence().text().length();
+        if (characters <= MAX_CHARACTERS) {
+            lines.add(Whitespace.fold(w.sentence().text()));
+        } else {
+            cut = true;
+        }
         lastLine = line(w.sentence(), w.sentence().end() - 1);
     }
 
     /** Adds a sentence that explains it. */
     void add(Sentence sentence) {
-        if (fits(1)) {
+        if (fits(1, sentence.text())) {
             lines.add(Whitespace.fold(sentence.text()));
             lastLine = line(sentence, sentence.end() - 1);
         }
@@ -79,15 +88,16 @@ final class ActionDraft {
     /** Adds a code block, whole or not at all: half a command must not be copied. */
     void addCode(Block code) {
         List<String> all = code.text().stripIndent().lines().filter(line -> !line.isBlank()).toList();
-        if (fits(all.size())) {
+        if (fits(all.size(), code.text())) {
             all.forEach(line -> lines.add("  " + line));
             commands.addAll(all);
             lastLine = code.lastLine();
         }
     }
 
-    private boolean fits(int more) {
-        cut |= lines.size() + more > MAX_LINES;
+    private boolean fits(int more, String text) {
+        cut |= lines.size() + more > MAX_LINES || characters + text.length() > MAX_CHARACTERS;
+        characters += cut ? 0 : text.length();
         return !cut;
     }
 

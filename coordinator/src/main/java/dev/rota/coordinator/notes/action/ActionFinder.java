@@ -258,8 +258,9 @@ public final class ActionFinder {
     }
 
     private List<Condition> with(List<Condition> inherited, Wording w) {
-        return Stream.concat(inherited.stream(), sentences.conditions(w.sentence()).stream())
-                .filter(c -> !c.words().contains("either") && !c.words().contains("until"))
+        return Stream.concat(
+                        inherited.stream(),
+                        sentences.conditions(w.sentence()).stream().filter(w::dependsOn))
                 .limit(MAX_CONDITIONS)
                 .toList();
     }

@@ -1,5 +1,6 @@
 package dev.rota.coordinator.notes.action;
 
+import dev.rota.coordinator.notes.language.Condition;
 import dev.rota.coordinator.notes.phrase.PhraseBook;
 import dev.rota.coordinator.notes.phrase.StatementKind;
 import dev.rota.coordinator.notes.phrase.Token;
@@ -30,6 +31,8 @@ final class Wording {
     private static final Set<String> OBJECTS = Lexicon.set("the|a|an|your|all|any|each|every|it|them|this|these|that|`");
     private static final Set<String> SEQUELS = Lexicon.set("then|afterwards|next|finally");
     private static final Set<String> PRONOUNS = Lexicon.set("this|these|those|it|its|they|them|such");
+    private static final Set<String> ALTERNATIVES = Lexicon.set("otherwise|else|others");
+    private static final Set<String> CONNECTIVES = Lexicon.set("and|or|but|also|even|especially|particularly");
     private static final List<String> FILE_TYPES =
             List.of(".yml", ".yaml", ".conf", ".cfg", ".toml", ".ini", ".json", ".env", ".properties", ".xml");
 
@@ -153,6 +156,16 @@ final class Wording {
                 .filter(t -> Character.isUpperCase(sentence.block().text().charAt(t.start())))
                 .forEach(t -> names.add(t.word()));
         return names;
+    }
+
+    /** Whether a condition governs the whole sentence, unlike that in "Set X, and if you use Y also Z". */
+    boolean dependsOn(Condition condition) {
+        int start = sentence.start() + sentence.text().indexOf(condition.text());
+        int first = (int) tokens.stream().filter(t -> t.start() < start).count();
+        boolean closes = tokens.stream().allMatch(t -> t.end() <= start + condition.text().length());
+        return !mentions(ALTERNATIVES)
+                && !Set.of("either", "until").contains(word(first))
+                && (first <= head() + 1 || (closes && !CONNECTIVES.contains(word(first - 1))));
     }
 
     /** Whether it leads up to a list or to code. */

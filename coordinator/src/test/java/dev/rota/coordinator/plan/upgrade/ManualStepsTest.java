@@ -188,6 +188,15 @@ class ManualStepsTest {
     }
 
     @Test
+    void theTextOfAStepIsBounded() {
+        Plan plan = notes("You must set `limit` in the file. ".repeat(1_000)).plan();
+
+        assertThat(plan.evidence().manual()).singleElement().satisfies(step -> {
+            assertThat(String.join("", step.lines())).hasSizeLessThan(7_000).endsWith("in the notes)");
+        });
+    }
+
+    @Test
     void theStepsOfAProcedureAreDueWhereTheyStand() {
         Situation situation = notes("""
                 1. Run `shopctl carts export`.
@@ -218,6 +227,10 @@ class ManualStepsTest {
             If you use MySQL, set `charset` in shop.yml.           | storage | sql              | 1
             If you use MySQL, set `charset` in shop.yml.           | storage | postgresql,mysql | 1
             If you use MySQL or LDAP, set `charset` in shop.yml.   | storage | postgresql       | 1
+            Set `charset` in shop.yml if you use MySQL.            | storage | postgresql       | 0
+            Set `pool`, and if you use MySQL also `charset`.       | storage | postgresql       | 1
+            Set `pool`, especially if you use MySQL.               | storage | postgresql       | 1
+            If you use MySQL, set `a`; otherwise set `b`.          | storage | postgresql       | 1
             If you use Redis, set `pool` in shop.yml.              | storage | postgresql       | 1
             MySQL 5.7 is no longer supported.                      | storage | postgresql       | 0
             MySQL 5.7 and Java 11 are no longer supported.         | storage | postgresql       | 1
