@@ -10,6 +10,7 @@ import dev.rota.coordinator.notes.action.Scope;
 import dev.rota.coordinator.notes.language.Assumptions;
 import dev.rota.coordinator.notes.language.SentenceReader;
 import dev.rota.coordinator.notes.language.VersionHop;
+import dev.rota.coordinator.notes.scope.FileNameVersions;
 import dev.rota.coordinator.notes.sql.SqlBlock;
 import dev.rota.coordinator.notes.sql.SqlBlocks;
 import dev.rota.coordinator.notes.text.Block;

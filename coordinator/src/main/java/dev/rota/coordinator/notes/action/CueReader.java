@@ -131,8 +131,7 @@ final class CueReader {
             if (LINKS.contains(word) || w.tokens().get(i).comma() || w.tokens().get(i).stop()) {
                 return true;
             }
-            boolean version = Character.isDigit(word.charAt(word.length() > 1 && word.charAt(0) == 'v' ? 1 : 0));
-            if (!version && !RELEASE.contains(word) && !names.contains(word)) {
+            if (!Wording.isNumber(word) && !RELEASE.contains(word) && !names.contains(word)) {
                 return false;
             }
         }

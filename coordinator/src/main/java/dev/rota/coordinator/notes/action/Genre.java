@@ -33,7 +33,7 @@ enum Genre {
         Genre genre = within(UNKNOWN, words(path.replace('_', ' ').replace('.', ' ')));
         for (int i = 0; i < headings.size(); i++) {
             List<String> words = words(headings.get(i));
-            boolean release = Heading.of(headings.get(i)).isPresent();
+            boolean release = !words.isEmpty() && Heading.of(headings.get(i)).isPresent();
             if (genre == ASIDE || (i > 0 && !release && any(words, ASIDES) && !any(words, URGENT))) {
                 return ASIDE;
             }

@@ -100,7 +100,7 @@ final class Wording {
     /** The position of the first word that is neither a number nor a filler such as "then". */
     int head() {
         int at = 0;
-        while (at < tokens.size() && (FILLERS.contains(word(at)) || Character.isDigit(word(at).charAt(0)))) {
+        while (at < tokens.size() && (FILLERS.contains(word(at)) || isNumber(word(at)))) {
             at++;
         }
         return at;
@@ -200,6 +200,11 @@ final class Wording {
 
     private static boolean isFile(String name) {
         return FILE_TYPES.stream().anyMatch(name::endsWith) || name.contains("config.") || name.contains("settings.");
+    }
+
+    /** Whether a word is a number or a version. */
+    static boolean isNumber(String word) {
+        return word.chars().skip(word.startsWith("v") ? 1 : 0).limit(1).anyMatch(Character::isDigit);
     }
 
     boolean hasNumber() {
