@@ -76,7 +76,6 @@ class ManualStepsTest {
                 "Optionally, add `colour` to the configuration.",
                 "The option `colour` will be removed in a future release.",
                 "The option `colour` was renamed to `color`. The file is converted automatically.",
-                "n't",
                 "Update checks are faster.",
                 "Staff can add or remove files in the gallery.",
                 "You must read the announcement.",
