@@ -22,13 +22,11 @@ public final class InProcess implements ClientFactory, AutoCloseable {
     }
 
     /** Starts a coordinator at an address such as {@code c1:1}; other addresses do not answer. */
-    public InProcess serve(String address, BindableService service) {
+    public InProcess serve(String address, BindableService... services) {
         try {
-            servers.add(InProcessServerBuilder.forName(prefix + address)
-                    .directExecutor()
-                    .addService(service)
-                    .build()
-                    .start());
+            var server = InProcessServerBuilder.forName(prefix + address).directExecutor();
+            List.of(services).forEach(server::addService);
+            servers.add(server.build().start());
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

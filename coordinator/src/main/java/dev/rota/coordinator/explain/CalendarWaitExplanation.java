@@ -54,7 +54,7 @@ final class CalendarWaitExplanation {
     }
 
     private static String without(WaitingForCalendar b) {
-        return b.code().equals(CalendarAdmission.STALE_PLAN)
+        return b.code().equals(CalendarAdmission.STALE_PLAN) && !awaitsRehearsal(b)
                 ? "the rollout resumes automatically only if the change is undone"
                 : "the rollout resumes automatically when this clears";
     }
@@ -64,9 +64,15 @@ final class CalendarWaitExplanation {
         return switch (b.code()) {
             case CalendarAdmission.NO_WINDOW ->
                 b.sentence().contains("rota windows add") ? "" : "; add or replace the window with 'rota windows add'";
-            case CalendarAdmission.STALE_PLAN -> "; end this rollout first: 'rota rollouts abort " + s.id() + "'";
+            case CalendarAdmission.STALE_PLAN ->
+                awaitsRehearsal(b) ? "" : "; end this rollout first: 'rota rollouts abort " + s.id() + "'";
             default -> "";
         };
+    }
+
+    /** A rehearsal that runs or has failed names its own remedies, and the plan remains valid. */
+    private static boolean awaitsRehearsal(WaitingForCalendar b) {
+        return b.sentence().startsWith("rehearsal ");
     }
 
     private static List<Answer> lifting(RolloutState s, WaitingForCalendar b, Calendar calendar, Instant now) {

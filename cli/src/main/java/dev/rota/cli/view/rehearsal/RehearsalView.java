@@ -54,7 +54,7 @@ public final class RehearsalView {
             return r.getState() + (r.getProgress().isEmpty() ? "" : ": " + r.getProgress());
         }
         return state(r) + " after " + Units.elapsed(TimeFormat.between(r.getStartedAt(), r.getEndedAt()))
-                + (r.getMessage().isEmpty() || r.getState().equals("passed") ? "" : ": " + r.getMessage())
+                + (r.getMessage().isEmpty() || r.getMessage().equals("the rehearsal passed") ? "" : ": " + r.getMessage())
                 + (r.getCode().isEmpty() ? "" : " [" + r.getCode() + "]");
     }
 

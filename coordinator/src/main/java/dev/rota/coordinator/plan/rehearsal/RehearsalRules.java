@@ -53,7 +53,7 @@ public final class RehearsalRules {
         return rehearsals
                 .running(plan.cluster())
                 .map(RehearsalRules::inProgress)
-                .or(() -> failure(rehearsals, plan).map(r -> failed(r, plan)))
+                .or(() -> failure(rehearsals, plan).map(RehearsalRules::failed))
                 .or(() -> staleness(rehearsals, plan)
                         .map(why -> new Refused(
                                 RefusalCode.STALE_PLAN,
@@ -69,11 +69,11 @@ public final class RehearsalRules {
                         + " cancel " + r.id() + "'");
     }
 
-    private static Refused failed(Rehearsal r, Plan plan) {
+    private static Refused failed(Rehearsal r) {
         return new Refused(
                 RefusalCode.REHEARSAL_FAILED,
-                "rehearsal " + r.id() + " failed; fix the cause and run 'rota rehearse " + shortId(plan)
-                        + "', or have an admin run 'rota rehearse override " + r.id() + " --reason TEXT'");
+                "rehearsal " + r.id() + " failed; see 'rota rehearse show " + r.id() + "', fix the cause and rehearse"
+                        + " again, or have an admin run 'rota rehearse override " + r.id() + " --reason TEXT'");
     }
 
     /** The failed rehearsal that blocks a plan. */
@@ -84,9 +84,10 @@ public final class RehearsalRules {
                 .findFirst();
     }
 
+    /** A hazard contradicts a soft hop, and one that promises a rollback on the new data. */
     private static Optional<String> staleness(Rehearsals rehearsals, Plan plan) {
         return plan.hops().stream()
-                .filter(hop -> hop.mode() == Mode.SOFT)
+                .filter(hop -> hop.mode() == Mode.SOFT || hop.rollbackPath().readsNewerData())
                 .flatMap(hop -> hazard(rehearsals, plan.cluster(), hop.from(), hop.to(), hop.artifact()).stream())
                 .map(Reason::sentence)
                 .findFirst()

@@ -30,8 +30,14 @@ final class RollbackNotes {
 
     /** For a hop with these batches; {@code obstacle} is why its old release cannot be installed again, or empty. */
     static List<RollbackNote> of(
-            Recipe recipe, Hop hop, Mode mode, HopNotes notes, List<Batch> batches, String obstacle) {
-        boolean kept = RollbackPaths.keepsData(recipe, hop);
+            Recipe recipe,
+            Hop hop,
+            Mode mode,
+            HopNotes notes,
+            List<Batch> batches,
+            String obstacle,
+            boolean schemaBreaks) {
+        boolean kept = !schemaBreaks && RollbackPaths.keepsData(recipe, hop);
         RollbackNotes u = new RollbackNotes();
         batches.stream()
                 .skip(ManualSteps.firstEffect(batches))
@@ -55,7 +61,13 @@ final class RollbackNotes {
                 hop.to(),
                 mode,
                 RollbackPaths.of(
-                        recipe, hop, mode, Optional.empty(), new Estimates(recipe, Map.of(), recipe.gate()), ""),
+                        recipe,
+                        hop,
+                        mode,
+                        Optional.empty(),
+                        new Estimates(recipe, Map.of(), recipe.gate()),
+                        "",
+                        schemaBreaks),
                 planned,
                 !oneWay.isEmpty(),
                 planned.phases().contains(Phase.CONTRACT),

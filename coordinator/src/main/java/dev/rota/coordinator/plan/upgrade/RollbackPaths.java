@@ -18,14 +18,24 @@ import java.util.Optional;
 public final class RollbackPaths {
     private RollbackPaths() {}
 
-    /** Of a hop that comes after these. Where nodes share their data and take turns, old ones run on what new ones write all the time. */
+    /**
+     * Of a hop that comes after these. Where nodes share their data and take turns, old ones run on what new ones write all the time.
+     *
+     * @param schemaBreaks a rehearsal found that the old release cannot use the new schema, whatever the recipe says
+     */
     static RollbackPath of(
-            PlanInputs in, Hop hop, Mode mode, List<PlannedHop> before, Estimates estimates, String obstacle) {
+            PlanInputs in,
+            Hop hop,
+            Mode mode,
+            List<PlannedHop> before,
+            Estimates estimates,
+            String obstacle,
+            boolean schemaBreaks) {
         Recipe recipe = in.recipe();
         Optional<Release.ArtifactRef> artifact = before.isEmpty()
                 ? in.release(hop.from()).map(Release::artifact)
                 : Optional.of(before.get(before.size() - 1).artifact());
-        return of(recipe, hop, mode, artifact, estimates, obstacle);
+        return of(recipe, hop, mode, artifact, estimates, obstacle, schemaBreaks);
     }
 
     static RollbackPath of(
@@ -34,14 +44,15 @@ public final class RollbackPaths {
             Mode mode,
             Optional<Release.ArtifactRef> artifact,
             Estimates estimates,
-            String obstacle) {
-        boolean kept = keepsData(recipe, hop);
+            String obstacle,
+            boolean schemaBreaks) {
+        boolean kept = !schemaBreaks && keepsData(recipe, hop);
         return new RollbackPath(
                 steps(recipe, estimates).stream()
                         .filter(s -> !kept || s.phase() != Phase.RESTORE)
                         .toList(),
                 artifact,
-                kept || recipe.downgradeAllowed() || (recipe.dataShared() && mode == Mode.SOFT),
+                !schemaBreaks && (kept || recipe.downgradeAllowed() || (recipe.dataShared() && mode == Mode.SOFT)),
                 recipe.availability().rollbackWhileMixed() && mode == Mode.SOFT,
                 obstacle);
     }

@@ -9,6 +9,7 @@ import dev.rota.coordinator.domain.plan.Plan;
 import dev.rota.coordinator.domain.plan.WindowBinding;
 import dev.rota.coordinator.ledger.Entry;
 import dev.rota.coordinator.plan.maintenance.ReloadPlanner;
+import dev.rota.coordinator.plan.rehearsal.RehearsalRules;
 import dev.rota.coordinator.port.Clock;
 import dev.rota.coordinator.runtime.agents.ClusterRecipes;
 import dev.rota.coordinator.runtime.approval.ApprovalPolicy;
@@ -17,6 +18,7 @@ import dev.rota.coordinator.runtime.calendar.WindowBindings;
 import dev.rota.coordinator.runtime.catalogue.Catalogue;
 import dev.rota.coordinator.runtime.defaults.DefaultsPlanner;
 import dev.rota.coordinator.runtime.loop.ClusterConfig;
+import dev.rota.coordinator.runtime.loop.Futures;
 import dev.rota.coordinator.runtime.loop.Proposer;
 import dev.rota.coordinator.runtime.loop.Refusal;
 import dev.rota.coordinator.runtime.loop.Refusal.Kind;
@@ -124,7 +126,8 @@ public final class ScriptControl {
                             number,
                             new DefaultsPlanner(
                                             plans, config.checks(o.cluster()).defaults())
-                                    .plan("", o.request().dry(), by));
+                                    .plan("", o.request().dry(), by)
+                                    .thenApply(plan -> Futures.unchecked(() -> withoutFailedRehearsal(plan))));
                 } else {
                     found.remarks()
                             .put(
@@ -140,6 +143,16 @@ public final class ScriptControl {
                     found.problems().sort(Comparator.comparing(Problem::step));
                     return found;
                 });
+    }
+
+    /** A rehearsal that still runs may pass before the step begins. */
+    private Plan withoutFailedRehearsal(Plan plan) throws Refusal {
+        var failed = RehearsalRules.obstacle(state.get().registry().rehearsals(), plan)
+                .filter(no -> RefusalCode.REHEARSAL_FAILED.matches(no.code()));
+        if (failed.isPresent()) {
+            throw Refusal.of(failed.get());
+        }
+        return plan;
     }
 
     /** The window a script is bound to is there. What it is about is looked at with the plans. */
