@@ -274,8 +274,8 @@ final class HopPlanner {
                 hop.scripts(),
                 hop.change() == Change.DOWNGRADE,
                 target.artifact(),
-                RollbackNotes.of(in.recipe(), hop, decision.mode(), read, own, obstacle),
-                RollbackPaths.of(in, hop, decision.mode(), planned, estimates, obstacle)));
+                RollbackNotes.of(in.recipe(), hop, decision.mode(), read, own, obstacle, rehearsed.isPresent()),
+                RollbackPaths.of(in, hop, decision.mode(), planned, estimates, obstacle, rehearsed.isPresent())));
         return Optional.empty();
     }
 
