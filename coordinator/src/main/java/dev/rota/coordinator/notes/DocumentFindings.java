@@ -2,13 +2,18 @@ package dev.rota.coordinator.notes;
 
 import dev.rota.coordinator.notes.Finding.Kind;
 import dev.rota.coordinator.notes.Sections.Relation;
+import dev.rota.coordinator.notes.language.Certainty;
 import dev.rota.coordinator.notes.language.Condition;
+import dev.rota.coordinator.notes.language.HopStatements;
+import dev.rota.coordinator.notes.language.ReleaseRange;
 import dev.rota.coordinator.notes.language.SectionKind;
 import dev.rota.coordinator.notes.language.SentenceReader;
 import dev.rota.coordinator.notes.language.Statement;
+import dev.rota.coordinator.notes.language.StopProcedure;
 import dev.rota.coordinator.notes.language.VersionHop;
 import dev.rota.coordinator.notes.phrase.StatementKind;
 import dev.rota.coordinator.notes.phrase.Tokenizer;
+import dev.rota.coordinator.notes.phrase.WordClass;
 import dev.rota.coordinator.notes.phrase.Words;
 import dev.rota.coordinator.notes.review.Suspicion;
 import dev.rota.coordinator.notes.sql.SqlBlock;
@@ -45,6 +50,7 @@ final class DocumentFindings {
     private final Document document;
     private final VersionHop hop;
     private final SentenceReader reader;
+    private final HopStatements statements;
     private final VerdictBuilder verdicts;
     private final ReviewList review;
     private final Sections sections;
@@ -53,15 +59,26 @@ final class DocumentFindings {
     private List<Condition> intro = List.of();
     private Optional<Sentence> introSentence = Optional.empty();
     private int introUnit = -1;
+    private StopProcedure procedure;
+    private List<String> headings = List.of();
+    private SectionKind section = SectionKind.OTHER;
 
     DocumentFindings(
             Document document, VersionHop hop, SentenceReader reader, VerdictBuilder verdicts, ReviewList review) {
-        this.review = review;
         this.document = document;
         this.hop = hop;
         this.reader = reader;
+        this.procedure = reader.procedure();
         this.verdicts = verdicts;
+        this.review = review;
         this.sections = new Sections(document, hop);
+        this.statements = new HopStatements(
+                reader,
+                hop,
+                document.blocks().stream()
+                        .filter(block -> block.kind() == BlockKind.HEADING && sections.of(block) != Relation.OTHER)
+                        .map(Block::text)
+                        .toList());
     }
 
     List<Finding> read() {
@@ -69,14 +86,18 @@ final class DocumentFindings {
         for (int i = 0; i < blocks.size() && !tooMany(); i++) {
             Block block = blocks.get(i);
             Relation relation = sections.of(block);
-            if (relation != Relation.OTHER) {
-                if (block.kind() == BlockKind.CODE) {
-                    code(blocks, i, relation);
-                } else {
-                    prose(block, relation);
-                }
+            if (block.kind() == BlockKind.HEADING && !StopProcedure.continuesAt(Words.of(Tokenizer.of(block.text())))) {
+                endOfProcedure();
+            }
+            if (relation == Relation.OTHER) {
+                elsewhere(block);
+            } else if (block.kind() == BlockKind.CODE) {
+                code(blocks, i, relation);
+            } else {
+                prose(block, relation);
             }
         }
+        endOfProcedure();
         verdicts.endOfNote();
         return findings;
     }
@@ -132,10 +153,8 @@ final class DocumentFindings {
                 document.source().text());
         for (Sentence sentence : Sentence.of(prose)) {
             for (Statement statement : reader.read(sentence)) {
-                boolean ban =
-                        statement.says() == StatementKind.FORBIDS || statement.says() == StatementKind.DEMANDS_STOP;
-                if (ban && isAbout(statement, relation)) {
-                    take(statement.inDoubt(), relation, List.of());
+                if (statement.forbids() && statement.certainty() != Certainty.DISMISSED && isAbout(statement, relation)) {
+                    take(statement.atMost(Certainty.POSSIBLE), relation, List.of());
                 }
             }
         }
@@ -162,20 +181,17 @@ final class DocumentFindings {
             }
             timings.read(sentence);
             verdicts.sentence(sentence);
-            boolean explained = false;
-            for (Statement statement : reader.read(sentence, before)) {
-                if (isAbout(statement, relation)) {
-                    explained |= !statement.tentative()
-                            && EnumSet.of(StatementKind.FORBIDS, StatementKind.DEMANDS_STOP, StatementKind.ALLOWS)
-                                    .contains(statement.says());
-                    take(statement, relation, item ? inherited : List.of());
-                }
-            }
-            link(sentence);
             Words words = Words.of(Tokenizer.of(sentence));
-            Suspicion suspicion = Suspicion.of(words, previous, block.kind(), SectionKind.of(block.headings()));
-            if (suspicion.notable() && !explained && relation != Relation.PARTLY) {
-                review.add(document.source(), sentence, suspicion);
+            Suspicion suspicion = Suspicion.of(words, previous, block.kind(), section(block));
+            weigh(
+                    sentence,
+                    statements.read(sentence, words, before, section(block)),
+                    suspicion,
+                    relation,
+                    item ? inherited : List.of());
+            link(sentence);
+            if (relation != Relation.PARTLY) {
+                procedure.read(sentence, words);
             }
             previous = words;
             if (leads) {
@@ -190,6 +206,66 @@ final class DocumentFindings {
         }
     }
 
+    private SectionKind section(Block block) {
+        if (!block.headings().equals(headings)) {
+            headings = block.headings();
+            section = SectionKind.of(headings);
+        }
+        return section;
+    }
+
+    /** Takes the statements of a sentence that are about the hop, and lists the sentence unless they explain it. */
+    private void weigh(
+            Sentence sentence, List<Statement> said, Suspicion suspicion, Relation relation, List<Condition> inherited) {
+        boolean explained = false;
+        Optional<Certainty> open = Optional.empty();
+        for (Statement statement : said) {
+            boolean counts = isAbout(statement, relation) && statement.certainty() != Certainty.DISMISSED;
+            boolean settled = counts && take(statement, relation, inherited);
+            if (statement.forbids() && !settled && (counts || relation != Relation.PARTLY)) {
+                Certainty certainty = counts && statement.tentative() ? statement.certainty() : Certainty.DISMISSED;
+                open = open.or(() -> Optional.of(certainty));
+            }
+            explained |= settled && (statement.forbids() || isPlainPermission(statement));
+        }
+        if (open.isPresent()) {
+            review.add(document.source(), sentence, suspicion.raised(open.get()));
+        } else if (suspicion.notable() && !explained && relation != Relation.PARTLY) {
+            review.add(document.source(), sentence, suspicion);
+        }
+    }
+
+    private static boolean isPlainPermission(Statement statement) {
+        return statement.says() == StatementKind.ALLOWS
+                && statement.conditions().isEmpty()
+                && !Words.of(Tokenizer.of(statement.sentence())).has(WordClass.LIMIT, WordClass.FAILURE);
+    }
+
+    /** Under the heading of another release, only a ban that names a release on the way matters. */
+    private void elsewhere(Block block) {
+        for (Sentence sentence : Sentence.of(block)) {
+            Words words = Words.of(Tokenizer.of(sentence));
+            boolean named = words.tokens().stream()
+                    .filter(token -> token.word().indexOf('.') > 0)
+                    .anyMatch(token -> ReleaseRange.of(token.word()).filter(hop::reaches).isPresent());
+            for (Statement statement : named ? reader.read(sentence) : List.<Statement>of()) {
+                if (statement.forbids() && statement.announces(hop)) {
+                    Statement ban = statement.tentative() ? statement.atMost(Certainty.DISMISSED) : statement;
+                    Suspicion suspicion = Suspicion.of(words, Words.of(List.of()), block.kind(), section(block));
+                    weigh(sentence, List.of(ban), suspicion, Relation.HOP, List.of());
+                }
+            }
+        }
+    }
+
+    private void endOfProcedure() {
+        procedure.ban().ifPresent(ban -> {
+            Sentence sentence = ban.sentence();
+            weigh(sentence, List.of(ban), new Suspicion("stopping", 0), sections.of(sentence.block()), List.of());
+        });
+        procedure = reader.procedure();
+    }
+
     /** The conditions of the paragraph that introduces a list, such as "If you use X, follow these steps:". */
     private List<Condition> intro(Block block) {
         return block.unit() == introUnit ? intro : List.of();
@@ -202,7 +278,7 @@ final class DocumentFindings {
         return relation == Relation.PARTLY ? named : about || remark;
     }
 
-    private void take(Statement statement, Relation relation, List<Condition> inherited) {
+    private boolean take(Statement statement, Relation relation, List<Condition> inherited) {
         List<Condition> conditions = new ArrayList<>(inherited);
         conditions.addAll(statement.conditions());
         Finding finding = finding(kind(statement, conditions), statement, conditions);
@@ -210,7 +286,7 @@ final class DocumentFindings {
         if (before.stream().noneMatch(finding::saysTheSameAs)) {
             findings.add(finding);
         }
-        verdicts.statement(finding, statement, conditions, relation);
+        return verdicts.statement(finding, statement, conditions, relation);
     }
 
     private static Kind kind(Statement statement, List<Condition> conditions) {

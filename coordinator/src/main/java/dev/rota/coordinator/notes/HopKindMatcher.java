@@ -1,29 +1,66 @@
 package dev.rota.coordinator.notes;
 
 import dev.rota.coordinator.notes.language.VersionHop;
+import dev.rota.coordinator.notes.phrase.WordClass;
+import dev.rota.coordinator.notes.phrase.Words;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 
-/** Recognizes statements limited to dot, patch or maintenance releases. */
+/** Recognizes statements that are limited to patch releases, to major releases, or to hops that skip a release. */
 final class HopKindMatcher {
-    private static final List<String> WORDS = List.of(
-            "dot release",
-            "patch release",
-            "point release",
-            "maintenance release",
-            "maintenance upgrade",
-            "bugfix release",
-            "bug fix release",
-            "security release");
+    private static final Set<String> PATCH = Set.of("dot", "patch", "point", "maintenance", "bugfix", "fix", "security");
+    private static final Set<String> EXCLUDING = Set.of("only", "except", "unlike", "other", "non", "unless", "beyond");
+    private static final Set<String> SKIPPING = Set.of("skip", "skips", "skipping", "skipped", "jump", "jumping");
 
     private HopKindMatcher() {}
 
-    /** Whether a hop is of the kind a sentence (in lower case) speaks of; nothing when it speaks of none. */
-    static Optional<Boolean> named(String sentence, VersionHop hop) {
-        if (WORDS.stream().noneMatch(sentence::contains)) {
+    /** Whether a hop is of the kind a sentence speaks of; nothing when it speaks of none. */
+    static Optional<Boolean> named(Words words, VersionHop hop) {
+        boolean patch = hop.from().sameSeries(hop.to(), 2) && hop.to().parts().size() > 2;
+        boolean patches = names(words, PATCH);
+        boolean majors = names(words, Set.of("major"));
+        if (aboutSkipping(words)) {
+            return Optional.of(skips(hop, majors && !words.has(Set.of("minor"))));
+        }
+        if (patches == majors || words.has(Set.of("minor")) || words.has(Set.of("this", "latest"))) {
             return Optional.empty();
         }
-        return Optional.of(
-                hop.from().sameSeries(hop.to(), 2) && hop.to().parts().size() > 2);
+        return Optional.of(patches == patch);
+    }
+
+    /** Whether the sentence says what holds for all other kinds of hop: "only between patch releases". */
+    static boolean excludes(Words words) {
+        return words.has(EXCLUDING) && !aboutSkipping(words);
+    }
+
+    /** "Skipping a minor version", "more than one major release". */
+    static boolean aboutSkipping(Words words) {
+        for (int i = 0; i < words.size(); i++) {
+            boolean more = words.word(i).equals("than") && words.word(i + 1).equals("one");
+            if ((more || SKIPPING.contains(words.word(i))) && words.within(i + 1, i + 5, Set.of("minor", "major"))) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    private static boolean skips(VersionHop hop, boolean majorsOnly) {
+        List<Integer> from = hop.from().parts();
+        List<Integer> to = hop.to().parts();
+        int majors = to.get(0) - from.get(0);
+        if (majorsOnly || from.size() < 2 || to.size() < 2) {
+            return majors > 1;
+        }
+        return majors == 0 ? to.get(1) - from.get(1) > 1 : majors > 1 || to.get(1) > 0;
+    }
+
+    private static boolean names(Words words, Set<String> kinds) {
+        for (int i = 0; i < words.size(); i++) {
+            if (kinds.contains(words.word(i)) && words.is(i + 1, WordClass.VERSION, WordClass.UPGRADE)) {
+                return true;
+            }
+        }
+        return false;
     }
 }

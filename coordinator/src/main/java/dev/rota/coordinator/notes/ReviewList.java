@@ -19,46 +19,53 @@ final class ReviewList {
     /** A passage fits on a screen. */
     private static final int MAX_LINES = 30;
 
-    private final List<ReviewPassage> passages = new ArrayList<>();
-    private int unit = -1;
+    private final List<ReviewPassage> unread = new ArrayList<>();
+    private final List<Entry> sentences = new ArrayList<>();
 
-    /** Adds a sentence; those of one note come in the order of the text. */
+    /** A sentence to read, and the section or table cell that it is in. */
+    private record Entry(ReviewPassage passage, int unit) {}
+
+    /** Adds a sentence, with the rest of its paragraph if that is short. */
     void add(SourceText source, Sentence sentence, Suspicion suspicion) {
         Block block = sentence.block();
         boolean whole = block.lastLine() - block.firstLine() < MAX_GAP;
-        ReviewPassage next = new ReviewPassage(
+        ReviewPassage passage = new ReviewPassage(
                 source.path(),
                 whole ? block.firstLine() : line(block, sentence.start()),
                 whole ? block.lastLine() : line(block, sentence.end() - 1),
                 Quotes.of(source.text(), sentence, sentence.start(), sentence.end()),
                 suspicion.topic(),
                 suspicion.score());
-        int last = passages.size() - 1;
-        if (block.unit() == unit && adjacent(passages.get(last), next)) {
-            passages.set(last, merged(passages.get(last), next));
-        } else {
-            passages.add(next);
-        }
-        unit = block.unit();
+        sentences.add(new Entry(passage, block.unit()));
     }
 
     /** Adds a note that was not read, or not all of it. */
     void skipped(String file, String why) {
-        passages.add(new ReviewPassage(file, 0, 0, why, ReviewPassage.SKIPPED_NOTE, UNREAD));
-        unit = -1;
+        unread.add(new ReviewPassage(file, 0, 0, why, ReviewPassage.SKIPPED_NOTE, UNREAD));
     }
 
     /** Says that no note is about the hop. */
     void missing(String why) {
-        passages.add(new ReviewPassage("", 0, 0, why, ReviewPassage.MISSING_NOTES, UNREAD));
-        unit = -1;
+        unread.add(new ReviewPassage("", 0, 0, why, ReviewPassage.MISSING_NOTES, UNREAD));
     }
 
-    /** The passages, most suspicious first, and otherwise in the order of the notes. */
+    /** The passages, most suspicious first, and otherwise by file and line. */
     List<ReviewPassage> passages() {
-        return passages.stream()
-                .sorted(Comparator.comparingInt(ReviewPassage::suspicion).reversed())
-                .toList();
+        sentences.sort(Comparator.comparing(
+                Entry::passage, Comparator.comparing(ReviewPassage::file).thenComparingInt(ReviewPassage::firstLine)));
+        List<ReviewPassage> passages = new ArrayList<>(unread);
+        int unit = -1;
+        for (Entry next : sentences) {
+            int last = passages.size() - 1;
+            if (next.unit() == unit && adjacent(passages.get(last), next.passage())) {
+                passages.set(last, merged(passages.get(last), next.passage()));
+            } else {
+                passages.add(next.passage());
+            }
+            unit = next.unit();
+        }
+        passages.sort(Comparator.comparingInt(ReviewPassage::suspicion).reversed());
+        return passages;
     }
 
     private static int line(Block block, int position) {
@@ -68,7 +75,7 @@ final class ReviewList {
     private static boolean adjacent(ReviewPassage first, ReviewPassage second) {
         return first.file().equals(second.file())
                 && second.firstLine() - first.lastLine() <= MAX_GAP
-                && second.lastLine() - first.firstLine() < MAX_LINES;
+                && (second.lastLine() - first.firstLine() < MAX_LINES || second.firstLine() <= first.lastLine());
     }
 
     /** The more suspicious one speaks for both. */

@@ -5,10 +5,14 @@ import dev.rota.coordinator.notes.NotesVerdict.Reason;
 import dev.rota.coordinator.notes.Sections.Relation;
 import dev.rota.coordinator.notes.language.Assumptions;
 import dev.rota.coordinator.notes.language.Assumptions.Truth;
+import dev.rota.coordinator.notes.language.Certainty;
 import dev.rota.coordinator.notes.language.Condition;
+import dev.rota.coordinator.notes.language.HopStatements;
 import dev.rota.coordinator.notes.language.Statement;
 import dev.rota.coordinator.notes.language.VersionHop;
 import dev.rota.coordinator.notes.phrase.StatementKind;
+import dev.rota.coordinator.notes.phrase.Tokenizer;
+import dev.rota.coordinator.notes.phrase.Words;
 import dev.rota.coordinator.notes.sql.SqlStatement;
 import dev.rota.coordinator.notes.text.Block;
 import dev.rota.coordinator.notes.text.Sentence;
@@ -31,6 +35,8 @@ final class VerdictBuilder {
     private final List<Reason> unclear = new ArrayList<>();
     private final List<Reason> generalBans = new ArrayList<>();
     private final List<Reason> generalUnclear = new ArrayList<>();
+    private final List<Reason> caveats = new ArrayList<>();
+    private final List<Reason> generalCaveats = new ArrayList<>();
     private final List<Reason> permissions = new ArrayList<>();
     private final List<Reason> compatible = new ArrayList<>();
     private final List<Reason> passed = new ArrayList<>();
@@ -38,6 +44,8 @@ final class VerdictBuilder {
     private final Map<Integer, Unit> units = new TreeMap<>();
     /** A permission speaks of just this kind of step. */
     private boolean meant;
+
+    private boolean permittedForHop;
 
     /** What one section or table cell says about the schema. */
     private static final class Unit {
@@ -51,16 +59,20 @@ final class VerdictBuilder {
         this.schemaNeedsPermission = schemaNeedsPermission;
     }
 
-    void statement(Finding finding, Statement statement, List<Condition> conditions, Relation relation) {
+    /** Weighs a statement. Returns false for a ban that was set aside or is not understood. */
+    boolean statement(Finding finding, Statement statement, List<Condition> conditions, Relation relation) {
+        if (statement.forbids()) {
+            return ban(finding, statement, conditions, relation);
+        }
         switch (statement.says()) {
-            case FORBIDS, DEMANDS_STOP -> ban(finding, statement, conditions, relation);
-            case ALLOWS, COMPATIBLE, NON_LOCKING -> permission(finding, statement, conditions);
+            case ALLOWS, COMPATIBLE, NON_LOCKING -> permission(finding, statement, conditions, relation);
             case CHANGES_SCHEMA, LOCKS, TAKES_LONG -> schema(finding, statement, relation);
             case NO_CHANGE ->
                 others.add(new Reason("the note reports no significant change", false, Optional.of(finding)));
             case STOPS, ALLOWS_STEP -> others.add(new Reason("a step of the procedure", false, Optional.of(finding)));
             default -> {}
         }
+        return true;
     }
 
     /** A sentence that leaves the change of a section to the reader. */
@@ -85,12 +97,12 @@ final class VerdictBuilder {
         return units.computeIfAbsent(number, n -> new Unit());
     }
 
-    private void ban(Finding finding, Statement statement, List<Condition> conditions, Relation relation) {
-        String text = statement.sentence().text().toLowerCase(Locale.ROOT);
-        Optional<Boolean> kind = HopKindMatcher.named(text, hop);
-        if (text.contains("take effect") || kind.equals(Optional.of(false))) {
+    private boolean ban(Finding finding, Statement statement, List<Condition> conditions, Relation relation) {
+        Words words = Words.of(Tokenizer.of(statement.sentence()));
+        boolean otherKind = HopKindMatcher.named(words, hop).equals(Optional.of(HopKindMatcher.excludes(words)));
+        if (otherKind || statement.sentence().text().toLowerCase(Locale.ROOT).contains("take effect")) {
             passed.add(new Reason("the statement is not about this upgrade", false, Optional.of(finding)));
-            return;
+            return false;
         }
         Optional<Condition> failing = conditions.stream()
                 .filter(c -> assumptions.of(c) == Truth.FAILS)
@@ -104,6 +116,14 @@ final class VerdictBuilder {
                             + failing.get().text() + "'",
                     false,
                     Optional.of(finding)));
+        } else if (statement.certainty() == Certainty.CAVEAT) {
+            (relation == Relation.GENERAL ? generalCaveats : caveats)
+                    .add(new Reason("the note says that a soft upgrade may not be possible", true, Optional.of(finding)));
+        } else if (statement.rule().equals(HopStatements.FLOOR)) {
+            unclear.add(new Reason(
+                    "the note expects the upgrade to start from a release newer than " + hop.from(),
+                    true,
+                    Optional.of(finding)));
         } else if (unknown.isPresent()) {
             String why =
                     "a ban that depends on something unknown: '" + unknown.get().text() + "'";
@@ -116,14 +136,20 @@ final class VerdictBuilder {
             (relation == Relation.GENERAL ? generalBans : bans)
                     .add(new Reason("the note forbids a soft upgrade", true, Optional.of(finding)));
         }
+        return !statement.tentative();
     }
 
-    private void permission(Finding finding, Statement statement, List<Condition> conditions) {
-        Optional<Boolean> kind =
-                HopKindMatcher.named(statement.sentence().text().toLowerCase(Locale.ROOT), hop);
+    private void permission(Finding finding, Statement statement, List<Condition> conditions, Relation relation) {
+        Words words = Words.of(Tokenizer.of(statement.sentence()));
+        Optional<Boolean> kind = HopKindMatcher.named(words, hop);
+        boolean limited = words.has(Set.of("only"));
+        if (limited && statement.says() == StatementKind.ALLOWS && kind.equals(Optional.of(false))) {
+            unclear.add(new Reason(
+                    "the note allows a soft upgrade only for another kind of release", true, Optional.of(finding)));
+            return;
+        }
         boolean conditional = conditions.stream().anyMatch(c -> assumptions.of(c) != Truth.HOLDS);
-        boolean only = conditional
-                && statement.sentence().text().toLowerCase(Locale.ROOT).contains("only");
+        boolean only = conditional && limited;
         boolean unless = conditions.stream().anyMatch(c -> c.unless() && assumptions.of(c) != Truth.HOLDS);
         if ((only || unless) && statement.says() == StatementKind.ALLOWS) {
             unclear.add(new Reason(
@@ -133,10 +159,23 @@ final class VerdictBuilder {
                     Optional.of(finding)));
             return;
         }
+        boolean provided = conditions.stream()
+                .anyMatch(c -> assumptions.of(c) == Truth.UNKNOWN
+                        && c.words().stream().limit(1).anyMatch(Set.of("if", "provided", "assuming")::contains));
+        if (provided && statement.rule().equals("rolling-possible") && words.has(Set.of("can", "possible", "supported"))) {
+            (relation == Relation.GENERAL ? generalCaveats : caveats)
+                    .add(new Reason(
+                            "the note allows a soft upgrade under a condition: "
+                                    + conditions.get(0).text(),
+                            true,
+                            Optional.of(finding)));
+            return;
+        }
         if (conditional || kind.equals(Optional.of(false))) {
             passed.add(new Reason("a permission that does not apply here", false, Optional.of(finding)));
             return;
         }
+        permittedForHop |= relation != Relation.GENERAL && statement.says() == StatementKind.ALLOWS;
         meant |= kind.isPresent() && statement.says() == StatementKind.ALLOWS;
         unit(statement.sentence().block().unit()).said.putIfAbsent(statement.says(), finding);
         Reason reason = new Reason("the note allows a soft upgrade", true, Optional.of(finding));
@@ -196,6 +235,9 @@ final class VerdictBuilder {
             bans.addAll(generalBans);
             unclear.addAll(generalUnclear);
         }
+        // A caveat yields to a permission that is at least as specific.
+        (permittedForHop ? passed : unclear).addAll(decided(caveats, false));
+        (permissions.isEmpty() ? unclear : passed).addAll(decided(generalCaveats, false));
         List<Reason> allowing = new ArrayList<>(permissions);
         allowing.addAll(compatible);
         Outcome outcome = outcome(problems, allowing);

@@ -1,6 +1,7 @@
 package dev.rota.coordinator.notes.language;
 
 import dev.rota.coordinator.notes.phrase.Token;
+import dev.rota.coordinator.notes.phrase.Words;
 import java.util.List;
 import java.util.Set;
 
@@ -37,7 +38,7 @@ final class BackReference {
             return false;
         }
         return (RollingUpgradeWording.isNamed(before) && unable(tokens))
-                || MixedVersionWording.isDeniedOf(tokens, before);
+                || MixedVersionWording.isDeniedOf(Words.of(tokens), Words.of(before));
     }
 
     private static boolean unable(List<Token> tokens) {

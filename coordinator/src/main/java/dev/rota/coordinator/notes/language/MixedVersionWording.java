@@ -1,244 +1,235 @@
 package dev.rota.coordinator.notes.language;
 
-import dev.rota.coordinator.notes.phrase.Token;
-import java.util.List;
-import java.util.Set;
+import static dev.rota.coordinator.notes.phrase.WordClass.ALL;
+import static dev.rota.coordinator.notes.phrase.WordClass.CLUSTER;
+import static dev.rota.coordinator.notes.phrase.WordClass.COMPATIBILITY;
+import static dev.rota.coordinator.notes.phrase.WordClass.DENIAL;
+import static dev.rota.coordinator.notes.phrase.WordClass.EXCHANGE;
+import static dev.rota.coordinator.notes.phrase.WordClass.FAILURE;
+import static dev.rota.coordinator.notes.phrase.WordClass.FORMAT;
+import static dev.rota.coordinator.notes.phrase.WordClass.MIXED;
+import static dev.rota.coordinator.notes.phrase.WordClass.NEW;
+import static dev.rota.coordinator.notes.phrase.WordClass.NODE;
+import static dev.rota.coordinator.notes.phrase.WordClass.OLD;
+import static dev.rota.coordinator.notes.phrase.WordClass.OUTSIDER;
+import static dev.rota.coordinator.notes.phrase.WordClass.PLATFORM;
+import static dev.rota.coordinator.notes.phrase.WordClass.ROLE;
+import static dev.rota.coordinator.notes.phrase.WordClass.SETTING;
+import static dev.rota.coordinator.notes.phrase.WordClass.TOGETHER;
+import static dev.rota.coordinator.notes.phrase.WordClass.VERSION;
 
-/** Detects wording about running two releases together, and its negation. */
+import dev.rota.coordinator.notes.language.VersionMentions.Mention;
+import dev.rota.coordinator.notes.phrase.WordClass;
+import dev.rota.coordinator.notes.phrase.Words;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+
+/** Detects wording about two releases that meet, and whether it says that they clash. */
 final class MixedVersionWording {
-    private static final Set<String> NODES = Set.of(
-            "node",
-            "nodes",
+    private static final Set<String> PAIRS = Set.of("both", "two");
+    private static final Set<String> STAND_INS = Set.of("one", "ones", "code", "software", "binary", "binaries");
+    private static final Set<String> RUNNING = Set.of(
+            "run", "running", "runs", "active", "operate", "operating", "work", "works", "function", "start", "started");
+
+    /** Denied, these say that a mixture is not allowed. */
+    private static final Set<String> TOLERATING = Set.of(
+            "support",
+            "supported",
+            "allowed",
+            "possible",
+            "safe",
             "cluster",
-            "clusters",
-            "clustered",
-            "clustering",
-            "members",
-            "brokers",
-            "peers",
-            "follower",
-            "followers",
-            "leader",
-            "leaders");
-    private static final Set<String> DENIALS = Set.of(
-            "not",
-            "never",
-            "no",
-            "unable",
-            "must",
-            "only",
-            "unsupported",
-            "avoid",
-            "cease",
-            "forbidden",
-            "prohibited",
-            "disallowed",
-            "impossible");
-    private static final Set<String> FAILURES = Set.of(
-            "fail",
-            "fails",
-            "breaks",
-            "break",
-            "breaking",
-            "broken",
-            "crash",
-            "crashes",
-            "incompatible",
-            "prevents",
-            "prevent",
-            "refuse",
-            "refuses",
-            "reject",
-            "rejected",
-            "lost",
-            "loss",
-            "corrupt",
-            "corrupted",
-            "corruption",
-            "dropped",
-            "inconsistent",
-            "undefined",
-            "malfunction",
-            "misbehave");
-    private static final Set<String> AGES = Set.of(
-            "old",
-            "older",
-            "previous",
-            "earlier",
-            "mixed",
-            "different",
-            "both",
-            "newer",
-            "two",
-            "heterogeneous",
-            "upgraded",
-            "unupgraded");
-    private static final Set<String> PAIRS = Set.of("both", "two", "mixed", "different", "heterogeneous");
-    private static final Set<String> WHAT = Set.of(
-            "node",
-            "nodes",
-            "version",
-            "versions",
-            "release",
-            "releases",
-            "server",
-            "servers",
-            "cluster",
-            "clusters",
-            "members",
-            "one",
-            "ones",
-            "code",
-            "software");
-    private static final Set<String> TOGETHER = Set.of(
-            "together",
-            "alongside",
-            "coexist",
-            "mix",
-            "mixed",
-            "mixing",
-            "share",
-            "same",
-            "heterogeneous",
-            "simultaneously",
-            "concurrently",
-            "parallel");
-    private static final Set<String> RUNS = Set.of("run", "running", "runs", "active", "operate", "operating");
-    private static final Set<String> VERBS = Set.of(
-            "join",
-            "joins",
-            "joined",
-            "connect",
-            "connected",
-            "connection",
-            "connections",
-            "communicate",
-            "talk",
-            "talking",
-            "cluster",
-            "clustering",
-            "form",
-            "forming",
+            "contain",
+            "have",
             "added",
-            "start",
-            "started",
-            "upgrade",
-            "upgraded",
-            "upgrading",
-            "work",
-            "stop",
-            "stopped",
-            "understand",
-            "interoperate",
-            "see",
-            "read",
-            "write",
-            "reach",
-            "replicate",
-            "sync",
-            "exchange",
-            "parse",
-            "parsed",
+            "deployed",
             "use",
+            "used",
             "access",
             "load",
-            "shared");
+            "open",
+            "serve",
+            "part",
+            "guaranteed",
+            "tested");
 
+    private static final Set<String> BARRING = Set.of("unsupported", "forbidden", "prohibited", "disallowed");
+    private static final Set<String> RESTRICTING = Set.of("must", "only");
+    private static final int REACH = 5;
     private static final int UNIFORM = 8;
 
     private MixedVersionWording() {}
 
-    /** Whether words say that two releases and a denial or failure meet. */
-    static boolean isDenied(List<Token> tokens, Set<String> names) {
-        if (uniform(tokens, names)) {
+    /** How likely it is that words forbid running two releases together; empty if they are not about that. */
+    static Optional<Certainty> denial(Words words, Set<String> names) {
+        List<Mention> mentions = VersionMentions.in(words.tokens(), names);
+        if (mentions.stream().anyMatch(mention -> uniform(words, mention))) {
+            return Optional.of(Certainty.POSSIBLE);
+        }
+        long sides = mentions.stream()
+                .filter(mention -> !mention.to() || words.within(mention.token() - 4, mention.token(), EXCHANGE))
+                .map(mention -> mention.range().text())
+                .distinct()
+                .count();
+        boolean group = words.has(NODE, ROLE, CLUSTER) || sameNoun(words, mentions);
+        boolean pair = pair(words);
+        boolean aged = aged(words);
+        boolean meeting = together(words) || words.has(RUNNING);
+        boolean mixed = (group && (aged || sides > 1)) || pair || ((sides > 1 || (aged && sides > 0)) && meeting);
+        boolean exchanged = (sides > 1 || aged || (sides > 0 && group)) && deniedBefore(words, EXCHANGE);
+        if ((mixed && clash(words))
+                || (exchanged && (sides > 1 || group || words.has(FORMAT)))
+                || incompatible(words, sides > 0 || aged, mentions)) {
+            return Optional.of(Certainty.POSSIBLE);
+        }
+        boolean restricted = words.has(DENIAL) || words.has(RESTRICTING);
+        return mixed && restricted && (meeting || words.has(EXCHANGE) || (pair && words.has(DENIAL)))
+                ? Optional.of(Certainty.CAVEAT)
+                : Optional.empty();
+    }
+
+    /** Whatever a product calls its nodes: "a 2.3 relay ... a 2.4 relay", "relays on 2.3 ... relays on 2.4". */
+    private static boolean sameNoun(Words words, List<Mention> mentions) {
+        Set<String> nouns = new TreeSet<>();
+        for (Mention mention : mentions) {
+            int at = mention.token();
+            String noun = words.word(Set.of("on", "running").contains(words.word(at - 1)) ? at - 2 : at + 1);
+            if (noun.length() > 4 && !nouns.add(noun.endsWith("s") ? noun : noun + "s")) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    /** Something fails, or what is denied is that nodes run or exchange anything. */
+    static boolean clash(Words words) {
+        if (words.has(BARRING) || fails(words) || (words.has(DENIAL) && together(words))) {
             return true;
         }
-        boolean failing = any(tokens, FAILURES);
-        if (!failing && !any(tokens, DENIALS)) {
-            return false;
+        for (int i = 0; i < words.size(); i++) {
+            int end = i + REACH;
+            if (words.is(i, DENIAL)
+                    && (words.within(i, end, EXCHANGE, COMPATIBILITY)
+                            || words.within(i, end, RUNNING)
+                            || words.within(i, end, TOLERATING))) {
+                return true;
+            }
         }
-        boolean nodes = any(tokens, NODES);
-        boolean named = VersionMentions.in(tokens, names).size() > 1;
-        boolean pair = named || pair(tokens);
-        boolean aged = aged(tokens);
-        if (pair && (together(tokens) || any(tokens, RUNS))) {
-            return nodes || named || !any(tokens, Set.of("api", "client", "clients", "browser", "browsers"));
+        return false;
+    }
+
+    /** A failure that is not denied. */
+    static boolean fails(Words words) {
+        for (int i = 0; i < words.size(); i++) {
+            if (words.is(i, FAILURE)
+                    && !words.within(i - 3, i, Set.of("no", "not", "without", "never"))
+                    && !words.is(i + 1, VERSION)) {
+                return true;
+            }
         }
-        boolean compatibility = tokens.stream().anyMatch(t -> t.word().contains("compatib"));
-        boolean verb = any(tokens, VERBS) || any(tokens, RUNS) || together(tokens);
-        return nodes && (((pair || aged) && (failing || verb)) || (compatibility && failing));
+        return false;
+    }
+
+    private static boolean deniedBefore(Words words, WordClass verb) {
+        return words.followed(DENIAL, REACH - 1, verb) || words.followed(FAILURE, 2, verb);
+    }
+
+    /** A format, a cluster or the release itself is called incompatible with another release. */
+    private static boolean incompatible(Words words, boolean otherRelease, List<Mention> mentions) {
+        for (int i = 0; i < words.size(); i++) {
+            String word = words.word(i);
+            boolean denied = words.within(i - 4, i, DENIAL)
+                    || words.within(i - 3, i + 5, Set.of("broken", "breaks", "break"))
+                    || (word.equals("compatibility") && words.within(i, i + UNIFORM, DENIAL));
+            boolean dropped = words.within(i, i + UNIFORM, Set.of("dropped", "removed")) && words.has(CLUSTER);
+            if (word.startsWith("incompatib") ? !denied : word.startsWith("compatib") && (denied || dropped)) {
+                int at = i;
+                boolean release = words.within(i - 3, i, VERSION)
+                        || mentions.stream().anyMatch(m -> m.token() < at && m.token() >= at - 4);
+                boolean between = words.has(CLUSTER) || words.has(Set.of("gossip", "replication", "raft")) || words.has(Set.of("between", "internode", "inter"));
+                return otherRelease
+                        ? words.has(FORMAT, NODE, ROLE, CLUSTER) || (release && words.word(i + 1).equals("with"))
+                        : between && words.has(FORMAT, NODE, ROLE);
+            }
+        }
+        return false;
     }
 
     /** "All nodes need to run 4.2." */
-    private static boolean uniform(List<Token> tokens, Set<String> names) {
-        for (VersionMentions.Mention mention : VersionMentions.in(tokens, names)) {
-            List<Token> before = tokens.subList(Math.max(0, mention.token() - UNIFORM), mention.token());
-            if (any(before, Set.of("all", "every", "each"))
-                    && any(before, NODES)
-                    && any(before, Set.of("must", "need", "needs", "have", "has"))
-                    && any(before, Set.of("run", "on", "use"))
-                    && !any(before, Set.of("been", "not"))) {
-                return true;
-            }
-        }
-        return false;
+    private static boolean uniform(Words words, Mention mention) {
+        int to = mention.token();
+        int from = to - UNIFORM;
+        return words.within(from, to, ALL)
+                && words.within(from, to, NODE, ROLE, CLUSTER)
+                && words.within(from, to, Set.of("must", "need", "needs", "have", "has"))
+                && words.within(from, to, Set.of("run", "on", "use"))
+                && !words.within(from, to, Set.of("been", "not"));
     }
 
-    /** The same for nodes that the sentence before names. */
-    static boolean isDeniedOf(List<Token> tokens, List<Token> before) {
-        boolean denied = any(tokens, DENIALS) || any(tokens, FAILURES);
-        return denied && any(before, NODES) && aged(tokens) && any(tokens, VERBS);
+    /** Whether words deny something of nodes that the sentence before names. */
+    static boolean isDeniedOf(Words words, Words before) {
+        return before.has(NODE, ROLE, CLUSTER, FORMAT) && aged(words) && deniedBefore(words, EXCHANGE);
     }
 
     /** Whether a clause supposes that releases are mixed, as every rolling upgrade does. */
-    static boolean isMeant(List<Token> tokens) {
-        boolean sideBySide = any(tokens, NODES) && any(tokens, Set.of("and", "same", "differ", "different"));
-        return pair(tokens) || (aged(tokens) && (sideBySide || any(tokens, Set.of("differ"))));
+    static boolean isMeant(Words words) {
+        return pair(words) || (aged(words) && words.has(NODE, ROLE));
     }
 
-    private static boolean any(List<Token> tokens, Set<String> words) {
-        return tokens.stream().anyMatch(t -> words.contains(t.word()));
-    }
-
-    private static boolean together(List<Token> tokens) {
-        for (int i = 1; i < tokens.size(); i++) {
-            if (tokens.get(i).is("once") && tokens.get(i - 1).is("at")) {
+    static boolean together(Words words) {
+        for (int i = 0; i < words.size(); i++) {
+            String two = words.word(i) + " " + words.word(i + 1);
+            if (Set.of("at once", "same time", "same cluster", "side by", "one cluster", "a cluster")
+                            .contains(two)
+                    && (!two.equals("a cluster") || words.within(i - 2, i, EXCHANGE))) {
                 return true;
             }
         }
-        return any(tokens, TOGETHER);
+        return words.has(TOGETHER) || words.has(Set.of("mix", "mixing"));
     }
 
-    /** "both versions", "two releases". */
-    private static boolean pair(List<Token> tokens) {
-        for (int i = 0; i + 1 < tokens.size(); i++) {
-            String next = tokens.get(i + 1).word();
-            if (PAIRS.contains(tokens.get(i).word()) && (next.startsWith("version") || next.startsWith("release"))) {
+    /** "Both versions", "a mixed cluster", "versions differ". */
+    static boolean pair(Words words) {
+        for (int i = 0; i < words.size(); i++) {
+            boolean several = words.is(i, MIXED) || PAIRS.contains(words.word(i));
+            boolean mixed = words.word(i).startsWith("mix") || words.word(i).equals("heterogeneous");
+            boolean versions = words.is(i + 1, VERSION) || (words.is(i, MIXED) && words.is(i + 2, VERSION));
+            if ((several && versions && ours(words, i))
+                    || (mixed && words.within(i + 1, i + 4, CLUSTER))
+                    || (words.is(i, VERSION) && words.is(i + 1, MIXED))) {
                 return true;
             }
         }
         return false;
     }
 
-    /** "old nodes", "the previous version", "only one version", "4.1 nodes", "versions differ". */
-    private static boolean aged(List<Token> tokens) {
-        for (int i = 0; i + 1 < tokens.size(); i++) {
-            String word = tokens.get(i).word();
-            String next = tokens.get(i + 1).word();
+    /** "Old nodes", "the previous version", "only one version", "4.1 nodes", "still running". */
+    private static boolean aged(Words words) {
+        for (int i = 0; i < words.size(); i++) {
+            String word = words.word(i);
+            String next = words.word(i + 1);
             boolean one = word.equals("one") && next.startsWith("version");
             boolean still = word.equals("still") && (next.equals("running") || next.equals("on"));
-            boolean differ = word.equals("versions") && (next.equals("differ") || next.equals("mismatch"));
-            boolean numbered = NODES.contains(next)
+            boolean numbered = words.is(i + 1, NODE, ROLE, CLUSTER)
                     && word.indexOf('.') > 0
                     && ReleaseRange.of(word).isPresent();
-            if (one || still || differ || numbered || (AGES.contains(word) && any(after(tokens, i), WHAT))) {
+            // "A new node" is as often one that was just added.
+            boolean age = words.is(i, OLD) || (words.is(i, NEW) && (!word.equals("new") || words.is(i + 1, VERSION)));
+            int reach = word.endsWith("ed") ? 2 : 4;
+            boolean noun = words.within(i + 1, i + reach, NODE, ROLE, CLUSTER, VERSION) || STAND_INS.contains(next);
+            boolean behind = word.equals("upgraded") && words.within(i - 3, i, DENIAL) && words.within(i - 5, i, Set.of("that", "which", "yet"));
+            if (one || still || behind || numbered || (age && noun && ours(words, i))) {
                 return true;
             }
         }
         return false;
     }
 
-    private static List<Token> after(List<Token> tokens, int at) {
-        return tokens.subList(at + 1, Math.min(tokens.size(), at + 4));
+    /** Not "older Java versions" or "different versions of a plug-in". */
+    private static boolean ours(Words words, int at) {
+        int end = words.word(at + 2).equals("of") ? at + 5 : at + 3;
+        return words.is(at + 1, NODE, ROLE) || !words.within(at + 1, end, PLATFORM, OUTSIDER, SETTING);
     }
 }

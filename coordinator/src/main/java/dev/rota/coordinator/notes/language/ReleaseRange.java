@@ -79,6 +79,26 @@ public record ReleaseRange(String text, Version low, Version high) {
         return new ReleaseRange("<=" + text, released("0", List.of(0)), high);
     }
 
+    /** Everything before this. */
+    ReleaseRange exclusivelyEarlier() {
+        List<Integer> last = new ArrayList<>(low.parts());
+        while (last.size() > 1 && last.get(last.size() - 1) == 0) {
+            last.remove(last.size() - 1);
+        }
+        last.set(last.size() - 1, Math.max(0, last.get(last.size() - 1) - 1));
+        return new ReleaseRange("<" + text, released("0", List.of(0)), version("", last, OPEN));
+    }
+
+    /** Whether it holds all releases up to some release. */
+    boolean openBelow() {
+        return text.startsWith("<");
+    }
+
+    /** Whether it holds all releases from some release on. */
+    boolean openAbove() {
+        return text.endsWith("+");
+    }
+
     /** Whether it was written as one release. */
     public boolean single() {
         return low.text().equals(text.startsWith("v") ? text.substring(1) : text);

@@ -1,7 +1,16 @@
 package dev.rota.coordinator.notes.language;
 
+import static dev.rota.coordinator.notes.phrase.WordClass.NODE;
+import static dev.rota.coordinator.notes.phrase.WordClass.RESTART;
+import static dev.rota.coordinator.notes.phrase.WordClass.ROLE;
+import static dev.rota.coordinator.notes.phrase.WordClass.UPDATE;
+import static dev.rota.coordinator.notes.phrase.WordClass.UPGRADE;
+import static dev.rota.coordinator.notes.phrase.WordClass.VERSION;
+
 import dev.rota.coordinator.notes.phrase.Token;
+import dev.rota.coordinator.notes.phrase.Words;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 
 /** Detects wording about rolling upgrades and doubts about them. */
@@ -19,6 +28,7 @@ public final class RollingUpgradeWording {
             "individual",
             "uninterrupted");
     private static final List<String> UPGRADES = List.of("upgrad", "updat", "restart", "deploy", "procedure");
+    private static final Set<String> MANNERS = Set.of("fashion", "manner", "way", "basis");
     private static final Set<String> DENIALS = Set.of(
             "not", "never", "no", "nor", "unsupported", "only", "impossible", "unable", "forbidden", "prohibited");
     private static final Set<String> TROUBLE = Set.of(
@@ -60,12 +70,35 @@ public final class RollingUpgradeWording {
      * @param all the sentence
      * @param outside its words outside of conditions
      */
-    static boolean isDoubted(List<Token> all, List<Token> outside) {
-        boolean doubted = all.stream().anyMatch(t -> t.is("whether"));
-        for (int i = 0; i < outside.size(); i++) {
-            doubted |= denied(outside, i) || troubled(outside, i);
+    static Optional<Certainty> doubt(List<Token> all, List<Token> outside) {
+        if (!isNamed(all) || relieved(all)) {
+            return Optional.empty();
         }
-        return doubted && isNamed(all) && !relieved(all);
+        if ((isTroubled(outside) && Words.of(all).has(UPGRADE, UPDATE, RESTART)) || all.stream().anyMatch(t -> t.is("whether"))) {
+            return Optional.of(Certainty.POSSIBLE);
+        }
+        // "Only one at a time" and "not more than one at a time" describe a rolling upgrade.
+        Words words = Words.of(all);
+        boolean pace = words.has(Set.of("one")) && !words.has(KINDS);
+        boolean denied = false;
+        for (int i = 0; i < outside.size(); i++) {
+            denied |= denied(outside, i) && !(pace && (outside.get(i).is("only") || words.has(Set.of("than"))));
+        }
+        boolean subject = words.has(UPGRADE, UPDATE, RESTART, NODE, ROLE, VERSION);
+        return denied && subject
+                ? Optional.of(isPresupposed(all) ? Certainty.CAVEAT : Certainty.POSSIBLE)
+                : Optional.empty();
+    }
+
+    /** "During a rolling upgrade, do not ...": the denial is about something else. */
+    static boolean isPresupposed(List<Token> tokens) {
+        Words words = Words.of(tokens);
+        for (int i = 0; i < tokens.size(); i++) {
+            if (startsAt(tokens, i) && !words.within(i - 4, i, Set.of("during", "after", "while", "throughout"))) {
+                return false;
+            }
+        }
+        return isNamed(tokens);
     }
 
     /** Whether words name a gradual upgrade. */
@@ -80,7 +113,8 @@ public final class RollingUpgradeWording {
 
     private static boolean denied(List<Token> tokens, int at) {
         boolean past = at > 0 && tokens.get(at - 1).is("did");
-        return DENIALS.contains(tokens.get(at).word()) && !past && !HARM.contains(word(tokens, at + 1));
+        boolean relief = word(tokens, at + 1).equals("downtime");
+        return DENIALS.contains(tokens.get(at).word()) && !past && !relief && !HARM.contains(word(tokens, at + 1));
     }
 
     /** Whether trouble is told of. */
@@ -126,10 +160,12 @@ public final class RollingUpgradeWording {
         String next = word(tokens, at + 1);
         String third = word(tokens, at + 2);
         if (KINDS.contains(word)) {
-            return UPGRADES.stream().anyMatch(next::startsWith);
+            boolean rolling = word.equals("rolling") && !next.equals("back");
+            return UPGRADES.stream().anyMatch(next::startsWith)
+                    || (rolling && (MANNERS.contains(next) || UPGRADES.stream().anyMatch(third::startsWith)));
         }
         return switch (word) {
-            case "node", "server" -> next.equals("by") && third.equals(word);
+            case "node", "server", "host", "broker", "member", "instance" -> next.equals("by") && third.equals(word);
             case "one" ->
                 (next.equals("by") && third.equals("one"))
                         || next.equals("after")
@@ -139,6 +175,7 @@ public final class RollingUpgradeWording {
             case "on" -> next.equals("the") && third.equals("fly") && upgrades(tokens);
             case "individually", "separately" -> upgrades(tokens);
             case "downtime" -> next.equals("free");
+            case "zero" -> next.equals("downtime") && UPGRADES.stream().anyMatch(third::startsWith);
             default -> false;
         };
     }

@@ -12,6 +12,8 @@ public enum SectionKind {
     ADVICE,
     /** A list of fixes or features. */
     CHANGELOG,
+    /** An item of a list under a heading that announces nothing, which is most often a changelog too. */
+    LIST,
     OTHER;
 
     private static final Set<String> ADVISING = Set.of("known", "action", "actions", "migration", "migrating");

@@ -7,6 +7,8 @@ import dev.rota.coordinator.notes.phrase.PhraseBook.Hit;
 import dev.rota.coordinator.notes.phrase.StatementKind;
 import dev.rota.coordinator.notes.phrase.Token;
 import dev.rota.coordinator.notes.phrase.Tokenizer;
+import dev.rota.coordinator.notes.phrase.Words;
+import dev.rota.coordinator.notes.text.BlockKind;
 import dev.rota.coordinator.notes.text.Sentence;
 import java.util.ArrayList;
 import java.util.EnumSet;
@@ -32,6 +34,8 @@ public final class SentenceReader {
     private static final Set<String> OFFERING =
             Set.of("can", "may", "could", "alternatively", "optionally", "want", "wish", "prefer");
     private static final Set<String> EXCEPTIONS = Set.of("except", "but", "apart", "other", "excluding");
+    private static final Set<String> CONTRAST = Set.of("but", "however", "although", "though", "except");
+    private static final Set<StatementKind> BANS = EnumSet.of(StatementKind.FORBIDS, StatementKind.DEMANDS_STOP);
     private static final Set<StatementKind> FLIPPED = EnumSet.of(StatementKind.DEMANDS_STOP);
     private static final Set<StatementKind> POSITIVE = EnumSet.of(
             StatementKind.ALLOWS,
@@ -92,14 +96,29 @@ public final class SentenceReader {
         return GeneralPhrases.book();
     }
 
-    /** What a sentence says, from left to right; nothing twice. */
+    /** Follows a new procedure. */
+    public StopProcedure procedure() {
+        return new StopProcedure(names);
+    }
+
+    List<VersionMentions.Mention> mentions(Words words) {
+        return VersionMentions.in(words.tokens(), names);
+    }
+
+    static List<Statement.NamedRelease> releases(Words words, Set<String> names) {
+        return VersionMentions.in(words.tokens(), names).stream()
+                .map(m -> new Statement.NamedRelease(m.range(), m.from(), m.to(), m.topic()))
+                .toList();
+    }
+
+    /** What a sentence says on its own, from left to right; nothing twice. */
     public List<Statement> read(Sentence sentence) {
-        return read(sentence, Optional.empty());
+        return read(sentence, Words.of(Tokenizer.of(sentence)), Optional.empty(), SectionKind.OTHER);
     }
 
     /** What a sentence says after another one, which it may refer to. */
-    public List<Statement> read(Sentence sentence, Optional<Sentence> before) {
-        List<Token> tokens = Tokenizer.of(sentence);
+    List<Statement> read(Sentence sentence, Words words, Optional<Sentence> before, SectionKind section) {
+        List<Token> tokens = words.tokens();
         if (tokens.isEmpty()) {
             return List.of();
         }
@@ -112,39 +131,55 @@ public final class SentenceReader {
         }
         List<Hit> hits = book.in(tokens);
         boolean denial = before.isPresent() && BackReference.denies(tokens, Tokenizer.of(before.get()));
-        if (hits.isEmpty() && !denial && !PossibleBanDetector.in(tokens, List.of(), names)) {
+        if (hits.isEmpty() && !denial && PossibleBanDetector.in(words, List.of(), names).isEmpty()) {
             return List.of();
         }
         List<Clause> clauses = Clauses.of(tokens);
-        List<Statement.NamedRelease> releases = VersionMentions.in(tokens, names).stream()
-                .map(m -> new Statement.NamedRelease(m.range(), m.from(), m.to(), m.topic()))
-                .toList();
+        List<Statement.NamedRelease> releases = releases(words, names);
         List<Statement> found = new ArrayList<>();
         Set<StatementKind> said = EnumSet.noneOf(StatementKind.class);
+        SectionKind place = section == SectionKind.OTHER && sentence.block().kind() == BlockKind.LIST_ITEM
+                ? SectionKind.LIST
+                : section;
         boolean awaited = false;
+        boolean dismissed = false;
         boolean path = hits.stream().anyMatch(h -> h.entry().says() == StatementKind.FORBIDS_PATH);
         for (Hit hit : hits) {
             if (path && SCHEMA.contains(hit.entry().says())) {
                 continue;
             }
             awaited |= asked(tokens, clauses, hit);
-            says(hit, tokens, clauses)
-                    .filter(said::add)
-                    .ifPresent(says -> found.add(new Statement(
-                            says,
+            Optional<StatementKind> says = BANS.contains(hit.entry().says()) && BanSubject.misreads(words, hit)
+                    ? Optional.empty() : says(hit, tokens, clauses);
+            dismissed |= says.isEmpty() && BANS.contains(hit.entry().says());
+            says.filter(said::add)
+                    .ifPresent(kind -> found.add(new Statement(
+                            kind,
                             hit.entry().rule(),
                             sentence,
                             tokens.get(hit.from()).start(),
                             tokens.get(hit.to() - 1).end(),
                             conditions.around(sentence, tokens, clauses, hit.from()),
-                            tentative(tokens, hit),
+                            BANS.contains(kind)
+                                    ? certainty(tokens, hit).atMost(BanSubject.ofMatch(words, hit, place))
+                                    : certainty(tokens, hit),
                             releases)));
         }
-        boolean suspicious = denial || PossibleBanDetector.in(tokens, clauses, names);
-        if (said.stream().noneMatch(WEIGHTY::contains) && suspicious && !repair(tokens)) {
-            found.add(suspicion(sentence, tokens, clauses, releases));
-        } else if (said.stream().noneMatch(WEIGHTY::contains) && awaited) {
+        if (repair(tokens) || said.stream().anyMatch(BANS::contains)) {
+            return found;
+        }
+        Optional<Certainty> doubt =
+                denial ? Optional.of(Certainty.POSSIBLE) : PossibleBanDetector.in(words, clauses, names);
+        // Beside a permission, a denial is mostly part of it: "no need to stop", "without errors".
+        boolean permitted = said.stream().anyMatch(WEIGHTY::contains);
+        if (doubt.isPresent() && (!permitted || words.has(CONTRAST))) {
+            Certainty certainty = doubt.get().atMost(BanSubject.ofSuspicion(words, section));
+            boolean routine = certainty == Certainty.CAVEAT && section == SectionKind.CHANGELOG;
+            found.add(suspicion(sentence, tokens, clauses, releases).atMost(routine ? Certainty.DISMISSED : certainty));
+        } else if (awaited && !permitted) {
             found.add(suspicion(sentence, tokens, List.of(), releases));
+        } else if (dismissed && !permitted) {
+            found.add(suspicion(sentence, tokens, List.of(), releases).atMost(Certainty.DISMISSED));
         }
         return found;
     }
@@ -182,7 +217,7 @@ public final class SentenceReader {
                 tokens.get(0).start(),
                 tokens.get(tokens.size() - 1).end(),
                 conditions,
-                rule.equals("suspect"),
+                rule.equals("suspect") ? Certainty.POSSIBLE : Certainty.SURE,
                 releases);
     }
 
@@ -353,8 +388,8 @@ public final class SentenceReader {
         return negations % 2 == 1;
     }
 
-    private static boolean tentative(List<Token> tokens, Hit hit) {
-        return within(tokens, hit.from() - BEFORE, hit.to() + 2, TENTATIVE);
+    private static Certainty certainty(List<Token> tokens, Hit hit) {
+        return within(tokens, hit.from() - BEFORE, hit.to() + 2, TENTATIVE) ? Certainty.POSSIBLE : Certainty.SURE;
     }
 
     private static boolean within(List<Token> tokens, int from, int to, Set<String> words) {

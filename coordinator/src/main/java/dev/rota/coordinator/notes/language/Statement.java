@@ -11,7 +11,6 @@ import java.util.List;
  * @param start where the words that say it start in the text of the block
  * @param end position after them
  * @param conditions all must hold for it to apply
- * @param tentative said with may, might or could
  * @param releases the releases of the product the sentence names
  */
 public record Statement(
@@ -21,8 +20,10 @@ public record Statement(
         int start,
         int end,
         List<Condition> conditions,
-        boolean tentative,
+        Certainty certainty,
         List<NamedRelease> releases) {
+    private static final int MAX_PAIRS = 8;
+
     /** Copies the lists. */
     public Statement {
         conditions = List.copyOf(conditions);
@@ -38,6 +39,27 @@ public record Statement(
      */
     public record NamedRelease(ReleaseRange range, boolean from, boolean to, boolean topic) {}
 
+    /** A ban that rests on a whole sentence, and that is known to be about the hop. */
+    public static Statement ban(String rule, Sentence sentence, Certainty certainty) {
+        return new Statement(
+                StatementKind.FORBIDS, rule, sentence, sentence.start(), sentence.end(), List.of(), certainty, List.of());
+    }
+
+    /** Whether it speaks against a soft upgrade. */
+    public boolean forbids() {
+        return says == StatementKind.FORBIDS || says == StatementKind.DEMANDS_STOP;
+    }
+
+    /** Whether it speaks for a soft upgrade. */
+    public boolean permits() {
+        return says == StatementKind.ALLOWS || says == StatementKind.COMPATIBLE;
+    }
+
+    /** Whether it is less than sure. */
+    public boolean tentative() {
+        return certainty != Certainty.SURE;
+    }
+
     /** Whether the sentence is about a hop, by the releases it names; one that names none is. */
     public boolean isAbout(VersionHop hop) {
         if (releases.isEmpty()) {
@@ -46,14 +68,24 @@ public record Statement(
         if (releases.get(0).topic()) {
             return names(hop, releases.get(0));
         }
-        for (NamedRelease a : releases) {
-            for (NamedRelease b : releases) {
-                if (a.from() && b.to() && !a.range().equals(b.range())) {
-                    return between(hop, a.range(), b.range());
-                }
-            }
+        List<NamedRelease> sources = releases.stream().filter(NamedRelease::from).limit(MAX_PAIRS).toList();
+        List<NamedRelease> targets = releases.stream()
+                .filter(r -> r.to() && sources.stream().noneMatch(s -> s.range().equals(r.range())))
+                .toList();
+        if (!sources.isEmpty() && !targets.isEmpty()) {
+            return sources.stream().anyMatch(a -> targets.stream().anyMatch(b -> between(hop, a.range(), b.range())));
+        }
+        if (releases.stream().anyMatch(r -> r.range().openBelow())) {
+            return releases.stream().anyMatch(r -> (r.from() || r.range().openBelow()) && hop.leaves(r.range()));
         }
         return releases.stream().anyMatch(r -> names(hop, r));
+    }
+
+    /** Whether it names the hop's target as such, so that it counts under the heading of any release. */
+    public boolean announces(VersionHop hop) {
+        return isAbout(hop)
+                && releases.stream().anyMatch(r -> (r.to() || r.topic()) && hop.reaches(r.range()))
+                && releases.stream().allMatch(r -> r.range().low().compareTo(hop.end()) <= 0);
     }
 
     /** Whether all releases it names are single ones behind the hop, and only by the way: it neither starts with one nor leads from one. */
@@ -66,8 +98,13 @@ public record Statement(
     }
 
     /** The same, said with less certainty. */
-    public Statement inDoubt() {
-        return new Statement(says, rule, sentence, start, end, conditions, true, releases);
+    public Statement atMost(Certainty limit) {
+        return new Statement(says, rule, sentence, start, end, conditions, certainty.atMost(limit), releases);
+    }
+
+    /** The same under other conditions. */
+    Statement under(List<Condition> others) {
+        return new Statement(says, rule, sentence, start, end, others, certainty, releases);
     }
 
     private static boolean names(VersionHop hop, NamedRelease release) {

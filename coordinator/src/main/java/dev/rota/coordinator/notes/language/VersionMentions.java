@@ -1,11 +1,17 @@
 package dev.rota.coordinator.notes.language;
 
+import static dev.rota.coordinator.notes.phrase.WordClass.CLUSTER;
+import static dev.rota.coordinator.notes.phrase.WordClass.NODE;
+import static dev.rota.coordinator.notes.phrase.WordClass.ROLE;
+
 import dev.rota.coordinator.notes.phrase.PhraseBook;
 import dev.rota.coordinator.notes.phrase.Token;
+import dev.rota.coordinator.notes.phrase.Words;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.IntStream;
 
 /** Finds the product's versions in a sentence, ignoring those of other software. */
 final class VersionMentions {
@@ -131,15 +137,41 @@ final class VersionMentions {
             "mixing",
             "both",
             "alongside",
-            "directly");
-    private static final Set<String> FOLLOWERS =
-            Set.of("node", "nodes", "server", "servers", "cluster", "member", "members", "instance", "instances");
+            "directly",
+            "a",
+            "an",
+            "the",
+            "any",
+            "all",
+            "least",
+            "is",
+            "be",
+            "below",
+            "above",
+            "latest",
+            "later",
+            "pre",
+            "have",
+            "keep",
+            "enterprise");
+
+    private static final Set<String> UNITS =
+            Set.of("s", "ms", "second", "seconds", "minutes", "hours", "kb", "mb", "gb", "mib", "gib", "times", "x");
+    private static final Set<String> LATER = Set.of("later", "newer", "above", "higher", "up", "greater", "beyond");
+    private static final Set<String> EARLIER =
+            Set.of("earlier", "older", "below", "lower", "previous", "prior", "before", "less");
+    private static final Set<String> DIRECTIONS = Set.of("from", "to", "than", "before", "since", "below", "pre");
 
     private static final Set<String> TOPICS = Set.of("in", "since", "starting", "beginning", "as", "with");
     private static final int TOPIC_REACH = 6;
 
-    /** A range of releases at a token; {@code topic} when the sentence starts with it. */
-    record Mention(int token, ReleaseRange range, boolean from, boolean to, boolean topic) {}
+    /**
+     * A range of releases at a token.
+     *
+     * @param plain the release as written, without "or later" and the like
+     * @param topic the sentence starts with it
+     */
+    record Mention(int token, ReleaseRange plain, ReleaseRange range, boolean from, boolean to, boolean topic) {}
 
     private VersionMentions() {}
 
@@ -152,8 +184,17 @@ final class VersionMentions {
                 continue;
             }
             Optional<ReleaseRange> range = ReleaseRange.of(word);
-            if (range.isPresent() && named(tokens, i, word, v, names)) {
-                found.add(mention(tokens, i, range.get()));
+            int last = found.size() - 1;
+            boolean listed = last >= 0 && found.get(last).token() == i - 1 && word.indexOf('.') > 0;
+            if (range.isEmpty() || !(listed || named(tokens, i, word, v, names))) {
+                continue;
+            }
+            if (last >= 0 && spans(tokens, found.get(last), i)) {
+                Mention first = found.get(last);
+                ReleaseRange both = first.plain().to(range.get());
+                found.set(last, new Mention(i, both, both, first.from(), first.to(), first.topic()));
+            } else {
+                found.add(mention(tokens, i, range.get(), last < 0 ? Optional.empty() : Optional.of(found.get(last))));
             }
         }
         return found;
@@ -185,50 +226,87 @@ final class VersionMentions {
                 || before.equals("server")
                 || before.equals("release")
                 || before.equals("series");
-        if (OTHERS.contains(before) || (filler && OTHERS.contains(earlier) && !names.contains(before))) {
+        boolean other = OTHERS.contains(before) || (filler && OTHERS.contains(earlier));
+        if (other && !names.contains(before) && !names.contains(earlier)) {
             return false;
         }
         if (v || names.contains(before) || filler || (filler && names.contains(earlier))) {
             return true;
         }
-        return word.indexOf('.') > 0 && (LEADS.contains(before) || FOLLOWERS.contains(word(tokens, i + 1)) || i == 0);
+        Words next = Words.of(tokens.subList(i + 1, Math.min(tokens.size(), i + 2)));
+        boolean marked = tokens.get(i).stop() || tokens.get(i).sign() != ' ';
+        return word.indexOf('.') > 0
+                && !next.has(UNITS)
+                && (LEADS.contains(before) || next.has(NODE, ROLE, CLUSTER) || i == 0 || marked);
     }
 
-    private static Mention mention(List<Token> tokens, int i, ReleaseRange plain) {
-        int lead = i - 1;
-        while (lead >= Math.max(0, i - 4)
-                && !Set.of("from", "to", "than", "before", "since").contains(word(tokens, lead))) {
-            lead--;
+    /** "Any of 2.0 to 2.3", "versions between 2.0 and 2.3", "2.0 through 2.3": one range, and no upgrade. */
+    private static boolean spans(List<Token> tokens, Mention first, int second) {
+        int at = first.token();
+        String link = word(tokens, second - 1);
+        if (second != at + 2) {
+            return false;
         }
-        String leading = lead >= Math.max(0, i - 4) ? word(tokens, lead) : "";
-        ReleaseRange range = plain;
+        boolean several = Set.of("versions", "releases", "any", "version", "release").contains(word(tokens, at - 2));
+        boolean between = word(tokens, at - 1).equals("between") && link.equals("and");
+        boolean of = word(tokens, at - 1).equals("of") && link.equals("to");
+        boolean plural = Set.of("versions", "releases").contains(word(tokens, at - 1)) && link.equals("to");
+        return link.equals("through") || (several && (between || of)) || (plural && !first.from());
+    }
+
+    private static Mention mention(List<Token> tokens, int i, ReleaseRange plain, Optional<Mention> previous) {
+        int lead = direction(tokens, i, previous.map(Mention::token).orElse(-1));
+        String leading = word(tokens, lead);
+        boolean prior = leading.equals("to") && Set.of("prior", "previous").contains(word(tokens, lead - 1));
+        boolean upTo = leading.equals("to") && word(tokens, lead - 1).equals("up");
+        boolean below = prior
+                || (leading.equals("than") && any(tokens, lead - 2, lead, EARLIER))
+                || (Set.of("before", "below", "pre").contains(leading) && lead >= i - 2);
         String next = word(tokens, i + 1);
-        String after = word(tokens, i + 2);
-        if ((next.equals("or") || next.equals("and"))
-                && Set.of("later", "newer", "above", "higher", "up").contains(after)) {
+        boolean or = next.equals("or") || next.equals("and");
+        ReleaseRange range = plain;
+        if (below || tokens.get(i).sign() == '<') {
+            range = plain.exclusivelyEarlier();
+        } else if (upTo || tokens.get(i).sign() == '[' || (or && any(tokens, i + 2, i + 4, EARLIER) && !word(tokens, i + 2).equals("then"))) {
+            range = plain.andEarlier();
+        } else if (tokens.get(i).sign() == '>'
+                || next.startsWith("onward")
+                || (or && any(tokens, i + 2, i + 4, LATER))
+                || any(tokens, i - 3, i, Set.of("least", "minimum"))) {
             range = plain.andLater();
-        } else if ((next.equals("or") || next.equals("and"))
-                && Set.of("earlier", "older", "below", "lower", "previous").contains(after)) {
-            range = plain.andEarlier();
-        } else if (leading.equals("before")
-                || Set.of("earlier", "older", "lower").contains(word(tokens, lead - 1))) {
-            range = plain.andEarlier();
         }
         boolean asOf = !tokens.get(0).is("as") || Set.of("of", "from").contains(word(tokens, 1));
         boolean topic = i < TOPIC_REACH
                 && asOf
                 && TOPICS.contains(tokens.get(0).word())
-                && !range.text().endsWith("+");
-        return new Mention(i, compared(range, tokens.get(i)), leading.equals("from"), leading.equals("to"), topic);
+                && !range.openAbove()
+                && !range.openBelow();
+        // "From a version prior to 2.1", and the second of "from 2.0 or 2.1".
+        String towards = below || upTo ? word(tokens, direction(tokens, lead - (prior || upTo ? 1 : 0), -1)) : leading;
+        Optional<Mention> sibling = previous.filter(p -> lead < 0
+                && i - p.token() <= 4
+                && (i - p.token() == 1 || any(tokens, p.token() + 1, i, Set.of("or", "and"))));
+        return new Mention(
+                i,
+                plain,
+                range,
+                towards.equals("from") || sibling.filter(Mention::from).isPresent(),
+                towards.equals("to") || sibling.filter(Mention::to).isPresent(),
+                topic);
     }
 
-    /** A sign of comparison before a number: {@code >=10.11.17}. */
-    private static ReleaseRange compared(ReleaseRange range, Token token) {
-        return switch (token.sign()) {
-            case '>' -> range.andLater();
-            case '<' -> range.andEarlier();
-            default -> range;
-        };
+    /** Where "from", "to" or a comparison stands shortly before a position and after another, or -1. */
+    private static int direction(List<Token> tokens, int at, int after) {
+        for (int i = at - 1; i > after && i >= at - 4; i--) {
+            if (DIRECTIONS.contains(word(tokens, i))) {
+                return i;
+            }
+        }
+        return -1;
+    }
+
+    private static boolean any(List<Token> tokens, int from, int to, Set<String> words) {
+        return IntStream.range(from, to).anyMatch(i -> words.contains(word(tokens, i)));
     }
 
     private static String word(List<Token> tokens, int i) {

@@ -2,6 +2,7 @@ package dev.rota.coordinator.notes.phrase;
 
 import static dev.rota.coordinator.notes.phrase.Vocabulary.ALL;
 import static dev.rota.coordinator.notes.phrase.Vocabulary.CAN;
+import static dev.rota.coordinator.notes.phrase.Vocabulary.CLUSTER;
 import static dev.rota.coordinator.notes.phrase.Vocabulary.GROUP;
 import static dev.rota.coordinator.notes.phrase.Vocabulary.NODES;
 import static dev.rota.coordinator.notes.phrase.Vocabulary.OLD;
@@ -63,7 +64,8 @@ final class BanPhrases {
                         "no ..1 way ..6 without ..2 stopping|stop|" + OUTAGE,
                         "no ..1 way around ..3 stopping|stop|restart|restarting|shutdown|" + OUTAGE,
                         "not just swap|replace|exchange|upgrade ..5 in place",
-                        "no ..1 support ..2 " + ROLLING,
+                        "no|drop*|remov*|ended|ends ..1 support ..2 " + ROLLING + " " + UPGRADE,
+                        "not|never ..1 upgrade|update ..1 live|running " + CLUSTER,
                         "no " + ROLLING + " " + UPGRADE,
                         "node by node ..2 upgrad*|updat*|restart* ..5 not",
                         "upgrad*|updat* ..2 running ..1 cluster|system|nodes ..3 not|impossible",
@@ -86,7 +88,7 @@ final class BanPhrases {
                 List.of(
                         "mixed|different|two|multiple|heterogeneous ..3 version|versions|releases ..8 not ..3 " + CAN
                                 + "|run|coexist|mixed",
-                        "mixed version|versions ..3 cluster|clusters ..6 not",
+                        "mixed version|versions ..3 cluster|clusters ..2 not",
                         "not|never ..3 run|mix|have|operate|keep ..5 mixed|different|two|multiple|mix|old|both ..3 version|versions|releases|"
                                 + NODES,
                         "not|never ..2 mix|combine ..6 version|versions|" + NODES,
@@ -170,6 +172,7 @@ final class BanPhrases {
                         "no ..2 running|active " + NODES + " ..2 while|during|when|before|until",
                         "only ..1 one|single " + NODES + " ..3 running|active|up ..2 while|during|when|until",
                         "scale|scaled|scaling|shrink|reduce ..4 to ..2 zero|one|single|0|1 ..1 " + NODES,
+                        "scale|scaled|scaling ..4 to zero|0 ..3 before|first|then|during",
                         "upgrad*|updat* ..3 atomic|atomically ..4 " + NODES,
                         "upgrad*|updat* ..3 all or nothing",
                         NODES + " ..4 upgrad*|updat* ..2 in one step|go",

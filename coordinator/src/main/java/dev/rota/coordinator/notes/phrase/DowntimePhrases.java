@@ -1,6 +1,9 @@
 package dev.rota.coordinator.notes.phrase;
 
 import static dev.rota.coordinator.notes.phrase.Vocabulary.ALL;
+import static dev.rota.coordinator.notes.phrase.Vocabulary.CLUSTER;
+import static dev.rota.coordinator.notes.phrase.Vocabulary.DEMANDED;
+import static dev.rota.coordinator.notes.phrase.Vocabulary.DEMANDS;
 import static dev.rota.coordinator.notes.phrase.Vocabulary.GROUP;
 import static dev.rota.coordinator.notes.phrase.Vocabulary.NODES;
 import static dev.rota.coordinator.notes.phrase.Vocabulary.OUTAGE;
@@ -75,6 +78,26 @@ final class DowntimePhrases {
                         "cluster ..1 needs|requires|need|require ..2 full|complete|coordinated restart|stop",
                         "coordinated|common|joint restart ..4 " + GROUP,
                         "simultaneous|concurrent ..1 " + UPGRADE + " ..4 " + GROUP));
+        String whole = CLUSTER + "|service|system|full|complete|total|global|coordinated|simultaneous|cold";
+        book.add(
+                "stop-as-noun",
+                StatementKind.DEMANDS_STOP,
+                List.of(
+                        DEMANDS + " ..4 " + whole + " ..1 shutdown|stop|halt",
+                        DEMANDS + " ..3 shutdown|stop|halt of ..3 " + CLUSTER + "|all|every",
+                        DEMANDS + " ..3 full|complete|cold|coordinated|simultaneous restart",
+                        "upgrad* ..10 " + DEMANDS + " a " + CLUSTER + " restart",
+                        "upgrad* ..10 " + DEMANDS + " ..2 shutdown",
+                        DEMANDS + " ..2 maintenance window",
+                        whole + " shutdown|stop|halt ..3 " + DEMANDED,
+                        "big bang",
+                        "flag day",
+                        "stop the world " + UPGRADE,
+                        "non rolling upgrad*",
+                        "full|cold restart upgrad*",
+                        "mass restart|reboot",
+                        "upgrad*|updat*|deploy* ..8 in lockstep",
+                        "upgrad*|updat*|deploy* ..8 in lock step"));
         book.add(
                 "downtime",
                 StatementKind.DEMANDS_STOP,

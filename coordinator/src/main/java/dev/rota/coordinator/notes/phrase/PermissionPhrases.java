@@ -25,7 +25,8 @@ final class PermissionPhrases {
                         "upgrad*|updat*|restart* ..8 one at a time",
                         "mixed ..2 version|versions|cluster|clusters ..6 " + CAN,
                         "with|by|as|via|using ..1 rolling upgrade|upgrades|update|updates",
-                        NODES + " ..10 can|may ..3 work|run|coexist|operate ..2 together|side",
+                        NODES + " ..10 can|may ..3 work|run|coexist|operate ..2 together|side|alongside",
+                        NODES + " ..4 can|may share|join ..2 cluster ..1 with|of ..2 " + NODES,
                         "safe ..2 run ..1 both|mixed|different ..1 versions|releases"));
         book.add(
                 "no-downtime",

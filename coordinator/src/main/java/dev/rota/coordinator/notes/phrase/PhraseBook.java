@@ -21,6 +21,11 @@ public final class PhraseBook {
     /** An empty book. */
     public PhraseBook() {}
 
+    /** A book for asking only whether one of these phrases occurs. */
+    public static PhraseBook of(String... phrases) {
+        return new PhraseBook().add("", StatementKind.FORBIDS, List.of(phrases));
+    }
+
     /**
      * Adds phrases.
      *

@@ -7,7 +7,8 @@ package dev.rota.coordinator.notes.phrase;
  * @param start position in the text of the block
  * @param end position after its last character
  * @param stop whether a colon or semicolon stands before it: what is on one side says little about the other
- * @param sign the sign of comparison before a number, {@code <} or {@code >}, otherwise a space
+ * @param sign the sign of comparison at a number: {@code >} (also for {@code >=} and {@code 2.3+}), {@code <}, {@code [}
+ *     for {@code <=}, otherwise a space
  * @param comma whether a comma, bracket or dash stands before it
  */
 public record Token(String word, int start, int end, boolean stop, boolean comma, char sign) {

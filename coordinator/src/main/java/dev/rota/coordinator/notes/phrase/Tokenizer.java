@@ -101,7 +101,7 @@ public final class Tokenizer {
         for (int i = from; i < to; i++) {
             char c = text.charAt(i);
             digit |= c >= '0' && c <= '9';
-            if ((c < '0' || c > '9') && "v.x<>= ".indexOf(c) < 0) {
+            if ((c < '0' || c > '9') && "v.x<>=+ ".indexOf(c) < 0) {
                 return false;
             }
         }
@@ -144,7 +144,11 @@ public final class Tokenizer {
             }
             return;
         }
-        if (word.equals("cannot")) {
+        if (word.startsWith("version_")) {
+            // The label of a cross-reference.
+            add("version", start, at);
+            add(word.length() > 8 ? word.substring(8) : word, start, at);
+        } else if (word.equals("cannot")) {
             add("can", start, at);
             add("not", start, at);
         } else if (word.endsWith("n't")) {
@@ -181,17 +185,23 @@ public final class Tokenizer {
         return kept.toString();
     }
 
-    private char sign(int from) {
+    private char sign(int from, int to) {
+        if (to < end && text.charAt(to) == '+') {
+            return '>';
+        }
         int i = from - 1;
         while (i >= 0 && (text.charAt(i) == '=' || text.charAt(i) == ' ') && from - i < 4) {
             i--;
         }
         char c = i < 0 ? ' ' : text.charAt(i);
-        return c == '>' || c == '\u2265' ? '>' : c == '<' || c == '\u2264' ? '<' : ' ';
+        if (c == '\u2264' || (c == '<' && text.charAt(i + 1) == '=')) {
+            return '[';
+        }
+        return c == '>' || c == '\u2265' ? '>' : c == '<' ? '<' : ' ';
     }
 
     private void add(String word, int from, int to) {
-        tokens.add(new Token(word, from, to, stop, comma, sign(from)));
+        tokens.add(new Token(word, from, to, stop, comma, sign(from, to)));
         stop = false;
         comma = false;
     }

@@ -5,10 +5,12 @@ final class Vocabulary {
     static final String ROLLING =
             "rolling|soft|live|hot|online|gradual|staggered|seamless|staged|phased|canary|incremental";
     static final String UPGRADE = "upgrad*|updat*|restart*|migrat*|deploy*|rollout*";
-    static final String NODES =
-            "node|nodes|server|servers|member|members|instance|instances|machine|machines|host|hosts|replicas|broker|brokers|peer|peers|pod|pods";
-    static final String GROUP =
-            "node|nodes|server|servers|cluster|clusters|members|instances|machines|hosts|replicas|brokers|peers|pods";
+    static final String NODES = WordClass.NODE.pattern() + "|" + WordClass.ROLE.pattern();
+    static final String CLUSTER = "cluster|clusters|ensemble|fleet|ring";
+    static final String GROUP = NODES + "|" + CLUSTER;
+    static final String DEMANDS =
+            "requir*|need*|necessitat*|involves|entail*|demands|takes|calls|means|implies|forces|mandates|incurs";
+    static final String DEMANDED = "required|necessary|needed|mandatory|unavoidable";
     static final String SERVICE =
             "service|services|cluster|system|application|platform|site|installation|deployment|environment";
     static final String ALL = "all|every|each|entire|whole|both|complete|full";

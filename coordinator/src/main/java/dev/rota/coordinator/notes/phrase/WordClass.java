@@ -14,8 +14,8 @@ public enum WordClass {
     ROLE("worker workers daemon daemons process processes controller controllers coordinator coordinators master"
             + " masters slave slaves leader leaders follower followers primary primaries secondary secondaries"
             + " standby standbys manager managers scheduler schedulers gateway gateways router routers container"
-            + " containers component components services executors frontends backends voters agents"),
-    CLUSTER("cluster clusters clustered clustering ensemble quorum fleet ring federation"),
+            + " containers component components services executors frontends backends voters agents writers"),
+    CLUSTER("cluster clusters clustered clustering ensemble quorum fleet ring"),
     ALL("all every each entire whole both complete full everywhere everything"),
     VERSION("version versions release releases"),
     OLD("old older previous earlier prior unupgraded outdated lower"),
@@ -40,14 +40,15 @@ public enum WordClass {
     /** What nodes do with each other, or with each other's data. */
     EXCHANGE("join* rejoin* connect* communicat* talk* speak* understand* understood read reads readable decod*"
             + " deserializ* pars* process handle recogni* replicat* sync* exchang* see reach accept* form forming"
-            + " interoper* coexist* share shared send* sent receiv* written write writes heartbeat*"),
+            + " interoper* coexist* share shared send* sent receiv* written write writes heartbeat* handshake* messages"),
     NEED("must need needs needed require requires required requiring necessary necessitates mandatory essential"
             + " imperative ensure sure should demands"),
     DENIAL("not never no nor neither unable unsupported impossible forbidden prohibited disallowed avoid cease"),
     FAILURE("fail fails failing failure failures break breaks broken crash crashes crashing panic panics"
             + " incompatible incompatibility incompatibilities prevent prevents refus* reject* lost lose loses loss"
             + " corrupt* drop drops dropped discard* inconsisten* undefined malfunction* misbehav* hang hangs"
-            + " deadlock* diverg* unreadable unusable unavailable unsafe"),
+            + " deadlock* diverg* unreadable unusable unavailable unsafe disagree* kicked evicted expelled stall"
+            + " stalls brain untested"),
     /** Narrows what is said. */
     LIMIT("only unless except until least otherwise however but"),
     WARNING("warning important caution attention danger careful beware notice"),

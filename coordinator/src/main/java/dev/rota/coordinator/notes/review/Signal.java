@@ -53,6 +53,7 @@ enum Signal {
     OTHER_SUBJECT(-1, "");
 
     private static final Set<String> AT = Set.of("once", "same");
+    private static final Set<String> GONE = Set.of("unavailable", "unreachable", "maintenance", "off");
 
     final int weight;
     final String topic;
@@ -75,13 +76,14 @@ enum Signal {
     private boolean isIn(Words words) {
         return switch (this) {
             case GRADUAL_UPGRADE -> RollingUpgradeWording.isNamed(words.tokens());
-            case DOWNTIME -> words.has(OUTAGE) || words.followed(ALL, 2, RESTART);
+            case DOWNTIME -> words.has(OUTAGE) || words.followed(ALL, 2, RESTART, STOP);
             case MIXED_VERSIONS ->
                 words.followed(MIXED, 2, VERSION, CLUSTER)
-                        || words.followed(OLD, 2, NODE, ROLE)
+                        || words.followed(OLD, 3, NODE, ROLE)
                         || (words.has(NODE, ROLE, CLUSTER)
                                 && (releases(words) > 1 || words.followed(OLD, 1, VERSION) || sameVersion(words)));
-            case STOPPING -> words.has(STOP) || (words.has(RESTART) && words.has(ALL, CLUSTER));
+            case STOPPING ->
+                words.has(STOP) || words.has(GONE) || (words.has(RESTART) && words.has(ALL, CLUSTER));
             case CHANGED_FORMAT -> words.has(FORMAT) && words.has(CHANGE, COMPATIBILITY, UPDATE, UPGRADE, VERSION);
             case COMPATIBLE -> words.has(COMPATIBILITY);
             case UPGRADING -> words.has(UPGRADE);

@@ -1,5 +1,6 @@
 package dev.rota.coordinator.notes.review;
 
+import dev.rota.coordinator.notes.language.Certainty;
 import dev.rota.coordinator.notes.language.SectionKind;
 import dev.rota.coordinator.notes.phrase.WordClass;
 import dev.rota.coordinator.notes.phrase.Words;
@@ -13,7 +14,7 @@ import java.util.Set;
  * @param topic upgrading, compatibility, data-format or stopping; empty if the sentence concerns none of them
  */
 public record Suspicion(String topic, int score) {
-    private static final int NOTABLE = 6;
+    private static final int NOTABLE = 5;
 
     /** A signal counts for less if it is in the previous sentence. */
     private static final int DISTANCE = 2;
@@ -43,9 +44,10 @@ public record Suspicion(String topic, int score) {
         return signals.stream().mapToInt(signal -> signal.weight).sum();
     }
 
-    /** The same for a sentence that a rule took for a possible ban: always notable, and above sentences like it. */
-    public Suspicion raised() {
-        return new Suspicion(topic.isEmpty() ? "upgrading" : topic, Math.max(score, 0) + NOTABLE);
+    /** The same for a sentence that a rule took for a ban without settling it, which is always notable. */
+    public Suspicion raised(Certainty ban) {
+        int bonus = ban == Certainty.DISMISSED ? 0 : NOTABLE;
+        return new Suspicion(topic.isEmpty() ? "upgrading" : topic, Math.max(score, NOTABLE) + bonus);
     }
 
     /** Whether an operator should read the sentence. */

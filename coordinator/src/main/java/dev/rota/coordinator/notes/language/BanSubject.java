@@ -1,0 +1,172 @@
+package dev.rota.coordinator.notes.language;
+
+import static dev.rota.coordinator.notes.phrase.WordClass.CLUSTER;
+import static dev.rota.coordinator.notes.phrase.WordClass.COMPATIBILITY;
+import static dev.rota.coordinator.notes.phrase.WordClass.DENIAL;
+import static dev.rota.coordinator.notes.phrase.WordClass.DOWNGRADE;
+import static dev.rota.coordinator.notes.phrase.WordClass.EXCHANGE;
+import static dev.rota.coordinator.notes.phrase.WordClass.FORMAT;
+import static dev.rota.coordinator.notes.phrase.WordClass.MIXED;
+import static dev.rota.coordinator.notes.phrase.WordClass.NEED;
+import static dev.rota.coordinator.notes.phrase.WordClass.NODE;
+import static dev.rota.coordinator.notes.phrase.WordClass.OLD;
+import static dev.rota.coordinator.notes.phrase.WordClass.OUTAGE;
+import static dev.rota.coordinator.notes.phrase.WordClass.OUTSIDER;
+import static dev.rota.coordinator.notes.phrase.WordClass.ROLE;
+import static dev.rota.coordinator.notes.phrase.WordClass.SETTING;
+import static dev.rota.coordinator.notes.phrase.WordClass.STOP;
+import static dev.rota.coordinator.notes.phrase.WordClass.UPDATE;
+import static dev.rota.coordinator.notes.phrase.WordClass.UPGRADE;
+import static dev.rota.coordinator.notes.phrase.WordClass.VERSION;
+
+import dev.rota.coordinator.notes.phrase.PhraseBook.Hit;
+import dev.rota.coordinator.notes.phrase.Token;
+import dev.rota.coordinator.notes.phrase.Words;
+import java.util.Set;
+
+/** Recognizes sentences that sound like a ban but restrict something other than the upgrade. */
+final class BanSubject {
+    private static final Set<String> FEATURES =
+            Set.of("feature", "features", "functionality", "capability", "capabilities");
+    private static final Set<String> IN_USE =
+            Set.of("available", "unavailable", "offered", "enabled", "enable", "enabling", "activated", "use", "used");
+    private static final Set<String> LONG = Set.of("long", "longer", "extended", "prolonged");
+    private static final Set<String> TIME = Set.of("period", "periods", "time", "term", "than", "duration");
+    private static final Set<String> TRANSIENT =
+            Set.of("temporarily", "temporary", "briefly", "transient", "harmless", "benign", "cosmetic", "ignored");
+    private static final Set<String> PAST =
+            Set.of("could", "would", "was", "were", "previously", "caused", "failed", "did", "longer");
+    private static final Set<String> ALTERNATIVE = Set.of("alternative", "alternatively", "optionally");
+    private static final Set<String> CHOOSING =
+            Set.of("prefer", "willing", "accept", "acceptable", "afford", "tolerate");
+    private static final int SUBJECT = 6;
+
+    private BanSubject() {}
+
+    /** Whether the words of a ban phrase are there, but do not belong together or do not mean the product's nodes. */
+    static boolean misreads(Words words, Hit hit) {
+        int from = hit.from();
+        boolean releases = words.has(UPGRADE, UPDATE, VERSION, OLD);
+        boolean helpers = words.within(from, hit.to(), ROLE)
+                && !words.within(from, hit.to() + SUBJECT, NODE, CLUSTER, OUTAGE)
+                && !words.has(Set.of("during", "while"));
+        boolean newcomer = Set.of("new", "existing").contains(words.word(from)) && words.is(from + 1, NODE, ROLE);
+        boolean intransitive = words.is(from, STOP) && Set.of("after", "once", "when").contains(words.word(from + 1));
+        boolean purpose = words.word(from).equals("avoid")
+                && words.tokens().subList(from + 1, hit.to()).stream().anyMatch(Token::comma);
+        boolean meanwhile =
+                hit.entry().rule().equals("rolling-not-possible") && RollingUpgradeWording.isPresupposed(words.tokens());
+        return ((helpers || newcomer) && !releases) || intransitive || purpose || meanwhile;
+    }
+
+    /** What is left of a ban that a phrase matched. */
+    static Certainty ofMatch(Words words, Hit hit, SectionKind section) {
+        boolean advises = words.has(UPGRADE, NEED, VERSION, OLD, MIXED, COMPATIBILITY)
+                || words.has(Set.of("will", "have", "has", "expect", "please", "rolling"));
+        boolean instructs = hit.from() <= 1 && section == SectionKind.LIST;
+        boolean routine = (section == SectionKind.CHANGELOG || section == SectionKind.LIST) && !advises && !instructs;
+        if (routine || (limitsTheMixture(words) && words.has(MIXED))) {
+            return Certainty.DISMISSED;
+        }
+        return withheldWhileMixed(words) ? Certainty.CAVEAT : Certainty.SURE;
+    }
+
+    /** What is left of a suspicion. */
+    static Certainty ofSuspicion(Words words, SectionKind section) {
+        boolean gradual = RollingUpgradeWording.isNamed(words.tokens());
+        boolean fails = MixedVersionWording.fails(words) && !words.has(Set.of("unavailable"));
+        if (limitsTheMixture(words)
+                || (aboutGoingBack(words) && !gradual && !MixedVersionWording.pair(words))
+                || (!gradual && aboutOtherSoftware(words))
+                || (aboutFeatures(words) && !words.followed(DENIAL, 3, EXCHANGE) && !fails)
+                || (section == SectionKind.CHANGELOG && describesABug(words))) {
+            return Certainty.DISMISSED;
+        }
+        return words.has(TRANSIENT) || withheldWhileMixed(words) ? Certainty.CAVEAT : Certainty.POSSIBLE;
+    }
+
+    /** In a changelog, a failure is one that was repaired, unless it is said to lie ahead. */
+    private static boolean describesABug(Words words) {
+        boolean ahead = words.has(DENIAL, COMPATIBILITY) && !words.has(PAST);
+        return !ahead && !words.has(NEED) && !words.has(Set.of("will"));
+    }
+
+    /** Whether the releases that a sentence names are for a downgrade or for other software. */
+    static boolean isElsewhere(Words words) {
+        boolean gradual = RollingUpgradeWording.isNamed(words.tokens());
+        return !gradual && (aboutGoingBack(words) || aboutOtherSoftware(words));
+    }
+
+    /** Whether stopping is one of several ways: "as an alternative", "if you can accept downtime". */
+    static boolean offersAChoice(Words words) {
+        boolean also = words.has(Set.of("also")) && words.has(Set.of("possible", "can", "may"));
+        boolean choice = words.has(ALTERNATIVE) || also || (words.has(CHOOSING) && words.has(Set.of("if")));
+        return choice && !words.has(DENIAL) && !words.has(Set.of("only", "must"));
+    }
+
+    /** "In a mixed cluster, X is not available", where X is neither the nodes nor the service. */
+    private static boolean withheldWhileMixed(Words words) {
+        boolean setting = false;
+        boolean withheld = false;
+        for (int i = 0; i < words.size(); i++) {
+            setting |= words.is(i, MIXED) && words.within(i - 3, i, Set.of("in", "while", "during"));
+            if (words.is(i, DENIAL)) {
+                withheld = (words.within(i + 1, i + 4, IN_USE) || words.within(i + 1, i + 4, Set.of("supported")))
+                        && !words.within(i - 3, i, NODE, ROLE, CLUSTER, VERSION, UPGRADE)
+                        && !words.within(0, i, Set.of("service", "system", "running", "run", "it"));
+                if (!withheld) {
+                    return false;
+                }
+            }
+        }
+        return setting && withheld && !MixedVersionWording.fails(words);
+    }
+
+    /** Mixing two releases for the time of an upgrade is presupposed: "not for long", "not three versions". */
+    private static boolean limitsTheMixture(Words words) {
+        for (int i = 0; i < words.size(); i++) {
+            boolean many = words.word(i).equals("three")
+                    || (words.word(i).equals("two") && words.word(i - 1).equals("than"));
+            boolean lasting = LONG.contains(words.word(i))
+                    && words.within(i - 2, i, Set.of("for", "over"))
+                    && (TIME.contains(words.word(i + 1)) || i == words.size() - 1);
+            if ((many && words.within(i + 1, i + 4, VERSION)) || (lasting && !words.has(OUTAGE, STOP))) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    private static boolean aboutGoingBack(Words words) {
+        for (int i = 0; i < words.size(); i++) {
+            if (words.word(i).equals("back") && words.within(i - 2, i, Set.of("roll", "rolled", "rolling", "go"))) {
+                return true;
+            }
+        }
+        return words.has(DOWNGRADE);
+    }
+
+    private static boolean aboutFeatures(Words words) {
+        return words.has(FEATURES) && words.has(IN_USE) && !words.has(Set.of("if", "unless"));
+    }
+
+    /** The first noun that is known names a client, a setting or the like, and no mixture of nodes follows. */
+    private static boolean aboutOtherSoftware(Words words) {
+        int start = 0;
+        if (words.within(0, 1, Set.of("if", "when", "with", "on", "for", "because", "since", "due", "as", "in"))) {
+            while (start < words.size() && !words.tokens().get(start).comma()) {
+                start++;
+            }
+        }
+        for (int i = start; i < start + SUBJECT && !words.is(i, NODE, ROLE, CLUSTER); i++) {
+            if (words.is(i, FORMAT) && !words.word(i + 1).equals("of")) {
+                return false;
+            }
+            if (words.is(i, OUTSIDER, SETTING) && !words.is(i + 1, NODE, ROLE)) {
+                boolean nodes = words.has(CLUSTER) || words.has(Set.of("node", "nodes"));
+                return !words.has(OUTAGE) && !(nodes && MixedVersionWording.isMeant(words));
+            }
+        }
+        return false;
+    }
+}

@@ -1,0 +1,166 @@
+package dev.rota.coordinator.notes.language;
+
+import static dev.rota.coordinator.notes.phrase.WordClass.DENIAL;
+import static dev.rota.coordinator.notes.phrase.WordClass.FAILURE;
+import static dev.rota.coordinator.notes.phrase.WordClass.NEED;
+import static dev.rota.coordinator.notes.phrase.WordClass.OLD;
+import static dev.rota.coordinator.notes.phrase.WordClass.OUTAGE;
+import static dev.rota.coordinator.notes.phrase.WordClass.RESTART;
+import static dev.rota.coordinator.notes.phrase.WordClass.STOP;
+import static dev.rota.coordinator.notes.phrase.WordClass.VERSION;
+
+import dev.rota.coordinator.notes.language.VersionMentions.Mention;
+import dev.rota.coordinator.notes.phrase.PhraseBook;
+import dev.rota.coordinator.notes.phrase.Tokenizer;
+import dev.rota.coordinator.notes.phrase.Words;
+import dev.rota.coordinator.notes.text.Block;
+import dev.rota.coordinator.notes.text.BlockKind;
+import dev.rota.coordinator.notes.text.Sentence;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+
+/** Reads the sentences of a note in order, and weighs their bans against the hop and the sentences around them. */
+public final class HopStatements {
+    /** The rule of a ban because the installed release is too old. */
+    public static final String FLOOR = "version-floor";
+
+    private static final Set<String> BELOW_THE_FLOOR = Set.of("otherwise", "else", "below");
+
+    private static final PhraseBook NO_PATH = PhraseBook.of(
+            "can|must|do not ..2 upgrad*|update*|migrate*|jump|go ..3 from|directly",
+            "not possible|supported ..2 upgrad*|update ..3 from|directly",
+            "upgrad*|updating ..2 from ..10 is|are not ..1 supported|possible|allowed");
+    private static final PhraseBook FULL_STOP = PhraseBook.of(
+            "offline|cold upgrad*|update", "full ..1 restart|stop|shutdown", "with downtime", "non rolling");
+
+    private final SentenceReader reader;
+    private final VersionHop hop;
+    private int unit = -1;
+
+    /** A heading of the note names a rolling upgrade, so a section on a full stop may be the other of two ways. */
+    private final boolean bothProcedures;
+
+    private boolean otherProcedure;
+
+    /** Sentences since the last floor that is met. */
+    private int sinceFloor = Integer.MAX_VALUE;
+
+    /** The block that offers a full stop as one of several ways. */
+    private Optional<Block> choice = Optional.empty();
+
+    /**
+     * For one note.
+     *
+     * @param headings those of its sections that concern the hop
+     */
+    public HopStatements(SentenceReader reader, VersionHop hop, List<String> headings) {
+        this.bothProcedures = headings.stream()
+                .map(heading -> Words.of(Tokenizer.of(heading)))
+                .anyMatch(words -> RollingUpgradeWording.isNamed(words.tokens()) && !words.has(DENIAL));
+        this.reader = reader;
+        this.hop = hop;
+    }
+
+    /**
+     * What the next sentence says.
+     *
+     * @param before the sentence that it may refer to
+     */
+    public List<Statement> read(Sentence sentence, Words words, Optional<Sentence> before, SectionKind section) {
+        Block block = sentence.block();
+        sinceFloor = block.unit() == unit && sinceFloor < 2 ? sinceFloor + 1 : Integer.MAX_VALUE;
+        if (bothProcedures && block.unit() != unit) {
+            otherProcedure = block.headings().stream().anyMatch(HopStatements::namesAFullStop)
+                    || (block.kind() == BlockKind.HEADING && namesAFullStop(block.text()));
+        }
+        unit = block.unit();
+        List<Statement> found = new ArrayList<>(reader.read(sentence, words, before, section));
+        if (!found.isEmpty() && BanSubject.offersAChoice(words) && words.has(STOP, OUTAGE, RESTART)) {
+            choice = Optional.of(block);
+        }
+        if (otherProcedure || choice.equals(Optional.of(block))) {
+            found.replaceAll(s -> isStep(s, words) ? s.atMost(Certainty.CAVEAT) : s);
+        }
+        List<Mention> mentions = reader.mentions(words);
+        Optional<VersionFloor> floor = mentions.isEmpty() ? Optional.empty() : VersionFloor.in(words, mentions, hop);
+        if (floor.isPresent()) {
+            return floor.get().isMetBy(hop.from())
+                    ? met(found, sentence, words)
+                    : unmet(found, sentence, floor.get());
+        }
+        if (sinceFloor <= 2 && mentions.isEmpty() && aboutOlderSources(words)) {
+            found.replaceAll(s -> s.forbids() ? s.atMost(Certainty.DISMISSED) : s);
+        }
+        if (found.stream().noneMatch(Statement::forbids) && barsThePath(words, mentions)) {
+            found.add(Statement.ban("no-direct-path", sentence, Certainty.POSSIBLE));
+        }
+        return found;
+    }
+
+    /** Whether a ban only describes a full stop, and does not say that nothing else works. */
+    private static boolean isStep(Statement statement, Words words) {
+        return statement.forbids()
+                && statement.releases().isEmpty()
+                && !words.has(DENIAL, FAILURE)
+                && !words.has(Set.of("only"))
+                && !(words.has(Set.of("this")) && words.has(VERSION));
+    }
+
+    /** "You cannot upgrade from 2.3 to 2.5 directly", for this hop. */
+    private boolean barsThePath(Words words, List<Mention> mentions) {
+        List<Mention> targets = mentions.stream().filter(Mention::to).toList();
+        return mentions.stream().anyMatch(m -> m.from() && hop.leaves(m.range()))
+                && (targets.isEmpty() || targets.stream().anyMatch(m -> hop.reaches(m.range())))
+                && words.match(NO_PATH);
+    }
+
+    /** Whether a heading names the procedure with a full stop, without demanding it. */
+    private static boolean namesAFullStop(String heading) {
+        Words words = Words.of(Tokenizer.of(heading));
+        return words.match(FULL_STOP) && !words.has(NEED, DENIAL) && !words.has(Set.of("without", "zero", "only"));
+    }
+
+    /** "Otherwise", "from any earlier version". */
+    private static boolean aboutOlderSources(Words words) {
+        boolean older = words.followed(OLD, 2, VERSION) || words.followed(VERSION, 1, OLD);
+        return words.has(BELOW_THE_FLOOR) || (older && (words.has(Set.of("from", "for", "on")) || words.within(0, 2, OLD)));
+    }
+
+    /** What the sentence forbids is for older releases, and what it permits no longer depends on the release. */
+    private List<Statement> met(List<Statement> found, Sentence sentence, Words words) {
+        sinceFloor = 0;
+        List<Statement> kept = new ArrayList<>();
+        for (Statement statement : found) {
+            List<Condition> others = statement.conditions().stream()
+                    .filter(c -> !isFloor(c))
+                    .toList();
+            boolean separate = (statement.certainty() == Certainty.SURE || MixedVersionWording.fails(words))
+                    && others.size() == statement.conditions().size()
+                    && !aboutOlderSources(words);
+            if (!statement.forbids()) {
+                kept.add(statement.under(others));
+            } else if (separate || others.stream().anyMatch(c -> c.words().contains("and"))) {
+                kept.add(statement);
+            }
+        }
+        kept.add(Statement.ban(FLOOR, sentence, Certainty.DISMISSED));
+        return kept;
+    }
+
+    /** A condition that names a release, and nothing else that must hold. */
+    private static boolean isFloor(Condition condition) {
+        List<String> words = condition.words();
+        int and = words.indexOf("and");
+        return words.stream().anyMatch(w -> w.indexOf('.') > 0 && ReleaseRange.of(w).isPresent())
+                && (and < 0 || and == words.size() - 2);
+    }
+
+    private static List<Statement> unmet(List<Statement> found, Sentence sentence, VersionFloor floor) {
+        List<Statement> kept = new ArrayList<>(found);
+        kept.removeIf(s -> s.permits() || (s.forbids() && s.tentative()));
+        kept.add(Statement.ban(FLOOR, sentence, floor.binding() ? Certainty.POSSIBLE : Certainty.DISMISSED));
+        return kept;
+    }
+}

@@ -1,0 +1,116 @@
+package dev.rota.coordinator.notes.language;
+
+import static dev.rota.coordinator.notes.phrase.WordClass.DENIAL;
+import static dev.rota.coordinator.notes.phrase.WordClass.NODE;
+import static dev.rota.coordinator.notes.phrase.WordClass.OLD;
+import static dev.rota.coordinator.notes.phrase.WordClass.ROLE;
+import static dev.rota.coordinator.notes.phrase.WordClass.START;
+import static dev.rota.coordinator.notes.phrase.WordClass.STOP;
+import static dev.rota.coordinator.notes.phrase.WordClass.VERSION;
+
+import dev.rota.coordinator.notes.phrase.StatementKind;
+import dev.rota.coordinator.notes.phrase.WordClass;
+import dev.rota.coordinator.notes.phrase.Words;
+import dev.rota.coordinator.notes.text.Sentence;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * Follows the steps of one procedure, to find the shape of a full stop: the product is stopped and started again later,
+ * and nothing says that this is done node by node.
+ */
+public final class StopProcedure {
+    private static final Set<String> SWITCHING = Set.of("switch", "turn", "power", "bring", "take");
+    private static final Set<String> REPEATING = Set.of("repeat", "repeated", "repeating");
+    private static final Set<String> SINGLING = Set.of("each", "next", "one", "first", "single", "remaining", "other");
+    private static final Set<String> WHOLE = Set.of("all", "every", "everywhere");
+    private static final int REACH = 4;
+
+    /** How many sentences before the stop a single node may be named. */
+    private static final int LEAD = 3;
+
+    private final Set<String> names;
+    private Optional<Sentence> stop = Optional.empty();
+    private List<Statement.NamedRelease> releases = List.of();
+    private int count;
+    private int singled = -LEAD - 1;
+    private int last;
+    private boolean started;
+    private boolean whole;
+    private boolean nodeByNode;
+
+    StopProcedure(Set<String> names) {
+        this.names = names;
+    }
+
+    /** Whether a heading is a step, so that the procedure goes on below it. */
+    public static boolean continuesAt(Words heading) {
+        String first = heading.word(0);
+        boolean numbered = first.length() == 1 && Character.isDigit(first.charAt(0));
+        return numbered || first.equals("step") || heading.is(0, START);
+    }
+
+    /** Reads the next sentence. */
+    public void read(Sentence sentence, Words words) {
+        count++;
+        nodeByNode |= RollingUpgradeWording.isNamed(words.tokens()) && !words.has(DENIAL);
+        for (int i = 0; i < words.size(); i++) {
+            boolean denied = words.within(i - 3, i, DENIAL);
+            nodeByNode |= REPEATING.contains(words.word(i)) && stop.isPresent();
+            // "On each node" between the stop and the start is the installation on a cluster that is down.
+            boolean down = stop.isPresent() && !started;
+            if (SINGLING.contains(words.word(i)) && words.within(i + 1, i + 3, NODE)) {
+                whole |= down && words.word(i).equals("each");
+                nodeByNode |= started && count - last <= 1;
+                singled = count;
+            }
+            if (stop.isEmpty() && !denied && step(words, i, STOP, "off") && namesTheProduct(words, i)) {
+                stop = Optional.of(sentence);
+                nodeByNode |= count - singled <= LEAD || words.within(i + 1, i + 2 * REACH, SINGLING);
+                releases = SentenceReader.releases(words, names);
+                whole |= namesARelease(words, i);
+            } else if (down && !denied && step(words, i, START, "on")) {
+                started = true;
+                last = count;
+                whole |= words.within(i, i + 2 * REACH, WHOLE);
+            } else if (down && WHOLE.contains(words.word(i))) {
+                whole |= words.within(i + 1, i + 3, NODE) || words.word(i).equals("everywhere");
+            }
+        }
+    }
+
+    private static boolean step(Words words, int at, WordClass verb, String particle) {
+        return words.is(at, verb)
+                || (SWITCHING.contains(words.word(at)) && words.word(at + 1).equals(particle));
+    }
+
+    private boolean namesTheProduct(Words words, int at) {
+        boolean old = words.within(at + 1, at + REACH, OLD) && words.within(at + 1, at + REACH + 1, VERSION);
+        return old
+                || words.within(at + 1, at + REACH, names)
+                || words.within(at + 1, at + REACH, Set.of("service", "services", "application", "servers", "nodes"));
+    }
+
+    /** A release of the product is stopped, not a node. */
+    private boolean namesARelease(Words words, int at) {
+        boolean release = words.within(at + 1, at + REACH + 1, VERSION)
+                || VersionMentions.in(words.tokens(), names).stream()
+                        .anyMatch(mention -> mention.token() > at && mention.token() <= at + REACH);
+        return release && !words.within(at + 1, at + REACH + 2, NODE, ROLE);
+    }
+
+    /** The ban that the steps amount to. If they may be meant for one node, it is left to the review list. */
+    public Optional<Statement> ban() {
+        return stop.filter(sentence -> started && !nodeByNode)
+                .map(sentence -> new Statement(
+                        StatementKind.DEMANDS_STOP,
+                        "stop-then-start",
+                        sentence,
+                        sentence.start(),
+                        sentence.end(),
+                        List.of(),
+                        whole ? Certainty.POSSIBLE : Certainty.DISMISSED,
+                        releases));
+    }
+}
