@@ -150,7 +150,8 @@ final class VerdictBuilder {
         }
         boolean conditional = conditions.stream().anyMatch(c -> assumptions.of(c) != Truth.HOLDS);
         boolean only = conditional && limited;
-        boolean unless = conditions.stream().anyMatch(c -> c.unless() && assumptions.of(c) != Truth.HOLDS);
+        boolean unless = conditions.stream()
+                .anyMatch(c -> c.unless() && !c.words().contains("either") && assumptions.of(c) != Truth.HOLDS);
         if ((only || unless) && statement.says() == StatementKind.ALLOWS) {
             unclear.add(new Reason(
                     "the note allows a soft upgrade only under a condition: "

@@ -19,9 +19,11 @@ import static dev.rota.coordinator.notes.phrase.WordClass.UPDATE;
 import static dev.rota.coordinator.notes.phrase.WordClass.UPGRADE;
 import static dev.rota.coordinator.notes.phrase.WordClass.VERSION;
 
+import dev.rota.coordinator.notes.phrase.PhraseBook;
 import dev.rota.coordinator.notes.phrase.PhraseBook.Hit;
 import dev.rota.coordinator.notes.phrase.Token;
 import dev.rota.coordinator.notes.phrase.Words;
+import java.util.List;
 import java.util.Set;
 
 /** Recognizes sentences that sound like a ban but restrict something other than the upgrade. */
@@ -39,6 +41,15 @@ final class BanSubject {
     private static final Set<String> ALTERNATIVE = Set.of("alternative", "alternatively", "optionally");
     private static final Set<String> CHOOSING =
             Set.of("prefer", "willing", "accept", "acceptable", "afford", "tolerate");
+    private static final PhraseBook ON_ONE_NODE = PhraseBook.of("on this|that|the|your node|server|host|machine");
+    private static final PhraseBook WITH_CLIENTS = PhraseBook.of("with ..3 client|clients|plugin|plugins");
+    private static final PhraseBook OLD_BUG = PhraseBook.of("had|was a|an ..1 bug|issue|problem");
+    private static final List<String> OPTIONAL = List.of("enabl", "disabl", "activat", "rotat");
+    private static final Set<String> COPIES = Set.of("backup", "backups", "snapshot", "snapshots");
+    private static final PhraseBook SINGLE = PhraseBook.of("standalone ..1 servers|install*|deploy*|setups", "single node|server install*|deploy*|setup*");
+    private static final PhraseBook FUTURE = PhraseBook.of("in ..1 future|next ..1 version*|release* ..12 will|may");
+    private static final PhraseBook WHILE_MIXED = PhraseBook.of(
+            "do not run|start|use|add|remove|change|create ..2 while|during ..5 mixed");
     private static final int SUBJECT = 6;
 
     private BanSubject() {}
@@ -56,7 +67,25 @@ final class BanSubject {
                 && words.tokens().subList(from + 1, hit.to()).stream().anyMatch(Token::comma);
         boolean meanwhile =
                 hit.entry().rule().equals("rolling-not-possible") && RollingUpgradeWording.isPresupposed(words.tokens());
-        return ((helpers || newcomer) && !releases) || intransitive || purpose || meanwhile;
+        boolean local = hit.entry().rule().equals("stop-all") && !words.has(CLUSTER) && words.match(ON_ONE_NODE);
+        boolean clients = hit.entry().rule().equals("mixed-versions")
+                && (words.within(from, hit.to(), OUTSIDER) || words.match(WITH_CLIENTS))
+                && !words.has(CLUSTER)
+                && !words.has(Set.of("node", "nodes"));
+        boolean secondClause = hit.entry().rule().equals("rolling-not-possible")
+                && words.word(from + 2).length() <= 3
+                && Set.of("supported", "possible").contains(words.word(from + 3))
+                && !words.is(from + 2, DENIAL)
+                && words.word(from + 4).equals("and");
+        boolean afterwards = words.word(0).equals("after") && words.within(from, hit.to(), Set.of("same")) && words.within(from, hit.to(), VERSION);
+        return ((helpers || newcomer) && !releases)
+                || intransitive
+                || purpose
+                || meanwhile
+                || local
+                || clients
+                || secondClause
+                || afterwards;
     }
 
     /** What is left of a ban that a phrase matched. */
@@ -65,7 +94,7 @@ final class BanSubject {
                 || words.has(Set.of("will", "have", "has", "expect", "please", "rolling"));
         boolean instructs = hit.from() <= 1 && section == SectionKind.LIST;
         boolean routine = (section == SectionKind.CHANGELOG || section == SectionKind.LIST) && !advises && !instructs;
-        if (routine || (limitsTheMixture(words) && words.has(MIXED))) {
+        if (routine || anotherOccasion(words) || (limitsTheMixture(words) && words.has(MIXED))) {
             return Certainty.DISMISSED;
         }
         return withheldWhileMixed(words) ? Certainty.CAVEAT : Certainty.SURE;
@@ -76,19 +105,35 @@ final class BanSubject {
         boolean gradual = RollingUpgradeWording.isNamed(words.tokens());
         boolean fails = MixedVersionWording.fails(words) && !words.has(Set.of("unavailable"));
         if (limitsTheMixture(words)
+                || anotherOccasion(words)
+                || (words.match(WHILE_MIXED) && !fails)
                 || (aboutGoingBack(words) && !gradual && !MixedVersionWording.pair(words))
                 || (!gradual && aboutOtherSoftware(words))
                 || (aboutFeatures(words) && !words.followed(DENIAL, 3, EXCHANGE) && !fails)
                 || (section == SectionKind.CHANGELOG && describesABug(words))) {
             return Certainty.DISMISSED;
         }
-        return words.has(TRANSIENT) || withheldWhileMixed(words) ? Certainty.CAVEAT : Certainty.POSSIBLE;
+        return words.has(TRANSIENT) || words.match(OLD_BUG) || withheldWhileMixed(words) ? Certainty.CAVEAT : Certainty.POSSIBLE;
+    }
+
+    /** What needs the stop is a downgrade, an optional change, a single server or a later release. */
+    private static boolean anotherOccasion(Words words) {
+        int verb = words.word(0).equals("to") ? 1 : 0;
+        String word = words.word(verb);
+        boolean back = words.is(verb, DOWNGRADE) || words.word(verb + 1).equals("back");
+        boolean setting = word.startsWith("chang") && (words.has(SETTING) || words.has(Set.of("name")));
+        boolean optional = OPTIONAL.stream().anyMatch(word::startsWith) || setting;
+        boolean purpose = verb == 1 || word.endsWith("ing");
+        boolean alone = words.match(SINGLE) && !words.has(CLUSTER) && !words.has(Set.of("or", "and", "even", "too"));
+        boolean later = words.match(FUTURE) && !words.has(Set.of("this", "now"));
+        return (purpose && (back || optional) && !words.has(UPGRADE)) || alone || later;
     }
 
     /** In a changelog, a failure is one that was repaired, unless it is said to lie ahead. */
     private static boolean describesABug(Words words) {
         boolean ahead = words.has(DENIAL, COMPATIBILITY) && !words.has(PAST);
-        return !ahead && !words.has(NEED) && !words.has(Set.of("will"));
+        boolean improved = words.has(Set.of("now")) && !words.has(UPGRADE, VERSION, COMPATIBILITY, FORMAT);
+        return improved || (!ahead && !words.has(NEED) && !words.has(Set.of("will")));
     }
 
     /** Whether the releases that a sentence names are for a downgrade or for other software. */
@@ -162,7 +207,7 @@ final class BanSubject {
             if (words.is(i, FORMAT) && !words.word(i + 1).equals("of")) {
                 return false;
             }
-            if (words.is(i, OUTSIDER, SETTING) && !words.is(i + 1, NODE, ROLE)) {
+            if ((words.is(i, OUTSIDER, SETTING) || (i == 0 && COPIES.contains(words.word(i)))) && !words.is(i + 1, NODE, ROLE)) {
                 boolean nodes = words.has(CLUSTER) || words.has(Set.of("node", "nodes"));
                 return !words.has(OUTAGE) && !(nodes && MixedVersionWording.isMeant(words));
             }

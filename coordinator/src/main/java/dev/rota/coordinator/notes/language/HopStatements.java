@@ -29,7 +29,8 @@ public final class HopStatements {
     private static final Set<String> BELOW_THE_FLOOR = Set.of("otherwise", "else", "below");
 
     private static final PhraseBook NO_PATH = PhraseBook.of(
-            "can|must|do not ..2 upgrad*|update*|migrate*|jump|go ..3 from|directly",
+            "can|must|do not ..2 upgrad*|update*|migrate*|jump|go ..4 from|directly",
+            "from ..8 requir*|need*|must ..4 intermediate|first",
             "not possible|supported ..2 upgrad*|update ..3 from|directly",
             "upgrad*|updating ..2 from ..10 is|are not ..1 supported|possible|allowed");
     private static final PhraseBook FULL_STOP = PhraseBook.of(

@@ -15,21 +15,29 @@ import static dev.rota.coordinator.notes.phrase.WordClass.OUTSIDER;
 import static dev.rota.coordinator.notes.phrase.WordClass.PLATFORM;
 import static dev.rota.coordinator.notes.phrase.WordClass.ROLE;
 import static dev.rota.coordinator.notes.phrase.WordClass.SETTING;
+import static dev.rota.coordinator.notes.phrase.WordClass.STOP;
 import static dev.rota.coordinator.notes.phrase.WordClass.TOGETHER;
+import static dev.rota.coordinator.notes.phrase.WordClass.UPGRADE;
 import static dev.rota.coordinator.notes.phrase.WordClass.VERSION;
 
 import dev.rota.coordinator.notes.language.VersionMentions.Mention;
+import dev.rota.coordinator.notes.phrase.PhraseBook;
 import dev.rota.coordinator.notes.phrase.WordClass;
 import dev.rota.coordinator.notes.phrase.Words;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.stream.IntStream;
 
 /** Detects wording about two releases that meet, and whether it says that they clash. */
 final class MixedVersionWording {
     private static final Set<String> PAIRS = Set.of("both", "two");
     private static final Set<String> STAND_INS = Set.of("one", "ones", "code", "software", "binary", "binaries");
+
+    /** "The old leader" is the one before an election. */
+    private static final Set<String> OFFICES = Set.of("leader", "primary", "master", "standby", "coordinator");
+
     private static final Set<String> RUNNING = Set.of(
             "run", "running", "runs", "active", "operate", "operating", "work", "works", "function", "start", "started");
 
@@ -51,12 +59,19 @@ final class MixedVersionWording {
             "load",
             "open",
             "serve",
+            "clustered",
             "part",
             "guaranteed",
             "tested");
 
     private static final Set<String> BARRING = Set.of("unsupported", "forbidden", "prohibited", "disallowed");
     private static final Set<String> RESTRICTING = Set.of("must", "only");
+    private static final Set<String> REPLACED = Set.of("changed", "replaced", "rewritten", "removed");
+    private static final PhraseBook BETWEEN_NODES = PhraseBook.of(
+            "cluster|clustering|internal|internode|node|peer|gossip|replication ..2 protocol|wire|communication",
+            "protocol|wire|communication ..4 nodes|peers|members");
+    private static final PhraseBook NEW_SCHEMA = PhraseBook.of("with|against ..1 new|migrated schema|database");
+    private static final PhraseBook STOPS_WORKING = PhraseBook.of("stop|stops working|functioning|serving");
     private static final int REACH = 5;
     private static final int UNIFORM = 8;
 
@@ -65,7 +80,8 @@ final class MixedVersionWording {
     /** How likely it is that words forbid running two releases together; empty if they are not about that. */
     static Optional<Certainty> denial(Words words, Set<String> names) {
         List<Mention> mentions = VersionMentions.in(words.tokens(), names);
-        if (mentions.stream().anyMatch(mention -> uniform(words, mention))) {
+        if (IntStream.range(0, words.size()).anyMatch(i -> isThisRelease(words, i) && uniform(words, i))
+                || mentions.stream().anyMatch(mention -> uniform(words, mention.token()))) {
             return Optional.of(Certainty.POSSIBLE);
         }
         long sides = mentions.stream()
@@ -75,14 +91,23 @@ final class MixedVersionWording {
                 .count();
         boolean group = words.has(NODE, ROLE, CLUSTER) || sameNoun(words, mentions);
         boolean pair = pair(words);
-        boolean aged = aged(words);
+        boolean aged = aged(words) || mentions.stream().anyMatch(mention -> mention.range().openBelow());
         boolean meeting = together(words) || words.has(RUNNING);
-        boolean mixed = (group && (aged || sides > 1)) || pair || ((sides > 1 || (aged && sides > 0)) && meeting);
+        boolean shared = aged && words.match(NEW_SCHEMA);
+        boolean mixed = (group && (aged || sides > 1)) || shared || pair || ((sides > 1 || (aged && sides > 0)) && meeting);
         boolean exchanged = (sides > 1 || aged || (sides > 0 && group)) && deniedBefore(words, EXCHANGE);
         if ((mixed && clash(words))
                 || (exchanged && (sides > 1 || group || words.has(FORMAT)))
                 || incompatible(words, sides > 0 || aged, mentions)) {
             return Optional.of(Certainty.POSSIBLE);
+        }
+        if (words.match(BETWEEN_NODES) && !words.has(DENIAL)) {
+            if (words.has(Set.of("breaks", "breaking", "incompatible"))) {
+                return Optional.of(Certainty.POSSIBLE);
+            }
+            if (words.has(REPLACED) && !words.has(COMPATIBILITY, SETTING)) {
+                return Optional.of(Certainty.CAVEAT);
+            }
         }
         boolean restricted = words.has(DENIAL) || words.has(RESTRICTING);
         return mixed && restricted && (meeting || words.has(EXCHANGE) || (pair && words.has(DENIAL)))
@@ -129,7 +154,7 @@ final class MixedVersionWording {
                 return true;
             }
         }
-        return false;
+        return words.has(STOP) && words.match(STOPS_WORKING);
     }
 
     private static boolean deniedBefore(Words words, WordClass verb) {
@@ -157,14 +182,17 @@ final class MixedVersionWording {
         return false;
     }
 
+    private static boolean isThisRelease(Words words, int at) {
+        return words.word(at).equals("this") && words.is(at + 1, VERSION);
+    }
+
     /** "All nodes need to run 4.2." */
-    private static boolean uniform(Words words, Mention mention) {
-        int to = mention.token();
-        int from = to - UNIFORM;
+    private static boolean uniform(Words words, int to) {
+        int from = to - UNIFORM - 2;
         return words.within(from, to, ALL)
                 && words.within(from, to, NODE, ROLE, CLUSTER)
                 && words.within(from, to, Set.of("must", "need", "needs", "have", "has"))
-                && words.within(from, to, Set.of("run", "on", "use"))
+                && words.within(from, to, Set.of("run", "running", "on", "use"))
                 && !words.within(from, to, Set.of("been", "not"));
     }
 
@@ -218,9 +246,15 @@ final class MixedVersionWording {
             // "A new node" is as often one that was just added.
             boolean age = words.is(i, OLD) || (words.is(i, NEW) && (!word.equals("new") || words.is(i + 1, VERSION)));
             int reach = word.endsWith("ed") ? 2 : 4;
-            boolean noun = words.within(i + 1, i + reach, NODE, ROLE, CLUSTER, VERSION) || STAND_INS.contains(next);
-            boolean behind = word.equals("upgraded") && words.within(i - 3, i, DENIAL) && words.within(i - 5, i, Set.of("that", "which", "yet"));
-            if (one || still || behind || numbered || (age && noun && ours(words, i))) {
+            boolean noun = words.within(i + 1, i + reach, NODE, ROLE, CLUSTER, VERSION)
+                    || words.within(i + 1, i + 3, STAND_INS)
+                    || (words.word(i - 1).equals("running") && words.is(i - 2, NODE, ROLE));
+            boolean behind = word.equals("upgraded")
+                    && (words.within(i - 4, i, Set.of("one", "first"))
+                            ? words.has(Set.of("others", "remaining", "rest"))
+                            : words.within(i - 3, i, DENIAL) && words.within(i - 5, i, Set.of("that", "which", "yet")));
+            boolean former = OFFICES.contains(next) && !words.has(UPGRADE, VERSION);
+            if (one || still || behind || numbered || (age && noun && !former && ours(words, i))) {
                 return true;
             }
         }

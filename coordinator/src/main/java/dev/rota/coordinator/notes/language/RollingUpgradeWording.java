@@ -53,6 +53,7 @@ public final class RollingUpgradeWording {
             "corrupts",
             "lose",
             "loses",
+            "stuck",
             "crash",
             "crashes",
             "inconsistent");
@@ -84,7 +85,7 @@ public final class RollingUpgradeWording {
         for (int i = 0; i < outside.size(); i++) {
             denied |= denied(outside, i) && !(pace && (outside.get(i).is("only") || words.has(Set.of("than"))));
         }
-        boolean subject = words.has(UPGRADE, UPDATE, RESTART, NODE, ROLE, VERSION);
+        boolean subject = words.has(UPGRADE, UPDATE, RESTART, NODE, ROLE, VERSION) || words.has(Set.of("rolled"));
         return denied && subject
                 ? Optional.of(isPresupposed(all) ? Certainty.CAVEAT : Certainty.POSSIBLE)
                 : Optional.empty();
@@ -173,7 +174,7 @@ public final class RollingUpgradeWording {
                         || (third.equals("at") && word(tokens, at + 3).equals("a"))
                         || third.equals("after");
             case "on" -> next.equals("the") && third.equals("fly") && upgrades(tokens);
-            case "individually", "separately" -> upgrades(tokens);
+            case "individually", "separately", "gradually" -> upgrades(tokens) || word(tokens, at - 1).equals("out");
             case "downtime" -> next.equals("free");
             case "zero" -> next.equals("downtime") && UPGRADES.stream().anyMatch(third::startsWith);
             default -> false;
@@ -186,6 +187,6 @@ public final class RollingUpgradeWording {
     }
 
     private static String word(List<Token> tokens, int i) {
-        return i < tokens.size() ? tokens.get(i).word() : "";
+        return i >= 0 && i < tokens.size() ? tokens.get(i).word() : "";
     }
 }

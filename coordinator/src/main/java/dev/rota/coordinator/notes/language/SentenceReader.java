@@ -73,7 +73,7 @@ public final class SentenceReader {
             Set.of("can", "is", "are", "may", "do", "does", "will", "could", "should", "must");
     private static final Set<String> NEWS = Set.of("new", "added", "adds", "introduced", "improved");
     private static final Set<String> FEATURES =
-            Set.of("option", "command", "setting", "button", "parameter", "endpoint", "function");
+            Set.of("flag", "option", "command", "setting", "button", "parameter", "endpoint", "function");
     private static final int BEFORE = 4;
 
     private final PhraseBook book;

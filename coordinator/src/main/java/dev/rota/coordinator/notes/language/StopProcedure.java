@@ -3,6 +3,7 @@ package dev.rota.coordinator.notes.language;
 import static dev.rota.coordinator.notes.phrase.WordClass.DENIAL;
 import static dev.rota.coordinator.notes.phrase.WordClass.NODE;
 import static dev.rota.coordinator.notes.phrase.WordClass.OLD;
+import static dev.rota.coordinator.notes.phrase.WordClass.RESTART;
 import static dev.rota.coordinator.notes.phrase.WordClass.ROLE;
 import static dev.rota.coordinator.notes.phrase.WordClass.START;
 import static dev.rota.coordinator.notes.phrase.WordClass.STOP;
@@ -70,7 +71,8 @@ public final class StopProcedure {
                 nodeByNode |= count - singled <= LEAD || words.within(i + 1, i + 2 * REACH, SINGLING);
                 releases = SentenceReader.releases(words, names);
                 whole |= namesARelease(words, i);
-            } else if (down && !denied && step(words, i, START, "on")) {
+                whole |= words.within(i + 1, i + REACH, WHOLE) && !words.has(Set.of("on"));
+            } else if (down && !denied && (step(words, i, START, "on") || words.is(i, RESTART))) {
                 started = true;
                 last = count;
                 whole |= words.within(i, i + 2 * REACH, WHOLE);
@@ -89,7 +91,8 @@ public final class StopProcedure {
         boolean old = words.within(at + 1, at + REACH, OLD) && words.within(at + 1, at + REACH + 1, VERSION);
         return old
                 || words.within(at + 1, at + REACH, names)
-                || words.within(at + 1, at + REACH, Set.of("service", "services", "application", "servers", "nodes"));
+                || words.within(at + 1, at + REACH, Set.of("service", "services", "application", "servers", "nodes"))
+                || words.within(at + 1, at + REACH + 2, Set.of("daemons"));
     }
 
     /** A release of the product is stopped, not a node. */

@@ -16,6 +16,7 @@ import static dev.rota.coordinator.notes.phrase.WordClass.UPGRADE;
 
 import dev.rota.contract.Version;
 import dev.rota.coordinator.notes.language.VersionMentions.Mention;
+import dev.rota.coordinator.notes.phrase.PhraseBook;
 import dev.rota.coordinator.notes.phrase.Words;
 import java.util.ArrayList;
 import java.util.List;
@@ -35,8 +36,9 @@ public record VersionFloor(List<ReleaseRange> oldest, boolean binding) {
     private static final Set<String> PARTNER = Set.of("with", "alongside", "join");
     private static final Set<String> BEFOREHAND = Set.of("first", "before", "prior", "then", "already", "beforehand");
     private static final Set<String> EXCEPTING = Set.of("unless", "until", "without", "except");
-    private static final Set<String> DEMANDING = Set.of("only", "have", "has", "minimum", "oldest");
+    private static final Set<String> DEMANDING = Set.of("only", "have", "has", "minimum", "oldest", "prerequisite");
     private static final Set<String> ADVISING = Set.of("recommend", "recommended", "advise", "advised", "should");
+    private static final PhraseBook NO_DOWNTIME = PhraseBook.of("upgrad* ..4 without|no ..1 downtime|interruption");
     private static final int REACH = 12;
 
     /** Copies the list. */
@@ -46,7 +48,7 @@ public record VersionFloor(List<ReleaseRange> oldest, boolean binding) {
 
     /** The floor that a sentence sets for a hop. One that lies beyond the hop, or is for another target, is none. */
     static Optional<VersionFloor> in(Words words, List<Mention> mentions, VersionHop hop) {
-        boolean gradual = RollingUpgradeWording.isNamed(words.tokens());
+        boolean gradual = RollingUpgradeWording.isNamed(words.tokens()) || words.match(NO_DOWNTIME);
         boolean mixing = MixedVersionWording.together(words)
                 || (words.has(NODE, ROLE, CLUSTER) && words.has(COMPATIBILITY, MIXED, EXCHANGE));
         if (!(gradual || mixing || words.has(UPGRADE) || words.has(Set.of("update"))) || BanSubject.isElsewhere(words)) {
@@ -100,7 +102,7 @@ public record VersionFloor(List<ReleaseRange> oldest, boolean binding) {
         boolean demanded = words.within(at - REACH, at, NEED)
                 || words.within(at - REACH, at, DEMANDING)
                 || words.within(at - REACH, at, ADVISING)
-                || words.within(at + 1, at + 5, Set.of("required", "needed"));
+                || words.within(at + 1, at + 5, Set.of("required", "needed", "minimum", "oldest"));
         boolean first = words.within(at - 4, at + 4, Set.of("first")) && !mention.from();
         if (!(demanded || first) || objects(words, at) || mention.topic()) {
             return false;
@@ -111,7 +113,7 @@ public record VersionFloor(List<ReleaseRange> oldest, boolean binding) {
             return beforehand && words.within(at - 6, at, UPGRADE, UPDATE) && !words.within(at - 6, at, Set.of("before", "prior", "then", "when", "after"));
         }
         return mention.range().openAbove()
-                || words.within(at - REACH, at, Set.of("minimum", "oldest"))
+                || words.within(at - REACH, at + 5, Set.of("minimum", "oldest"))
                 || (mention.from() && words.has(Set.of("only")))
                 || (running && (beforehand || gradual));
     }
@@ -131,7 +133,7 @@ public record VersionFloor(List<ReleaseRange> oldest, boolean binding) {
         }
         for (int i = from; i < to; i++) {
             boolean relief = words.within(i - 2, i + 2, OUTAGE) && words.within(i - 2, i + 1, Set.of("no", "zero", "without"));
-            if (words.is(i, DENIAL, FAILURE, STOP, OUTAGE) && !relief) {
+            if (words.is(i, DENIAL, FAILURE, STOP, OUTAGE) && !relief && !words.word(i - 1).equals("without")) {
                 return true;
             }
         }

@@ -264,14 +264,15 @@ final class VersionMentions {
                 || (Set.of("before", "below", "pre").contains(leading) && lead >= i - 2);
         String next = word(tokens, i + 1);
         boolean or = next.equals("or") || next.equals("and");
+        String bound = or ? word(tokens, Set.of("a", "an", "any", "all").contains(word(tokens, i + 2)) ? i + 3 : i + 2) : "";
         ReleaseRange range = plain;
         if (below || tokens.get(i).sign() == '<') {
             range = plain.exclusivelyEarlier();
-        } else if (upTo || tokens.get(i).sign() == '[' || (or && any(tokens, i + 2, i + 4, EARLIER) && !word(tokens, i + 2).equals("then"))) {
+        } else if (upTo || tokens.get(i).sign() == '[' || EARLIER.contains(bound)) {
             range = plain.andEarlier();
         } else if (tokens.get(i).sign() == '>'
                 || next.startsWith("onward")
-                || (or && any(tokens, i + 2, i + 4, LATER))
+                || LATER.contains(bound)
                 || any(tokens, i - 3, i, Set.of("least", "minimum"))) {
             range = plain.andLater();
         }

@@ -158,6 +158,24 @@ public final class Tokenizer {
         } else {
             int apostrophe = word.indexOf('\'');
             add(apostrophe > 0 ? word.substring(0, apostrophe) : word, start, at);
+            siblings(word);
+        }
+    }
+
+    /** Reads "1.8/9" as "1.8 or 1.9". */
+    private void siblings(String release) {
+        int dot = release.lastIndexOf('.');
+        while (dot > 0 && Character.isDigit(release.charAt(0)) && at < end && text.charAt(at) == '/') {
+            int last = at + 1;
+            while (last < end && Character.isDigit(text.charAt(last))) {
+                last++;
+            }
+            if (last == at + 1 || (last < end && inWord(last))) {
+                return;
+            }
+            add("or", at, at + 1);
+            add(release.substring(0, dot + 1) + text.substring(at + 1, last), at + 1, last);
+            at = last;
         }
     }
 

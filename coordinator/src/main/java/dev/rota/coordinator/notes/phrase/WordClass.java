@@ -11,7 +11,7 @@ public enum WordClass {
     NODE("node nodes server servers member members instance instances machine machines host hosts replica replicas"
             + " broker brokers peer peers pod pods"),
     /** What a product calls the members that have one job. */
-    ROLE("worker workers daemon daemons process processes controller controllers coordinator coordinators master"
+    ROLE("worker workers daemon daemons processes controller controllers coordinator coordinators master"
             + " masters slave slaves leader leaders follower followers primary primaries secondary secondaries"
             + " standby standbys manager managers scheduler schedulers gateway gateways router routers container"
             + " containers component components services executors frontends backends voters agents writers"),
@@ -30,17 +30,18 @@ public enum WordClass {
             + " terminated down"),
     START("start started starting launch"),
     RESTART("restart* reboot* bounce bounced"),
-    OUTAGE("downtime downtimes outage outages interruption interruptions disruption disruptions disruptive"
+    OUTAGE("downtime outage outages interruption interruptions disruption disruptions disruptive"
             + " unavailability"),
     COMPATIBILITY("compatib* incompatib* interoper* breaking bwc"),
     /** What nodes exchange or store. */
     FORMAT("format formats protocol protocols schema schemas serializ* serialis* encoding layout wire framing rpc rpcs"
-            + " gossip handshake journal wal raft consensus replication internode representation metadata storage"),
+            + " gossip handshake journal wal raft consensus replication internode representation metadata storage"
+            + " communication"),
     CHANGE("change changes changed replaced rewritten reworked redesigned switched bumped converted new removed"),
     /** What nodes do with each other, or with each other's data. */
     EXCHANGE("join* rejoin* connect* communicat* talk* speak* understand* understood read reads readable decod*"
             + " deserializ* pars* process handle recogni* replicat* sync* exchang* see reach accept* form forming"
-            + " interoper* coexist* share shared send* sent receiv* written write writes heartbeat* handshake* messages"),
+            + " interoper* coexist* share shared send* sent receiv* written write writes heartbeat* handshake*"),
     NEED("must need needs needed require requires required requiring necessary necessitates mandatory essential"
             + " imperative ensure sure should demands"),
     DENIAL("not never no nor neither unable unsupported impossible forbidden prohibited disallowed avoid cease"),
@@ -48,7 +49,7 @@ public enum WordClass {
             + " incompatible incompatibility incompatibilities prevent prevents refus* reject* lost lose loses loss"
             + " corrupt* drop drops dropped discard* inconsisten* undefined malfunction* misbehav* hang hangs"
             + " deadlock* diverg* unreadable unusable unavailable unsafe disagree* kicked evicted expelled stall"
-            + " stalls brain untested"),
+            + " stalls stuck brain untested errors exceptions"),
     /** Narrows what is said. */
     LIMIT("only unless except until least otherwise however but"),
     WARNING("warning important caution attention danger careful beware notice"),
@@ -97,7 +98,7 @@ public enum WordClass {
     }
 
     /** The class as an element of a {@link Phrase}. */
-    String pattern() {
+    public String pattern() {
         return words.replace(' ', '|');
     }
 

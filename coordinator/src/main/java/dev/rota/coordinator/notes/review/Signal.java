@@ -44,8 +44,8 @@ enum Signal {
     UPGRADING(2, "upgrading"),
     OTHER_VERSION(1, "compatibility"),
     MOVING(1, "upgrading"),
+    ALL_NODES(2, "upgrading"),
     NODES(1, ""),
-    ALL_NODES(1, ""),
     AT_ONCE(1, ""),
     OBLIGATION(1, ""),
     NEGATION(1, ""),
@@ -53,6 +53,7 @@ enum Signal {
     OTHER_SUBJECT(-1, "");
 
     private static final Set<String> AT = Set.of("once", "same");
+    private static final Set<String> OBLIGING = Set.of("before", "first", "please");
     private static final Set<String> GONE = Set.of("unavailable", "unreachable", "maintenance", "off");
 
     final int weight;
@@ -84,7 +85,8 @@ enum Signal {
                                 && (releases(words) > 1 || words.followed(OLD, 1, VERSION) || sameVersion(words)));
             case STOPPING ->
                 words.has(STOP) || words.has(GONE) || (words.has(RESTART) && words.has(ALL, CLUSTER));
-            case CHANGED_FORMAT -> words.has(FORMAT) && words.has(CHANGE, COMPATIBILITY, UPDATE, UPGRADE, VERSION);
+            case CHANGED_FORMAT ->
+                words.has(FORMAT) && words.has(CHANGE, COMPATIBILITY, UPDATE, UPGRADE, VERSION, OLD, CLUSTER);
             case COMPATIBLE -> words.has(COMPATIBILITY);
             case UPGRADING -> words.has(UPGRADE);
             case OTHER_VERSION ->
@@ -93,7 +95,7 @@ enum Signal {
             case NODES -> words.has(NODE, ROLE, CLUSTER);
             case ALL_NODES -> words.followed(ALL, 3, NODE, ROLE, CLUSTER) || words.followed(NEW, 1, CLUSTER);
             case AT_ONCE -> words.has(NODE, ROLE, CLUSTER) && (words.has(TOGETHER) || words.has(AT));
-            case OBLIGATION -> words.has(NEED, LIMIT);
+            case OBLIGATION -> words.has(NEED, LIMIT) || words.has(OBLIGING);
             case NEGATION -> words.has(DENIAL, FAILURE);
             case ALERT -> words.within(0, 3, WARNING);
             case OTHER_SUBJECT -> words.has(OUTSIDER, PLATFORM, SETTING);

@@ -35,7 +35,12 @@ public record Suspicion(String topic, int score) {
         Set<Signal> both = EnumSet.copyOf(own);
         both.addAll(Signal.in(previous));
         int score = Math.max(weight(own), weight(both) - DISTANCE);
-        score += (block == BlockKind.ADMONITION ? 1 : 0) + (section == SectionKind.ADVICE ? 1 : 0);
+        score += switch (block) {
+            case ADMONITION -> 2;
+            case PARAGRAPH -> 1;
+            default -> 0;
+        };
+        score += section == SectionKind.ADVICE ? 1 : 0;
         boolean routine = section == SectionKind.CHANGELOG || words.within(0, 2, WordClass.NEWS);
         return new Suspicion(topic, routine ? score - ROUTINE : score);
     }
