@@ -1,8 +1,10 @@
 package dev.rota.coordinator.notes.language;
 
+import static dev.rota.coordinator.notes.phrase.WordClass.CLUSTER;
 import static dev.rota.coordinator.notes.phrase.WordClass.DENIAL;
 import static dev.rota.coordinator.notes.phrase.WordClass.NODE;
 import static dev.rota.coordinator.notes.phrase.WordClass.OUTAGE;
+import static dev.rota.coordinator.notes.phrase.WordClass.PLATFORM;
 import static dev.rota.coordinator.notes.phrase.WordClass.RESTART;
 import static dev.rota.coordinator.notes.phrase.WordClass.ROLE;
 import static dev.rota.coordinator.notes.phrase.WordClass.SETTING;
@@ -63,7 +65,8 @@ final class FullStopWording {
             return true;
         }
         boolean moves = words.has(UPGRADE, UPDATE, RESTART) || words.has(Set.of("switch", "switched"));
-        if (!(moves || words.has(STOP) || words.has(Set.of("service"))) || words.has(SETTING)) {
+        boolean ours = !words.followed(NODE, 2, PLATFORM) && !words.followed(PLATFORM, 1, NODE, CLUSTER);
+        if (!(moves || words.has(NODE, CLUSTER)) || !ours || words.has(SETTING)) {
             return false;
         }
         boolean obliged = words.match(OBLIGED) || words.is(0, UPGRADE, STOP);

@@ -7,6 +7,7 @@ import static dev.rota.coordinator.notes.phrase.WordClass.OLD;
 import static dev.rota.coordinator.notes.phrase.WordClass.OUTAGE;
 import static dev.rota.coordinator.notes.phrase.WordClass.RESTART;
 import static dev.rota.coordinator.notes.phrase.WordClass.STOP;
+import static dev.rota.coordinator.notes.phrase.WordClass.UPGRADE;
 import static dev.rota.coordinator.notes.phrase.WordClass.VERSION;
 
 import dev.rota.coordinator.notes.language.VersionMentions.Mention;
@@ -91,6 +92,9 @@ public final class HopStatements {
                     ? met(found, sentence, words)
                     : unmet(found, sentence, floor.get());
         }
+        if (section == SectionKind.WAY_BACK) {
+            found.replaceAll(s -> s.forbids() && !words.has(UPGRADE) ? s.atMost(Certainty.DISMISSED) : s);
+        }
         if (sinceFloor <= 2 && mentions.isEmpty() && aboutOlderSources(words)) {
             found.replaceAll(s -> s.forbids() ? s.atMost(Certainty.DISMISSED) : s);
         }
@@ -113,7 +117,7 @@ public final class HopStatements {
     private boolean barsThePath(Words words, List<Mention> mentions) {
         List<Mention> targets = mentions.stream().filter(Mention::to).toList();
         return mentions.stream().anyMatch(m -> m.from() && hop.leaves(m.range()))
-                && (targets.isEmpty() || targets.stream().anyMatch(m -> hop.reaches(m.range())))
+                && (targets.isEmpty() || words.has(Set.of("this")) || targets.stream().anyMatch(m -> hop.reaches(m.range())))
                 && words.match(NO_PATH);
     }
 

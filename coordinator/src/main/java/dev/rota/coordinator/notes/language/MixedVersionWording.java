@@ -66,7 +66,7 @@ final class MixedVersionWording {
 
     private static final Set<String> BARRING = Set.of("unsupported", "forbidden", "prohibited", "disallowed");
     private static final Set<String> RESTRICTING = Set.of("must", "only");
-    private static final Set<String> REPLACED = Set.of("changed", "replaced", "rewritten", "removed");
+    private static final Set<String> REPLACED = Set.of("changed", "replaced", "rewritten");
     private static final PhraseBook BETWEEN_NODES = PhraseBook.of(
             "cluster|clustering|internal|internode|node|peer|gossip|replication ..2 protocol|wire|communication",
             "protocol|wire|communication ..4 nodes|peers|members");
@@ -105,7 +105,8 @@ final class MixedVersionWording {
             if (words.has(Set.of("breaks", "breaking", "incompatible"))) {
                 return Optional.of(Certainty.POSSIBLE);
             }
-            if (words.has(REPLACED) && !words.has(COMPATIBILITY, SETTING)) {
+            boolean replaced = words.has(REPLACED) || (sides > 0 && words.has(Set.of("removed")));
+            if (replaced && !words.has(COMPATIBILITY, SETTING)) {
                 return Optional.of(Certainty.CAVEAT);
             }
         }

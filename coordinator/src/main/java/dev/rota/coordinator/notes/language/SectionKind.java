@@ -10,6 +10,8 @@ import java.util.Set;
 public enum SectionKind {
     /** Advice on upgrading, breaking changes or known problems. */
     ADVICE,
+    /** How to downgrade or roll back. */
+    WAY_BACK,
     /** A list of fixes or features. */
     CHANGELOG,
     /** An item of a list under a heading that announces nothing, which is most often a changelog too. */
@@ -38,6 +40,10 @@ public enum SectionKind {
         for (int i = headings.size() - 1; i >= 0; i--) {
             Words words = Words.of(Tokenizer.of(headings.get(i)));
             boolean urgent = words.has(WordClass.COMPATIBILITY, WordClass.WARNING) || words.has(ADVISING);
+            boolean back = words.is(0, WordClass.DOWNGRADE) || words.word(1).equals("back");
+            if (back && !words.has(Set.of("and", "or"))) {
+                return WAY_BACK;
+            }
             if (!urgent && words.has(LISTING)) {
                 return CHANGELOG;
             }

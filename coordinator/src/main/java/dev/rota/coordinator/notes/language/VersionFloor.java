@@ -96,8 +96,8 @@ public record VersionFloor(List<ReleaseRange> oldest, boolean binding) {
     /** The release is demanded of the cluster before the upgrade. */
     private static boolean demands(Words words, Mention mention, boolean gradual) {
         int at = mention.token();
-        if (words.within(at - REACH, at, EXCEPTING)) {
-            return words.has(DENIAL, FAILURE) && !mention.topic();
+        if (words.within(at - REACH, at, EXCEPTING) && words.has(DENIAL, FAILURE)) {
+            return !mention.topic();
         }
         boolean demanded = words.within(at - REACH, at, NEED)
                 || words.within(at - REACH, at, DEMANDING)

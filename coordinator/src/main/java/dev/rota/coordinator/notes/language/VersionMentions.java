@@ -153,6 +153,8 @@ final class VersionMentions {
             "pre",
             "have",
             "keep",
+            "first",
+            "last",
             "enterprise");
 
     private static final Set<String> UNITS =

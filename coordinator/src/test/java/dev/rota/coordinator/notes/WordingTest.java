@@ -1,0 +1,93 @@
+package dev.rota.coordinator.notes;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.rota.contract.Version;
+import dev.rota.coordinator.notes.language.Assumptions;
+import dev.rota.coordinator.notes.language.VersionHop;
+import dev.rota.coordinator.notes.text.SourceText;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvFileSource;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Bans, version floors and harmless lookalikes, as different projects would word them. */
+class WordingTest {
+    private static final NotesReader READER = new NotesReader(RecipePhrases.general("demo"));
+
+    /** {@code stop}: soft is forbidden. {@code go}: it is not. {@code shown}: a ban that must at least be listed. */
+    @ParameterizedTest
+    @CsvFileSource(resources = "/notes/wordings.tsv", delimiter = '\t', quoteCharacter = '\0', maxCharsPerColumn = 1000)
+    void wording(String expected, String text) {
+        NotesReading reading = read("2.3.0", "2.4.0", "# Demo 2.4.0\n\n" + text.translateEscapes() + "\n");
+        boolean shown = expected.equals("shown") && !reading.review().isEmpty();
+
+        assertThat(reading.verdict().forbidsSoft() || shown)
+                .as("%s: %s", text, reading.verdict().reasons())
+                .isEqualTo(!expected.equals("go"));
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            3.8.4  | 3.8.5  | Rolling upgrades work only from 3.8.5.
+            3.8.9  | 3.8.10 | Nodes must run at least 3.8.10 before a rolling upgrade.
+            3.7.12 | 3.8.0  | If you upgrade from 3.7 or earlier, stop all nodes.
+            3.7.12 | 3.8.0  | Upgrading from a version prior to 3.8 requires downtime.
+            3.8.5  | 3.8.6  | Upgrades from <= 3.8.5 require downtime.
+            3.8.4  | 3.8.5  | Upgrades from < 3.8.5 require downtime.
+            3.7.8  | 3.7.9  | Rolling upgrades are supported from 3.7.9+ or 3.8.2+.
+            3.8.1  | 3.8.2  | Rolling upgrades are supported from 3.7.9+ or 3.8.2+.
+            3.8.6  | 3.8.7  | 3.9.0 nodes can run alongside 3.8.7 or later 3.8.x nodes.
+            3.7.4  | 3.8.0  | A rolling upgrade from 3.8.x to 3.9.0 is supported.
+            3.7.0  | 3.8.0  | Rolling upgrades that skip a minor version are not supported.
+            3.6.1  | 3.8.1  | From versions between 3.6.0 and 3.7.5, the upgrade requires downtime.
+            """)
+    void comparesVersionsAsNumbers(String tooOld, String newEnough, String sentence) {
+        String note = "# Demo 3.9.0\n\n" + sentence + "\n";
+
+        assertThat(read(tooOld, "3.9.0", note).verdict().forbidsSoft()).isTrue();
+        assertThat(read(newEnough, "3.9.0", note).verdict().forbidsSoft()).isFalse();
+    }
+
+    @Test
+    void aFloorIsCitedWithTheInstalledRelease() {
+        NotesVerdict verdict = read("2.3.0", "2.4.0", "# 2.4.0\n\nRolling upgrades are supported from 2.3.6.\n")
+                .verdict();
+
+        assertThat(verdict.reasons().get(0).sentence()).endsWith("a release newer than 2.3.0");
+        assertThat(verdict.evidence().map(Finding::place)).contains("notes.md:3");
+    }
+
+    @Test
+    void aGeneralPermissionDoesNotLiftACaveatOfTheRelease() {
+        String caveat = "## 2.4.0\n\nQuotas are not available in a mixed-version cluster.\n\n";
+        String permission = "Rolling upgrades are supported.\n\n";
+        String older = "## 2.3.0\n\nFaster.\n";
+
+        assertThat(read("2.3.0", "2.4.0", permission + caveat + older).verdict().forbidsSoft())
+                .isTrue();
+        assertThat(read("2.3.0", "2.4.0", caveat + permission + older).verdict().forbidsSoft())
+                .isFalse();
+    }
+
+    @Test
+    void aFullStopBesideARollingProcedureIsAChoice() {
+        String rolling = "## Rolling upgrade\n\nUpgrade the nodes one by one.\n\n";
+        String offline = "## Offline upgrade\n\n1. Stop all nodes.\n2. Start them.\n";
+
+        assertThat(read("2.3.0", "2.4.0", "# 2.4.0\n\n" + rolling + offline)
+                        .verdict()
+                        .forbidsSoft())
+                .isFalse();
+        assertThat(read("2.3.0", "2.4.0", "# 2.4.0\n\n" + offline).verdict().forbidsSoft())
+                .isTrue();
+    }
+
+    private static NotesReading read(String from, String to, String note) {
+        return READER.read(
+                List.of(SourceText.of("notes.md", note)),
+                new VersionHop(Version.parse(from), Version.parse(to)),
+                Assumptions.none());
+    }
+}
