@@ -9,7 +9,6 @@ import dev.rota.coordinator.notes.language.ReleaseRange;
 import dev.rota.coordinator.notes.language.SectionKind;
 import dev.rota.coordinator.notes.language.SentenceReader;
 import dev.rota.coordinator.notes.language.Statement;
-import dev.rota.coordinator.notes.language.StopProcedure;
 import dev.rota.coordinator.notes.language.VersionHop;
 import dev.rota.coordinator.notes.phrase.StatementKind;
 import dev.rota.coordinator.notes.phrase.Tokenizer;
@@ -59,7 +58,11 @@ final class DocumentFindings {
     private List<Condition> intro = List.of();
     private Optional<Sentence> introSentence = Optional.empty();
     private int introUnit = -1;
-    private StopProcedure procedure;
+    private Optional<Sentence> tableHeader = Optional.empty();
+
+    /** Why the paragraph that introduces the current list is on the review list. */
+    private Optional<Suspicion> listedIntro = Optional.empty();
+
     private List<String> headings = List.of();
     private SectionKind section = SectionKind.OTHER;
 
@@ -68,7 +71,6 @@ final class DocumentFindings {
         this.document = document;
         this.hop = hop;
         this.reader = reader;
-        this.procedure = reader.procedure();
         this.verdicts = verdicts;
         this.review = review;
         this.sections = new Sections(document, hop);
@@ -86,8 +88,13 @@ final class DocumentFindings {
         for (int i = 0; i < blocks.size() && !tooMany(); i++) {
             Block block = blocks.get(i);
             Relation relation = sections.of(block);
-            if (block.kind() == BlockKind.HEADING && !StopProcedure.continuesAt(Words.of(Tokenizer.of(block.text())))) {
+            if (HopStatements.endsProcedure(block)) {
                 endOfProcedure();
+            }
+            if (block.kind() != BlockKind.TABLE_ROW) {
+                tableHeader = Optional.empty();
+            } else if (tableHeader.isEmpty()) {
+                tableHeader = Sentence.of(block).stream().findFirst();
             }
             if (relation == Relation.OTHER) {
                 elsewhere(block);
@@ -172,9 +179,12 @@ final class DocumentFindings {
         List<Condition> inherited = intro(block);
         boolean item = block.kind() == BlockKind.LIST_ITEM;
         boolean leads = !item && (block.text().endsWith(":") || block.text().endsWith(":**"));
-        Words previous = Words.of(List.of());
         List<Condition> own = new ArrayList<>();
-        Optional<Sentence> before = item && block.unit() == introUnit ? introSentence : Optional.empty();
+        Optional<Sentence> before = item && block.unit() == introUnit
+                ? introSentence
+                : tableHeader.filter(header -> !header.block().equals(block));
+        Words previous = Words.of(before.map(Tokenizer::of).orElse(List.of()));
+        Optional<Suspicion> listed = Optional.empty();
         for (Sentence sentence : Sentence.of(block)) {
             if (tooMany()) {
                 return;
@@ -182,26 +192,27 @@ final class DocumentFindings {
             timings.read(sentence);
             verdicts.sentence(sentence);
             Words words = Words.of(Tokenizer.of(sentence));
-            Suspicion suspicion = Suspicion.of(words, previous, block.kind(), section(block));
-            weigh(
+            List<Condition> conditions = item ? inherited : List.of();
+            listed = weigh(
                     sentence,
-                    statements.read(sentence, words, before, section(block)),
-                    suspicion,
+                    statements.read(sentence, words, before, section(block), conditions),
+                    Suspicion.of(words, previous, block.kind(), section(block)),
                     relation,
-                    item ? inherited : List.of());
-            link(sentence);
-            if (relation != Relation.PARTLY) {
-                procedure.read(sentence, words);
+                    conditions);
+            if (item && listed.isEmpty() && block.unit() == introUnit) {
+                listedIntro.ifPresent(suspicion -> review.add(document.source(), sentence, suspicion));
             }
-            previous = words;
+            link(sentence);
             if (leads) {
                 own.addAll(reader.conditions(sentence));
             }
+            previous = words;
             before = Optional.of(sentence);
         }
         if (!item) {
             intro = own;
             introSentence = leads ? before : Optional.empty();
+            listedIntro = leads ? listed : Optional.empty();
             introUnit = block.unit();
         }
     }
@@ -214,8 +225,12 @@ final class DocumentFindings {
         return section;
     }
 
-    /** Takes the statements of a sentence that are about the hop, and lists the sentence unless they explain it. */
-    private void weigh(
+    /**
+     * Takes the statements of a sentence that are about the hop, and lists the sentence unless they explain it.
+     *
+     * @return why it was listed
+     */
+    private Optional<Suspicion> weigh(
             Sentence sentence, List<Statement> said, Suspicion suspicion, Relation relation, List<Condition> inherited) {
         boolean explained = false;
         Optional<Certainty> open = Optional.empty();
@@ -228,16 +243,16 @@ final class DocumentFindings {
             }
             explained |= settled && (statement.forbids() || isPlainPermission(statement));
         }
-        if (open.isPresent()) {
-            review.add(document.source(), sentence, suspicion.raised(open.get()));
-        } else if (suspicion.notable() && !explained && relation != Relation.PARTLY) {
-            review.add(document.source(), sentence, suspicion);
-        }
+        boolean notable = suspicion.notable() && !explained && relation != Relation.PARTLY;
+        Optional<Suspicion> listed = open.map(suspicion::raised).or(() -> notable ? Optional.of(suspicion) : Optional.empty());
+        listed.ifPresent(why -> review.add(document.source(), sentence, why));
+        return listed;
     }
 
     private static boolean isPlainPermission(Statement statement) {
         return statement.says() == StatementKind.ALLOWS
                 && statement.conditions().isEmpty()
+                && !statement.sentence().text().endsWith(":")
                 && !Words.of(Tokenizer.of(statement.sentence())).has(WordClass.LIMIT, WordClass.FAILURE);
     }
 
@@ -259,11 +274,10 @@ final class DocumentFindings {
     }
 
     private void endOfProcedure() {
-        procedure.ban().ifPresent(ban -> {
+        statements.endOfProcedure().ifPresent(ban -> {
             Sentence sentence = ban.sentence();
             weigh(sentence, List.of(ban), new Suspicion("stopping", 0), sections.of(sentence.block()), List.of());
         });
-        procedure = reader.procedure();
     }
 
     /** The conditions of the paragraph that introduces a list, such as "If you use X, follow these steps:". */

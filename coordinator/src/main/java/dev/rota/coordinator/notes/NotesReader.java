@@ -2,6 +2,7 @@ package dev.rota.coordinator.notes;
 
 import dev.rota.coordinator.notes.language.Assumptions;
 import dev.rota.coordinator.notes.language.SentenceReader;
+import dev.rota.coordinator.notes.language.Statement;
 import dev.rota.coordinator.notes.language.VersionHop;
 import dev.rota.coordinator.notes.phrase.PhraseBook;
 import dev.rota.coordinator.notes.phrase.StatementKind;
@@ -24,7 +25,7 @@ public final class NotesReader {
                 book.add("stop-step", StatementKind.STOPS, List.of("stop|shutdown|shut ..5 " + name));
             }
         }
-        book.add("recipe-ban", StatementKind.FORBIDS, phrases.bans());
+        book.add(Statement.RECIPE_BAN, StatementKind.FORBIDS, phrases.bans());
         book.add("recipe-permission", StatementKind.ALLOWS, phrases.permissions());
         this.sentences = new SentenceReader(book, phrases.names());
     }

@@ -90,7 +90,7 @@ class ReviewListTest {
 
                 ## Transport
 
-                Old nodes lose data when a new node joins.
+                A 2.3 relay cannot parse the batches of a 2.4 relay.
                 """;
 
         assertThat(read(note).review()).extracting(ReviewPassage::place).containsExactly("notes.md:11", "notes.md:5-7");
@@ -116,7 +116,7 @@ class ReviewListTest {
     @Test
     void putsUnreadableNotesFirst() {
         NotesReading reading = read(
-                SourceText.of("a.md", "# 2.4.0\n\nOld nodes lose data when a new node joins.\n"),
+                SourceText.of("a.md", "# 2.4.0\n\nA 2.3 relay cannot parse the batches of a 2.4 relay.\n"),
                 new Note.Unreadable("b.md", "is not text"));
 
         assertThat(reading.review()).extracting(ReviewPassage::place).containsExactly("b.md", "a.md:3");

@@ -5,6 +5,7 @@ import static dev.rota.coordinator.notes.phrase.WordClass.COMPATIBILITY;
 import static dev.rota.coordinator.notes.phrase.WordClass.DENIAL;
 import static dev.rota.coordinator.notes.phrase.WordClass.DOWNGRADE;
 import static dev.rota.coordinator.notes.phrase.WordClass.EXCHANGE;
+import static dev.rota.coordinator.notes.phrase.WordClass.FAILURE;
 import static dev.rota.coordinator.notes.phrase.WordClass.FORMAT;
 import static dev.rota.coordinator.notes.phrase.WordClass.MIXED;
 import static dev.rota.coordinator.notes.phrase.WordClass.NEED;
@@ -15,13 +16,11 @@ import static dev.rota.coordinator.notes.phrase.WordClass.OUTSIDER;
 import static dev.rota.coordinator.notes.phrase.WordClass.ROLE;
 import static dev.rota.coordinator.notes.phrase.WordClass.SETTING;
 import static dev.rota.coordinator.notes.phrase.WordClass.STOP;
-import static dev.rota.coordinator.notes.phrase.WordClass.UPDATE;
 import static dev.rota.coordinator.notes.phrase.WordClass.UPGRADE;
 import static dev.rota.coordinator.notes.phrase.WordClass.VERSION;
 
 import dev.rota.coordinator.notes.phrase.PhraseBook;
 import dev.rota.coordinator.notes.phrase.PhraseBook.Hit;
-import dev.rota.coordinator.notes.phrase.Token;
 import dev.rota.coordinator.notes.phrase.Words;
 import java.util.List;
 import java.util.Set;
@@ -41,8 +40,6 @@ final class BanSubject {
     private static final Set<String> ALTERNATIVE = Set.of("alternative", "alternatively", "optionally");
     private static final Set<String> CHOOSING =
             Set.of("prefer", "willing", "accept", "acceptable", "afford", "tolerate");
-    private static final PhraseBook ON_ONE_NODE = PhraseBook.of("on this|that|the|your node|server|host|machine");
-    private static final PhraseBook WITH_CLIENTS = PhraseBook.of("with ..3 client|clients|plugin|plugins");
     private static final PhraseBook OLD_BUG = PhraseBook.of("had|was a|an ..1 bug|issue|problem");
     private static final List<String> OPTIONAL = List.of("enabl", "disabl", "activat", "rotat");
     private static final Set<String> COPIES = Set.of("backup", "backups", "snapshot", "snapshots");
@@ -55,42 +52,11 @@ final class BanSubject {
 
     private BanSubject() {}
 
-    /** Whether the words of a ban phrase are there, but do not belong together or do not mean the product's nodes. */
-    static boolean misreads(Words words, Hit hit) {
-        int from = hit.from();
-        boolean releases = words.has(UPGRADE, UPDATE, VERSION, OLD);
-        boolean helpers = words.within(from, hit.to(), ROLE)
-                && !words.within(from, hit.to() + SUBJECT, NODE, CLUSTER, OUTAGE)
-                && !words.has(Set.of("during", "while"));
-        boolean newcomer = Set.of("new", "existing").contains(words.word(from)) && words.is(from + 1, NODE, ROLE);
-        boolean intransitive = words.is(from, STOP) && Set.of("after", "once", "when").contains(words.word(from + 1));
-        boolean purpose = words.word(from).equals("avoid")
-                && words.tokens().subList(from + 1, hit.to()).stream().anyMatch(Token::comma);
-        boolean meanwhile =
-                hit.entry().rule().equals("rolling-not-possible") && RollingUpgradeWording.isPresupposed(words.tokens());
-        boolean local = hit.entry().rule().equals("stop-all") && !words.has(CLUSTER) && words.match(ON_ONE_NODE);
-        boolean clients = hit.entry().rule().equals("mixed-versions")
-                && (words.within(from, hit.to(), OUTSIDER) || words.match(WITH_CLIENTS))
-                && !words.has(CLUSTER)
-                && !words.has(Set.of("node", "nodes"));
-        boolean secondClause = hit.entry().rule().equals("rolling-not-possible")
-                && words.word(from + 2).length() <= 3
-                && Set.of("supported", "possible").contains(words.word(from + 3))
-                && !words.is(from + 2, DENIAL)
-                && words.word(from + 4).equals("and");
-        boolean afterwards = words.word(0).equals("after") && words.within(from, hit.to(), Set.of("same")) && words.within(from, hit.to(), VERSION);
-        return ((helpers || newcomer) && !releases)
-                || intransitive
-                || purpose
-                || meanwhile
-                || local
-                || clients
-                || secondClause
-                || afterwards;
-    }
-
     /** What is left of a ban that a phrase matched. */
     static Certainty ofMatch(Words words, Hit hit, SectionKind section) {
+        if (hit.entry().rule().equals(Statement.RECIPE_BAN)) {
+            return Certainty.SURE;
+        }
         boolean advises = words.has(UPGRADE, NEED, VERSION, OLD, MIXED, COMPATIBILITY)
                 || words.has(Set.of("will", "have", "has", "expect", "please", "rolling"));
         boolean instructs = hit.from() <= 1 && section == SectionKind.LIST;
@@ -105,12 +71,14 @@ final class BanSubject {
     static Certainty ofSuspicion(Words words, SectionKind section) {
         boolean gradual = RollingUpgradeWording.isNamed(words.tokens());
         boolean fails = MixedVersionWording.fails(words) && !words.has(Set.of("unavailable"));
+        boolean meeting = gradual || MixedVersionWording.pair(words) || words.followed(OLD, 1, NODE, ROLE);
+        boolean doubted = gradual && !RollingUpgradeWording.isPresupposed(words.tokens());
         if (limitsTheMixture(words)
                 || anotherOccasion(words)
                 || (words.match(WHILE_MIXED) && !fails)
-                || (aboutGoingBack(words) && !gradual && !MixedVersionWording.pair(words))
+                || (aboutGoingBack(words) && !meeting)
                 || (!gradual && aboutOtherSoftware(words))
-                || (aboutFeatures(words) && !words.followed(DENIAL, 3, EXCHANGE) && !fails)
+                || (aboutFeatures(words) && !words.followed(DENIAL, 3, EXCHANGE) && !fails && !doubted)
                 || (section == SectionKind.CHANGELOG && describesABug(words))) {
             return Certainty.DISMISSED;
         }
@@ -198,10 +166,16 @@ final class BanSubject {
 
     /** The first noun that is known names a client, a setting or the like, and no mixture of nodes follows. */
     private static boolean aboutOtherSoftware(Words words) {
+        if (words.has(Set.of("so", "therefore", "hence", "means"))) {
+            return false;
+        }
         int start = 0;
         if (words.within(0, 1, Set.of("if", "when", "with", "on", "for", "because", "since", "due", "as", "in"))) {
             while (start < words.size() && !words.tokens().get(start).comma()) {
                 start++;
+            }
+            if (words.within(0, start, DENIAL, FAILURE)) {
+                return false;
             }
         }
         for (int i = start; i < start + SUBJECT && !words.is(i, NODE, ROLE, CLUSTER); i++) {

@@ -12,6 +12,7 @@ import static dev.rota.coordinator.notes.phrase.WordClass.VERSION;
 
 import dev.rota.coordinator.notes.language.VersionMentions.Mention;
 import dev.rota.coordinator.notes.phrase.PhraseBook;
+import dev.rota.coordinator.notes.phrase.StatementKind;
 import dev.rota.coordinator.notes.phrase.Tokenizer;
 import dev.rota.coordinator.notes.phrase.Words;
 import dev.rota.coordinator.notes.text.Block;
@@ -27,6 +28,9 @@ public final class HopStatements {
     /** The rule of a ban because the installed release is too old. */
     public static final String FLOOR = "version-floor";
 
+    /** After so many sentences, "otherwise" no longer refers to a floor. */
+    private static final int FORGOTTEN = 3;
+
     private static final Set<String> BELOW_THE_FLOOR = Set.of("otherwise", "else", "below");
 
     private static final PhraseBook NO_PATH = PhraseBook.of(
@@ -39,6 +43,7 @@ public final class HopStatements {
 
     private final SentenceReader reader;
     private final VersionHop hop;
+    private StopProcedure procedure;
     private int unit = -1;
 
     /** A heading of the note names a rolling upgrade, so a section on a full stop may be the other of two ways. */
@@ -47,7 +52,7 @@ public final class HopStatements {
     private boolean otherProcedure;
 
     /** Sentences since the last floor that is met. */
-    private int sinceFloor = Integer.MAX_VALUE;
+    private int sinceFloor = FORGOTTEN;
 
     /** The block that offers a full stop as one of several ways. */
     private Optional<Block> choice = Optional.empty();
@@ -63,51 +68,95 @@ public final class HopStatements {
                 .anyMatch(words -> RollingUpgradeWording.isNamed(words.tokens()) && !words.has(DENIAL));
         this.reader = reader;
         this.hop = hop;
+        this.procedure = reader.procedure();
+    }
+
+    /** Whether a block ends the procedure that the steps before it make up. */
+    public static boolean endsProcedure(Block block) {
+        return block.kind() == BlockKind.HEADING && !StopProcedure.continuesAt(Words.of(Tokenizer.of(block.text())));
+    }
+
+    /** The ban that the steps since the last call amount to. */
+    public Optional<Statement> endOfProcedure() {
+        Optional<Statement> ban = procedure.ban();
+        procedure = reader.procedure();
+        return ban;
     }
 
     /**
      * What the next sentence says.
      *
      * @param before the sentence that it may refer to
+     * @param inherited the conditions of the list that it is in
      */
-    public List<Statement> read(Sentence sentence, Words words, Optional<Sentence> before, SectionKind section) {
-        Block block = sentence.block();
-        sinceFloor = block.unit() == unit && sinceFloor < 2 ? sinceFloor + 1 : Integer.MAX_VALUE;
-        if (bothProcedures && block.unit() != unit) {
-            otherProcedure = block.headings().stream().anyMatch(HopStatements::namesAFullStop)
-                    || (block.kind() == BlockKind.HEADING && namesAFullStop(block.text()));
-        }
-        unit = block.unit();
+    public List<Statement> read(
+            Sentence sentence, Words words, Optional<Sentence> before, SectionKind section, List<Condition> inherited) {
+        enter(sentence.block(), words);
         List<Statement> found = new ArrayList<>(reader.read(sentence, words, before, section));
-        if (!found.isEmpty() && BanSubject.offersAChoice(words) && words.has(STOP, OUTAGE, RESTART)) {
-            choice = Optional.of(block);
-        }
-        if (otherProcedure || choice.equals(Optional.of(block))) {
-            found.replaceAll(s -> isStep(s, words) ? s.atMost(Certainty.CAVEAT) : s);
-        }
+        found.replaceAll(statement -> inContext(statement, words, section));
+        boolean reported = found.stream().anyMatch(s -> s.forbids() && s.certainty() != Certainty.DISMISSED);
+        procedure.read(
+                words,
+                () -> reported
+                        ? Optional.empty()
+                        : Optional.of(inContext(stopStep(sentence, words, inherited), words, section)));
         List<Mention> mentions = reader.mentions(words);
         Optional<VersionFloor> floor = mentions.isEmpty() ? Optional.empty() : VersionFloor.in(words, mentions, hop);
+        if (floor.isPresent() && floor.get().isMetBy(hop.from())) {
+            sinceFloor = floor.get().soft() ? 0 : FORGOTTEN;
+            return met(found, sentence, words);
+        }
         if (floor.isPresent()) {
-            return floor.get().isMetBy(hop.from())
-                    ? met(found, sentence, words)
-                    : unmet(found, sentence, floor.get());
+            return unmet(found, sentence, floor.get());
         }
-        if (section == SectionKind.WAY_BACK) {
-            found.replaceAll(s -> s.forbids() && !words.has(UPGRADE) ? s.atMost(Certainty.DISMISSED) : s);
-        }
-        if (sinceFloor <= 2 && mentions.isEmpty() && aboutOlderSources(words)) {
-            found.replaceAll(s -> s.forbids() ? s.atMost(Certainty.DISMISSED) : s);
-        }
-        if (found.stream().noneMatch(Statement::forbids) && barsThePath(words, mentions)) {
+        if (!reported && barsThePath(words, mentions)) {
             found.add(Statement.ban("no-direct-path", sentence, Certainty.POSSIBLE));
         }
         return found;
     }
 
+    private void enter(Block block, Words words) {
+        sinceFloor = block.unit() == unit ? Math.min(sinceFloor + 1, FORGOTTEN) : FORGOTTEN;
+        if (bothProcedures && block.unit() != unit) {
+            otherProcedure = block.headings().stream().anyMatch(HopStatements::namesAFullStop)
+                    || (block.kind() == BlockKind.HEADING && namesAFullStop(block.text()));
+        }
+        unit = block.unit();
+        if (words.has(STOP, OUTAGE, RESTART) && BanSubject.offersAChoice(words)) {
+            choice = Optional.of(block);
+        }
+    }
+
+    /** Weakens a ban that is for older releases, for the way back, or a step of one of two procedures. */
+    private Statement inContext(Statement statement, Words words, SectionKind section) {
+        if (!statement.forbids() || statement.rule().equals(Statement.RECIPE_BAN)) {
+            return statement;
+        }
+        boolean older = sinceFloor < FORGOTTEN && statement.releases().isEmpty() && aboutOlderSources(words);
+        if (older || (section == SectionKind.WAY_BACK && !words.has(UPGRADE))) {
+            return statement.atMost(Certainty.DISMISSED);
+        }
+        boolean offered = otherProcedure || choice.equals(Optional.of(statement.sentence().block()));
+        return offered && isStep(statement, words) ? statement.atMost(Certainty.CAVEAT) : statement;
+    }
+
+    private Statement stopStep(Sentence sentence, Words words, List<Condition> inherited) {
+        List<Condition> conditions = new ArrayList<>(inherited);
+        conditions.addAll(reader.conditions(sentence));
+        return new Statement(
+                StatementKind.DEMANDS_STOP,
+                "stop-then-start",
+                sentence,
+                sentence.start(),
+                sentence.end(),
+                conditions,
+                Certainty.POSSIBLE,
+                reader.releases(words));
+    }
+
     /** Whether a ban only describes a full stop, and does not say that nothing else works. */
     private static boolean isStep(Statement statement, Words words) {
-        return statement.forbids()
-                && statement.releases().isEmpty()
+        return (statement.releases().isEmpty() || statement.rule().equals("stop-then-start"))
                 && !words.has(DENIAL, FAILURE)
                 && !words.has(Set.of("only"))
                 && !(words.has(Set.of("this")) && words.has(VERSION));
@@ -134,14 +183,13 @@ public final class HopStatements {
     }
 
     /** What the sentence forbids is for older releases, and what it permits no longer depends on the release. */
-    private List<Statement> met(List<Statement> found, Sentence sentence, Words words) {
-        sinceFloor = 0;
+    private static List<Statement> met(List<Statement> found, Sentence sentence, Words words) {
         List<Statement> kept = new ArrayList<>();
         for (Statement statement : found) {
             List<Condition> others = statement.conditions().stream()
                     .filter(c -> !isFloor(c))
                     .toList();
-            boolean separate = (statement.certainty() == Certainty.SURE || MixedVersionWording.fails(words))
+            boolean separate = (statement.certainty() == Certainty.SURE || words.has(DENIAL, FAILURE))
                     && others.size() == statement.conditions().size()
                     && !aboutOlderSources(words);
             if (!statement.forbids()) {
@@ -164,7 +212,7 @@ public final class HopStatements {
 
     private static List<Statement> unmet(List<Statement> found, Sentence sentence, VersionFloor floor) {
         List<Statement> kept = new ArrayList<>(found);
-        kept.removeIf(s -> s.permits() || (s.forbids() && s.tentative()));
+        kept.removeIf(s -> s.permits() || (floor.binding() && s.forbids() && s.tentative()));
         kept.add(Statement.ban(FLOOR, sentence, floor.binding() ? Certainty.POSSIBLE : Certainty.DISMISSED));
         return kept;
     }

@@ -97,7 +97,7 @@ public final class SentenceReader {
     }
 
     /** Follows a new procedure. */
-    public StopProcedure procedure() {
+    StopProcedure procedure() {
         return new StopProcedure(names);
     }
 
@@ -105,7 +105,7 @@ public final class SentenceReader {
         return VersionMentions.in(words.tokens(), names);
     }
 
-    static List<Statement.NamedRelease> releases(Words words, Set<String> names) {
+    List<Statement.NamedRelease> releases(Words words) {
         return VersionMentions.in(words.tokens(), names).stream()
                 .map(m -> new Statement.NamedRelease(m.range(), m.from(), m.to(), m.topic()))
                 .toList();
@@ -130,12 +130,13 @@ public final class SentenceReader {
             return question(sentence, tokens);
         }
         List<Hit> hits = book.in(tokens);
-        boolean denial = before.isPresent() && BackReference.denies(tokens, Tokenizer.of(before.get()));
+        boolean denial = before.filter(previous -> BackReference.denies(sentence, words, previous))
+                .isPresent();
         if (hits.isEmpty() && !denial && PossibleBanDetector.in(words, List.of(), names).isEmpty()) {
             return List.of();
         }
         List<Clause> clauses = Clauses.of(tokens);
-        List<Statement.NamedRelease> releases = releases(words, names);
+        List<Statement.NamedRelease> releases = releases(words);
         List<Statement> found = new ArrayList<>();
         Set<StatementKind> said = EnumSet.noneOf(StatementKind.class);
         SectionKind place = section == SectionKind.OTHER && sentence.block().kind() == BlockKind.LIST_ITEM
@@ -149,7 +150,7 @@ public final class SentenceReader {
                 continue;
             }
             awaited |= asked(tokens, clauses, hit);
-            Optional<StatementKind> says = BANS.contains(hit.entry().says()) && BanSubject.misreads(words, hit)
+            Optional<StatementKind> says = BANS.contains(hit.entry().says()) && Misreading.of(words, hit)
                     ? Optional.empty() : says(hit, tokens, clauses);
             dismissed |= says.isEmpty() && BANS.contains(hit.entry().says());
             says.filter(said::add)

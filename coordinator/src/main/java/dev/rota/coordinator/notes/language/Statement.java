@@ -22,6 +22,9 @@ public record Statement(
         List<Condition> conditions,
         Certainty certainty,
         List<NamedRelease> releases) {
+    /** The rule of a ban that a recipe's own phrase found. The recipe's author knows best, so it is taken as it is. */
+    public static final String RECIPE_BAN = "recipe-ban";
+
     private static final int MAX_PAIRS = 8;
 
     /** Copies the lists. */

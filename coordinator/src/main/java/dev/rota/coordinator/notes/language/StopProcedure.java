@@ -9,19 +9,17 @@ import static dev.rota.coordinator.notes.phrase.WordClass.START;
 import static dev.rota.coordinator.notes.phrase.WordClass.STOP;
 import static dev.rota.coordinator.notes.phrase.WordClass.VERSION;
 
-import dev.rota.coordinator.notes.phrase.StatementKind;
 import dev.rota.coordinator.notes.phrase.WordClass;
 import dev.rota.coordinator.notes.phrase.Words;
-import dev.rota.coordinator.notes.text.Sentence;
-import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Supplier;
 
 /**
  * Follows the steps of one procedure, to find the shape of a full stop: the product is stopped and started again later,
  * and nothing says that this is done node by node.
  */
-public final class StopProcedure {
+final class StopProcedure {
     private static final Set<String> SWITCHING = Set.of("switch", "turn", "power", "bring", "take");
     private static final Set<String> REPEATING = Set.of("repeat", "repeated", "repeating");
     private static final Set<String> SINGLING = Set.of("each", "next", "one", "first", "single", "remaining", "other");
@@ -32,8 +30,8 @@ public final class StopProcedure {
     private static final int LEAD = 3;
 
     private final Set<String> names;
-    private Optional<Sentence> stop = Optional.empty();
-    private List<Statement.NamedRelease> releases = List.of();
+    private Optional<Statement> stop = Optional.empty();
+    private boolean stopped;
     private int count;
     private int singled = -LEAD - 1;
     private int last;
@@ -46,30 +44,34 @@ public final class StopProcedure {
     }
 
     /** Whether a heading is a step, so that the procedure goes on below it. */
-    public static boolean continuesAt(Words heading) {
+    static boolean continuesAt(Words heading) {
         String first = heading.word(0);
         boolean numbered = first.length() == 1 && Character.isDigit(first.charAt(0));
         return numbered || first.equals("step") || heading.is(0, START);
     }
 
-    /** Reads the next sentence. */
-    public void read(Sentence sentence, Words words) {
+    /**
+     * Reads the next sentence.
+     *
+     * @param ban what to report if the sentence is the stop of a full stop; empty if another rule has reported it
+     */
+    void read(Words words, Supplier<Optional<Statement>> ban) {
         count++;
         nodeByNode |= RollingUpgradeWording.isNamed(words.tokens()) && !words.has(DENIAL);
         for (int i = 0; i < words.size(); i++) {
             boolean denied = words.within(i - 3, i, DENIAL);
-            nodeByNode |= REPEATING.contains(words.word(i)) && stop.isPresent();
+            nodeByNode |= REPEATING.contains(words.word(i)) && stopped;
             // "On each node" between the stop and the start is the installation on a cluster that is down.
-            boolean down = stop.isPresent() && !started;
+            boolean down = stopped && !started;
             if (SINGLING.contains(words.word(i)) && words.within(i + 1, i + 3, NODE)) {
                 whole |= down && words.word(i).equals("each");
                 nodeByNode |= started && count - last <= 1;
                 singled = count;
             }
-            if (stop.isEmpty() && !denied && step(words, i, STOP, "off") && namesTheProduct(words, i)) {
-                stop = Optional.of(sentence);
+            if (!stopped && !denied && step(words, i, STOP, "off") && namesTheProduct(words, i)) {
+                stopped = true;
+                stop = ban.get();
                 nodeByNode |= count - singled <= LEAD || words.within(i + 1, i + 2 * REACH, SINGLING);
-                releases = SentenceReader.releases(words, names);
                 whole |= namesARelease(words, i);
                 whole |= words.within(i + 1, i + REACH, WHOLE) && !words.has(Set.of("on"));
             } else if (down && !denied && (step(words, i, START, "on") || words.is(i, RESTART))) {
@@ -104,16 +106,7 @@ public final class StopProcedure {
     }
 
     /** The ban that the steps amount to. If they may be meant for one node, it is left to the review list. */
-    public Optional<Statement> ban() {
-        return stop.filter(sentence -> started && !nodeByNode)
-                .map(sentence -> new Statement(
-                        StatementKind.DEMANDS_STOP,
-                        "stop-then-start",
-                        sentence,
-                        sentence.start(),
-                        sentence.end(),
-                        List.of(),
-                        whole ? Certainty.POSSIBLE : Certainty.DISMISSED,
-                        releases));
+    Optional<Statement> ban() {
+        return stop.filter(ban -> started && !nodeByNode).map(ban -> whole ? ban : ban.atMost(Certainty.DISMISSED));
     }
 }

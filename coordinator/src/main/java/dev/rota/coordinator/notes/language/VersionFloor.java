@@ -28,9 +28,10 @@ import java.util.Set;
  * "nodes must run at least 2.3.6 before the upgrade", "2.4 nodes can run alongside 2.3.x".
  *
  * @param oldest the release, or one for each series
+ * @param soft whether it is the floor of a rolling upgrade or a mixed cluster, and not of any upgrade
  * @param binding false if it is only recommended
  */
-public record VersionFloor(List<ReleaseRange> oldest, boolean binding) {
+record VersionFloor(List<ReleaseRange> oldest, boolean soft, boolean binding) {
     private static final Set<String> ABLE =
             Set.of("can", "may", "support", "supports", "supported", "possible", "compatible", "work", "works", "safe");
     private static final Set<String> PARTNER = Set.of("with", "alongside", "join");
@@ -42,7 +43,7 @@ public record VersionFloor(List<ReleaseRange> oldest, boolean binding) {
     private static final int REACH = 12;
 
     /** Copies the list. */
-    public VersionFloor {
+    VersionFloor {
         oldest = List.copyOf(oldest);
     }
 
@@ -73,7 +74,7 @@ public record VersionFloor(List<ReleaseRange> oldest, boolean binding) {
         boolean forHop = targets.isEmpty() || targets.stream().anyMatch(t -> hop.reaches(t) || t.contains(hop.to()));
         return floors.isEmpty() || !forHop
                 ? Optional.empty()
-                : Optional.of(new VersionFloor(floors, gradual || !words.has(ADVISING) || words.has(Set.of("must"))));
+                : Optional.of(new VersionFloor(floors, gradual || mixing, gradual || !words.has(ADVISING) || words.has(Set.of("must"))));
     }
 
     /** The next of several: "from 1.9.5+, 1.10.2+ or 1.11". */
@@ -141,7 +142,7 @@ public record VersionFloor(List<ReleaseRange> oldest, boolean binding) {
     }
 
     /** Whether a release is new enough. A floor in its own series takes precedence over the others. */
-    public boolean isMetBy(Version installed) {
+    boolean isMetBy(Version installed) {
         // The series in "2.3.6 or later 2.3.x nodes" is no second floor.
         List<ReleaseRange> own = oldest.stream()
                 .filter(floor -> floor.low().sameSeries(installed, 2) && floor.low().parts().size() > 2)

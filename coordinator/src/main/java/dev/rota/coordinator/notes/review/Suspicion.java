@@ -24,16 +24,16 @@ public record Suspicion(String topic, int score) {
     /**
      * Rates a sentence.
      *
-     * @param previous the sentence before it in the same block, or no words
+     * @param previous the sentence before it in its block, the introduction of its list or the header of its table
      */
     public static Suspicion of(Words words, Words previous, BlockKind block, SectionKind section) {
         Set<Signal> own = Signal.in(words);
-        String topic = own.stream().map(signal -> signal.topic).findFirst().orElse("");
-        if (topic.isEmpty()) {
-            return new Suspicion(topic, 0);
+        if (topic(own).isEmpty() && !own.contains(Signal.NEGATION)) {
+            return new Suspicion("", 0);
         }
         Set<Signal> both = EnumSet.copyOf(own);
         both.addAll(Signal.in(previous));
+        String topic = topic(topic(own).isEmpty() ? both : own);
         int score = Math.max(weight(own), weight(both) - DISTANCE);
         score += switch (block) {
             case ADMONITION -> 2;
@@ -43,6 +43,10 @@ public record Suspicion(String topic, int score) {
         score += section == SectionKind.ADVICE ? 1 : 0;
         boolean routine = section == SectionKind.CHANGELOG || words.within(0, 2, WordClass.NEWS);
         return new Suspicion(topic, routine ? score - ROUTINE : score);
+    }
+
+    private static String topic(Set<Signal> signals) {
+        return signals.stream().map(signal -> signal.topic).findFirst().orElse("");
     }
 
     private static int weight(Set<Signal> signals) {
@@ -57,6 +61,6 @@ public record Suspicion(String topic, int score) {
 
     /** Whether an operator should read the sentence. */
     public boolean notable() {
-        return score >= NOTABLE;
+        return score >= NOTABLE && !topic.isEmpty();
     }
 }
