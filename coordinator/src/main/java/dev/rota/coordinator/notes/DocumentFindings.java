@@ -238,7 +238,7 @@ final class DocumentFindings {
             boolean counts = isAbout(statement, relation) && statement.certainty() != Certainty.DISMISSED;
             boolean settled = counts && take(statement, relation, inherited);
             if (statement.forbids() && !settled && (counts || relation != Relation.PARTLY)) {
-                Certainty certainty = counts && statement.tentative() ? statement.certainty() : Certainty.DISMISSED;
+                Certainty certainty = counts ? statement.certainty() : Certainty.DISMISSED;
                 open = open.or(() -> Optional.of(certainty));
             }
             explained |= settled && (statement.forbids() || isPlainPermission(statement));
@@ -259,14 +259,13 @@ final class DocumentFindings {
     /** Under the heading of another release, only a ban that names a release on the way matters. */
     private void elsewhere(Block block) {
         for (Sentence sentence : Sentence.of(block)) {
-            Words words = Words.of(Tokenizer.of(sentence));
-            boolean named = words.tokens().stream()
+            boolean named = Tokenizer.of(sentence).stream()
                     .filter(token -> token.word().indexOf('.') > 0)
                     .anyMatch(token -> ReleaseRange.of(token.word()).filter(hop::reaches).isPresent());
             for (Statement statement : named ? reader.read(sentence) : List.<Statement>of()) {
                 if (statement.forbids() && statement.announces(hop)) {
                     Statement ban = statement.tentative() ? statement.atMost(Certainty.DISMISSED) : statement;
-                    Suspicion suspicion = Suspicion.of(words, Words.of(List.of()), block.kind(), section(block));
+                    Suspicion suspicion = Suspicion.of(Words.of(Tokenizer.of(sentence)), Words.of(List.of()), block.kind(), section(block));
                     weigh(sentence, List.of(ban), suspicion, Relation.HOP, List.of());
                 }
             }
@@ -286,6 +285,9 @@ final class DocumentFindings {
     }
 
     private boolean isAbout(Statement statement, Relation relation) {
+        if (relation == Relation.GENERAL && statement.forbids() && statement.arrived(hop)) {
+            return false;
+        }
         boolean about = statement.isAbout(hop) || (relation == Relation.HOP && statement.looksBack(hop));
         boolean named = statement.releases().stream().anyMatch(r -> hop.reaches(r.range()));
         boolean remark = REMARKS.contains(statement.says());

@@ -41,19 +41,20 @@ public final class NotesReader {
         VerdictBuilder verdicts = new VerdictBuilder(hop, assumptions, phrases.schemaChangesNeedPermission());
         List<Finding> findings = new ArrayList<>();
         ReviewList review = new ReviewList();
-        notes.unreadable().forEach(note -> review.skipped(note.path(), note.problem()));
+        notes.unreadable().forEach(note -> review.skipped(note.path(), 0, note.problem()));
+        notes.skipped(hop).forEach(file -> review.skipped(file.path(), file.line(), file.reason()));
         boolean covered = false;
         for (Document document : notes.documents()) {
             String path = document.source().path();
             DocumentFindings found = new DocumentFindings(document, hop, sentences, verdicts, review);
             findings.addAll(found.read());
             covered |= found.coversHop();
-            document.damage().ifPresent(damage -> review.skipped(path, damage));
+            document.damage().ifPresent(damage -> review.skipped(path, 0, damage));
             if (found.tooMany()) {
                 String why = "more than " + DocumentFindings.MAX_FINDINGS
                         + " findings, the rest was not read; check that this file is a release note";
                 problems.add(path + ": " + why);
-                review.skipped(path, why);
+                review.skipped(path, 0, why);
             }
         }
         if (!covered) {

@@ -2,6 +2,7 @@ package dev.rota.coordinator.notes;
 
 import dev.rota.coordinator.notes.review.Suspicion;
 import dev.rota.coordinator.notes.text.Block;
+import dev.rota.coordinator.notes.text.BlockKind;
 import dev.rota.coordinator.notes.text.Sentence;
 import dev.rota.coordinator.notes.text.SourceText;
 import java.util.ArrayList;
@@ -31,7 +32,7 @@ final class ReviewList {
         boolean whole = block.lastLine() - block.firstLine() < MAX_GAP;
         ReviewPassage passage = new ReviewPassage(
                 source.path(),
-                whole ? block.firstLine() : line(block, sentence.start()),
+                whole ? opening(source, block) : line(block, sentence.start()),
                 whole ? block.lastLine() : line(block, sentence.end() - 1),
                 Quotes.of(source.text(), sentence, sentence.start(), sentence.end()),
                 suspicion.topic(),
@@ -39,9 +40,9 @@ final class ReviewList {
         sentences.add(new Entry(passage, block.unit()));
     }
 
-    /** Adds a note that was not read, or not all of it. */
-    void skipped(String file, String why) {
-        unread.add(new ReviewPassage(file, 0, 0, why, ReviewPassage.SKIPPED_NOTE, UNREAD));
+    /** Adds a note that was not read, or not all of it; the line is that of an include, otherwise 0. */
+    void skipped(String file, int line, String why) {
+        unread.add(new ReviewPassage(file, line, line, why, ReviewPassage.SKIPPED_NOTE, UNREAD));
     }
 
     /** Says that no note is about the hop. */
@@ -66,6 +67,13 @@ final class ReviewList {
         }
         passages.sort(Comparator.comparingInt(ReviewPassage::suspicion).reversed());
         return passages;
+    }
+
+    /** The line that opens an admonition belongs to it. */
+    private static int opening(SourceText source, Block block) {
+        int first = block.firstLine();
+        boolean opened = block.kind() == BlockKind.ADMONITION && first > 1 && !source.line(first - 1).isBlank();
+        return opened ? first - 1 : first;
     }
 
     private static int line(Block block, int position) {

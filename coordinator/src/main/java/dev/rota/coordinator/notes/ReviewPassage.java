@@ -17,6 +17,11 @@ public record ReviewPassage(String file, int firstLine, int lastLine, String quo
     /** The topic of the entry which says that no note is about the hop. */
     public static final String MISSING_NOTES = "missing-notes";
 
+    /** Whether it stands for text that was not read, so that the quote is a reason and no excerpt. */
+    public boolean unread() {
+        return topic.equals(SKIPPED_NOTE) || topic.equals(MISSING_NOTES);
+    }
+
     /** The file and lines, as far as there are any. */
     public String place() {
         return firstLine == 0 ? file : file + ":" + firstLine + (lastLine > firstLine ? "-" + lastLine : "");

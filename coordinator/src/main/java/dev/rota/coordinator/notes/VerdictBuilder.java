@@ -59,7 +59,7 @@ final class VerdictBuilder {
         this.schemaNeedsPermission = schemaNeedsPermission;
     }
 
-    /** Weighs a statement. Returns false for a ban that was set aside or is not understood. */
+    /** Weighs a statement. Returns false for a ban that was set aside, is not understood or depends on something unknown. */
     boolean statement(Finding finding, Statement statement, List<Condition> conditions, Relation relation) {
         if (statement.forbids()) {
             return ban(finding, statement, conditions, relation);
@@ -136,7 +136,7 @@ final class VerdictBuilder {
             (relation == Relation.GENERAL ? generalBans : bans)
                     .add(new Reason("the note forbids a soft upgrade", true, Optional.of(finding)));
         }
-        return !statement.tentative();
+        return !statement.tentative() && (failing.isPresent() || unknown.isEmpty());
     }
 
     private void permission(Finding finding, Statement statement, List<Condition> conditions, Relation relation) {

@@ -81,7 +81,7 @@ final class NotesScore {
     }
 
     private static boolean covers(ReviewPassage passage, List<Lines> lines) {
-        return lines.stream().anyMatch(l -> l.meet(passage.firstLine(), passage.lastLine()));
+        return !passage.unread() && lines.stream().anyMatch(l -> l.meet(passage.firstLine(), passage.lastLine()));
     }
 
     private int mistake(boolean made, String kind, Answer answer) {

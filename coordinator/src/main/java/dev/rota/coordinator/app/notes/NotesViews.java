@@ -154,7 +154,7 @@ final class NotesViews {
     }
 
     private static String line(ReviewPassage passage) {
-        String text = passage.firstLine() == 0 ? passage.quote() : "\"" + passage.quote() + "\"";
+        String text = passage.unread() ? passage.quote() : "\"" + passage.quote() + "\"";
         return passage.topic() + "\n      " + (passage.place() + " " + text).strip();
     }
 

@@ -45,6 +45,7 @@ final class BanSubject {
     private static final Set<String> COPIES = Set.of("backup", "backups", "snapshot", "snapshots");
     private static final PhraseBook SINGLE = PhraseBook.of("standalone ..1 servers|install*|deploy*|setups", "single node|server install*|deploy*|setup*");
     private static final PhraseBook RECOVERY = PhraseBook.of("if the upgrade|migration fails ..12 restore|revert|downgrade|back");
+    private static final PhraseBook FOR_A_FEATURE = PhraseBook.of("for this|it to work", "to use this|the ..1 feature");
     private static final PhraseBook FUTURE = PhraseBook.of("in ..1 future|next ..1 version*|release* ..12 will|may");
     private static final PhraseBook WHILE_MIXED = PhraseBook.of(
             "do not run|start|use|add|remove|change|create ..2 while|during ..5 mixed");
@@ -95,7 +96,8 @@ final class BanSubject {
         boolean purpose = verb == 1 || word.endsWith("ing");
         boolean alone = words.match(SINGLE) && !words.has(CLUSTER) && !words.has(Set.of("or", "and", "even", "too"));
         boolean later = words.match(FUTURE) && !words.has(Set.of("this", "now"));
-        return (purpose && (back || optional) && !words.has(UPGRADE)) || alone || later || words.match(RECOVERY);
+        boolean chosen = (purpose && (back || optional)) || words.match(FOR_A_FEATURE);
+        return (chosen && !words.has(UPGRADE)) || alone || later || words.match(RECOVERY);
     }
 
     /** In a changelog, a failure is one that was repaired, unless it is said to lie ahead. */

@@ -36,7 +36,7 @@ final class FullStopWording {
     private static final PhraseBook OBLIGED = PhraseBook.of("must|need|needs|required|necessary|mandatory|should", "have|has to");
     private static final PhraseBook WHOLE = PhraseBook.of(
             "all|every|both ..3 " + NODE.pattern() + "|" + ROLE.pattern() + "|sites",
-            "the|your|entire|whole|existing ..1 cluster|clusters|ring|fleet|ensemble",
+            "a|the|your|entire|whole|existing ..1 cluster|clusters|ring|fleet|ensemble",
             "everything|everywhere|deployments");
     private static final PhraseBook AT_ONCE = PhraseBook.of(
             "at ..1 once", "same time|moment|instant", "in one step|go", "as a whole|unit", "together|simultaneous*|coordinated", "completely restarted");
@@ -52,6 +52,8 @@ final class FullStopWording {
             "migration|migrations|upgrade ..2 not ..3 while ..3 application|service|cluster ..2 serving|running|up|live",
             "not ..3 upgrad* ..2 cluster|system|service while ..2 serving|running|up|live|online",
             "no other ..2 process|instance|node|server ..6 during|while ..2 migrat*|upgrad*",
+            "not ..3 applied|installed|deployed|upgraded without stopping|restarting ..1 service|cluster|system|all",
+            "ensure|sure ..1 no ..2 nodes|servers|instances ..1 running",
             "upgrad* ..6 in|during|within a maintenance window",
             "upgrade|update type|mode|method|strategy offline|cold|disruptive");
 

@@ -56,7 +56,8 @@ final class Misreading {
     /** "Errors stop once all nodes are upgraded", "stop all processes on this server". */
     private static boolean stopsSomethingElse(Words words, Hit hit) {
         boolean intransitive = Set.of("after", "once", "when").contains(words.word(hit.from() + 1));
-        return intransitive || (!words.has(CLUSTER) && words.match(ON_ONE_NODE));
+        boolean inTurn = words.word(hit.from()).equals("each") && RollingUpgradeWording.isNamed(words.tokens());
+        return intransitive || inTurn || (!words.has(CLUSTER) && words.match(ON_ONE_NODE));
     }
 
     private static boolean aboutClients(Words words, Hit hit) {

@@ -168,6 +168,7 @@ final class MixedVersionWording {
             String word = words.word(i);
             boolean denied = words.within(i - 4, i, DENIAL)
                     || words.within(i - 3, i + 5, Set.of("broken", "breaks", "break"))
+                    || words.within(i - UNIFORM, i, Set.of("unable"))
                     || (word.equals("compatibility") && words.within(i, i + UNIFORM, DENIAL));
             boolean dropped = words.within(i, i + UNIFORM, Set.of("dropped", "removed")) && words.has(CLUSTER);
             if (word.startsWith("incompatib") ? !denied : word.startsWith("compatib") && (denied || dropped)) {
@@ -177,7 +178,7 @@ final class MixedVersionWording {
                 boolean between = words.has(CLUSTER) || words.has(Set.of("gossip", "replication", "raft")) || words.has(Set.of("between", "internode", "inter"));
                 return otherRelease
                         ? words.has(FORMAT, NODE, ROLE, CLUSTER) || (release && words.word(i + 1).equals("with"))
-                        : between && words.has(FORMAT, NODE, ROLE);
+                        : between && (words.has(FORMAT, NODE, ROLE) || words.within(i - 1, i, Set.of("backward", "backwards")));
             }
         }
         return false;
@@ -225,7 +226,9 @@ final class MixedVersionWording {
             boolean several = words.is(i, MIXED) || PAIRS.contains(words.word(i));
             boolean mixed = words.word(i).startsWith("mix") || words.word(i).equals("heterogeneous");
             boolean versions = words.is(i + 1, VERSION) || (words.is(i, MIXED) && words.is(i + 2, VERSION));
+            boolean oldAndNew = words.is(i, OLD) && words.word(i + 1).equals("and") && words.within(i + 2, i + 4, NEW);
             if ((several && versions && ours(words, i))
+                    || (oldAndNew && words.within(i + 3, i + 5, VERSION) && ours(words, i + 2))
                     || (mixed && words.within(i + 1, i + 4, CLUSTER))
                     || (words.is(i, VERSION) && words.is(i + 1, MIXED))) {
                 return true;
@@ -245,7 +248,8 @@ final class MixedVersionWording {
                     && word.indexOf('.') > 0
                     && ReleaseRange.of(word).isPresent();
             // "A new node" is as often one that was just added.
-            boolean age = words.is(i, OLD) || (words.is(i, NEW) && (!word.equals("new") || words.is(i + 1, VERSION)));
+            boolean history = Set.of("in", "unlike").contains(words.word(i - 1)) && i == 1;
+            boolean age = (words.is(i, OLD) && !history) || (words.is(i, NEW) && (!word.equals("new") || words.is(i + 1, VERSION)));
             int reach = word.endsWith("ed") ? 2 : 4;
             boolean noun = words.within(i + 1, i + reach, NODE, ROLE, CLUSTER, VERSION)
                     || words.within(i + 1, i + 3, STAND_INS)

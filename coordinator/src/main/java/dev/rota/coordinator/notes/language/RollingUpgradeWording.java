@@ -12,6 +12,7 @@ import dev.rota.coordinator.notes.phrase.Words;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.IntStream;
 
 /** Detects wording about rolling upgrades and doubts about them. */
 public final class RollingUpgradeWording {
@@ -28,6 +29,8 @@ public final class RollingUpgradeWording {
             "individual",
             "uninterrupted");
     private static final List<String> UPGRADES = List.of("upgrad", "updat", "restart", "deploy", "procedure");
+    private static final Set<String> PREDICATES = Set.of("rolling", "online", "live");
+    private static final Set<String> LINKS = Set.of("be", "is", "not", "done", "performed", "applied");
     private static final Set<String> MANNERS = Set.of("fashion", "manner", "way", "basis");
     private static final Set<String> DENIALS = Set.of(
             "not", "never", "no", "nor", "unsupported", "only", "impossible", "unable", "forbidden", "prohibited");
@@ -161,6 +164,11 @@ public final class RollingUpgradeWording {
         String next = word(tokens, at + 1);
         String third = word(tokens, at + 2);
         if (KINDS.contains(word)) {
+            // "The upgrade is not rolling", "it cannot be performed online".
+            boolean predicate = PREDICATES.contains(word) && LINKS.contains(word(tokens, at - 1)) && !next.equals("back");
+            if (predicate && Set.of("upgrade", "upgrades").stream().anyMatch(noun -> IntStream.range(at - 6, at).anyMatch(i -> word(tokens, i).equals(noun)))) {
+                return true;
+            }
             boolean rolling = word.equals("rolling") && !next.equals("back");
             return UPGRADES.stream().anyMatch(next::startsWith)
                     || (rolling && (MANNERS.contains(next) || UPGRADES.stream().anyMatch(third::startsWith)));

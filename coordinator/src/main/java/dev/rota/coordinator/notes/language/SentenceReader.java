@@ -278,7 +278,7 @@ public final class SentenceReader {
     private static boolean repair(List<Token> tokens) {
         boolean first =
                 tokens.get(0).word().startsWith("fix") || tokens.get(0).word().startsWith("resolve");
-        boolean fixed = within(tokens, 0, 8, Set.of("fixed", "resolved", "corrected"))
+        boolean fixed = within(tokens, 0, 8, Set.of("fixed", "fixes", "resolved", "corrected"))
                 && within(tokens, 0, 8, Set.of("issue", "issues", "bug", "bugs", "problem", "error"));
         return first || fixed;
     }

@@ -3,6 +3,8 @@ package dev.rota.coordinator.notes.language;
 import dev.rota.coordinator.notes.phrase.StatementKind;
 import dev.rota.coordinator.notes.text.Sentence;
 import java.util.List;
+import java.util.Locale;
+import java.util.stream.Stream;
 
 /**
  * A classified statement in a sentence, with its conditions and versions.
@@ -81,7 +83,22 @@ public record Statement(
         if (releases.stream().anyMatch(r -> r.range().openBelow())) {
             return releases.stream().anyMatch(r -> (r.from() || r.range().openBelow()) && hop.leaves(r.range()));
         }
-        return releases.stream().anyMatch(r -> names(hop, r));
+        return !staysInside(hop) && releases.stream().anyMatch(r -> names(hop, r));
+    }
+
+    /** The sentence sets one series against another, and the hop stays inside one of them. */
+    private boolean staysInside(VersionHop hop) {
+        return releases.stream().anyMatch(r -> r.range().contains(hop.from()) && r.range().contains(hop.to()) && !r.range().openAbove())
+                && releases.stream().anyMatch(r -> !names(hop, r))
+                && releases.stream().noneMatch(r -> hop.reaches(r.range()))
+                && Stream.of("this release", "this version").noneMatch(sentence.text().toLowerCase(Locale.ROOT)::contains);
+    }
+
+    /** Whether it is only about getting to a series that is installed already. */
+    public boolean arrived(VersionHop hop) {
+        return !releases.isEmpty()
+                && releases.stream()
+                        .allMatch(r -> r.to() && r.range().single() && r.range().contains(hop.from()));
     }
 
     /** Whether it names the hop's target as such, so that it counts under the heading of any release. */

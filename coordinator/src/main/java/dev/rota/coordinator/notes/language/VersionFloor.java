@@ -52,7 +52,7 @@ record VersionFloor(List<ReleaseRange> oldest, boolean soft, boolean binding) {
         boolean gradual = RollingUpgradeWording.isNamed(words.tokens()) || words.match(NO_DOWNTIME);
         boolean mixing = MixedVersionWording.together(words)
                 || (words.has(NODE, ROLE, CLUSTER) && words.has(COMPATIBILITY, MIXED, EXCHANGE));
-        if (!(gradual || mixing || words.has(UPGRADE) || words.has(Set.of("update"))) || BanSubject.isElsewhere(words)) {
+        if (!(gradual || mixing || words.has(UPGRADE, OUTAGE) || words.has(Set.of("update"))) || BanSubject.isElsewhere(words)) {
             return Optional.empty();
         }
         List<ReleaseRange> floors = new ArrayList<>();
@@ -104,7 +104,10 @@ record VersionFloor(List<ReleaseRange> oldest, boolean soft, boolean binding) {
                 || words.within(at - REACH, at, DEMANDING)
                 || words.within(at - REACH, at, ADVISING)
                 || words.within(at + 1, at + 5, Set.of("required", "needed", "minimum", "oldest"));
-        boolean first = words.within(at - 4, at + 4, Set.of("first")) && !mention.from();
+        // "First upgrade to 2.3.5", "upgrade to 2.3.5 before moving on".
+        boolean first = !mention.from()
+                && (words.within(at - 4, at + 4, Set.of("first"))
+                        || (mention.to() && words.within(at + 1, at + 4, Set.of("before")) && words.within(at + 2, at + 8, Set.of("to", "upgrading"))));
         if (!(demanded || first) || objects(words, at) || mention.topic()) {
             return false;
         }
@@ -116,6 +119,7 @@ record VersionFloor(List<ReleaseRange> oldest, boolean soft, boolean binding) {
         return mention.range().openAbove()
                 || words.within(at - REACH, at + 5, Set.of("minimum", "oldest"))
                 || (mention.from() && words.has(Set.of("only")))
+                || (first && words.word(at - 2).equals("first"))
                 || (running && (beforehand || gradual));
     }
 
@@ -133,7 +137,7 @@ record VersionFloor(List<ReleaseRange> oldest, boolean soft, boolean binding) {
             to++;
         }
         for (int i = from; i < to; i++) {
-            boolean relief = words.within(i - 2, i + 2, OUTAGE) && words.within(i - 2, i + 1, Set.of("no", "zero", "without"));
+            boolean relief = words.within(i - 2, i + 2, OUTAGE) && words.within(i - 2, i + 1, Set.of("no", "zero", "without", "avoid"));
             if (words.is(i, DENIAL, FAILURE, STOP, OUTAGE) && !relief && !words.word(i - 1).equals("without")) {
                 return true;
             }

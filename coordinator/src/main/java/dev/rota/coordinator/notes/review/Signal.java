@@ -54,6 +54,7 @@ enum Signal {
 
     private static final Set<String> AT = Set.of("once", "same");
     private static final Set<String> OBLIGING = Set.of("before", "first", "please");
+    private static final Set<String> RUNNING = Set.of("running", "up", "serving");
     private static final Set<String> GONE = Set.of("unavailable", "unreachable", "maintenance", "off");
 
     final int weight;
@@ -81,10 +82,11 @@ enum Signal {
             case MIXED_VERSIONS ->
                 words.followed(MIXED, 2, VERSION, CLUSTER)
                         || words.followed(OLD, 3, NODE, ROLE)
+                        || (words.has(VERSION) && words.followed(OLD, 3, NEW))
                         || (words.has(NODE, ROLE, CLUSTER)
                                 && (releases(words) > 1 || words.followed(OLD, 1, VERSION) || sameVersion(words)));
             case STOPPING ->
-                words.has(STOP) || words.has(GONE) || (words.has(RESTART) && words.has(ALL, CLUSTER));
+                words.has(STOP) || words.has(GONE) || (words.has(NODE) && words.has(RUNNING) && words.has(DENIAL)) || (words.has(RESTART) && words.has(ALL, CLUSTER));
             case CHANGED_FORMAT ->
                 words.has(FORMAT) && words.has(CHANGE, COMPATIBILITY, UPDATE, UPGRADE, VERSION, OLD, CLUSTER);
             case COMPATIBLE -> words.has(COMPATIBILITY);

@@ -14,7 +14,7 @@ import java.util.Set;
  * @param topic upgrading, compatibility, data-format or stopping; empty if the sentence concerns none of them
  */
 public record Suspicion(String topic, int score) {
-    private static final int NOTABLE = 5;
+    private static final int NOTABLE = 4;
 
     /** A signal counts for less if it is in the previous sentence. */
     private static final int DISTANCE = 2;
@@ -38,6 +38,7 @@ public record Suspicion(String topic, int score) {
         score += switch (block) {
             case ADMONITION -> 2;
             case PARAGRAPH -> 1;
+            case HEADING -> -1;
             default -> 0;
         };
         score += section == SectionKind.ADVICE ? 1 : 0;
