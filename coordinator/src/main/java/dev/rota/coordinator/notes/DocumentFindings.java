@@ -160,7 +160,9 @@ final class DocumentFindings {
                 document.source().text());
         for (Sentence sentence : Sentence.of(prose)) {
             for (Statement statement : reader.read(sentence)) {
-                if (statement.forbids() && statement.certainty() != Certainty.DISMISSED && isAbout(statement, relation)) {
+                if (statement.forbids()
+                        && statement.certainty() != Certainty.DISMISSED
+                        && isAbout(statement, relation)) {
                     take(statement.atMost(Certainty.POSSIBLE), relation, List.of());
                 }
             }
@@ -231,7 +233,11 @@ final class DocumentFindings {
      * @return why it was listed
      */
     private Optional<Suspicion> weigh(
-            Sentence sentence, List<Statement> said, Suspicion suspicion, Relation relation, List<Condition> inherited) {
+            Sentence sentence,
+            List<Statement> said,
+            Suspicion suspicion,
+            Relation relation,
+            List<Condition> inherited) {
         boolean explained = false;
         Optional<Certainty> open = Optional.empty();
         for (Statement statement : said) {
@@ -244,7 +250,8 @@ final class DocumentFindings {
             explained |= settled && (statement.forbids() || isPlainPermission(statement));
         }
         boolean notable = suspicion.notable() && !explained && relation != Relation.PARTLY;
-        Optional<Suspicion> listed = open.map(suspicion::raised).or(() -> notable ? Optional.of(suspicion) : Optional.empty());
+        Optional<Suspicion> listed =
+                open.map(suspicion::raised).or(() -> notable ? Optional.of(suspicion) : Optional.empty());
         listed.ifPresent(why -> review.add(document.source(), sentence, why));
         return listed;
     }
@@ -261,11 +268,13 @@ final class DocumentFindings {
         for (Sentence sentence : Sentence.of(block)) {
             boolean named = Tokenizer.of(sentence).stream()
                     .filter(token -> token.word().indexOf('.') > 0)
-                    .anyMatch(token -> ReleaseRange.of(token.word()).filter(hop::reaches).isPresent());
+                    .anyMatch(token ->
+                            ReleaseRange.of(token.word()).filter(hop::reaches).isPresent());
             for (Statement statement : named ? reader.read(sentence) : List.<Statement>of()) {
                 if (statement.forbids() && statement.announces(hop)) {
                     Statement ban = statement.tentative() ? statement.atMost(Certainty.DISMISSED) : statement;
-                    Suspicion suspicion = Suspicion.of(Words.of(Tokenizer.of(sentence)), Words.of(List.of()), block.kind(), section(block));
+                    Suspicion suspicion = Suspicion.of(
+                            Words.of(Tokenizer.of(sentence)), Words.of(List.of()), block.kind(), section(block));
                     weigh(sentence, List.of(ban), suspicion, Relation.HOP, List.of());
                 }
             }

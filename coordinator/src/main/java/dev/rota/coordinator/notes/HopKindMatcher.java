@@ -9,7 +9,8 @@ import java.util.Set;
 
 /** Recognizes statements that are limited to patch releases, to major releases, or to hops that skip a release. */
 final class HopKindMatcher {
-    private static final Set<String> PATCH = Set.of("dot", "patch", "point", "maintenance", "bugfix", "fix", "security");
+    private static final Set<String> PATCH =
+            Set.of("dot", "patch", "point", "maintenance", "bugfix", "fix", "security");
     private static final Set<String> EXCLUDING = Set.of("only", "except", "unlike", "other", "non", "unless", "beyond");
     private static final Set<String> SKIPPING = Set.of("skip", "skips", "skipping", "skipped", "jump", "jumping");
 

@@ -72,7 +72,9 @@ final class ReviewList {
     /** The line that opens an admonition belongs to it. */
     private static int opening(SourceText source, Block block) {
         int first = block.firstLine();
-        boolean opened = block.kind() == BlockKind.ADMONITION && first > 1 && !source.line(first - 1).isBlank();
+        boolean opened = block.kind() == BlockKind.ADMONITION
+                && first > 1
+                && !source.line(first - 1).isBlank();
         return opened ? first - 1 : first;
     }
 

@@ -118,7 +118,8 @@ final class VerdictBuilder {
                     Optional.of(finding)));
         } else if (statement.certainty() == Certainty.CAVEAT) {
             (relation == Relation.GENERAL ? generalCaveats : caveats)
-                    .add(new Reason("the note says that a soft upgrade may not be possible", true, Optional.of(finding)));
+                    .add(new Reason(
+                            "the note says that a soft upgrade may not be possible", true, Optional.of(finding)));
         } else if (statement.rule().equals(HopStatements.FLOOR)) {
             unclear.add(new Reason(
                     "the note expects the upgrade to start from a release newer than " + hop.from(),
@@ -163,7 +164,9 @@ final class VerdictBuilder {
         boolean provided = conditions.stream()
                 .anyMatch(c -> assumptions.of(c) == Truth.UNKNOWN
                         && c.words().stream().limit(1).anyMatch(Set.of("if", "provided", "assuming")::contains));
-        if (provided && statement.rule().equals("rolling-possible") && words.has(Set.of("can", "possible", "supported"))) {
+        if (provided
+                && statement.rule().equals("rolling-possible")
+                && words.has(Set.of("can", "possible", "supported"))) {
             (relation == Relation.GENERAL ? generalCaveats : caveats)
                     .add(new Reason(
                             "the note allows a soft upgrade under a condition: "

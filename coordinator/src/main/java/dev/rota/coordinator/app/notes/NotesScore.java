@@ -96,8 +96,8 @@ final class NotesScore {
         for (String part : evidence.split(",", -1)) {
             String[] ends = part.split("-", 2);
             try {
-                lines.add(new Lines(
-                        Integer.parseInt(ends[0].strip()), Integer.parseInt(ends[ends.length - 1].strip())));
+                lines.add(
+                        new Lines(Integer.parseInt(ends[0].strip()), Integer.parseInt(ends[ends.length - 1].strip())));
             } catch (NumberFormatException e) {
                 throw new IllegalArgumentException(
                         name(row) + ": evidence_lines must look like 8,370-371, found '" + evidence + "'", e);

@@ -33,7 +33,8 @@ final class BackReference {
             "done",
             "impossible",
             "unsupported");
-    private static final PhraseBook DENYING_INTRO = PhraseBook.of("not|no ..1 supported|possible|support", "unsupported");
+    private static final PhraseBook DENYING_INTRO =
+            PhraseBook.of("not|no ..1 supported|possible|support", "unsupported");
     private static final int LEAD = 5;
     private static final int REACH = 4;
 
@@ -43,7 +44,10 @@ final class BackReference {
     static boolean denies(Sentence sentence, Words words, Sentence previous) {
         Words before = Words.of(Tokenizer.of(previous));
         boolean introduced = !sentence.block().equals(previous.block());
-        if (introduced && (sentence.block().kind() == BlockKind.TABLE_ROW ? deniesInTable(words, before) : answers(words, before))) {
+        if (introduced
+                && (sentence.block().kind() == BlockKind.TABLE_ROW
+                        ? deniesInTable(words, before)
+                        : answers(words, before))) {
             return true;
         }
         List<Token> tokens = words.tokens();

@@ -43,12 +43,14 @@ final class BanSubject {
     private static final PhraseBook OLD_BUG = PhraseBook.of("had|was a|an ..1 bug|issue|problem");
     private static final List<String> OPTIONAL = List.of("enabl", "disabl", "activat", "rotat");
     private static final Set<String> COPIES = Set.of("backup", "backups", "snapshot", "snapshots");
-    private static final PhraseBook SINGLE = PhraseBook.of("standalone ..1 servers|install*|deploy*|setups", "single node|server install*|deploy*|setup*");
-    private static final PhraseBook RECOVERY = PhraseBook.of("if the upgrade|migration fails ..12 restore|revert|downgrade|back");
+    private static final PhraseBook SINGLE = PhraseBook.of(
+            "standalone ..1 servers|install*|deploy*|setups", "single node|server install*|deploy*|setup*");
+    private static final PhraseBook RECOVERY =
+            PhraseBook.of("if the upgrade|migration fails ..12 restore|revert|downgrade|back");
     private static final PhraseBook FOR_A_FEATURE = PhraseBook.of("for this|it to work", "to use this|the ..1 feature");
     private static final PhraseBook FUTURE = PhraseBook.of("in ..1 future|next ..1 version*|release* ..12 will|may");
-    private static final PhraseBook WHILE_MIXED = PhraseBook.of(
-            "do not run|start|use|add|remove|change|create ..2 while|during ..5 mixed");
+    private static final PhraseBook WHILE_MIXED =
+            PhraseBook.of("do not run|start|use|add|remove|change|create ..2 while|during ..5 mixed");
     private static final int SUBJECT = 6;
 
     private BanSubject() {}
@@ -83,7 +85,9 @@ final class BanSubject {
                 || (section == SectionKind.CHANGELOG && describesABug(words))) {
             return Certainty.DISMISSED;
         }
-        return words.has(TRANSIENT) || words.match(OLD_BUG) || withheldWhileMixed(words) ? Certainty.CAVEAT : Certainty.POSSIBLE;
+        return words.has(TRANSIENT) || words.match(OLD_BUG) || withheldWhileMixed(words)
+                ? Certainty.CAVEAT
+                : Certainty.POSSIBLE;
     }
 
     /** What needs the stop is a downgrade, an optional change, a single server or a later release. */
@@ -184,7 +188,8 @@ final class BanSubject {
             if (words.is(i, FORMAT) && !words.word(i + 1).equals("of")) {
                 return false;
             }
-            if ((words.is(i, OUTSIDER, SETTING) || (i == 0 && COPIES.contains(words.word(i)))) && !words.is(i + 1, NODE, ROLE)) {
+            if ((words.is(i, OUTSIDER, SETTING) || (i == 0 && COPIES.contains(words.word(i))))
+                    && !words.is(i + 1, NODE, ROLE)) {
                 boolean nodes = words.has(CLUSTER) || words.has(Set.of("node", "nodes"));
                 return !words.has(OUTAGE) && !(nodes && MixedVersionWording.isMeant(words));
             }

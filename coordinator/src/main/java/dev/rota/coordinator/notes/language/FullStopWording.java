@@ -33,18 +33,25 @@ final class FullStopWording {
             "expected");
     private static final Set<String> SPARING = Set.of(
             "no", "not", "without", "never", "zero", "avoid", "minimize", "minimise", "minimal", "reduce", "reduces");
-    private static final PhraseBook OBLIGED = PhraseBook.of("must|need|needs|required|necessary|mandatory|should", "have|has to");
+    private static final PhraseBook OBLIGED =
+            PhraseBook.of("must|need|needs|required|necessary|mandatory|should", "have|has to");
     private static final PhraseBook WHOLE = PhraseBook.of(
             "all|every|both ..3 " + NODE.pattern() + "|" + ROLE.pattern() + "|sites",
             "a|the|your|entire|whole|existing ..1 cluster|clusters|ring|fleet|ensemble",
             "everything|everywhere|deployments");
     private static final PhraseBook AT_ONCE = PhraseBook.of(
-            "at ..1 once", "same time|moment|instant", "in one step|go", "as a whole|unit", "together|simultaneous*|coordinated", "completely restarted");
+            "at ..1 once",
+            "same time|moment|instant",
+            "in one step|go",
+            "as a whole|unit",
+            "together|simultaneous*|coordinated",
+            "completely restarted");
     private static final PhraseBook TAKEN_DOWN = PhraseBook.of(
             "be|is|are ..2 stopped|shut|offline|down|halted",
             "stop|shut|shutdown|take|bring ..2 everything|all|every|whole|entire",
             "out of service");
-    private static final PhraseBook PARTIAL = PhraseBook.of("one at|by|node|server", "except|rolling|individually|turn");
+    private static final PhraseBook PARTIAL =
+            PhraseBook.of("one at|by|node|server", "except|rolling|individually|turn");
     private static final String GONE = "fail|fails|errors|unavailable|down|offline|unreachable|outage|rejected|blocked";
     private static final PhraseBook DOWN_MEANWHILE = PhraseBook.of(
             GONE + " ..4 until ..2 all|every|last ..8 upgraded|updated|rolled",

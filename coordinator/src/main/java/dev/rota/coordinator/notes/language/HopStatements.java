@@ -136,7 +136,8 @@ public final class HopStatements {
         if (older || (section == SectionKind.WAY_BACK && !words.has(UPGRADE))) {
             return statement.atMost(Certainty.DISMISSED);
         }
-        boolean offered = otherProcedure || choice.equals(Optional.of(statement.sentence().block()));
+        boolean offered =
+                otherProcedure || choice.equals(Optional.of(statement.sentence().block()));
         return offered && isStep(statement, words) ? statement.atMost(Certainty.CAVEAT) : statement;
     }
 
@@ -166,7 +167,9 @@ public final class HopStatements {
     private boolean barsThePath(Words words, List<Mention> mentions) {
         List<Mention> targets = mentions.stream().filter(Mention::to).toList();
         return mentions.stream().anyMatch(m -> m.from() && hop.leaves(m.range()))
-                && (targets.isEmpty() || words.has(Set.of("this")) || targets.stream().anyMatch(m -> hop.reaches(m.range())))
+                && (targets.isEmpty()
+                        || words.has(Set.of("this"))
+                        || targets.stream().anyMatch(m -> hop.reaches(m.range())))
                 && words.match(NO_PATH);
     }
 
@@ -179,16 +182,16 @@ public final class HopStatements {
     /** "Otherwise", "from any earlier version". */
     private static boolean aboutOlderSources(Words words) {
         boolean older = words.followed(OLD, 2, VERSION) || words.followed(VERSION, 1, OLD);
-        return words.has(BELOW_THE_FLOOR) || (older && (words.has(Set.of("from", "for", "on")) || words.within(0, 2, OLD)));
+        return words.has(BELOW_THE_FLOOR)
+                || (older && (words.has(Set.of("from", "for", "on")) || words.within(0, 2, OLD)));
     }
 
     /** What the sentence forbids is for older releases, and what it permits no longer depends on the release. */
     private static List<Statement> met(List<Statement> found, Sentence sentence, Words words) {
         List<Statement> kept = new ArrayList<>();
         for (Statement statement : found) {
-            List<Condition> others = statement.conditions().stream()
-                    .filter(c -> !isFloor(c))
-                    .toList();
+            List<Condition> others =
+                    statement.conditions().stream().filter(c -> !isFloor(c)).toList();
             boolean separate = (statement.certainty() == Certainty.SURE || words.has(DENIAL, FAILURE))
                     && others.size() == statement.conditions().size()
                     && !aboutOlderSources(words);
@@ -206,7 +209,8 @@ public final class HopStatements {
     private static boolean isFloor(Condition condition) {
         List<String> words = condition.words();
         int and = words.indexOf("and");
-        return words.stream().anyMatch(w -> w.indexOf('.') > 0 && ReleaseRange.of(w).isPresent())
+        return words.stream()
+                        .anyMatch(w -> w.indexOf('.') > 0 && ReleaseRange.of(w).isPresent())
                 && (and < 0 || and == words.size() - 2);
     }
 

@@ -39,7 +39,17 @@ final class MixedVersionWording {
     private static final Set<String> OFFICES = Set.of("leader", "primary", "master", "standby", "coordinator");
 
     private static final Set<String> RUNNING = Set.of(
-            "run", "running", "runs", "active", "operate", "operating", "work", "works", "function", "start", "started");
+            "run",
+            "running",
+            "runs",
+            "active",
+            "operate",
+            "operating",
+            "work",
+            "works",
+            "function",
+            "start",
+            "started");
 
     /** Denied, these say that a mixture is not allowed. */
     private static final Set<String> TOLERATING = Set.of(
@@ -91,10 +101,12 @@ final class MixedVersionWording {
                 .count();
         boolean group = words.has(NODE, ROLE, CLUSTER) || sameNoun(words, mentions);
         boolean pair = pair(words);
-        boolean aged = aged(words) || mentions.stream().anyMatch(mention -> mention.range().openBelow());
+        boolean aged = aged(words)
+                || mentions.stream().anyMatch(mention -> mention.range().openBelow());
         boolean meeting = together(words) || words.has(RUNNING);
         boolean shared = aged && words.match(NEW_SCHEMA);
-        boolean mixed = (group && (aged || sides > 1)) || shared || pair || ((sides > 1 || (aged && sides > 0)) && meeting);
+        boolean mixed =
+                (group && (aged || sides > 1)) || shared || pair || ((sides > 1 || (aged && sides > 0)) && meeting);
         boolean exchanged = (sides > 1 || aged || (sides > 0 && group)) && deniedBefore(words, EXCHANGE);
         if ((mixed && clash(words))
                 || (exchanged && (sides > 1 || group || words.has(FORMAT)))
@@ -175,10 +187,15 @@ final class MixedVersionWording {
                 int at = i;
                 boolean release = words.within(i - 3, i, VERSION)
                         || mentions.stream().anyMatch(m -> m.token() < at && m.token() >= at - 4);
-                boolean between = words.has(CLUSTER) || words.has(Set.of("gossip", "replication", "raft")) || words.has(Set.of("between", "internode", "inter"));
+                boolean between = words.has(CLUSTER)
+                        || words.has(Set.of("gossip", "replication", "raft"))
+                        || words.has(Set.of("between", "internode", "inter"));
                 return otherRelease
-                        ? words.has(FORMAT, NODE, ROLE, CLUSTER) || (release && words.word(i + 1).equals("with"))
-                        : between && (words.has(FORMAT, NODE, ROLE) || words.within(i - 1, i, Set.of("backward", "backwards")));
+                        ? words.has(FORMAT, NODE, ROLE, CLUSTER)
+                                || (release && words.word(i + 1).equals("with"))
+                        : between
+                                && (words.has(FORMAT, NODE, ROLE)
+                                        || words.within(i - 1, i, Set.of("backward", "backwards")));
             }
         }
         return false;
@@ -249,7 +266,8 @@ final class MixedVersionWording {
                     && ReleaseRange.of(word).isPresent();
             // "A new node" is as often one that was just added.
             boolean history = Set.of("in", "unlike").contains(words.word(i - 1)) && i == 1;
-            boolean age = (words.is(i, OLD) && !history) || (words.is(i, NEW) && (!word.equals("new") || words.is(i + 1, VERSION)));
+            boolean age = (words.is(i, OLD) && !history)
+                    || (words.is(i, NEW) && (!word.equals("new") || words.is(i + 1, VERSION)));
             int reach = word.endsWith("ed") ? 2 : 4;
             boolean noun = words.within(i + 1, i + reach, NODE, ROLE, CLUSTER, VERSION)
                     || words.within(i + 1, i + 3, STAND_INS)

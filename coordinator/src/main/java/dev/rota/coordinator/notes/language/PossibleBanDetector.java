@@ -24,7 +24,8 @@ final class PossibleBanDetector {
 
     /** How suspicious the words outside of conditions are; empty if not at all. */
     static Optional<Certainty> in(Words all, List<Clause> conditions, Set<String> names) {
-        List<Clause> real = conditions.stream().filter(c -> !supposed(all.tokens(), c)).toList();
+        List<Clause> real =
+                conditions.stream().filter(c -> !supposed(all.tokens(), c)).toList();
         List<Token> tokens = new ArrayList<>();
         for (int i = 0; i < all.size(); i++) {
             int at = i;

@@ -10,7 +10,8 @@ import java.util.Set;
 
 /** Detects an upgrade that replaces the cluster instead of its nodes. */
 final class RebuildWording {
-    private static final String FRESH = "new|fresh|freshly|empty|clean|separate|second ..3 cluster|installation|deployment";
+    private static final String FRESH =
+            "new|fresh|freshly|empty|clean|separate|second ..3 cluster|installation|deployment";
     private static final PhraseBook NEW_CLUSTER = PhraseBook.of(FRESH);
     private static final PhraseBook COPYING = PhraseBook.of(
             "export*|dump*|backup|back|snapshot ..25 import*|reimport*|load*|reload*|restor*",

@@ -78,7 +78,8 @@ public final class RollingUpgradeWording {
         if (!isNamed(all) || relieved(all)) {
             return Optional.empty();
         }
-        if ((isTroubled(outside) && Words.of(all).has(UPGRADE, UPDATE, RESTART)) || all.stream().anyMatch(t -> t.is("whether"))) {
+        if ((isTroubled(outside) && Words.of(all).has(UPGRADE, UPDATE, RESTART))
+                || all.stream().anyMatch(t -> t.is("whether"))) {
             return Optional.of(Certainty.POSSIBLE);
         }
         // "Only one at a time" and "not more than one at a time" describe a rolling upgrade.
@@ -165,8 +166,12 @@ public final class RollingUpgradeWording {
         String third = word(tokens, at + 2);
         if (KINDS.contains(word)) {
             // "The upgrade is not rolling", "it cannot be performed online".
-            boolean predicate = PREDICATES.contains(word) && LINKS.contains(word(tokens, at - 1)) && !next.equals("back");
-            if (predicate && Set.of("upgrade", "upgrades").stream().anyMatch(noun -> IntStream.range(at - 6, at).anyMatch(i -> word(tokens, i).equals(noun)))) {
+            boolean predicate =
+                    PREDICATES.contains(word) && LINKS.contains(word(tokens, at - 1)) && !next.equals("back");
+            if (predicate
+                    && Set.of("upgrade", "upgrades").stream()
+                            .anyMatch(noun -> IntStream.range(at - 6, at)
+                                    .anyMatch(i -> word(tokens, i).equals(noun)))) {
                 return true;
             }
             boolean rolling = word.equals("rolling") && !next.equals("back");
@@ -182,7 +187,8 @@ public final class RollingUpgradeWording {
                         || (third.equals("at") && word(tokens, at + 3).equals("a"))
                         || third.equals("after");
             case "on" -> next.equals("the") && third.equals("fly") && upgrades(tokens);
-            case "individually", "separately", "gradually" -> upgrades(tokens) || word(tokens, at - 1).equals("out");
+            case "individually", "separately", "gradually" ->
+                upgrades(tokens) || word(tokens, at - 1).equals("out");
             case "downtime" -> next.equals("free");
             case "zero" -> next.equals("downtime") && UPGRADES.stream().anyMatch(third::startsWith);
             default -> false;

@@ -132,7 +132,9 @@ public final class SentenceReader {
         List<Hit> hits = book.in(tokens);
         boolean denial = before.filter(previous -> BackReference.denies(sentence, words, previous))
                 .isPresent();
-        if (hits.isEmpty() && !denial && PossibleBanDetector.in(words, List.of(), names).isEmpty()) {
+        if (hits.isEmpty()
+                && !denial
+                && PossibleBanDetector.in(words, List.of(), names).isEmpty()) {
             return List.of();
         }
         List<Clause> clauses = Clauses.of(tokens);
@@ -151,7 +153,8 @@ public final class SentenceReader {
             }
             awaited |= asked(tokens, clauses, hit);
             Optional<StatementKind> says = BANS.contains(hit.entry().says()) && Misreading.of(words, hit)
-                    ? Optional.empty() : says(hit, tokens, clauses);
+                    ? Optional.empty()
+                    : says(hit, tokens, clauses);
             dismissed |= says.isEmpty() && BANS.contains(hit.entry().says());
             says.filter(said::add)
                     .ifPresent(kind -> found.add(new Statement(

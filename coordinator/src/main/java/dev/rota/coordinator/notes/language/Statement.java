@@ -47,7 +47,14 @@ public record Statement(
     /** A ban that rests on a whole sentence, and that is known to be about the hop. */
     public static Statement ban(String rule, Sentence sentence, Certainty certainty) {
         return new Statement(
-                StatementKind.FORBIDS, rule, sentence, sentence.start(), sentence.end(), List.of(), certainty, List.of());
+                StatementKind.FORBIDS,
+                rule,
+                sentence,
+                sentence.start(),
+                sentence.end(),
+                List.of(),
+                certainty,
+                List.of());
     }
 
     /** Whether it speaks against a soft upgrade. */
@@ -73,7 +80,8 @@ public record Statement(
         if (releases.get(0).topic()) {
             return names(hop, releases.get(0));
         }
-        List<NamedRelease> sources = releases.stream().filter(NamedRelease::from).limit(MAX_PAIRS).toList();
+        List<NamedRelease> sources =
+                releases.stream().filter(NamedRelease::from).limit(MAX_PAIRS).toList();
         List<NamedRelease> targets = releases.stream()
                 .filter(r -> r.to() && sources.stream().noneMatch(s -> s.range().equals(r.range())))
                 .toList();
@@ -88,10 +96,14 @@ public record Statement(
 
     /** The sentence sets one series against another, and the hop stays inside one of them. */
     private boolean staysInside(VersionHop hop) {
-        return releases.stream().anyMatch(r -> r.range().contains(hop.from()) && r.range().contains(hop.to()) && !r.range().openAbove())
+        return releases.stream()
+                        .anyMatch(r -> r.range().contains(hop.from())
+                                && r.range().contains(hop.to())
+                                && !r.range().openAbove())
                 && releases.stream().anyMatch(r -> !names(hop, r))
                 && releases.stream().noneMatch(r -> hop.reaches(r.range()))
-                && Stream.of("this release", "this version").noneMatch(sentence.text().toLowerCase(Locale.ROOT)::contains);
+                && Stream.of("this release", "this version")
+                        .noneMatch(sentence.text().toLowerCase(Locale.ROOT)::contains);
     }
 
     /** Whether it is only about getting to a series that is installed already. */

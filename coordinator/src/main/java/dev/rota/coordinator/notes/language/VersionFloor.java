@@ -52,7 +52,8 @@ record VersionFloor(List<ReleaseRange> oldest, boolean soft, boolean binding) {
         boolean gradual = RollingUpgradeWording.isNamed(words.tokens()) || words.match(NO_DOWNTIME);
         boolean mixing = MixedVersionWording.together(words)
                 || (words.has(NODE, ROLE, CLUSTER) && words.has(COMPATIBILITY, MIXED, EXCHANGE));
-        if (!(gradual || mixing || words.has(UPGRADE, OUTAGE) || words.has(Set.of("update"))) || BanSubject.isElsewhere(words)) {
+        if (!(gradual || mixing || words.has(UPGRADE, OUTAGE) || words.has(Set.of("update")))
+                || BanSubject.isElsewhere(words)) {
             return Optional.empty();
         }
         List<ReleaseRange> floors = new ArrayList<>();
@@ -63,7 +64,10 @@ record VersionFloor(List<ReleaseRange> oldest, boolean soft, boolean binding) {
             boolean arrived = mention.plain().contains(hop.to());
             boolean early = mention.range().low().compareTo(hop.to()) <= 0;
             continued = !mention.range().openBelow()
-                    && (!arrived || (gradual && !mention.to() && (mention.from() || mention.range().openAbove())))
+                    && (!arrived
+                            || (gradual
+                                    && !mention.to()
+                                    && (mention.from() || mention.range().openAbove())))
                     && (listed || permits(words, mention, gradual || mixing) || demands(words, mention, gradual));
             if (continued && early) {
                 floors.add(mention.range());
@@ -74,7 +78,8 @@ record VersionFloor(List<ReleaseRange> oldest, boolean soft, boolean binding) {
         boolean forHop = targets.isEmpty() || targets.stream().anyMatch(t -> hop.reaches(t) || t.contains(hop.to()));
         return floors.isEmpty() || !forHop
                 ? Optional.empty()
-                : Optional.of(new VersionFloor(floors, gradual || mixing, gradual || !words.has(ADVISING) || words.has(Set.of("must"))));
+                : Optional.of(new VersionFloor(
+                        floors, gradual || mixing, gradual || !words.has(ADVISING) || words.has(Set.of("must"))));
     }
 
     /** The next of several: "from 1.9.5+, 1.10.2+ or 1.11". */
@@ -107,14 +112,18 @@ record VersionFloor(List<ReleaseRange> oldest, boolean soft, boolean binding) {
         // "First upgrade to 2.3.5", "upgrade to 2.3.5 before moving on".
         boolean first = !mention.from()
                 && (words.within(at - 4, at + 4, Set.of("first"))
-                        || (mention.to() && words.within(at + 1, at + 4, Set.of("before")) && words.within(at + 2, at + 8, Set.of("to", "upgrading"))));
+                        || (mention.to()
+                                && words.within(at + 1, at + 4, Set.of("before"))
+                                && words.within(at + 2, at + 8, Set.of("to", "upgrading"))));
         if (!(demanded || first) || objects(words, at) || mention.topic()) {
             return false;
         }
         boolean running = words.within(at - 4, at, Set.of("run", "running", "on", "at"));
         boolean beforehand = words.has(BEFOREHAND) && (words.has(UPGRADE, UPDATE) || gradual);
         if (mention.to()) {
-            return beforehand && words.within(at - 6, at, UPGRADE, UPDATE) && !words.within(at - 6, at, Set.of("before", "prior", "then", "when", "after"));
+            return beforehand
+                    && words.within(at - 6, at, UPGRADE, UPDATE)
+                    && !words.within(at - 6, at, Set.of("before", "prior", "then", "when", "after"));
         }
         return mention.range().openAbove()
                 || words.within(at - REACH, at + 5, Set.of("minimum", "oldest"))
@@ -137,8 +146,11 @@ record VersionFloor(List<ReleaseRange> oldest, boolean soft, boolean binding) {
             to++;
         }
         for (int i = from; i < to; i++) {
-            boolean relief = words.within(i - 2, i + 2, OUTAGE) && words.within(i - 2, i + 1, Set.of("no", "zero", "without", "avoid"));
-            if (words.is(i, DENIAL, FAILURE, STOP, OUTAGE) && !relief && !words.word(i - 1).equals("without")) {
+            boolean relief = words.within(i - 2, i + 2, OUTAGE)
+                    && words.within(i - 2, i + 1, Set.of("no", "zero", "without", "avoid"));
+            if (words.is(i, DENIAL, FAILURE, STOP, OUTAGE)
+                    && !relief
+                    && !words.word(i - 1).equals("without")) {
                 return true;
             }
         }
@@ -149,8 +161,10 @@ record VersionFloor(List<ReleaseRange> oldest, boolean soft, boolean binding) {
     boolean isMetBy(Version installed) {
         // The series in "2.3.6 or later 2.3.x nodes" is no second floor.
         List<ReleaseRange> own = oldest.stream()
-                .filter(floor -> floor.low().sameSeries(installed, 2) && floor.low().parts().size() > 2)
+                .filter(floor -> floor.low().sameSeries(installed, 2)
+                        && floor.low().parts().size() > 2)
                 .toList();
-        return (own.isEmpty() ? oldest : own).stream().anyMatch(floor -> floor.low().compareTo(installed) <= 0);
+        return (own.isEmpty() ? oldest : own)
+                .stream().anyMatch(floor -> floor.low().compareTo(installed) <= 0);
     }
 }

@@ -249,7 +249,8 @@ final class VersionMentions {
         if (second != at + 2) {
             return false;
         }
-        boolean several = Set.of("versions", "releases", "any", "version", "release").contains(word(tokens, at - 2));
+        boolean several =
+                Set.of("versions", "releases", "any", "version", "release").contains(word(tokens, at - 2));
         boolean between = word(tokens, at - 1).equals("between") && link.equals("and");
         boolean of = word(tokens, at - 1).equals("of") && link.equals("to");
         boolean plural = Set.of("versions", "releases").contains(word(tokens, at - 1)) && link.equals("to");
@@ -266,7 +267,8 @@ final class VersionMentions {
                 || (Set.of("before", "below", "pre").contains(leading) && lead >= i - 2);
         String next = word(tokens, i + 1);
         boolean or = next.equals("or") || next.equals("and");
-        String bound = or ? word(tokens, Set.of("a", "an", "any", "all").contains(word(tokens, i + 2)) ? i + 3 : i + 2) : "";
+        String bound =
+                or ? word(tokens, Set.of("a", "an", "any", "all").contains(word(tokens, i + 2)) ? i + 3 : i + 2) : "";
         ReleaseRange range = plain;
         if (below || tokens.get(i).sign() == '<') {
             range = plain.exclusivelyEarlier();

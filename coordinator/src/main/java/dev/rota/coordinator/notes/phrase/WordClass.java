@@ -30,8 +30,7 @@ public enum WordClass {
             + " terminated down"),
     START("start started starting launch"),
     RESTART("restart* reboot* bounce bounced"),
-    OUTAGE("downtime outage outages interruption interruptions disruption disruptions disruptive"
-            + " unavailability"),
+    OUTAGE("downtime outage outages interruption interruptions disruption disruptions disruptive" + " unavailability"),
     COMPATIBILITY("compatib* incompatib* interoper* breaking bwc"),
     /** What nodes exchange or store. */
     FORMAT("format formats protocol protocols schema schemas serializ* serialis* encoding layout wire framing rpc rpcs"

@@ -86,7 +86,10 @@ enum Signal {
                         || (words.has(NODE, ROLE, CLUSTER)
                                 && (releases(words) > 1 || words.followed(OLD, 1, VERSION) || sameVersion(words)));
             case STOPPING ->
-                words.has(STOP) || words.has(GONE) || (words.has(NODE) && words.has(RUNNING) && words.has(DENIAL)) || (words.has(RESTART) && words.has(ALL, CLUSTER));
+                words.has(STOP)
+                        || words.has(GONE)
+                        || (words.has(NODE) && words.has(RUNNING) && words.has(DENIAL))
+                        || (words.has(RESTART) && words.has(ALL, CLUSTER));
             case CHANGED_FORMAT ->
                 words.has(FORMAT) && words.has(CHANGE, COMPATIBILITY, UPDATE, UPGRADE, VERSION, OLD, CLUSTER);
             case COMPATIBLE -> words.has(COMPATIBILITY);
