@@ -14,6 +14,7 @@ License: Apache-2.0 AND GPL-2.0-only WITH Classpath-exception-2.0
 AutoReqProv: no
 Requires: @REQUIRES@
 Requires: /usr/bin/find /usr/bin/setsid /usr/sbin/useradd
+Recommends: bubblewrap iproute
 
 %description
 Rota plans and runs upgrades of clustered products, node by node.

@@ -30,6 +30,10 @@ record Faults(Path home) {
     static final String MEMBERS_DISAGREE = "members-disagree";
     /** {@code samplectl check} fails. */
     static final String CHECK = "check";
+    /** {@code samplectl migrate} fails. */
+    static final String MIGRATE = "migrate";
+    /** {@code samplectl schema} lists a record with another field, which nodes without this fault could not read. */
+    static final String SCHEMA = "schema";
     /** {@code samplectl} prints 5 MB before it does what it is told. */
     static final String NOISY_CTL = "noisy-ctl";
     /** {@code samplectl} never ends. */

@@ -55,6 +55,13 @@ public final class SampleControl {
             System.out.println(Restoration.check(Path.of(argument)) + " entries");
             return 0;
         }
+        if (command.equals("schema")) {
+            System.out.println("record\tsample\tentries\tentry key counter writer value" + (faults.on(Faults.SCHEMA) ? " origin" : ""));
+            return 0;
+        }
+        if (command.equals("migrate")) {
+            return migrate(settings, faults);
+        }
         if (command.equals("restore")) {
             return restore(settings, Path.of(argument), step);
         }
@@ -73,6 +80,22 @@ public final class SampleControl {
             return 1;
         }
         return ask(settings.own().url() + path.get(), path.get().startsWith("/admin/") ? "POST" : "GET", step);
+    }
+
+    /** Opening the log rewrites it, so the node must not run. */
+    private static int migrate(Settings settings, Faults faults) throws IOException {
+        if (new Neighbours(settings).identity(settings.name()).isPresent()) {
+            System.err.println("samplectl: " + settings.name() + " is running; stop it first");
+            return 1;
+        }
+        if (faults.on(Faults.MIGRATE)) {
+            System.err.println("samplectl: the migration fails: fault/" + Faults.MIGRATE);
+            return 1;
+        }
+        try (Store store = new Store(settings.data().resolve("store.log"))) {
+            System.out.println(store.snapshot().size() + " entries");
+        }
+        return 0;
     }
 
     /** Only while the node does not run: it would go on with what it has in memory. */
@@ -119,6 +142,6 @@ public final class SampleControl {
     private static void usage() {
         System.err.println(
                 "usage: samplectl NODE-DIRECTORY (members|version|count|digest|status|check|leave MEMBER|join PEER"
-                        + "|backup FILE|check-backup FILE|restore FILE|stop) [STEP]");
+                        + "|backup FILE|check-backup FILE|restore FILE|schema|migrate|stop) [STEP]");
     }
 }

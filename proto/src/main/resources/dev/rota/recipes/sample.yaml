@@ -164,3 +164,43 @@ modules:
       do:
         - title: the loaded modules match their files
           http: {post: "${url}/admin/modules/prove", body: "names=${module.names}"}
+rehearsal:                              # deploy/doc/reference/recipe-rehearsal.md
+  left_out: [the other members of the cluster]
+  stage:
+    do:
+      - fetch: artifact
+      - unpack: {from: "${artifact.file}", to: "${rehearsal.dir}/root/releases/${release.version}"}
+  backup:
+    do:
+      - title: write all entries to a file
+        run: ["${ctl}", "${root}", backup, "${backup.dir}/entries.dump", "${hop.id}/${node.name}/rehearsal"]
+      - title: copy the configuration and the installed release
+        run: [sh, -c, 'mkdir "$1/log" "$1/run" && cp -RH current "$1/installed" && cp node.properties "$1" && { [ ! -d fault ] || cp -R fault "$1"; }', sh, "${rehearsal.dir}/root"]
+        dir: "${root}"
+  mounts: [{path: "${root}", from: "${rehearsal.dir}/root"}]
+  restore:
+    do:
+      - run: [ln, -s, installed, "${root}/current"]
+      - title: load the entries
+        run: ["${ctl}", "${root}", restore, "${backup.dir}/entries.dump"]
+  schema: {run: ["${ctl}", "${root}", schema]}
+  migrate:
+    do:
+      - run: [ln, -sfn, "releases/${release.version}", "${root}/current"]
+      - title: rewrite the log, as the release does when it starts
+        run: ["${ctl}", "${root}", migrate]
+  start:
+    do:
+      - service: {start: ["${root}/current/bin/sampled", "${root}"], pid: /tmp/sample.pid, log: "${root}/log/sample.log", dir: "${root}"}
+        until:  [{version: "${release.version}"}]
+        alive:  [{process: {pid: /tmp/sample.pid, runs: true}}]
+        within: 5m
+  verify:
+    do:
+      - title: the copy serves
+        wait: true
+        until: [{http: {get: "${url}/ready"}}]
+        within: 2m
+  stop:
+    do:
+      - service: {stop: /tmp/sample.pid}

@@ -8,6 +8,7 @@ import dev.rota.agent.job.ContextFactory;
 import dev.rota.agent.job.JobManager;
 import dev.rota.agent.job.SelfTest;
 import dev.rota.agent.job.StepTargets;
+import dev.rota.agent.job.rehearsal.RehearsalManager;
 import dev.rota.agent.job.store.TermStore;
 import dev.rota.agent.link.AgentIdentity;
 import dev.rota.agent.link.CoordinatorLink;
@@ -33,6 +34,7 @@ final class AgentProcess {
     private final Settings settings;
     private final TlsChannels channels;
     private final ExecutorService pool = Wiring.pool();
+    private final TermStore terms;
     private final CoordinatorLink link;
     private final ContextFactory contexts;
     private final JobManager jobs;
@@ -51,7 +53,7 @@ final class AgentProcess {
                 settings.recipe().digest(),
                 ProcessTable.bootId(),
                 instance(settings.data()));
-        TermStore terms = new TermStore(settings.data());
+        this.terms = new TermStore(settings.data());
         this.link = new CoordinatorLink(
                 identity,
                 settings.coordinators(),
@@ -96,7 +98,12 @@ final class AgentProcess {
         if (jobs.open().isEmpty()) {
             selfTest();
         }
-        link.start(jobs, contexts, settings.rehearsal(), pool, Clock.systemUTC());
+        link.start(
+                jobs,
+                contexts,
+                sender -> new RehearsalManager(jobs, terms, settings.rehearsal(), sender),
+                pool,
+                Clock.systemUTC());
     }
 
     /** A host that fails is served nevertheless: on a full disk, say, products can still be stopped and started. */

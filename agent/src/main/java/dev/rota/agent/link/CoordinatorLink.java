@@ -2,7 +2,6 @@ package dev.rota.agent.link;
 
 import com.google.protobuf.Timestamp;
 import dev.rota.agent.action.api.ArtifactSource;
-import dev.rota.agent.exec.sandbox.RehearsalSettings;
 import dev.rota.agent.job.ContextFactory;
 import dev.rota.agent.job.JobListener;
 import dev.rota.agent.job.JobManager;
@@ -33,6 +32,8 @@ import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.ScheduledFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -102,14 +103,18 @@ public final class CoordinatorLink implements JobListener, AutoCloseable {
 
     /** Begins to connect; returns at once. */
     public void start(JobManager steps, ContextFactory contexts, ExecutorService pool, Clock time) {
-        start(steps, contexts, RehearsalSettings.DEFAULT, pool, time);
+        start(steps, contexts, sender -> new RehearsalManager(steps, terms, sender), pool, time);
     }
 
-    /** The same with the configured limits of rehearsals. */
+    /** The same with a manager of rehearsals, which is given the means to send messages. */
     public void start(
-            JobManager steps, ContextFactory contexts, RehearsalSettings limits, ExecutorService pool, Clock time) {
+            JobManager steps,
+            ContextFactory contexts,
+            Function<Consumer<AgentMessage>, RehearsalManager> manager,
+            ExecutorService pool,
+            Clock time) {
         onThread(() -> {
-            rehearsals = new RehearsalManager(steps, terms, limits, this::sendIfWelcomed);
+            rehearsals = manager.apply(this::sendIfWelcomed);
             clock = time;
             jobs = steps;
             observations = new ObservationQueue(contexts, steps.stale(), pool, this::onThread, this::send, time);

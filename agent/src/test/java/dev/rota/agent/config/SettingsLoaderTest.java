@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
 import dev.rota.agent.TestAuthority;
+import dev.rota.agent.exec.sandbox.RehearsalSettings;
 import dev.rota.contract.yaml.ConfigException;
 import dev.rota.input.UserPaths;
 import java.io.IOException;
@@ -12,7 +13,9 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Clock;
+import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -67,6 +70,23 @@ class SettingsLoaderTest {
         assertThat(settings.recipe().name()).isEqualTo("sample");
         assertThat(settings.parameters()).containsEntry("root", "/srv/shop");
         assertThat(settings.limits()).isEqualTo(new Settings.Limits(2 * 1024 * 1024, 1024L * 1024 * 1024, 50));
+    }
+
+    @Test
+    void readsTheLimitsOfRehearsalsAndHidesTheAgentsSecrets() throws IOException {
+        String line = "rehearsal: {directory: big, disk: 2GB, reserve: 3GB, memory: 1GB, time: 30m, nice: 19}\n";
+
+        assertThat(load(GOOD + line).rehearsal())
+                .isEqualTo(new RehearsalSettings(
+                        Optional.of(dir.resolve("big")),
+                        Optional.of(2L << 30),
+                        3L << 30,
+                        Optional.of(1L << 30),
+                        Duration.ofMinutes(30),
+                        19,
+                        List.of(dir.resolve("tls/key.pem"), dir.resolve("agent.yaml"))));
+        assertThat(problems(GOOD + "rehearsal: {memory: 1MB, nice: -1, disc: 1GB}\n"))
+                .hasSize(3);
     }
 
     /** They would be read nowhere, and packages that are to be kept would be updated. */

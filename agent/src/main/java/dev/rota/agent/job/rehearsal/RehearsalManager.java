@@ -61,6 +61,11 @@ public final class RehearsalManager {
         }
     }
 
+    /** With the default limits. */
+    public RehearsalManager(JobManager jobs, TermStore terms, Consumer<AgentMessage> sender) {
+        this(jobs, terms, RehearsalSettings.DEFAULT, sender);
+    }
+
     /**
      * Deletes what earlier agent processes have left, in the background.
      *
