@@ -24,7 +24,7 @@ final class HopKindMatcher {
         if (aboutSkipping(words)) {
             return Optional.of(skips(hop, majors && !words.has(Set.of("minor"))));
         }
-        if (patches == majors || words.has(Set.of("minor")) || words.has(Set.of("this", "latest"))) {
+        if (patches == majors || words.has(Set.of("minor")) || words.has(Set.of("this", "latest", "but", "whereas"))) {
             return Optional.empty();
         }
         return Optional.of(patches == patch);

@@ -12,6 +12,7 @@ import dev.rota.coordinator.notes.language.Statement;
 import dev.rota.coordinator.notes.language.VersionHop;
 import dev.rota.coordinator.notes.phrase.StatementKind;
 import dev.rota.coordinator.notes.phrase.Tokenizer;
+import dev.rota.coordinator.notes.phrase.WordClass;
 import dev.rota.coordinator.notes.phrase.Words;
 import dev.rota.coordinator.notes.sql.SqlStatement;
 import dev.rota.coordinator.notes.text.Block;
@@ -100,7 +101,9 @@ final class VerdictBuilder {
     private boolean ban(Finding finding, Statement statement, List<Condition> conditions, Relation relation) {
         Words words = Words.of(Tokenizer.of(statement.sentence()));
         boolean otherKind = HopKindMatcher.named(words, hop).equals(Optional.of(HopKindMatcher.excludes(words)));
-        if (otherKind || statement.sentence().text().toLowerCase(Locale.ROOT).contains("take effect")) {
+        boolean setting = statement.sentence().text().toLowerCase(Locale.ROOT).contains("take effect")
+                && !words.has(WordClass.UPGRADE);
+        if (otherKind || setting) {
             passed.add(new Reason("the statement is not about this upgrade", false, Optional.of(finding)));
             return false;
         }

@@ -123,6 +123,22 @@ class ReviewListTest {
         assertThat(reading.review().get(0).topic()).isEqualTo(ReviewPassage.SKIPPED_NOTE);
     }
 
+    @Test
+    void listsAnIncludeThatWasNotRead() {
+        NotesReading reading = read(SourceText.of("a.adoc", "= Demo 2.4.0\n\nFaster.\n\ninclude::more.adoc[]\n"));
+
+        assertThat(reading.review())
+                .extracting(ReviewPassage::place, ReviewPassage::topic)
+                .containsExactly(tuple("a.adoc:5", ReviewPassage.SKIPPED_NOTE));
+    }
+
+    @Test
+    void aPassageThatIntroducesAListIncludesItsItems() {
+        assertThat(read("# 2.4.0\n\nThink twice before you upgrade if you use:\n\n- quotas\n- lanes\n").review())
+                .extracting(ReviewPassage::place)
+                .containsExactly("notes.md:3-6");
+    }
+
     private static NotesReading read(String text) {
         return read(SourceText.of("notes.md", text));
     }

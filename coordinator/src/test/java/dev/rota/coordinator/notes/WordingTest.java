@@ -7,6 +7,7 @@ import dev.rota.coordinator.notes.language.Assumptions;
 import dev.rota.coordinator.notes.language.VersionHop;
 import dev.rota.coordinator.notes.text.SourceText;
 import java.util.List;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvFileSource;
@@ -82,6 +83,16 @@ class WordingTest {
                 .isFalse();
         assertThat(read("2.3.0", "2.4.0", "# 2.4.0\n\n" + offline).verdict().forbidsSoft())
                 .isTrue();
+    }
+
+    @Test
+    void aBanPhraseOfARecipeIsNotSetAside() {
+        NotesReader reader = new NotesReader(new RecipePhrases(Set.of("demo"), List.of("cold swap"), List.of(), false));
+        SourceText note = SourceText.of("notes.md", "# 2.4.0\n\n## Features\n\n- A new store, by cold swap.\n");
+        VersionHop hop = new VersionHop(Version.parse("2.3.0"), Version.parse("2.4.0"));
+
+        assertThat(reader.read(List.of(note), hop, Assumptions.none()).verdict().outcome())
+                .isEqualTo(NotesVerdict.Outcome.FULL_STOP);
     }
 
     private static NotesReading read(String from, String to, String note) {

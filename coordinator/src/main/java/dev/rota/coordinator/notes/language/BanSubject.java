@@ -51,6 +51,7 @@ final class BanSubject {
     private static final PhraseBook FUTURE = PhraseBook.of("in ..1 future|next ..1 version*|release* ..12 will|may");
     private static final PhraseBook WHILE_MIXED =
             PhraseBook.of("do not run|start|use|add|remove|change|create ..2 while|during ..5 mixed");
+    private static final PhraseBook WITHDRAWN = PhraseBook.of("no longer support*|possible|compatible|work|works");
     private static final int SUBJECT = 6;
 
     private BanSubject() {}
@@ -61,7 +62,17 @@ final class BanSubject {
             return Certainty.SURE;
         }
         boolean advises = words.has(UPGRADE, NEED, VERSION, OLD, MIXED, COMPATIBILITY)
-                || words.has(Set.of("will", "have", "has", "expect", "please", "rolling"));
+                || words.has(Set.of(
+                        "will",
+                        "have",
+                        "has",
+                        "expect",
+                        "please",
+                        "rolling",
+                        "unavoidable",
+                        "means",
+                        "involves",
+                        "entails"));
         boolean instructs = hit.from() <= 1 && section == SectionKind.LIST;
         boolean routine = (section == SectionKind.CHANGELOG || section == SectionKind.LIST) && !advises && !instructs;
         if (routine || anotherOccasion(words) || (limitsTheMixture(words) && words.has(MIXED))) {
@@ -81,7 +92,7 @@ final class BanSubject {
                 || (words.match(WHILE_MIXED) && !fails)
                 || (aboutGoingBack(words) && !meeting)
                 || (!gradual && aboutOtherSoftware(words))
-                || (aboutFeatures(words) && !words.followed(DENIAL, 3, EXCHANGE) && !fails && !doubted)
+                || (aboutFeatures(words) && !words.followed(DENIAL, 3, EXCHANGE, CLUSTER) && !fails && !doubted)
                 || (section == SectionKind.CHANGELOG && describesABug(words))) {
             return Certainty.DISMISSED;
         }
@@ -98,7 +109,9 @@ final class BanSubject {
         boolean setting = word.startsWith("chang") && (words.has(SETTING) || words.has(Set.of("name")));
         boolean optional = OPTIONAL.stream().anyMatch(word::startsWith) || setting;
         boolean purpose = verb == 1 || word.endsWith("ing");
-        boolean alone = words.match(SINGLE) && !words.has(CLUSTER) && !words.has(Set.of("or", "and", "even", "too"));
+        boolean alone = words.match(SINGLE)
+                && !words.has(CLUSTER)
+                && !words.has(Set.of("or", "and", "even", "too", "else", "but", "other", "others"));
         boolean later = words.match(FUTURE) && !words.has(Set.of("this", "now"));
         boolean chosen = (purpose && (back || optional)) || words.match(FOR_A_FEATURE);
         return (chosen && !words.has(UPGRADE)) || alone || later || words.match(RECOVERY);
@@ -106,7 +119,7 @@ final class BanSubject {
 
     /** In a changelog, a failure is one that was repaired, unless it is said to lie ahead. */
     private static boolean describesABug(Words words) {
-        boolean ahead = words.has(DENIAL, COMPATIBILITY) && !words.has(PAST);
+        boolean ahead = words.has(DENIAL, COMPATIBILITY) && (!words.has(PAST) || words.match(WITHDRAWN));
         boolean improved = words.has(Set.of("now")) && !words.has(UPGRADE, VERSION, COMPATIBILITY, FORMAT);
         return improved || (!ahead && !words.has(NEED) && !words.has(Set.of("will")));
     }

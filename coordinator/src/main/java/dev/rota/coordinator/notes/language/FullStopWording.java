@@ -34,7 +34,7 @@ final class FullStopWording {
     private static final Set<String> SPARING = Set.of(
             "no", "not", "without", "never", "zero", "avoid", "minimize", "minimise", "minimal", "reduce", "reduces");
     private static final PhraseBook OBLIGED =
-            PhraseBook.of("must|need|needs|required|necessary|mandatory|should", "have|has to");
+            PhraseBook.of("must|need|needs|required|necessary|mandatory|should|recommend*|plan|only", "have|has to");
     private static final PhraseBook WHOLE = PhraseBook.of(
             "all|every|both ..3 " + NODE.pattern() + "|" + ROLE.pattern() + "|sites",
             "a|the|your|entire|whole|existing ..1 cluster|clusters|ring|fleet|ensemble",
@@ -47,7 +47,9 @@ final class FullStopWording {
             "together|simultaneous*|coordinated",
             "completely restarted");
     private static final PhraseBook TAKEN_DOWN = PhraseBook.of(
-            "be|is|are ..2 stopped|shut|offline|down|halted",
+            "be|is|are ..2 stopped|shut|offline|down|halted|unavailable",
+            "cluster stopped|offline",
+            "stopped|offline cluster",
             "stop|shut|shutdown|take|bring ..2 everything|all|every|whole|entire",
             "out of service");
     private static final PhraseBook PARTIAL =
@@ -60,6 +62,8 @@ final class FullStopWording {
             "not ..3 upgrad* ..2 cluster|system|service while ..2 serving|running|up|live|online",
             "no other ..2 process|instance|node|server ..6 during|while ..2 migrat*|upgrad*",
             "not ..3 applied|installed|deployed|upgraded without stopping|restarting ..1 service|cluster|system|all",
+            "all of them ..3 be upgraded|updated|stopped before any",
+            "full|complete shutdown ..3 upgrad*",
             "ensure|sure ..1 no ..2 nodes|servers|instances ..1 running",
             "upgrad* ..6 in|during|within a maintenance window",
             "upgrade|update type|mode|method|strategy offline|cold|disruptive");

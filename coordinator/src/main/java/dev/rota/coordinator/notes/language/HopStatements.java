@@ -36,6 +36,7 @@ public final class HopStatements {
     private static final PhraseBook NO_PATH = PhraseBook.of(
             "can|must|do not ..2 upgrad*|update*|migrate*|jump|go ..4 from|directly",
             "from ..8 requir*|need*|must ..4 intermediate|first",
+            "have|must|need ..1 go through",
             "not possible|supported ..2 upgrad*|update ..3 from|directly",
             "upgrad*|updating ..2 from ..10 is|are not ..1 supported|possible|allowed");
     private static final PhraseBook FULL_STOP = PhraseBook.of(
@@ -166,7 +167,7 @@ public final class HopStatements {
     /** "You cannot upgrade from 2.3 to 2.5 directly", for this hop. */
     private boolean barsThePath(Words words, List<Mention> mentions) {
         List<Mention> targets = mentions.stream().filter(Mention::to).toList();
-        return mentions.stream().anyMatch(m -> m.from() && hop.leaves(m.range()))
+        return mentions.stream().anyMatch(m -> (m.from() || m.range().openBelow()) && hop.leaves(m.range()))
                 && (targets.isEmpty()
                         || words.has(Set.of("this"))
                         || targets.stream().anyMatch(m -> hop.reaches(m.range())))

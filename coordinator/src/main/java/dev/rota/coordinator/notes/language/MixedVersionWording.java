@@ -189,7 +189,7 @@ final class MixedVersionWording {
                         || mentions.stream().anyMatch(m -> m.token() < at && m.token() >= at - 4);
                 boolean between = words.has(CLUSTER)
                         || words.has(Set.of("gossip", "replication", "raft"))
-                        || words.has(Set.of("between", "internode", "inter"));
+                        || words.has(Set.of("between", "internode", "inter", "handshake"));
                 return otherRelease
                         ? words.has(FORMAT, NODE, ROLE, CLUSTER)
                                 || (release && words.word(i + 1).equals("with"))

@@ -266,7 +266,7 @@ public final class SentenceReader {
         boolean notInside = takenBack
                 || (POSITIVE.contains(says)
                         && !hit.entry().phrase().negated()
-                        && within(tokens, hit.from() + 1, hit.to(), Set.of("not", "never")));
+                        && within(tokens, hit.from() + 1, hit.to(), Set.of("not", "never", "longer")));
         if (POSITIVE.contains(says) && (notInside || (negated && !startsNegated(tokens, hit)))) {
             return Optional.empty();
         }
@@ -283,7 +283,9 @@ public final class SentenceReader {
                 tokens.get(0).word().startsWith("fix") || tokens.get(0).word().startsWith("resolve");
         boolean fixed = within(tokens, 0, 8, Set.of("fixed", "fixes", "resolved", "corrected"))
                 && within(tokens, 0, 8, Set.of("issue", "issues", "bug", "bugs", "problem", "error"));
-        return first || fixed;
+        // "Fixes to the lock manager make ..." is about their consequences.
+        boolean noun = tokens.get(0).is("fixes") && within(tokens, 1, 2, Set.of("to", "in"));
+        return (first && !noun) || fixed;
     }
 
     private static boolean past(List<Token> tokens, Hit hit) {

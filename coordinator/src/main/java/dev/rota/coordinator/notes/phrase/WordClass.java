@@ -20,7 +20,7 @@ public enum WordClass {
     VERSION("version versions release releases"),
     OLD("old older previous earlier prior unupgraded outdated lower"),
     NEW("new newer later upgraded updated higher"),
-    MIXED("mix mixed mixing mixture different differing differ heterogeneous mismatch* skew"),
+    MIXED("mix mixed mixing mixture different differing differ heterogeneous mismatch* skew cross multi"),
     TOGETHER("together alongside coexist* simultaneous* concurrently parallel lockstep interoper*"),
     UPGRADE("upgrad* rollout rollouts"),
     /** Often another word for an upgrade, and as often not. */
@@ -48,7 +48,7 @@ public enum WordClass {
             + " incompatible incompatibility incompatibilities prevent prevents refus* reject* lost lose loses loss"
             + " corrupt* drop drops dropped discard* inconsisten* undefined malfunction* misbehav* hang hangs"
             + " deadlock* diverg* unreadable unusable unavailable unsafe disagree* kicked evicted expelled stall"
-            + " stalls stuck brain untested errors exceptions"),
+            + " stalls stuck brain wrong incorrect untested errors exceptions"),
     /** Narrows what is said. */
     LIMIT("only unless except until least otherwise however but"),
     WARNING("warning important caution attention danger careful beware notice"),

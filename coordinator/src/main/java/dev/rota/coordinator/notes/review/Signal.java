@@ -95,7 +95,10 @@ enum Signal {
             case COMPATIBLE -> words.has(COMPATIBILITY);
             case UPGRADING -> words.has(UPGRADE);
             case OTHER_VERSION ->
-                releases(words) > 0 || words.followed(OLD, 2, VERSION) || words.followed(NEW, 2, VERSION);
+                releases(words) > 0
+                        || (words.has(VERSION) && words.has(NODE, CLUSTER))
+                        || words.followed(OLD, 2, VERSION)
+                        || words.followed(NEW, 2, VERSION);
             case MOVING -> !words.has(UPGRADE) && words.has(UPDATE, DOWNGRADE);
             case NODES -> words.has(NODE, ROLE, CLUSTER);
             case ALL_NODES -> words.followed(ALL, 3, NODE, ROLE, CLUSTER) || words.followed(NEW, 1, CLUSTER);
