@@ -134,7 +134,8 @@ class ReviewListTest {
 
     @Test
     void aPassageThatIntroducesAListIncludesItsItems() {
-        assertThat(read("# 2.4.0\n\nThink twice before you upgrade if you use:\n\n- quotas\n- lanes\n").review())
+        assertThat(read("# 2.4.0\n\nThink twice before you upgrade if you use:\n\n- quotas\n- lanes\n")
+                        .review())
                 .extracting(ReviewPassage::place)
                 .containsExactly("notes.md:3-6");
     }
