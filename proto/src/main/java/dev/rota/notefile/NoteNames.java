@@ -10,8 +10,9 @@ public final class NoteNames {
     /** Appended to the path of a file that an import skipped. The note of that name holds the reason. */
     public static final String SKIPPED = ".rota-skipped.txt";
 
-    /** The readable formats, for messages. */
-    public static final String FORMATS = "Markdown, MDX, reStructuredText, AsciiDoc, HTML or plain text";
+    /** What {@link #readable} accepts, for messages. */
+    public static final String RULE =
+            "its name must end with .md, .rst, .txt, .mdx, .adoc or .html, or have no extension";
 
     private static final Set<String> READABLE = Set.of(
             "md markdown mdown mkd mdx rst rest adoc asciidoc html htm xhtml txt text".split(" ", -1));

@@ -1,12 +1,17 @@
 package dev.rota.cli.client;
 
 import dev.rota.wire.operator.v1.NoteFile;
-import java.nio.file.Path;
+import java.io.IOException;
+import java.io.InputStream;
 
 /**
- * A release note file to upload.
+ * A release note to upload.
  *
  * @param description the metadata sent to the coordinator
- * @param file where it is
  */
-public record LocalNote(NoteFile description, Path file) {}
+public record LocalNote(NoteFile description, Content content) {
+    /** Opens the bytes of a note, once for each attempt. */
+    public interface Content {
+        InputStream open() throws IOException;
+    }
+}

@@ -85,7 +85,7 @@ final class Upload {
                                 .build());
                 open = open
                         && send(
-                                note.file(),
+                                note.content().open(),
                                 bytes -> {},
                                 piece -> transfer.put(ImportNotesRequest.newBuilder()
                                         .setData(piece)
@@ -108,7 +108,12 @@ final class Upload {
 
     private static boolean send(Path file, TransferListener listener, Sink sink)
             throws IOException, InterruptedException {
-        try (InputStream in = Files.newInputStream(file)) {
+        return send(Files.newInputStream(file), listener, sink);
+    }
+
+    private static boolean send(InputStream in, TransferListener listener, Sink sink)
+            throws IOException, InterruptedException {
+        try (in) {
             long sent = 0;
             byte[] piece = in.readNBytes(Transfer.PIECE);
             while (piece.length > 0) {

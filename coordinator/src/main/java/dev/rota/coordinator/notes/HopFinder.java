@@ -50,12 +50,8 @@ public final class HopFinder {
 
     /**
      * Whether a note of a collection is read for a hop: it names the hop, or it has text that neither its name nor a
-     * heading assigns to another release. See also {@link ParsedNotes#concerning}.
+     * heading assigns to another release.
      */
-    public static boolean concerns(Document document, VersionHop hop) {
-        return concerns(document, hop, new NoteScope(document, hop));
-    }
-
     private static boolean concerns(Document document, VersionHop hop, NoteScope scope) {
         if (scope.namesHop()) {
             return true;
@@ -71,7 +67,7 @@ public final class HopFinder {
     static Optional<Document> select(Document document, VersionHop hop) {
         NoteScope scope = new NoteScope(document, hop);
         if (concerns(document, hop, scope)) {
-            return Optional.of(document);
+            return Optional.of(scope.namedForOther() ? document.unchosen() : document);
         }
         boolean general = scope.releases() == 1 && !scope.namedForOther() && scope.hasGeneralText();
         return general || announces(document, hop) ? Optional.of(document.unchosen()) : Optional.empty();

@@ -37,7 +37,7 @@ final class Sections {
         if (!document.chosen() && scope.namedForOther()) {
             this.unlabelled = Relation.OTHER;
         } else {
-            this.unlabelled = single && scope.namedForHop() ? Relation.HOP : Relation.GENERAL;
+            this.unlabelled = (single || scope.namesOnlyHop()) && scope.namedForHop() ? Relation.HOP : Relation.GENERAL;
         }
         for (int i = 0; i < document.blocks().size(); i++) {
             Relation relation =

@@ -28,12 +28,13 @@ class HostileNotesTest {
     private static final NotesReader READER =
             new NotesReader(new RecipePhrases(java.util.Set.of("demo"), List.of(), List.of(), true));
     private static final Duration ENOUGH = Duration.ofSeconds(60);
+    private static final List<String> FORMATS = List.of("a.md", "a.rst", "a.txt", "a.adoc", "a.html");
     private static final int MEGABYTE = 1 << 20;
     private static final String ROW =
             "| v2.1 | Stop all nodes if you must, or not; see [this](http://x). ``ALTER TABLE a`` |\n";
 
     @ParameterizedTest
-    @ValueSource(strings = {"a.md", "a.rst", "a.txt"})
+    @ValueSource(strings = {"a.md", "a.rst", "a.txt", "a.adoc"})
     @Tag("soak")
     void tenMegabytesAreRead(String name) {
         String part =
@@ -53,7 +54,7 @@ class HostileNotesTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"a.md", "a.rst", "a.txt"})
+    @ValueSource(strings = {"a.md", "a.rst", "a.txt", "a.adoc"})
     void aLineOfAMegabyteIsRead(String name) {
         read(name, "stop all the old nodes, and ".repeat(MEGABYTE / 28));
         read(name, "x".repeat(MEGABYTE));
@@ -112,11 +113,17 @@ class HostileNotesTest {
                 "\r",
                 "? No ",
                 "list-table:: * - ",
-                "=== "
+                "=== ",
+                "<table><b>a<tr>",
+                "<p><b><i>a",
+                "&a",
+                "{{< a ",
+                "{% a %}",
+                "include::a[]"
             })
     void catastrophicPatternsAreRead(String bit) {
         String line = bit.repeat(60_000 / bit.length());
-        for (String name : List.of("a.md", "a.rst", "a.txt")) {
+        for (String name : FORMATS) {
             read(name, line);
             read(name, (bit.strip() + "\n").repeat(6_000));
             read(name, "```sql\n" + line + "\n```\n");
@@ -131,10 +138,18 @@ class HostileNotesTest {
             lists.append("  ".repeat(depth)).append("- item\n");
             quotes.append("> ".repeat(depth)).append("text\n");
         }
-        for (String name : List.of("a.md", "a.rst", "a.txt")) {
+        for (String name : FORMATS) {
             read(name, lists.toString());
             read(name, quotes.toString());
         }
+    }
+
+    @Test
+    void aPageWithTooManyTagsIsUnclear() {
+        NotesReading reading = read("a.html", "<b>".repeat(100_001));
+
+        assertThat(reading.problems()).singleElement().asString().contains("more than 100000 HTML tags");
+        assertThat(reading.verdict().outcome()).isEqualTo(Outcome.UNCLEAR);
     }
 
     @Test

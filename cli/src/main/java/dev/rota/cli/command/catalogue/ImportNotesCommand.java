@@ -20,9 +20,10 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "import",
         header = "Import a directory of release notes.",
-        description = "Upload a product's release notes and show the hops they cover. Files ending in .md, .rst or"
-                + " .txt are imported, up to 10 MiB each and 2000 per product; others are skipped. A note"
-                + " replaces the one with the same path, so repeating an import changes nothing. Exit with code"
+        description = "Upload a product's release notes and show the hops they cover. Markdown, MDX,"
+                + " reStructuredText, AsciiDoc, HTML and text files such as NEWS are imported, up to 10 MiB each and"
+                + " 2000 per product. Other files are skipped; those that may be notes are put on the review list. A"
+                + " note replaces the one with the same path, so repeating an import changes nothing. Exit with code"
                 + " 4 if there are no notes or none names a release.",
         footerHeading = "%nExamples:%n",
         footer = {
@@ -41,7 +42,7 @@ public final class ImportNotesCommand extends RemoteCommand {
     @Option(names = "--prune", description = "Remove the product's notes that are not in the directory.")
     boolean prune;
 
-    private NotesFolder found = new NotesFolder(List.of(), List.of());
+    private NotesFolder found = new NotesFolder(List.of(), List.of(), List.of());
 
     public ImportNotesCommand(CommandContext context) {
         super(context);
@@ -59,11 +60,17 @@ public final class ImportNotesCommand extends RemoteCommand {
             throw CommandFailure.of(
                     ExitCode.NOT_FOUND,
                     "there are no notes in " + folder,
-                    "notes are files that end with .md, .rst or .txt");
+                    "notes are files that end with .md, .rst, .txt, .mdx, .adoc or .html, and files such as NEWS");
         }
     }
 
     private void sayWhatWasSkipped() {
+        found.unread().stream()
+                .limit(MAX_NAMED)
+                .forEach(note -> context().console().note("skipped " + note.path() + ": " + note.reason()));
+        if (found.unread().size() > MAX_NAMED) {
+            context().console().note("skipped " + (found.unread().size() - MAX_NAMED) + " more that may be notes");
+        }
         List<String> skipped = found.skipped();
         if (!skipped.isEmpty()) {
             context()
@@ -83,7 +90,7 @@ public final class ImportNotesCommand extends RemoteCommand {
                         .setProduct(product)
                         .setPrune(prune)
                         .build(),
-                found.notes());
+                found.upload());
         context().show(done, NotesView::text);
         return done.getHopCount() == 0 ? ExitCode.NOT_FOUND : ExitCode.DONE;
     }

@@ -3,40 +3,90 @@ package dev.rota.cli.command.catalogue;
 import dev.rota.cli.client.LocalNote;
 import dev.rota.cli.exit.CommandFailure;
 import dev.rota.cli.exit.ExitCode;
+import dev.rota.notefile.NoteNames;
 import dev.rota.wire.operator.v1.NoteFile;
 import java.io.IOException;
 import java.nio.file.FileVisitResult;
 import java.nio.file.Files;
+import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.nio.file.SimpleFileVisitor;
 import java.nio.file.attribute.BasicFileAttributes;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
-import java.util.Locale;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.TreeSet;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Collects local release note files for upload.
  *
  * @param notes by the path they get
+ * @param unread files that may be notes but cannot be imported, sorted
  * @param skipped paths of files that are no notes, sorted
  */
-record NotesFolder(List<LocalNote> notes, List<String> skipped) {
+record NotesFolder(List<LocalNote> notes, List<UnreadNote> unread, List<String> skipped) {
     /** The contract's limits. */
     static final int MAX_NOTES = 2000;
 
-    private static final long MAX_BYTES = 10 << 20;
-    private static final List<String> ENDINGS = List.of(".md", ".rst", ".txt");
+    static final long MAX_BYTES = 10 << 20;
+    /** A fault in a file with one of these extensions fails the import; any other file is skipped instead. */
+    private static final Set<String> STRICT = Set.of("md", "rst", "txt");
     /** Files a folder may have before it is taken for the wrong one. */
     private static final int MAX_FILES = 100_000;
+    /** More would only use up the product's limit of notes. */
+    private static final int MAX_MARKERS = 100;
 
     /** All files of a folder and the folders in it, but for hidden ones and links. */
     static NotesFolder read(Path folder) throws IOException {
         SortedMap<String, Path> found = new TreeMap<>();
-        Set<String> skipped = new TreeSet<>();
+        List<UnreadNote> unread = new ArrayList<>();
+        List<String> skipped = new ArrayList<>();
+        for (var entry : files(folder).entrySet()) {
+            String path = entry.getKey();
+            Path file = entry.getValue();
+            boolean regular = Files.isRegularFile(file, LinkOption.NOFOLLOW_LINKS);
+            if (hidden(file) || !NoteNames.document(path) || (regular ? Files.size(file) == 0 : !leaves(folder, file))) {
+                skipped.add(path);
+            } else if (!regular) {
+                unread.add(new UnreadNote(path, "it is a link, and links are not followed"));
+            } else if (strict(path)) {
+                found.put(path, file);
+            } else {
+                UnreadNote.check(path, file).ifPresentOrElse(unread::add, () -> found.put(path, file));
+            }
+        }
+        long strict = found.keySet().stream().filter(NotesFolder::strict).count();
+        if (found.size() > MAX_NOTES && strict > 0 && strict <= MAX_NOTES) {
+            // Typically the sources of a site next to its generated pages.
+            found.keySet().stream()
+                    .filter(path -> !strict(path))
+                    .forEach(path -> unread.add(new UnreadNote(path, "there are more than " + MAX_NOTES + " notes")));
+            found.keySet().removeIf(path -> !strict(path));
+        }
+        if (found.size() > MAX_NOTES) {
+            throw usage(folder + " contains " + found.size() + " notes; the limit per product is " + MAX_NOTES
+                    + ", so import only those about upgrades");
+        }
+        unread.sort(Comparator.comparing(UnreadNote::path));
+        return new NotesFolder(describe(found), List.copyOf(unread), List.copyOf(skipped));
+    }
+
+    /** The notes, and a marker for each unread one as far as the limit allows. */
+    List<LocalNote> upload() {
+        Set<String> taken = notes.stream().map(note -> note.description().getPath()).collect(Collectors.toSet());
+        Stream<LocalNote> markers = unread.stream()
+                .flatMap(note -> note.marker().stream())
+                .filter(marker -> !taken.contains(marker.description().getPath()))
+                .limit(MAX_MARKERS);
+        return Stream.concat(notes.stream(), markers).limit(MAX_NOTES).toList();
+    }
+
+    private static SortedMap<String, Path> files(Path folder) throws IOException {
+        SortedMap<String, Path> files = new TreeMap<>();
         Files.walkFileTree(folder, new SimpleFileVisitor<>() {
             @Override
             public FileVisitResult preVisitDirectory(Path directory, BasicFileAttributes attributes) {
@@ -47,24 +97,20 @@ record NotesFolder(List<LocalNote> notes, List<String> skipped) {
 
             @Override
             public FileVisitResult visitFile(Path file, BasicFileAttributes attributes) {
-                String path = folder.relativize(file).toString().replace('\\', '/');
-                if (attributes.isRegularFile() && attributes.size() > 0 && !hidden(file) && note(path)) {
-                    found.put(path, file);
-                } else {
-                    skipped.add(path);
-                }
-                if (found.size() + skipped.size() > MAX_FILES) {
+                files.put(folder.relativize(file).toString().replace('\\', '/'), file);
+                if (files.size() > MAX_FILES) {
                     throw usage(folder + " contains more than " + MAX_FILES
                             + " files; give the directory that contains only the notes");
                 }
                 return FileVisitResult.CONTINUE;
             }
         });
-        if (found.size() > MAX_NOTES) {
-            throw usage(folder + " contains " + found.size() + " notes; the limit per product is " + MAX_NOTES
-                    + ", so import only those about upgrades");
-        }
-        return new NotesFolder(describe(found), List.copyOf(skipped));
+        return files;
+    }
+
+    /** Whether a link is broken or leads out of the folder, so that its target is not imported under another name. */
+    private static boolean leaves(Path folder, Path link) throws IOException {
+        return !Files.exists(link) || !link.toRealPath().startsWith(folder.toRealPath());
     }
 
     /** Notes that came with a release: they are kept under its version, so that those of another one do not take their place. */
@@ -75,9 +121,8 @@ record NotesFolder(List<LocalNote> notes, List<String> skipped) {
             if (name == null || !Files.isRegularFile(file)) {
                 throw usage("--notes " + file + (Files.exists(file) ? " is not a regular file" : " does not exist"));
             }
-            if (!note(name.toString())) {
-                throw usage("--notes " + file + " is not a release note: its name must end with "
-                        + String.join(", ", ENDINGS));
+            if (!NoteNames.readable(name.toString())) {
+                throw usage("--notes " + file + " is not a release note: " + NoteNames.RULE);
             }
             if (Files.size(file) == 0) {
                 throw usage("--notes " + file + " is empty");
@@ -106,13 +151,13 @@ record NotesFolder(List<LocalNote> notes, List<String> skipped) {
                             .setSizeBytes(content.size())
                             .setSha256(content.sha256())
                             .build(),
-                    file));
+                    () -> Files.newInputStream(file)));
         }
         return List.copyOf(notes);
     }
 
-    private static boolean note(String path) {
-        return ENDINGS.stream().anyMatch(path.toLowerCase(Locale.ROOT)::endsWith);
+    private static boolean strict(String path) {
+        return STRICT.contains(NoteNames.extension(path));
     }
 
     private static boolean hidden(Path path) {

@@ -26,7 +26,7 @@ public final class NotesView {
                 .line("  " + total(done.getNoteCount(), done.getSizeBytes(), done.getHopCount()));
         paths(text, "Replaced", done.getReplacedList());
         paths(text, "Removed", done.getRemovedList());
-        paths(text, "Unreadable", done.getProblemsList());
+        paths(text, "Not read", done.getProblemsList());
         if (done.getHopCount() == 0) {
             text.heading("No hops")
                     .paragraph(

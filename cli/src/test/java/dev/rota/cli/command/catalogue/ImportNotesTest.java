@@ -67,6 +67,57 @@ class ImportNotesTest {
     }
 
     @Test
+    void sendsEveryFormatAndFilesSuchAsNews() throws IOException {
+        List<String> notes = List.of(
+                "00-RELEASENOTES", "CHANGES-2.4", "NEWS", "a.adoc", "b.html", "c.mdx", "debian/NEWS.Debian", "debian/changelog");
+        for (String note : notes) {
+            file(note, "text");
+        }
+        file("LICENSE", "text");
+
+        Result result = rota.line("releases import ejabberd " + directory);
+
+        assertThat(sent()).isEqualTo(notes);
+        assertThat(result.err()).isEqualTo("skipped 1 file that is not a note: LICENSE\n");
+    }
+
+    @Test
+    void aFileThatMayBeANoteIsNamedWithTheReasonAndLeavesAMarker() throws IOException {
+        file("a.md", "text");
+        file("2.4/guide.pdf", "%PDF");
+        file("changelog.gz", "x");
+        Files.write(directory.resolve("NEWS"), new byte[] {'K', (byte) 0xF6, 'n'});
+        Files.write(directory.resolve("large.html"), new byte[(10 << 20) + 1]);
+        Files.createSymbolicLink(directory.resolve("link.md"), directory.resolve("missing.md"));
+
+        Result result = rota.line("releases import ejabberd " + directory);
+
+        assertThat(result.exitCode()).isZero();
+        assertThat(result.err().lines())
+                .containsExactly(
+                        "skipped 2.4/guide.pdf: Rota cannot read this file type; convert it to text",
+                        "skipped NEWS: it is not UTF-8 or UTF-16 text",
+                        "skipped changelog.gz: Rota cannot read this file type; convert it to text",
+                        "skipped large.html: it is larger than 10 MiB",
+                        "skipped link.md: it is a link, and links are not followed");
+        assertThat(sent()).hasSize(6).startsWith("a.md", "2.4/guide.pdf.rota-skipped.txt");
+    }
+
+    @Test
+    void generatedPagesDoNotCrowdOutTheirSources() throws IOException {
+        file("a.md", "text");
+        for (int page = 0; page < NotesFolder.MAX_NOTES; page++) {
+            file("site/" + page + ".html", "text");
+        }
+
+        NotesFolder found = NotesFolder.read(directory);
+
+        assertThat(found.notes()).hasSize(1);
+        assertThat(found.unread()).hasSize(NotesFolder.MAX_NOTES);
+        assertThat(found.upload()).hasSizeLessThanOrEqualTo(NotesFolder.MAX_NOTES);
+    }
+
+    @Test
     void pruningIsAskedFor() throws IOException {
         file("a.md", "x");
 

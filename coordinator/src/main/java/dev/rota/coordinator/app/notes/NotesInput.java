@@ -20,7 +20,7 @@ final class NotesInput {
             required = true,
             arity = "1..*",
             paramLabel = "FILE",
-            description = "The notes: Markdown, reStructuredText or plain text.")
+            description = "The notes: Markdown, MDX, reStructuredText, AsciiDoc, HTML or plain text.")
     private List<Path> notes;
 
     @Option(names = "--output", defaultValue = "text", paramLabel = "text|json", description = "The output format.")

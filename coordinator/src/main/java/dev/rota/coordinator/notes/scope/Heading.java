@@ -32,6 +32,8 @@ public record Heading(
         CERTAIN,
         /** It is if the name before it is the product's: "Quillbus 2.4", but not "AMQP 1.0". */
         NAMED,
+        /** The name is that of software which products often depend on, unless it is the product: "Redis 7.2". */
+        FOREIGN,
         /** It may be the number of a chapter: "2.4 Prepare the cluster". */
         NUMBERED,
         /** The heading mentions a release without being about it: "Rolling back to 2.3". */
@@ -40,7 +42,7 @@ public record Heading(
 
     /** Reads a heading or the label of a table row; nothing when it names no release. */
     public static Optional<Heading> of(String heading) {
-        return HeadingParser.parse(heading);
+        return HeadingParser.parse(heading).filter(parsed -> parsed.certainty() != Certainty.FOREIGN);
     }
 
     /** Whether only where it starts is named. */

@@ -17,7 +17,7 @@ final class HeadingParser {
     private static final Set<String> FILLERS = words("a an the s is in for of to from since any all your you are if"
             + " when how and or breaking notable noteworthy important major minor patch potential incompatible"
             + " user visible guide guides instructions specific summary overview known issues before prior pre than"
-            + " older earlier newer later up maintenance bugfix security between");
+            + " older earlier newer later up maintenance bugfix security between cluster clusters server");
     private static final Set<String> LABELS = words("lts esr ga final stable series rc alpha beta unreleased latest"
             + " current date on tbd x ce ee edition yanked hotfix");
     private static final Set<String> CALENDAR = words("jan january feb february mar march apr april may jun june jul"
@@ -31,8 +31,13 @@ final class HeadingParser {
 
     private static final Set<String> OTHER_SOFTWARE = words("postgresql postgres mysql mariadb sqlite erlang otp php"
             + " python java jdk go golang ruby nodejs node.js elasticsearch opensearch redis ubuntu debian centos rhel"
-            + " nginx seadoc pillow ldap api docker helm chart kubernetes tls ssl openssl http protocol format schema"
-            + " client clients driver sdk stop start run runner plugin");
+            + " nginx seadoc pillow docker helm kubernetes openssl");
+    private static final Set<String> OTHER_THINGS =
+            words("ldap api chart tls ssl http protocol format schema client clients driver sdk stop start run runner plugin");
+
+    /** "Foo 2.3 documentation" and "Foo 2.3 clusters" are not about the upgrade to 2.3. */
+    private static final Set<String> SUBJECTS =
+            words("documentation docs manual users cluster clusters nodes servers installations deployments support compatibility");
 
     private static final Set<String> EARLIER = words("earlier older below lower before previous prior");
     private static final Set<String> LATER = words("later newer above higher up greater beyond onwards");
@@ -55,7 +60,11 @@ final class HeadingParser {
 
     /** Whether a text names other software, as the header of a table of its versions does. */
     static boolean namesOtherSoftware(String text) {
-        return HeadingWord.split(text).stream().anyMatch(word -> OTHER_SOFTWARE.contains(word.text()));
+        return HeadingWord.split(text).stream().map(HeadingWord::text).anyMatch(HeadingParser::isOther);
+    }
+
+    private static boolean isOther(String word) {
+        return OTHER_SOFTWARE.contains(word) || OTHER_THINGS.contains(word);
     }
 
     /** Whether nothing but a date or a stage follows the last version of a line. */
@@ -88,7 +97,7 @@ final class HeadingParser {
         }
         Group first = groups.get(0);
         List<String> before = texts(0, first.first());
-        if (before.stream().anyMatch(OTHER_SOFTWARE::contains)) {
+        if (before.stream().anyMatch(OTHER_THINGS::contains)) {
             return Optional.empty();
         }
         List<String> name = before.stream().filter(word -> !isKnown(word)).toList();
@@ -124,36 +133,46 @@ final class HeadingParser {
     /** Whether a second version is the other end of a hop, rather than part of a title. */
     private boolean completes(Group first, Group next) {
         List<String> between = texts(first.last() + 1, next.first());
-        if (between.stream().anyMatch(OTHER_SOFTWARE::contains) || next.range().equals(first.range())) {
+        List<String> before = texts(0, first.first());
+        if (between.stream().anyMatch(word -> isOther(word) && !before.contains(word)) || next.range().equals(first.range())) {
             return false;
         }
         if (next.role().equals("from") || next.role().equals("since")) {
             return !first.role().equals("from") && between.size() <= 6;
         }
-        boolean adjacent = between.isEmpty() && first.range().low().compareTo(next.range().low()) < 0;
+        // In "1.0.5-2.1 (2024-01-02)" the second number is a package revision.
+        boolean revision = words.stream().anyMatch(HeadingWord::isDate)
+                && first.range().low().parts().size() > next.range().low().parts().size();
+        boolean adjacent = between.isEmpty()
+                && !revision
+                && first.range().low().compareTo(next.range().low()) < 0;
         return adjacent || (next.role().equals("to") && (between.size() <= 3 || first.role().equals("from")));
     }
 
     private Certainty certainty(Group first, Optional<Group> second, List<String> name, boolean dated) {
         List<String> before = texts(0, first.first());
+        int after = second.orElse(first).last() + 1;
+        if (name.stream().anyMatch(OTHER_SOFTWARE::contains)) {
+            return Certainty.FOREIGN;
+        }
         boolean changelogStyle = before.contains("changes") && dated;
         if (name.size() > MAX_NAME || (before.stream().anyMatch(PASSING::contains) && !changelogStyle)) {
             return Certainty.MENTIONED;
         }
-        if (first.role().isEmpty() && before.contains("before")) {
+        boolean undirected = first.role().isEmpty() && second.isEmpty();
+        if (undirected && (before.contains("before") || SUBJECTS.contains(word(after)) || word(first.first() - 1).equals("upgrading"))) {
             return Certainty.MENTIONED;
         }
         if (!name.isEmpty()) {
             return Certainty.NAMED;
         }
-        int after = second.orElse(first).last() + 1;
         boolean titled = texts(after, words.size()).stream().anyMatch(word -> !isLabel(word));
         if (before.isEmpty() && titled && !dated && second.isEmpty() && !words.get(0).prefixed()) {
             return Certainty.NUMBERED;
         }
-        // "Upgrading 2.3 clusters" and "Notes for 2.3 users" speak to those who run that release.
-        boolean attribute = first.role().isEmpty() && second.isEmpty() && !before.isEmpty() && words.get(after).gap().isEmpty();
-        return attribute && !isLabel(word(after)) ? Certainty.MENTIONED : Certainty.CERTAIN;
+        // "Notes for 2.3 operators" speaks to those who run that release.
+        boolean attribute = undirected && !before.isEmpty() && words.get(after).gap().isEmpty();
+        return attribute && !isKnown(word(after)) ? Certainty.MENTIONED : Certainty.CERTAIN;
     }
 
     private List<Group> groups() {
@@ -234,7 +253,8 @@ final class HeadingParser {
     /** A number without a dot is a release only after "from" or "to" with at most one word between, or "version". */
     private Optional<ReleaseRange> release(int at) {
         HeadingWord word = words.get(at);
-        if (word.isDate()) {
+        boolean inPath = word.gap().equals("/") && word.text().indexOf('.') < 0;
+        if (word.isDate() || inPath) {
             return Optional.empty();
         }
         if (!word.isNumber()) {

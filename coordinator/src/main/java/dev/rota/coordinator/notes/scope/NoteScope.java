@@ -46,6 +46,9 @@ public final class NoteScope {
     private final boolean sourceNamed;
     private final Optional<Version> latestPassed;
     private final long releases;
+    /** Whether a label certainly names a release on the way. */
+    private final boolean ownSection;
+
     private final Optional<Heading> name;
 
     /** Weighs the labels of a note for a hop. */
@@ -69,25 +72,52 @@ public final class NoteScope {
                 .map(label -> label.heading().to().low())
                 .distinct()
                 .count();
+        this.ownSection = labels.stream()
+                .anyMatch(label -> !label.heading().open() && label.heading().isFor(hop) && certain(label));
         String path = document.source().path();
-        this.name = FileNameVersions.ofFile(path).or(() -> Heading.of(document.title())).or(() -> FileNameVersions.ofDirectory(path));
+        this.name = FileNameVersions.ofFile(path)
+                .or(() -> Heading.of(document.title()))
+                .or(() -> FileNameVersions.ofDirectory(path));
     }
 
     /** What the labels say about the block with this index. */
     public Match of(int block) {
         Match match = Match.NONE;
-        Optional<Heading> section = Optional.empty();
+        // The section of the hop that the block is in. A note named for the hop is one, unless it has one of its own.
+        Optional<Heading> section = name.filter(heading -> !ownSection && heading.isFor(hop));
+        Optional<Heading> other = Optional.empty();
         for (Label label : outline.above(block)) {
             Heading heading = label.heading();
             if (heading.isFor(hop) && !isAlternative(label)) {
-                match = Match.HOP;
-                section = section.isPresent() || !certain(label) ? section : Optional.of(heading);
-            } else if (certain(label) && section.map(parent -> excludes(parent, label)).orElse(true)) {
+                if (other.map(parent -> escapes(parent, label)).orElse(true)) {
+                    match = Match.HOP;
+                    section = section.or(() -> Optional.of(heading).filter(h -> certain(label)));
+                    other = Optional.empty();
+                }
+            } else if (certain(label)
+                    && section.map(parent -> excludes(parent, label)).orElse(true)) {
                 match = heading.isPartlyFor(hop) ? Match.PARTLY : Match.OTHER;
                 section = Optional.empty();
+                other = Optional.of(heading);
             }
         }
         return match;
+    }
+
+    /** Whether a label for the hop takes its text out of the section of another release. */
+    private boolean escapes(Heading parent, Label label) {
+        Heading heading = label.heading();
+        if (heading.open()) {
+            // "Upgrading from 2.x" under "3.0" is about the upgrade to 3.0.
+            boolean qualifies = !parent.open() && heading.to().low().compareTo(parent.to().low()) < 0;
+            return !qualifies || outline.isTitle(parent);
+        }
+        return certain(label) || hop.reaches(heading.to());
+    }
+
+    /** Whether every release that a label certainly names is on the way. */
+    public boolean namesOnlyHop() {
+        return labels.stream().filter(this::certain).allMatch(label -> label.heading().isFor(hop));
     }
 
     /** Whether the file name, the title or the directory names the hop. */
@@ -96,9 +126,10 @@ public final class NoteScope {
                 || Heading.of(document.title()).filter(title -> title.isFor(hop)).isPresent();
     }
 
-    /** Whether the file name, the title or the directory certainly names another release. */
+    /** Whether the file name, the title or the directory certainly names another release, and no label the hop. */
     public boolean namedForOther() {
         return !namedForHop()
+                && !ownSection
                 && name.filter(heading -> !heading.isPartlyFor(hop) && isCertainName(heading))
                         .isPresent();
     }
@@ -135,7 +166,7 @@ public final class NoteScope {
         if (heading.form() == Form.SINCE && !heading.isFor(hop) && !superseded(heading)) {
             return false;
         }
-        return heading.certainty() != Certainty.NAMED || productNames.contains(heading.name());
+        return heading.name().isEmpty() || productNames.contains(heading.name());
     }
 
     /** "Changes since 2.0" covers every later release, until a section starts at a later one. */
@@ -168,33 +199,42 @@ public final class NoteScope {
         return patchOfSeries || heading.dated() || history || isAlternative(label);
     }
 
-    /** A name is the product's if it is in the title, or precedes a release of the hop or a history of releases. */
+    /**
+     * A name is the product's if it precedes a release of the hop. One that is not known as other software also is if it
+     * is in the title, precedes a history of releases, or shares the target of an upgrade with a certain heading.
+     */
     private void findProductNames() {
-        List<String> title = outline.titleWords();
+        Set<Version> certain = labels.stream()
+                .map(Label::heading)
+                .filter(heading -> heading.certainty() == Certainty.CERTAIN)
+                .map(heading -> heading.to().low())
+                .collect(Collectors.toCollection(TreeSet::new));
         Map<String, Set<Version>> versions = new TreeMap<>();
         for (Label label : labels) {
             Heading heading = label.heading();
+            boolean own = heading.certainty() != Certainty.MENTIONED && !heading.open() && hop.reaches(heading.to());
             if (heading.certainty() == Certainty.NAMED) {
                 Set<Version> named = versions.computeIfAbsent(heading.name(), n -> new TreeSet<>());
                 named.add(heading.to().low());
-                if (named.size() >= HISTORY
-                        || (!heading.open() && hop.reaches(heading.to()))
-                        || title.containsAll(List.of(heading.name().split(" ", -1)))) {
-                    productNames.add(heading.name());
-                }
+                own |= named.size() >= HISTORY
+                        || outline.titleHas(heading.name())
+                        || (heading.from().isPresent() && certain.contains(heading.to().low()));
+            }
+            if (own) {
+                productNames.add(heading.name());
             }
         }
     }
 
     /** A file name with unknown words, such as {@code amqp-1.0.md}, counts only if the note's own title agrees. */
     private boolean isCertainName(Heading heading) {
+        boolean titled = Heading.of(document.title())
+                .filter(title -> title.certainty() != Certainty.MENTIONED && title.to().meets(heading.to()))
+                .isPresent();
         return switch (heading.certainty()) {
             case CERTAIN -> heading.form() != Form.SINCE;
-            case NAMED ->
-                Heading.of(document.title()).filter(title -> title.to().meets(heading.to())).isPresent()
-                                && FileNameVersions.read(document.source().path()).isPresent()
-                        || labels.stream().anyMatch(l -> certain(l) && l.heading().to().meets(heading.to()));
-            case NUMBERED, MENTIONED -> false;
+            case NAMED -> titled || labels.stream().anyMatch(l -> certain(l) && l.heading().to().meets(heading.to()));
+            case FOREIGN, NUMBERED, MENTIONED -> false;
         };
     }
 }

@@ -13,12 +13,14 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /** The release headings above each block of a note, independent of any hop. */
 public final class ReleaseOutline {
     private static final int MAX_LINE = 120;
+    private static final int MAX_BARE_LINE = 40;
     private static final int MAX_LINE_WORDS = 16;
     private static final Set<String> SOURCE_COLUMNS = Set.of("from", "source", "current", "installed", "old");
     private static final Set<String> BOUNDS = Set.of("earlier", "before", "prior", "older", "below");
@@ -40,12 +42,20 @@ public final class ReleaseOutline {
     private final List<List<Label>> above = new ArrayList<>();
     private final List<Label> labels;
     private final boolean severalLines;
-    private final boolean newestFirst;
+    private final boolean numbersAreReleases;
+    private final Optional<String> title;
+    private final List<String> titleWords;
+    /** The titles that occur more than once as the sibling of a release heading. */
+    private final Set<String> repeatedSiblings;
 
+    /** The last release heading, while only its siblings and their subsections have followed. */
+    private Optional<Heading> preceding = Optional.empty();
+
+    private int precedingDepth;
     private Optional<Label> line = Optional.empty();
     private int lineDepth;
-    /** The column of the open line if it is a list item, otherwise -1. */
-    private int itemColumn = -1;
+    private int lineColumn;
+    private boolean inItem;
     /** The number of headings above the open table, or -1. */
     private int tableDepth = -1;
 
@@ -55,8 +65,15 @@ public final class ReleaseOutline {
     /** Finds the labels of a note. */
     public ReleaseOutline(Document document) {
         this.document = document;
+        this.title = findTitle(document.blocks());
+        this.titleWords = Stream.of(document.title(), title.orElse(""))
+                .flatMap(text -> words(text).stream())
+                .toList();
+        this.repeatedSiblings = findRepeatedSiblings();
+        preceding = Optional.empty();
         List<Label> previous = List.of();
         for (Block block : document.blocks()) {
+            followSiblings(block);
             followTable(block);
             followLine(block);
             List<Label> found = find(block);
@@ -64,11 +81,16 @@ public final class ReleaseOutline {
             above.add(previous);
         }
         this.labels = above.stream().flatMap(List::stream).distinct().toList();
-        this.severalLines = labels.stream().filter(label -> label.place() == Place.LINE).count() > 1;
-        this.newestFirst = descend(labels.stream()
+        this.severalLines = labels.stream()
+                        .filter(label -> label.place() == Place.LINE)
+                        .filter(label -> label.heading().certainty() != Certainty.MENTIONED)
+                        .count()
+                > 1;
+        this.numbersAreReleases = unlikeChapters(labels.stream()
                 .map(Label::heading)
                 .filter(heading -> heading.certainty() == Certainty.NUMBERED || heading.dated())
                 .map(heading -> heading.to().low())
+                .distinct()
                 .toList());
     }
 
@@ -77,23 +99,32 @@ public final class ReleaseOutline {
         return above.get(block).stream()
                 .filter(this::plausible)
                 .map(Label::heading)
-                .reduce((outer, inner) -> inner.certainty() == Certainty.NAMED && !inner.name().equals(outer.name()) ? outer : inner);
+                .reduce((outer, inner) -> !inner.name().isEmpty() && !inner.name().equals(outer.name()) ? outer : inner);
     }
 
     /** Whether a label is more than a mention, a chapter number or a single stray line. */
     boolean plausible(Label label) {
         Certainty certainty = label.heading().certainty();
         return certainty != Certainty.MENTIONED
-                && (certainty != Certainty.NUMBERED || newestFirst)
+                && (certainty != Certainty.NUMBERED || numbersAreReleases)
                 && (label.place() != Place.LINE || severalLines);
     }
 
-    /** Chapter numbers ascend; the numbers of a changelog mostly descend. */
-    private static boolean descend(List<Version> numbers) {
-        long descents = IntStream.range(1, numbers.size())
-                .filter(i -> numbers.get(i).compareTo(numbers.get(i - 1)) < 0)
+    /** Chapter numbers count up without gaps; releases descend, skip numbers or end in zero. */
+    private static boolean unlikeChapters(List<Version> numbers) {
+        long irregular = IntStream.range(1, numbers.size())
+                .filter(i -> !isNextChapter(numbers.get(i - 1), numbers.get(i)))
                 .count();
-        return descents > 0 && 2 * descents >= numbers.size();
+        boolean enough = numbers.size() > 2 || numbers.stream().allMatch(number -> number.parts().size() > 2);
+        return enough && irregular > 0 && 2 * irregular >= numbers.size();
+    }
+
+    private static boolean isNextChapter(Version previous, Version next) {
+        int last = next.parts().size() - 1;
+        int counted = last < previous.parts().size() && next.sameSeries(previous, last)
+                ? previous.parts().get(last) + 1
+                : 1;
+        return next.compareTo(previous) > 0 && next.parts().get(last) == counted;
     }
 
     /** The labels above the block with this index, outermost first. A heading is above itself. */
@@ -113,7 +144,13 @@ public final class ReleaseOutline {
             if (i == lineDepth) {
                 line.ifPresent(found::add);
             }
-            Optional<Heading> heading = parse(i < titles.size() ? titles.get(i) : block.title());
+            String text = i < titles.size() ? titles.get(i) : block.title();
+            Optional<Heading> heading = parse(text);
+            if (heading.isEmpty() && i == precedingDepth && preceding.isPresent()) {
+                heading = repeatedSiblings.contains(text)
+                        ? preceding
+                        : preceding.filter(h -> !found.isEmpty()).map(h -> h.with(Certainty.MENTIONED));
+            }
             if (tableDepth < 0 || i < tableDepth) {
                 heading.ifPresent(h -> found.add(new Label(h, Place.HEADING)));
             } else if (!foreignTable) {
@@ -121,6 +158,38 @@ public final class ReleaseOutline {
             }
         }
         return found;
+    }
+
+    /**
+     * Some notes put the sections of a release on the level of its heading. Such a section belongs to that release if
+     * its title recurs; otherwise it may, and so is not excluded with an enclosing release.
+     */
+    private boolean followSiblings(Block block) {
+        int depth = block.headings().size();
+        if (block.kind() != BlockKind.HEADING || (preceding.isPresent() && depth > precedingDepth && !startsRelease(block))) {
+            return false;
+        }
+        Optional<Heading> own = parse(block.title());
+        if (own.isPresent() || depth != precedingDepth) {
+            preceding = own.filter(heading -> !heading.open());
+            precedingDepth = depth;
+        }
+        return own.isEmpty() && preceding.isPresent();
+    }
+
+    private boolean startsRelease(Block heading) {
+        return parse(heading.title()).filter(h -> h.certainty() == Certainty.CERTAIN && !h.open()).isPresent();
+    }
+
+    private Set<String> findRepeatedSiblings() {
+        Set<String> seen = new TreeSet<>();
+        Set<String> repeated = new TreeSet<>();
+        for (Block block : document.blocks()) {
+            if (followSiblings(block) && !seen.add(block.title())) {
+                repeated.add(block.title());
+            }
+        }
+        return repeated;
     }
 
     /** The header of a table's first column says whether its versions are sources, or those of other software. */
@@ -150,44 +219,74 @@ public final class ReleaseOutline {
         }
         LineSpan first = block.pieces().get(0);
         boolean item = block.kind() == BlockKind.LIST_ITEM;
-        if (itemColumn >= 0 && endsItem(block, column(first))) {
+        if (inItem && endsItem(block, column(first))) {
             line = Optional.empty();
+            inItem = false;
         }
         if (block.kind() != BlockKind.PARAGRAPH && !(item && document.format() != Format.HTML)) {
             return;
         }
-        boolean alone = block.pieces().size() == 1 || (!item && column(block.pieces().get(1)) > column(first));
-        if (!alone || first.length() > MAX_LINE) {
+        if (IntStream.range(1, block.pieces().size()).anyMatch(i -> isBareRelease(lineOf(block, i)))) {
+            line = Optional.empty(); // The block may run on into another release.
             return;
         }
-        String text = block.text().substring(0, first.length()).strip();
-        Optional<Heading> heading = releaseLine(text, item);
+        String text = lineOf(block, 0);
+        boolean alone = block.pieces().size() == 1
+                || (!item && (column(block.pieces().get(1)) > column(first) || startsSentence(lineOf(block, 1))));
+        Optional<Heading> heading = alone ? releaseLine(text, item) : Optional.empty();
         if (heading.isPresent() && (!item || line.isEmpty())) {
             line = Optional.of(new Label(heading.get(), Place.LINE));
-            itemColumn = item ? column(first) : -1;
-        } else if (!item && words(text).size() <= 6 && words(text).stream().anyMatch(ALL_RELEASES::contains)) {
-            line = text.endsWith(".") ? line : Optional.empty();
+            lineColumn = column(first);
+            inItem = item;
+        } else if (line.isPresent() && !item && column(first) <= lineColumn && mayBeTitle(text)) {
+            line = parse(text).map(h -> new Label(h.with(Certainty.MENTIONED), Place.LINE));
         }
+    }
+
+    /** One line of a block; empty if it is too long for a title. */
+    private static String lineOf(Block block, int piece) {
+        int length = block.pieces().get(piece).length();
+        int start = block.textStart(piece);
+        return length > MAX_LINE ? "" : block.text().substring(start, start + length).strip();
+    }
+
+    private static boolean startsSentence(String line) {
+        return !line.isEmpty() && !Character.isLowerCase(line.charAt(0));
+    }
+
+    private boolean isBareRelease(String text) {
+        return text.length() <= MAX_BARE_LINE && releaseLine(text, true).isPresent();
+    }
+
+    /** Whether a line that is no certain label may still start another release, or text for all of them. */
+    private boolean mayBeTitle(String text) {
+        List<String> words = words(text);
+        if (text.endsWith(".") || words.size() > MAX_LINE_WORDS) {
+            return false;
+        }
+        boolean numbered = HeadingWord.split(text).stream().limit(2).anyMatch(word -> word.release().isPresent());
+        return (numbered && parse(text).isPresent())
+                || parse(text).filter(Heading::dated).isPresent()
+                || (words.size() <= 6 && words.stream().anyMatch(ALL_RELEASES::contains));
     }
 
     /** GNU NEWS files write the text of a release at the margin, below an outline item. */
     private boolean endsItem(Block block, int column) {
         if (block.kind() == BlockKind.LIST_ITEM) {
-            return column <= itemColumn;
+            return column <= lineColumn;
         }
-        return column < itemColumn && !(document.format() == Format.PLAIN && block.text().startsWith("**"));
+        return column < lineColumn && !(document.format() == Format.PLAIN && block.text().startsWith("**"));
     }
 
     /** A line that is a title rather than a sentence, and that is about a release rather than a source of upgrades. */
     private Optional<Heading> releaseLine(String text, boolean item) {
-        List<String> words = words(text);
         boolean sentence = text.endsWith(".") || text.endsWith(",") || text.endsWith(";");
-        if (words.size() > MAX_LINE_WORDS || sentence || text.contains("](")) {
+        if (sentence || text.contains("](") || parse(text).isEmpty() || words(text).size() > MAX_LINE_WORDS) {
             return Optional.empty();
         }
         return parse(text)
                 .filter(h -> h.certainty() == Certainty.CERTAIN
-                        || (h.certainty() == Certainty.NAMED && !item)
+                        || (!h.name().isEmpty() && h.certainty() != Certainty.MENTIONED && !item)
                         || (h.certainty() == Certainty.NUMBERED && text.startsWith("**")))
                 .filter(h -> h.dated() || text.startsWith("**") || HeadingParser.isBare(text))
                 .filter(h -> h.form() != Heading.Form.SOURCE)
@@ -198,27 +297,34 @@ public final class ReleaseOutline {
         return piece.start() - document.source().start(piece.line());
     }
 
-    private Optional<Heading> parse(String title) {
-        return title.chars().noneMatch(Character::isDigit)
+    /** The name of other software may be the product's own if it has a date or is in the title. */
+    private Optional<Heading> parse(String text) {
+        return text.chars().noneMatch(Character::isDigit)
                 ? Optional.empty()
-                : parsed.computeIfAbsent(title, Heading::of);
+                : parsed.computeIfAbsent(text, HeadingParser::parse)
+                        .filter(h -> h.certainty() != Certainty.FOREIGN || h.dated() || titleHas(h.name()));
     }
 
     static List<String> words(String text) {
         return HeadingWord.split(text).stream().map(HeadingWord::text).toList();
     }
 
-    /** The words of the title: that of the front matter, and a first heading that is above all other text. */
-    List<String> titleWords() {
-        List<Block> blocks = document.blocks();
+    /** Whether a name occurs in the title: that of the front matter, or a first heading above all other text. */
+    boolean titleHas(String name) {
+        return titleWords.containsAll(List.of(name.split(" ", -1)));
+    }
+
+    /** Whether a heading is the first one and above all other text. */
+    boolean isTitle(Heading heading) {
+        return title.flatMap(this::parse).filter(heading::equals).isPresent();
+    }
+
+    private static Optional<String> findTitle(List<Block> blocks) {
         List<String> last = blocks.isEmpty() ? List.of() : blocks.get(blocks.size() - 1).headings();
-        Stream<String> top = blocks.stream()
+        return blocks.stream()
                 .filter(block -> block.kind() == BlockKind.HEADING)
-                .limit(1)
+                .findFirst()
                 .map(Block::title)
-                .filter(title -> last.isEmpty() || last.get(0).equals(title));
-        return Stream.concat(Stream.of(document.title()), top)
-                .flatMap(title -> words(title).stream())
-                .toList();
+                .filter(first -> !last.isEmpty() && last.get(0).equals(first));
     }
 }

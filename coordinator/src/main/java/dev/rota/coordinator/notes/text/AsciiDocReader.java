@@ -89,7 +89,7 @@ final class AsciiDocReader {
             LineReader.readInside(out, content, BlockKind.PARAGRAPH, 0);
         } else if (text.charAt(0) != '/') {
             content.forEach(line -> include(line, line.in(source)));
-            out.add(BlockKind.CODE, fenced ? text.substring(3).strip() : language(), content);
+            out.verbatim(fenced ? text.substring(3).strip() : language(), content);
         }
     }
 

@@ -262,7 +262,7 @@ final class LineReader {
                 && !source.startsWith("```", lines.get(at).strip(source).start())) {
             at++;
         }
-        out.add(BlockKind.CODE, info, lines.subList(first, at));
+        out.verbatim(info, lines.subList(first, at));
         at++;
         return true;
     }
@@ -334,7 +334,7 @@ final class LineReader {
         while (last > first && code.get(last - 1).blank(source)) {
             last--;
         }
-        out.add(BlockKind.CODE, info, code.subList(first, last));
+        out.verbatim(info, code.subList(first, last));
     }
 
     private void skipIndented(int indent) {

@@ -49,6 +49,11 @@ final class MarkdownExtensions {
         return found == null ? Integer.MAX_VALUE : found;
     }
 
+    /** A span, or an empty one if its line was removed. */
+    LineSpan kept(LineSpan span) {
+        return text.substring(span.start(), span.end()).isBlank() ? span.from(span.length()) : span;
+    }
+
     private void rewrite(LineSpan line) {
         String content = line.in(source.text());
         if (!fence.isEmpty()) {
@@ -103,6 +108,9 @@ final class MarkdownExtensions {
                 }
             }
             at = content.indexOf('{', Math.max(end, at + 1));
+        }
+        if (!mdx && containers.isEmpty() && source.span(line.line()).indent(source.text()) >= 4) {
+            return; // Indented code.
         }
         if ((hidden && out.trim(line).length() == 0) || (isComponent(content) && !hasProse(content))) {
             containers.add(line.line());

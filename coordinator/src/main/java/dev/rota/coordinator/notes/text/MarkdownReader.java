@@ -187,7 +187,7 @@ final class MarkdownReader {
         if (info.startsWith("{") && brace > 1 && Character.isLetter(info.charAt(1))) {
             directive(info.substring(1, brace), info.substring(brace + 1).strip(), pieces.get(0), content);
         } else {
-            out.add(BlockKind.CODE, info, content);
+            out.verbatim(info, content);
         }
     }
 
@@ -196,7 +196,7 @@ final class MarkdownReader {
         if (name.endsWith("include")) {
             out.include(opening, argument);
         } else if (CODE_DIRECTIVES.contains(name)) {
-            out.add(BlockKind.CODE, argument, content);
+            out.verbatim(argument, content);
         } else {
             if (!argument.isEmpty()) {
                 out.add(BlockKind.ADMONITION, "", List.of(opening.from(opening.in(source).indexOf('}') + 1)));
@@ -208,9 +208,9 @@ final class MarkdownReader {
     /** Indented text is prose in MDX, and after a tab, admonition or component of a site generator. */
     private void indented(List<LineSpan> pieces) {
         if (mdx || tabbed || extensions.containerAfter(headingLine) < pieces.get(0).line()) {
-            LineReader.readInside(out, pieces, BlockKind.ADMONITION, 0);
+            LineReader.readInside(out, pieces.stream().map(extensions::kept).toList(), BlockKind.ADMONITION, 0);
         } else {
-            out.add(BlockKind.CODE, "", pieces);
+            out.verbatim("", pieces);
         }
     }
 

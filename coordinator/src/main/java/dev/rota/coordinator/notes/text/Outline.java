@@ -64,6 +64,13 @@ final class Outline {
         }
     }
 
+    /** Adds code in which nothing is markup. */
+    void verbatim(String info, List<LineSpan> pieces) {
+        if (!pieces.isEmpty()) {
+            blocks.add(Block.of(BlockKind.CODE, open, info, unit, pieces, source()));
+        }
+    }
+
     /** Hides markup from the blocks that are added later. */
     void hide(int start, int end) {
         for (int i = start; i < end; i++) {

@@ -288,8 +288,9 @@ public final class Catalogue {
         if (known != null && known.refs().equals(refs)) {
             return known;
         }
-        NoteIndex index = NoteIndex.of(refs, StoredNotes.read(store, refs));
-        if (index.problems().isEmpty()) {
+        List<Note> notes = StoredNotes.read(store, refs);
+        NoteIndex index = NoteIndex.of(refs, notes);
+        if (notes.stream().noneMatch(Note.Unreadable.class::isInstance)) {
             indexes.put(product, index);
         }
         return index;

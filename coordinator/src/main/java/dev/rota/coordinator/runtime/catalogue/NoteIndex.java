@@ -4,10 +4,8 @@ import dev.rota.contract.Version;
 import dev.rota.coordinator.domain.catalogue.NoteRef;
 import dev.rota.coordinator.notes.FoundHop;
 import dev.rota.coordinator.notes.HopFinder;
-import dev.rota.coordinator.notes.text.Document;
-import dev.rota.coordinator.notes.text.DocumentReader;
+import dev.rota.coordinator.notes.ParsedNotes;
 import dev.rota.coordinator.notes.text.Note;
-import dev.rota.coordinator.notes.text.SourceText;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -17,23 +15,17 @@ import java.util.List;
  * @param refs the notes
  * @param hops they name, ordered by the release they lead to; at most {@link #MAX_HOPS}
  * @param hopCount how many they name
- * @param problems notes that cannot be read, and why
+ * @param problems notes and parts of notes that were not read, and why
  */
 public record NoteIndex(List<NoteRef> refs, List<FoundHop> hops, int hopCount, List<String> problems) {
     /** Hops that are kept; a real product has a few hundred. */
     public static final int MAX_HOPS = 20_000;
 
     static NoteIndex of(List<NoteRef> refs, List<Note> notes) {
-        List<Document> documents = new ArrayList<>();
-        List<String> problems = new ArrayList<>();
-        for (Note note : notes) {
-            if (note instanceof SourceText source) {
-                documents.add(DocumentReader.read(source));
-            } else if (note instanceof Note.Unreadable bad) {
-                problems.add(bad.path() + " " + bad.problem());
-            }
-        }
-        List<FoundHop> hops = HopFinder.find(documents);
+        ParsedNotes parsed = ParsedNotes.of(notes);
+        List<String> problems = new ArrayList<>(parsed.problems());
+        parsed.skipped().forEach(skipped -> problems.add(skipped.sentence()));
+        List<FoundHop> hops = HopFinder.find(parsed.documents());
         return new NoteIndex(
                 List.copyOf(refs),
                 List.copyOf(hops.subList(0, Math.min(hops.size(), MAX_HOPS))),

@@ -3,13 +3,12 @@ package dev.rota.coordinator.service.request;
 import dev.rota.contract.RefusalCode;
 import dev.rota.coordinator.domain.catalogue.NoteRef;
 import dev.rota.coordinator.runtime.loop.Refusal;
+import dev.rota.notefile.NoteNames;
 import dev.rota.wire.operator.v1.NoteFile;
 import java.util.List;
-import java.util.Locale;
 
 /** Enforces the wire contract's limits on an uploaded note. */
 public final class NoteRequests {
-    private static final List<String> ENDINGS = List.of(".md", ".rst", ".txt");
     private static final int SHA_256_DIGITS = 64;
 
     private NoteRequests() {}
@@ -24,9 +23,8 @@ public final class NoteRequests {
             throw Requests.usage("'" + path
                     + "' is not a valid path: expected a path inside the directory, with names separated by /");
         }
-        if (ENDINGS.stream().noneMatch(path.toLowerCase(Locale.ROOT)::endsWith)) {
-            throw Requests.usage(
-                    "'" + path + "' is not a valid note: its name must end with one of " + String.join(", ", ENDINGS));
+        if (!NoteNames.readable(path)) {
+            throw Requests.usage("'" + path + "' is not a valid note: " + NoteNames.RULE);
         }
         long size = note.getSizeBytes();
         if (size == 0) {
