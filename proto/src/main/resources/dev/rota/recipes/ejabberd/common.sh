@@ -37,7 +37,8 @@ same_release() {
     exit key[1] != key[2] }' "$1" "$2"
 }
 
-# Runs a command as ejabberd's user, with the variables that discovery has saved from the node. $launcher comes first, if set.
+# Runs a command as ejabberd's user, with the variables that discovery has saved from the node. $launcher comes first, and
+# $capability is kept, if they are set.
 as_user() (
   if [ -f "${environment:=$ROTA_STATE/environment}" ]; then
     while IFS= read -r variable; do
@@ -48,7 +49,8 @@ as_user() (
   set -- env "$@"
   user=${ROTA_USER:-${undiscovered_user:-root}}
   if [ "$agent_user" = root ] && [ "$user" != root ]; then
-    set -- setpriv --reuid "$user" --regid "$(id -g "$user")" --init-groups -- "$@"
+    set -- setpriv --reuid "$user" --regid "$(id -g "$user")" --init-groups \
+      ${capability:+--inh-caps "+$capability" --ambient-caps "+$capability"} -- "$@"
   fi
   ${launcher:-} "$@"
 )

@@ -149,7 +149,7 @@ start() {
   release_environment "$release" >"$ROTA_STATE/release-environment"
   # init runs -s and -eval in order, so the first answer comes when ejabberd has started.
   (
-    environment=$ROTA_STATE/release-environment
+    environment=$ROTA_STATE/release-environment capability=net_bind_service
     run_copy "$release" "$(program "$ROTA_REHEARSAL_ERL" Command=serve "Argument=$control")" -s ejabberd || true
     : >"$scratch/exited"
   ) >"$console" 2>&1 </dev/null &
