@@ -70,7 +70,9 @@ ip link set lo up
 while IFS= read -r address; do
   ip address replace "$address" dev lo || echo "the address $address is not available in the sandbox" >&2
 done < "$directory/addresses"
-echo 0 > /proc/sys/net/ipv4/ip_unprivileged_port_start || echo "only root can bind ports below 1024 in the sandbox" >&2
+# This setting belongs to the new network namespace. A container's /proc/sys is read-only, so it gets a /proc of its own.
+unshare --pid --fork --mount-proc sh -c 'echo 0 > /proc/sys/net/ipv4/ip_unprivileged_port_start' ||
+  echo "ports below 1024 need privileges in the sandbox" >&2
 
 umask "$agent_umask"
 program=$(command -v "$1") || { echo "$1 is not installed" >&2; exit 127; }
