@@ -77,8 +77,18 @@ public final class HopFinder {
     private static boolean announces(Document document, VersionHop hop) {
         String series = hop.to().series(Math.min(2, hop.to().parts().size())).text();
         String target = hop.from().sameSeries(hop.to(), 2) ? hop.to().text() : series;
-        return document.source().text().contains(target)
+        return mentions(document.source().text(), target)
                 && of(document).stream().allMatch(h -> h.to().low().compareTo(hop.from()) <= 0);
+    }
+
+    /** Whether a version occurs in a text, other than as the end of another. */
+    private static boolean mentions(String text, String version) {
+        for (int at = text.indexOf(version); at >= 0; at = text.indexOf(version, at + 1)) {
+            if (at == 0 || (text.charAt(at - 1) != '.' && !Character.isDigit(text.charAt(at - 1)))) {
+                return true;
+            }
+        }
+        return false;
     }
 
     /** The hops that notes tell of, without those that are only in a list of links. */

@@ -51,7 +51,7 @@ class ParsedNotesTest {
     void aCollectionKeepsWhatMayConcernTheHop() {
         ParsedNotes all = notes(
                 SourceText.of("2.4.0.md", "Faster.\n"),
-                SourceText.of("2.1.0.md", BAN),
+                SourceText.of("2.1.0.md", "Needs library 1.2.4.\n\n" + BAN),
                 SourceText.of("2.5.0.md", "Unlike in 2.4.0. " + BAN),
                 SourceText.of("2.6.0.md", BAN + "## Compatibility with 2.4\nGood.\n"),
                 SourceText.of("post.md", "---\ntitle: Version 2.2.0\n---\n" + BAN),
