@@ -5,7 +5,7 @@ require_once __DIR__ . '/lib/standin.php';
 [$version, $text] = code();
 $column = (int) $version >= 27 ? 'body' : 'content';
 
-return function (string $method, string $path, string $body) use ($version, $text, $column): array {
+$answer = function (string $method, string $path, string $body) use ($version, $text, $column): array {
     $config = config();
     $maintenance = $config['maintenance'] ?? false;
     if ($path === '/status.php') {
@@ -31,3 +31,10 @@ return function (string $method, string $path, string $body) use ($version, $tex
     $value = $row->fetchColumn();
     return $value === false ? [404, 'text/plain', ''] : [200, 'text/plain', $value];
 };
+
+if (PHP_SAPI === 'cli-server') {
+    [$status, $type, $body] = $answer($_SERVER['REQUEST_METHOD'], explode('?', $_SERVER['REQUEST_URI'])[0], file_get_contents('php://input'));
+    header("Content-Type: $type", true, $status);
+    echo $body;
+}
+return $answer;

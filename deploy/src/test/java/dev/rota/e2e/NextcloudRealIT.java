@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A major upgrade and its rollback with the real releases in {@code ROTA_NEXTCLOUD_ARCHIVES}. */
+/** A major upgrade, its rehearsal and its rollback with the real releases in {@code ROTA_NEXTCLOUD_ARCHIVES}. */
 @Tag("soak")
 class NextcloudRealIT {
     /** The app "outdated" declares that it is incompatible. "crashing" does not, and has a fatal error on the next major. */
@@ -49,24 +49,17 @@ class NextcloudRealIT {
             dav M%C3%BCller.txt -X PUT -d before
             """;
 
+    /** Reads a file until the stage ends it. */
+    private static final String CLIENT = """
+            while :; do echo "$(dav M%C3%BCller.txt 2>&1)"; sleep 2; done >answers 2>&1 </dev/null &
+            """;
+
     private static final String LAYOUT = "cd \"$ROOT\"; ls -A . apps config; cat .htaccess .user.ini; occ app:list";
 
     @Test
     void upgradeWithAnIncompatibleAppAndRollback(@TempDir Path directory)
             throws IOException, InterruptedException, Unavailable {
-        String archives = System.getenv().getOrDefault("ROTA_NEXTCLOUD_ARCHIVES", "");
-        assumeFalse(archives.isEmpty(), "ROTA_NEXTCLOUD_ARCHIVES does not name a directory of real releases");
-        assumeTrue("root".equals(System.getProperty("user.name")), "running Nextcloud as www-data needs root");
-        Files.setPosixFilePermissions(directory, PosixFilePermissions.fromString("rwxr-xr-x"));
-        Path repository = Path.of(System.getProperty("rota.repository")).toRealPath();
-        try (Stage stage = new Stage(
-                repository,
-                directory.toRealPath(),
-                site -> new RealNextcloud(site, repository.resolve(archives)),
-                1,
-                Optional.empty(),
-                1,
-                Network.LOOPBACK)) {
+        try (Stage stage = stage(directory)) {
             stage.bringUp();
             RealNextcloud cloud = (RealNextcloud) stage.product();
             cloud.shell(CUSTOMIZE, cloud.installedVersion());
@@ -76,6 +69,45 @@ class NextcloudRealIT {
             rollBack(stage.rota(), cloud);
             assertThat(cloud.shell(LAYOUT)).isEqualTo(layout);
         }
+    }
+
+    @Test
+    void aRehearsalFindsTheCrashingAppWhileProductionServes(@TempDir Path directory)
+            throws IOException, InterruptedException, Unavailable {
+        try (Stage stage = stage(directory)) {
+            stage.bringUp();
+            RealNextcloud cloud = (RealNextcloud) stage.product();
+            cloud.shell(CUSTOMIZE, cloud.installedVersion());
+            String layout = cloud.shell(LAYOUT);
+            stage.rota().addReleases();
+            String plan = Json.text(stage.rota().plan(cloud.defaultTarget(), "--stable", "0s"), "id");
+            cloud.shell(CLIENT);
+
+            assertThat(RehearsalReports.failed(stage.rota(), plan))
+                    .contains("the login page answers 500", "Apps enabled again: crashing, working.");
+            assertThat(cloud.shell(LAYOUT)).isEqualTo(layout);
+            cloud.shell("occ config:app:set crashing enabled --value=no");
+            assertThat(RehearsalReports.passed(stage.rota(), plan)).contains("not compatible: outdated", "oc_");
+
+            assertThat(cloud.shell("cat answers").lines()).isNotEmpty().containsOnly("before");
+            assertThat(cloud.verify(cloud.installedVersion())).isEmpty();
+        }
+    }
+
+    private static Stage stage(Path directory) throws IOException {
+        String archives = System.getenv().getOrDefault("ROTA_NEXTCLOUD_ARCHIVES", "");
+        assumeFalse(archives.isEmpty(), "ROTA_NEXTCLOUD_ARCHIVES does not name a directory of real releases");
+        assumeTrue("root".equals(System.getProperty("user.name")), "running Nextcloud as www-data needs root");
+        Files.setPosixFilePermissions(directory, PosixFilePermissions.fromString("rwxr-xr-x"));
+        Path repository = Path.of(System.getProperty("rota.repository")).toRealPath();
+        return new Stage(
+                repository,
+                directory.toRealPath(),
+                site -> new RealNextcloud(site, repository.resolve(archives)),
+                1,
+                Optional.empty(),
+                1,
+                Network.LOOPBACK);
     }
 
     private static void upgrade(Installation rota, RealNextcloud cloud) throws IOException, InterruptedException {

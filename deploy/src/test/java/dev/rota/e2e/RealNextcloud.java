@@ -143,9 +143,8 @@ final class RealNextcloud implements Product {
                 "php",
                 Stream.concat(php.command("php8.2").stream(), Stream.of("-c", home + "/php.ini"))
                         .toList());
-        for (String program : List.of("mysql", "mysqldump", "curl")) {
-            Tools.program(bin, program, tools.command(program));
-        }
+        Tools.program(bin, "curl", tools.command("curl"));
+        MariaDb.installPrograms(tools, bin);
         MariaDb database = new MariaDb(site, tools, site.directory().resolve("mariadb"));
         database.start();
         shell(WEB_SERVER);

@@ -87,7 +87,11 @@ final class SeafileArchives extends SeafileSetup {
                         "case $1 in */gunicorn) exec php \"$@\" ;; *) exec /usr/bin/python3 \"$@\" ;; esac",
                         "sh"));
         Tools.program(bin, "curl", tools.command("curl"));
-        for (String name : List.of("mysql", "mysqldump")) {
+        if (mysql.isEmpty()) {
+            MariaDb.installPrograms(tools, bin);
+            return;
+        }
+        for (String name : List.of("mysql", "mysqldump", "mysqld")) {
             Tools.program(bin, name, program(tools, name));
         }
     }

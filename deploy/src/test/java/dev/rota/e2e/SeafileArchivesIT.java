@@ -4,14 +4,17 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rota.demo.seafile.SeafileProduct;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
 import java.util.Optional;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Upgrades and rolls back with Seafile's real upgrade scripts and schemas, from the archives in ROTA_SEAFILE_ARCHIVES. */
+/** Rehearses, upgrades and rolls back with Seafile's real upgrade scripts and schemas, from the archives in ROTA_SEAFILE_ARCHIVES. */
 @Tag("soak")
 class SeafileArchivesIT {
     private static final String SCHEMA = """
@@ -37,6 +40,11 @@ class SeafileArchivesIT {
 
     @TempDir
     private Path directory;
+
+    @BeforeEach
+    void letThePrivateDatabaseServerPass() throws IOException {
+        Files.setPosixFilePermissions(directory, PosixFilePermissions.fromString("rwx--x--x"));
+    }
 
     @Test
     void from10To11() throws IOException, InterruptedException {
@@ -79,7 +87,12 @@ class SeafileArchivesIT {
                 seafile.writeEnvironment(true);
             }
             List<String> before = schema(setup, seafile);
-            scene.apply(scene.upgrade(seafile.defaultTarget()), StandinScene.DONE);
+            String plan = scene.upgrade(seafile.defaultTarget());
+            if (to < 13) { // later releases need Redis
+                assertThat(RehearsalReports.passed(scene.installation(), plan)).contains("Schema changes", "added");
+                assertThat(schema(setup, seafile)).isEqualTo(before);
+            }
+            scene.apply(plan, StandinScene.DONE);
             scene.assertRuns(seafile.defaultTarget());
             List<String> after = schema(setup, seafile);
             scene.takeBack();

@@ -98,6 +98,8 @@ environment:
   ROTA_SETTING_AWK: "${script.setting-awk}"
   ROTA_DATA_SOURCE_AWK: "${script.data-source-awk}"
   ROTA_DATABASE_LIB: "${script.database-lib}"
+  ROTA_REHEARSAL_LIB: "${script.rehearsal-lib}"
+  ROTA_MIRROR_LIB: "${script.mirror-lib}"
 discover: {run: [sh, "${script.layout}", discover], each: '^(?<name>\w+)=(?<value>.*)$'}
 survey:
   run: [sh, "${script.installation}", survey, Mattermost, "${root}", bin, '(^|/)mattermost$', /mattermost/bin/mattermost]
@@ -295,6 +297,74 @@ rollback:
       - title: restore the database, once for all nodes
         run: [sh, "${script.database}", restore, "${database}", "${database_name}", "${database_password}", "${root}.rota/restored/dump", "${hop.id}", "${script.claim}"]
       - remove: {paths: ["${root}.rota/restored"]}
+# The copy is at the installation's own paths. It runs without systemd, with the running server's environment.
+rehearsal:
+  left_out:
+    - uploaded files
+    - clustering, search indexes, LDAP, mail and push notifications
+    - the systemd unit, TLS, and a package's own scripts
+  needs: [{run: [sh, "${script.rehearsal}", needs, "${rehearsal.dir}", "${database}", "${database_name}", "${database_password}"]}]
+  stage:
+    within: 30m
+    do:
+      - when: {package: .+}
+        package: {do: stage, name: "${package}", to: "${rehearsal.dir}/packages/${release.version}"}
+      - title: find the release in the package
+        when: {package: .+}
+        run: [sh, "${script.rehearsal}", link, "${rehearsal.dir}", "${database}", "${database_name}", "${database_password}", "${release.version}"]
+      - when: {package: ""}
+        fetch: artifact
+      - when: {package: ""}
+        unpack: {from: "${artifact.file}", to: "${rehearsal.dir}/releases/${release.version}"}
+  backup:
+    within: 12h
+    do:
+      - title: dump the database
+        run: [sh, "${script.database}", dump, "${database}", "${database_name}", "${database_password}", "${backup.dir}/dump"]
+      - title: copy the installation without uploaded files
+        run: [sh, "${script.rehearsal}", backup, "${rehearsal.dir}", "${database}", "${database_name}", "${database_password}", "${data}"]
+  restore:
+    within: 12h
+    do:
+      - title: restore the database
+        run: [sh, "${script.rehearsal}", restore, "${rehearsal.dir}", "${database}", "${database_name}", "${database_password}"]
+      # With this directory, the installation does not save the old release for a rollback.
+      - title: prepare the installation
+        run: [mkdir, -p, "${rehearsal.dir}/releases/${release.previous}"]
+  schema: {title: list the schema, run: [sh, "${script.rehearsal}", schema, "${rehearsal.dir}", "${database}", "${database_name}", "${database_password}"]}
+  migrate:
+    within: 15m
+    do:
+      - title: the release has the expected version and edition
+        run: [sh, "${script.edition}", "${release.version}", "${enterprise}"]
+        env: {ROTA_PACKAGE: "", ROTA_RELEASES: "${rehearsal.dir}/releases"}
+        expect: ['^Version: ${release.version}(\.0)*$']
+      - title: replace the program files
+        run: [sh, "${script.install}", "${root}", "${rehearsal.dir}/releases", "${release.previous}", "${release.version}", "${extra}", "${user}", "no"]
+        env: {ROTA_CAPABILITY: /dev/null}
+  start:
+    within: 75m
+    do:
+      - title: start the server, which migrates the database
+        service:
+          start: [sh, "${script.rehearsal}", serve, "${rehearsal.dir}", "${database}", "${database_name}", "${database_password}", "${user}"]
+          pid: "${rehearsal.dir}/server.pid"
+          log: "${rehearsal.dir}/server.log"
+        alive: [{run: [sh, "${script.rehearsal}", alive, "${rehearsal.dir}", "${database}", "${database_name}", "${database_password}"]}]
+        until: [{http: {get: "http://127.0.0.1:8065/api/v4/system/ping", expect: ['"status": ?"OK"']}}]
+        every: 500ms
+  verify:
+    within: 5m
+    do:
+      - title: the new release reaches its database and its files
+        http: {get: "http://127.0.0.1:8065/api/v4/system/ping?get_server_status=true", expect: ['"status": ?"OK"']}
+      - title: the login page works
+        http: {get: "http://127.0.0.1:8065/login"}
+        unless: [{file: "${rehearsal.dir}/headless"}]
+  stop:
+    within: 5m
+    do:
+      - service: {stop: "${rehearsal.dir}/server.pid"}
 # A plugin's artifact is its published bundle (tar.gz). A cluster distributes bundles itself, so the first node's turn changes all nodes
 # and the other turns verify that.
 modules:
@@ -373,4 +443,7 @@ scripts:
   claim: {file: mattermost/claim.sql}
   edition: {file: mattermost/edition.sh}
   plugins: {file: mattermost/plugins.sh}
+  rehearsal: {file: mattermost/rehearsal.sh}
   database-lib: {file: lib/database.sh}
+  rehearsal-lib: {file: lib/rehearsal.sh}
+  mirror-lib: {file: lib/mirror.sh}

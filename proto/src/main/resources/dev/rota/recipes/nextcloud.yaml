@@ -46,6 +46,8 @@ secrets:
 user: "${user}"
 environment:
   ROTA_DATABASE_LIB: "${script.database-lib}"
+  ROTA_REHEARSAL_LIB: "${script.rehearsal-lib}"
+  ROTA_MIRROR_LIB: "${script.mirror-lib}"
   ROTA_RESTORE_LIB: "${script.restore-lib}"
 health:
   # Health must hold in maintenance mode, so undrain checks the login page.
@@ -334,6 +336,84 @@ rollback:
       - title: notify clients of the restore
         run: ["${php}", "${root}/occ", config:system:set, data-fingerprint, "--value=${hop.id}"]
       - remove: {paths: ["${reloads}/restored", "${dump}", "${root}/config/CAN_INSTALL"]}
+# The copy is at the installation's own paths, so these are the commands of the phases above. PHP's built-in web server serves it.
+rehearsal:
+  left_out:
+    - the users' files and previews, and external storage
+    - "the app store: apps were tried in their installed versions"
+    - the web server and its PHP settings, and mail
+  needs: [{run: [sh, "${script.rehearsal}", needs, "${rehearsal.dir}", "${database}", "${database_name}", "${database_password}"]}]
+  stage:
+    within: 30m
+    do:
+      - fetch: artifact
+      - unpack: {from: "${artifact.file}", to: "${rehearsal.dir}/releases/${release.version}"}
+  backup:
+    within: 12h
+    do:
+      - title: dump the database
+        run: [sh, "${script.backups}", dump, "${database}", "${database_name}", "${database_password}", "${backup.dir}"]
+      - title: copy the installation without the users' files
+        run: [sh, "${script.rehearsal}", backup, "${rehearsal.dir}", "${database}", "${database_name}", "${database_password}",
+              "${php}", "${root}", "${script.rehearsal-config}", "${releases}", "${reloads}"]
+  restore:
+    within: 12h
+    do:
+      - title: restore the database
+        run: [sh, "${script.rehearsal}", restore, "${rehearsal.dir}", "${database}", "${database_name}", "${database_password}",
+              "${php}", "${root}", "${script.rehearsal-config}", "${backup.dir}"]
+      - title: record the background job mode
+        run: [sh, "${script.occ}", "${php}", "${root}", "${script.jobs}", note, "${rehearsal.dir}/jobs"]
+  schema: {title: list the schema, run: [sh, "${script.rehearsal}", schema, "${rehearsal.dir}", "${database}", "${database_name}", "${database_password}"]}
+  migrate:
+    within: 12h
+    do:
+      - title: record the enabled third-party apps
+        run: [sh, "${script.occ}", "${php}", "${root}", "${script.apps}", note, "${rollout.id}", "", ""]
+      - title: maintenance mode on
+        run: ["${php}", "${root}/occ", maintenance:mode, --on]
+      - title: disable third-party apps for a major upgrade
+        run: [sh, "${script.occ}", "${php}", "${root}", "${script.apps}", aside, "${rollout.id}", "${keep_apps}", "", "${rehearsal.dir}/aside", "${hop.id}"]
+        unless: [{run: [sh, -c, '[ "$${0%%.*}" -ge "$${1%%.*}" ]', "${release.previous}", "${release.version}"]}]
+      - title: install the new release
+        run: [sh, "${script.install}", "${root}", "${rehearsal.dir}/releases/${release.version}/nextcloud", "${php}", "${state.dir}"]
+      - title: upgrade the database
+        run: ["${php}", "${root}/occ", upgrade, --no-interaction]
+        exit: [0, 2]
+      - title: enable the compatible apps again
+        run: [sh, "${script.occ}", "${php}", "${root}", "${script.apps}", back, "${rollout.id}", "", ""]
+  start:
+    within: 5m
+    do:
+      - title: start the web server
+        service:
+          start: ["${php}", -d, session.save_handler=files, -d, session.save_path=/tmp, -d, display_errors=0, -S, "127.0.0.1:8080", -t, "${root}"]
+          pid: "${rehearsal.dir}/web.pid"
+          log: "${rehearsal.dir}/web.log"
+        alive: [{process: {pid: "${rehearsal.dir}/web.pid", runs: true}}]
+        until: [{http: {get: "http://127.0.0.1:8080/status.php", expect: ['"installed": ?true', '"versionstring": ?"${release.version}[." ]']}}]
+        every: 500ms
+  verify:
+    within: 10m
+    do:
+      - title: end maintenance mode and check the login page
+        run: [sh, "${script.occ}", "${php}", "${root}", "${script.login}", rehearse, "${script.login-probe}", "http://127.0.0.1:8080", "${state.dir}",
+              "${script.apps}", "${rehearsal.dir}/nextcloud.log"]
+      - title: nothing is left to upgrade
+        run: [sh, "${script.occ}", "${php}", "${root}", "${script.state}"]
+        expect: [^maintenance off$, ^no upgrade pending$]
+      - title: list the apps that are still disabled
+        run: [sh, "${script.occ}", "${php}", "${root}", "${script.apps}", untried, "${rollout.id}", "", ""]
+  stop:
+    within: 12h
+    do:
+      - service: {stop: "${rehearsal.dir}/web.pid"}
+      # As in cleanup: the next major upgrade relies on these.
+      - title: run background jobs
+        run: [sh, "${script.occ}", "${php}", "${root}", "${script.jobs}", run, "${rehearsal.dir}/jobs"]
+      - title: add missing indices, columns and primary keys
+        run: [sh, -c, 'for what in indices columns primary-keys; do "$0" "$1" "db:add-missing-$what" --no-interaction; done', "${php}", "${root}/occ"]
+        exit: any
 # Apps come from the app store, to each app server by itself; the database they share is brought up to date by the first one.
 modules:
   noun: app
@@ -408,5 +488,9 @@ scripts:
   web-config: {file: nextcloud/web-config.php}
   survey: {file: nextcloud/survey.sh}
   installation: {file: lib/installation.sh}
+  rehearsal: {file: nextcloud/rehearsal.sh}
+  rehearsal-config: {file: nextcloud/rehearsal.php}
   database-lib: {file: lib/database.sh}
+  rehearsal-lib: {file: lib/rehearsal.sh}
+  mirror-lib: {file: lib/mirror.sh}
   restore-lib: {file: lib/restore.sh}

@@ -115,6 +115,8 @@ member: "${node.name}"
 members: none
 environment:
   ROTA_DATABASE_LIB: "${script.database-lib}"
+  ROTA_REHEARSAL_LIB: "${script.rehearsal-lib}"
+  ROTA_MIRROR_LIB: "${script.mirror-lib}"
   ROTA_RESTORE_LIB: "${script.restore-lib}"
   ROTA_SETTINGS_LIB: "${script.settings-lib}"
   ROTA_SCHEMA_LIB: "${script.schema-lib}"
@@ -375,6 +377,86 @@ rollback:
       - title: print how to check the libraries
         run: [echo, "the backup is restored. When the server runs, check the libraries with ${top}/seafile-server-latest/seaf-fsck.sh. Professional edition: rebuild the search index unless pro-data was in the backup (search_index)"]
       - remove: {paths: ["${top}/rota/restored"]}
+# The copy is at the installation's own paths and has its own process list, so Seafile's scripts see only the copy.
+rehearsal:
+  left_out:
+    - the libraries' files, thumbnails and the search index
+    - the web server in front of Seahub, and mail
+  needs: [{run: [sh, "${script.rehearsal}", needs, "${rehearsal.dir}", "${top}", "${conf}", "${client}", "${dump_options}", "${databases}", "${release.version}"]}]
+  stage:
+    within: 30m
+    do:
+      - fetch: artifact
+      - unpack: {from: "${artifact.file}", to: "${rehearsal.dir}/releases/${release.version}"}
+  backup:
+    within: 12h
+    do:
+      - title: dump the databases
+        run: [sh, "${script.backups}", dump, "${dump}", "${dump_options}", "${databases}", "${top}", "${backup.dir}"]
+      - title: copy the installation without the libraries
+        run: [sh, "${script.rehearsal}", backup, "${rehearsal.dir}", "${top}", "${conf}", "${client}", "${dump_options}", "${databases}"]
+  restore:
+    within: 12h
+    do:
+      - title: restore the databases
+        run: [sh, "${script.rehearsal}", restore, "${rehearsal.dir}", "${top}", "${conf}", "${client}", "${dump_options}", "${databases}", "${backup.dir}"]
+  schema: {title: list the schema, run: [sh, "${script.rehearsal}", schema, "${rehearsal.dir}", "${top}", "${conf}", "${client}", "${dump_options}", "${databases}"]}
+  migrate:
+    within: 12h
+    do:
+      - title: the scripts' prerequisites are met
+        run: [sh, "${script.needs}", "${top}", "${conf}", "${databases}", "${release.previous}", "${release.version}", "${web_config}", "${package}"]
+      - title: install the new release
+        run: [cp, -R, "--preserve=mode", "${rehearsal.dir}/releases/${release.version}/${package}-${release.version}", "${top}/"]
+      - title: the upgrade SQL fits the databases
+        when: {hop.migrations: upgrade_.+, databases: .+}
+        run: [sh, "${script.preflight}", "${top}/${package}-${release.version}/upgrade", "${hop.migrations}", "${conf}", "${release.previous}",
+              "${release.version}", "${client}", "${rehearsal.dir}/client.cnf", "${databases}"]
+      - title: run the migrations in order
+        run: [sh, "${script.migrations}", "${top}", "${package}-${release.version}", "${hop.migrations}", "migrations.${hop.id}", "${conf}",
+              "${release.previous}", "${client}", "${rehearsal.dir}/client.cnf", "${databases}", ""]
+        reject: ['\[ERROR\]']
+        until: [{link: "${top}/seafile-server-latest", to: "${package}-${release.version}"}]
+  start:
+    within: 10m
+    do:
+      - title: start the cache server
+        run: [sh, "${script.rehearsal}", cache, "${rehearsal.dir}", "${top}", "${conf}", "${client}", "${dump_options}", "${databases}", "${release.version}"]
+      - title: start the server
+        run: ["${top}/seafile-server-latest/seafile.sh", start]
+        log: "${top}/logs/seafile.log"
+        expect: [Seafile server started]
+        until: [{process: {command: '(^|/)seaf-server( |$)', runs: true}}]
+        within: 3m
+      - title: start the web part
+        run: ["${top}/seafile-server-latest/${web}", start]
+        log: "${top}/logs/seahub.log"
+        until: [{process: {command: 'gunicorn.*seahub|background_tasks'}}]
+        every: 500ms
+        within: 5m
+  verify:
+    within: 5m
+    do:
+      - title: the new release answers
+        when: {url: .+}
+        wait: true
+        until:
+          - run: [sh, "${script.rehearsal}", get, "${rehearsal.dir}", "${top}", "${conf}", "${client}", "${dump_options}", "${databases}", "${url}", /api2/server-info/]
+            expect: ['"version": ?"${release.version}[."]']
+        every: 500ms
+        within: 2m
+      - title: the login page answers
+        when: {url: .+}
+        run: [sh, "${script.rehearsal}", get, "${rehearsal.dir}", "${top}", "${conf}", "${client}", "${dump_options}", "${databases}", "${url}", /accounts/login/]
+        log: "${top}/logs/seahub.log"
+  stop:
+    within: 5m
+    do:
+      - title: stop the web part and the server
+        run: [sh, -c, '"$0/$1" stop; "$0/seafile.sh" stop', "${top}/seafile-server-latest", "${web}"]
+        exit: any
+        until: [{process: {command: '(^|/)seaf-server( |$)|seafevents\.main|seafile-monitor\.sh|gunicorn.*seahub|background_tasks', runs: false}}]
+        every: 200ms
 scripts:
   units: {file: seafile/units.sh}
   needs: {file: seafile/needs.sh}
@@ -386,5 +468,8 @@ scripts:
   settings-lib: {file: seafile/settings.sh}
   schema-lib: {file: seafile/schema.sh}
   installation: {file: lib/installation.sh}
+  rehearsal: {file: seafile/rehearsal.sh}
   database-lib: {file: lib/database.sh}
+  rehearsal-lib: {file: lib/rehearsal.sh}
+  mirror-lib: {file: lib/mirror.sh}
   restore-lib: {file: lib/restore.sh}

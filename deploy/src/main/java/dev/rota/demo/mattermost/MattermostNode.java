@@ -94,7 +94,9 @@ final class MattermostNode {
         Path bin = home.resolve("bin");
         Tools.program(bin, "php", tools.php());
         Tools.program(bin, "curl", tools.command("curl"));
-        Tools.program(bin, "psql", postgres.command("psql"));
+        for (String program : List.of("psql", "initdb", "pg_ctl")) {
+            Tools.program(bin, program, postgres.command(program));
+        }
         Tools.program(
                 bin,
                 "pg_dump",

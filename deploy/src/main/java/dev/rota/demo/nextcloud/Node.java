@@ -85,9 +85,7 @@ final class Node {
             throws IOException, InterruptedException {
         Path bin = home.resolve("bin");
         Tools.program(bin, "php", tools.php());
-        for (String program : List.of("mysql", "mysqldump")) {
-            Tools.program(bin, program, tools.command(program));
-        }
+        MariaDb.installPrograms(tools, bin);
         site.processes()
                 .run(
                         List.of("tar", "-xzf", artifact.toString(), "-C", home.toString()),

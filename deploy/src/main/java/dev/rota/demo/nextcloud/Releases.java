@@ -49,6 +49,7 @@ final class Releases {
             for (String name : List.of("occ", "index.php", "cron.php")) {
                 archive.file("nextcloud/" + name, standin.resolve(name));
             }
+            archive.text("nextcloud/status.php", "<?php\nrequire __DIR__ . '/index.php';\n");
             archive.file("nextcloud/lib/standin.php", standin.resolve("standin.php"));
             archive.text("nextcloud/lib/versioncheck.php", """
                     <?php

@@ -116,8 +116,7 @@ public class SeafileSetup {
     /** Fills the directory that is first in a node's PATH. */
     protected void installPrograms(Tools tools, Path bin) throws IOException {
         Tools.program(bin, "python3", tools.php());
-        for (String program : List.of("mysql", "mysqldump", "curl")) {
-            Tools.program(bin, program, tools.command(program));
-        }
+        Tools.program(bin, "curl", tools.command("curl"));
+        MariaDb.installPrograms(tools, bin);
     }
 }

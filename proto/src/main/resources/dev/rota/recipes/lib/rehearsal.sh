@@ -59,6 +59,8 @@ rehearsal_start() (
   if [ ! -d "$sockets" ]; then
     mkdir -m 755 "$sockets" && mkdir -m 700 "$copy/server" || exit 1
     [ "$(id -u)" != 0 ] || { chmod 711 "$copy" && chown "${owner:-nobody}" "$sockets" "$copy/server"; } || exit 1
+    as_server_owner test -w "$copy/server" ||
+      fail "the user ${owner:-nobody}, who runs the private database server, cannot reach $copy: let all users search the directories above the agent's"
     "${type}_launch" >"$copy/server.log" 2>&1 </dev/null ||
       fail "the private server for $(database_label) does not start: $(tail -n 8 "$copy/server.log")"
   fi

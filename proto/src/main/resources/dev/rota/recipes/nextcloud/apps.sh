@@ -117,6 +117,14 @@ case $command in
       fi
     done
     ;;
+  untried)
+    known=$(remembered) || fail "occ cannot report which apps were enabled"
+    off=''
+    for app in $(printf '%s\n' "$known" | awk -v rollout="$kept" '$2 == rollout { print $1 }'); do
+      if is_off "$app"; then off="${off:+$off, }$app"; fi
+    done
+    [ -z "$off" ] || echo "fact: rehearsal.left_out.apps=apps that stayed disabled, because their installed version is not compatible: $off"
+    ;;
   list)
     now=$(enabled) && [ -n "$now" ] || fail "occ cannot list the apps"
     next=$(newer) || fail "cannot query the app store"

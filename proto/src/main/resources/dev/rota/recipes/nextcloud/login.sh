@@ -1,10 +1,11 @@
 # shellcheck shell=sh
 # shellcheck disable=SC2154 # occ.sh sets php and root
-# Verifies the login page, because status.php answers even when an app breaks every other page: login COMMAND PROBE URL STATE [APPS-SCRIPT]
-#   note    records whether the web server lets this node request the page
-#   verify  fails unless the page works, or was already blocked
-#   open    ends maintenance mode, which hides the page, and verifies it
-command=$1 probe=$2 url=$3 reachable=$4/login-reachable apps=${5:-}
+# Verifies the login page, because status.php answers even when an app breaks every other page: login COMMAND PROBE URL STATE [APPS-SCRIPT [LOG]]
+#   note      records whether the web server lets this node request the page
+#   verify    fails unless the page works, or was already blocked
+#   open      ends maintenance mode, which hides the page, and verifies it
+#   rehearse  the same for a rehearsal's copy, where no web server can block the page
+command=$1 probe=$2 url=$3 reachable=$4/login-reachable apps=${5:-} log=${6:-}
 
 request() {
   result=$(answer '(works|blocked|unavailable|broken) .*' "$php" -d allow_url_fopen=1 "$probe" "$url" 30) ||
@@ -34,6 +35,13 @@ fail_in_maintenance() {
   fail "$1. $mode. ${suspects}See nextcloud.log and fix the cause${suspects:+ (to disable an app: occ config:app:set APP enabled --value=no)}, then retry"
 }
 
+# The log is deleted with the copy, so its last error is shown.
+fail_in_copy() {
+  suspects=$(NC_maintenance=1 sh "$0" "$php" "$root" "$apps" suspects "" "" "" 2>/dev/null) || suspects="occ cannot list the apps. "
+  logged=$(grep -as '"level":[34]' "$log" | tail -n 1 | grep -aoE '"message":"([^"\\]|\\.)*"' | head -n 1 | cut -c 11-600)
+  fail "$1. $suspects${logged:+Last error in the log: $logged}"
+}
+
 case $command in
   note)
     request
@@ -48,5 +56,11 @@ case $command in
     occ maintenance:mode --off || fail_in_maintenance "occ cannot end maintenance mode"
     verify || fail_in_maintenance "$text"
     installed_version >/dev/null || fail_in_maintenance "occ fails when the apps are loaded"
+    ;;
+  rehearse)
+    touch "$reachable" || exit 1
+    occ maintenance:mode --off || fail_in_copy "occ cannot end maintenance mode"
+    verify || fail_in_copy "$text"
+    installed_version >/dev/null || fail_in_copy "occ fails when the apps are loaded"
     ;;
 esac

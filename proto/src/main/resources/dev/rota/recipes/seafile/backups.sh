@@ -1,13 +1,13 @@
 # shellcheck shell=sh
 # shellcheck disable=SC2119 # the options of database_check are optional
 # sh backups dumpable DUMPER OPTIONS DATABASES
-# sh backups dump DUMPER OPTIONS DATABASES TOP
+# sh backups dump DUMPER OPTIONS DATABASES TOP [DIRECTORY]    with DIRECTORY, nothing is written to TOP
 # sh backups check|restore|forget CLIENT OPTIONS DATABASES RESTORED HOP NODE DIRECTORY...
 # DATABASES is empty with SQLite. The first one holds the table rota_restore.
 command=$1 secret=$3 databases=$4 database=${4%% *}
 if [ -n "$databases" ]; then type=mysql; else type=sqlite; fi
 case $command in
-  dump*) dumper=$2 top=$5 ;;
+  dump*) dumper=$2 top=$5 elsewhere=${6:-} ;;
   *) client=$2 restored=$5 top=$5/../.. hop=$6 node=$7 && shift 7 ;;
 esac
 # shellcheck source=../lib/database.sh
@@ -19,7 +19,7 @@ fail() { printf 'error: %s\n' "$*"; exit 1; }
 
 dump() {
   umask 077
-  dumps=$top/rota/dump
+  dumps=${elsewhere:-$top/rota/dump}
   mkdir -p "$dumps" || exit 1
   for database in $databases; do database_dump "$dumps/$database.sql" || exit 1; done
   if [ "$type" = sqlite ]; then
@@ -27,7 +27,10 @@ dump() {
       fail "cannot list the SQLite databases in $top: check their permissions"
     [ -n "$files" ] || fail "$top has no SQLite database: name the MySQL databases in the parameter databases"
     printf '%s\n' "$files" | while read -r file; do
-      database=$(readlink -m "$top/$file") database_dump "$dumps/sqlite/$file" </dev/null || exit 1
+      database=$(readlink -m "$top/$file")
+      # The snapshot is made beside the name that it is given.
+      if [ -n "$elsewhere" ]; then ln -sfn "$database" "$dumps/source" && database=$dumps/source || exit 1; fi
+      database_dump "$dumps/sqlite/$file" </dev/null || exit 1
     done || exit 1
   fi
   # The migration to 5.0 moves it to conf.

@@ -8,17 +8,18 @@ ini_value() {
     inside && tolower($0) ~ "^[ \t]*" key "[ \t]*[=:]" { sub(/^[^=:]*[=:][ \t]*/, ""); sub(/[ \t\r]+$/, ""); print; exit }' "$conf/$1"
 }
 
-# The name of Seahub's default database, or nothing unless it is a literal.
-seahub_database_name() {
-  [ ! -e "$conf/seahub_settings.py" ] || awk '
+# seahub_database_value KEY: a setting of Seahub's default database, or nothing unless it is a literal.
+seahub_database_value() {
+  [ ! -e "$conf/seahub_settings.py" ] || awk -v key="\"$1\":" '
     /^DATABASES[ \t]*=/ { text = ""; inside = 1 }
     inside && !/^[ \t]*#/ { text = text $0 }
     END {
       gsub(/\047/, "\"", text); gsub(/[ \t\r]/, "", text)
       if (!match(text, /"default":/)) exit
       text = substr(text, RSTART)
-      text = substr(text, index(text, "\"NAME\":"))
-      if (match(text, /^"NAME":"[^"]+"[,}#]/)) print substr(text, 9, RLENGTH - 10)
+      if (!index(text, key)) exit
+      text = substr(text, index(text, key) + length(key))
+      if (match(text, /^"[^"]+"[,}#]/)) print substr(text, 2, RLENGTH - 3)
     }' "$conf/seahub_settings.py"
 }
 
@@ -48,7 +49,7 @@ find_databases() {
   if [ "${from%%.*}" -lt 12 ]; then ccnet_db=$(ini_value ccnet.conf db) || fail "cannot read $conf/ccnet.conf"; fi
   if [ "${from%%.*}" -lt 13 ]; then
     seafile_db=$(ini_value seafile.conf db_name) || fail "cannot read $conf/seafile.conf"
-    seahub_db=$(seahub_database_name) || fail "cannot read $conf/seahub_settings.py"
+    seahub_db=$(seahub_database_value NAME) || fail "cannot read $conf/seahub_settings.py"
   fi
   : "${ccnet_db:=${SEAFILE_MYSQL_DB_CCNET_DB_NAME:-ccnet_db}}" "${seafile_db:=${SEAFILE_MYSQL_DB_SEAFILE_DB_NAME:-seafile_db}}"
   : "${seahub_db:=${SEAFILE_MYSQL_DB_SEAHUB_DB_NAME:-}}"

@@ -1,0 +1,103 @@
+package dev.rota.e2e;
+
+import static dev.rota.e2e.RehearsalReports.failed;
+import static dev.rota.e2e.RehearsalReports.passed;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.rota.demo.mattermost.MattermostProduct;
+import dev.rota.demo.nextcloud.NextcloudProduct;
+import dev.rota.demo.seafile.SeafileProduct;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Rehearsals of the stand-ins, with real databases, while clients use production. */
+@Tag("soak")
+class ProductRehearsalsIT {
+    @TempDir
+    private Path directory;
+
+    @BeforeEach
+    void letThePrivateDatabaseServerPass() throws IOException {
+        Files.setPosixFilePermissions(directory, PosixFilePermissions.fromString("rwx--x--x"));
+    }
+
+    @Test
+    void nextcloudsFailingMigrationAndCrashingAppAreFound() throws IOException, InterruptedException {
+        try (var scene = new StandinScene<>(directory, "nextcloud", 1, NextcloudProduct.class)) {
+            NextcloudProduct cloud = scene.product();
+            Path config = cloud.root("n1").resolve("config/config.php");
+            Files.writeString(
+                    config.resolveSibling("cache.config.php"),
+                    "<?php $CONFIG = ['memcache.locking' => 'OC\\Memcache\\Redis'];");
+            String settings = Files.readString(config);
+            String plan = scene.upgrade("27.1.11");
+            cloud.injectFault("migrate", "n1", "26.0.13");
+            cloud.startLoad();
+
+            assertThat(failed(scene.installation(), plan)).contains("upgrade the database", "Duplicate column name");
+            assertThat(scene.rota("apply", plan).output()).contains("REHEARSAL_FAILED");
+            cloud.heal();
+
+            Path crash = Files.createFile(cloud.root("n1").resolve("apps/calendar/crashes-on-26"));
+            assertThat(failed(scene.installation(), plan))
+                    .contains("the login page answers 500", "Apps enabled again: calendar.");
+            Files.delete(crash);
+
+            assertThat(passed(scene.installation(), plan))
+                    .contains("oc_files.mtime", "BREAKS OLD NODES: oc_files.content")
+                    .contains("the users' files", "the cache server (Redis)", "not compatible: calendar");
+
+            scene.assertNobodyNoticed();
+            scene.assertRuns(cloud.installedVersion());
+            assertThat(config).hasContent(settings);
+            assertThat(cloud.data()).doesNotContain("mtime", "'rota'");
+        }
+    }
+
+    @Test
+    void seafilesRowsThatViolateANewKeyAreFound() throws IOException, InterruptedException {
+        try (var scene = new StandinScene<>(directory, "seafile", 1, SeafileProduct.class)) {
+            SeafileProduct seafile = scene.product();
+            String plan = scene.upgrade("11.0.13");
+            seafile.injectFault("migrate", "n1", "11.0.13");
+            seafile.startLoad();
+
+            assertThat(failed(scene.installation(), plan)).contains("upgrade_10.0_11.0.sh", "Duplicate entry");
+            seafile.heal();
+            assertThat(passed(scene.installation(), plan))
+                    .contains("BREAKS OLD NODES: FileText.content", "org_saml_config", "the libraries' files");
+
+            scene.assertNobodyNoticed();
+            scene.assertRuns(seafile.installedVersion());
+            assertThat(seafile.data()).doesNotContain("org_saml_config");
+        }
+    }
+
+    @Test
+    void mattermostsMigrationAtStartupIsTried() throws IOException, InterruptedException {
+        try (var scene = new StandinScene<>(directory, "mattermost", 1, MattermostProduct.class)) {
+            MattermostProduct talk = scene.product();
+            Path config = talk.root("n1").resolve("config/config.json");
+            String settings = Files.readString(config);
+            String plan = scene.upgrade("11.5.1");
+            talk.injectFault("start", "n1", "11.5.1");
+            talk.startLoad();
+
+            assertThat(failed(scene.installation(), plan)).contains("Failed to apply database migrations");
+            talk.heal();
+            assertThat(passed(scene.installation(), plan))
+                    .contains("posts.remindat", "BREAKS OLD NODES: pluginkeyvaluestore.pvalue", "uploaded files");
+
+            scene.assertNobodyNoticed();
+            scene.assertRuns(talk.installedVersion());
+            assertThat(config).hasContent(settings);
+            assertThat(talk.database()).doesNotContain("remindat");
+        }
+    }
+}

@@ -1,0 +1,104 @@
+# shellcheck shell=sh
+# shellcheck disable=SC2119 # the store of rehearsal_schema is optional
+# Makes and runs the copy for a rehearsal: sh rehearsal COMMAND SCRATCH postgres|mysql NAME PASSWORD-FILE [ARGUMENT]...
+#   needs
+#   link VERSION       gives a staged package the layout of an unpacked archive
+#   backup DATA        copies the installation without uploaded files, and records the server's environment
+#   restore            in the sandbox, like the rest
+#   schema
+#   serve USER         runs the server in the foreground
+#   alive              fails with the server's last output if it has exited
+command=$1 scratch=$2 copy=$2/database database=$4 secret=$5 label='the database'
+if [ "$3" = mysql ]; then type=mysql port=3306; else type=postgresql port=5432; fi
+shift 5
+# shellcheck source=common.sh
+. "$ROTA_COMMON"
+# shellcheck source=../lib/database.sh
+. "$ROTA_DATABASE_LIB"
+# shellcheck source=../lib/rehearsal.sh
+. "$ROTA_REHEARSAL_LIB"
+# shellcheck source=../lib/mirror.sh
+. "$ROTA_MIRROR_LIB"
+# In ${backup.dir}, which is private: the environment may hold passwords.
+saved=$scratch/backup/environment
+
+# directory SECTION NAME DEFAULT: a setting that may be relative to the installation.
+directory() { value=$(setting "$1" "$2") && (cd "$root" && readlink -m -- "${value:-$3}"); }
+
+# note NAME SECTION SETTING PATTERN TEXT
+note() {
+  value=$(setting "$2" "$3") || exit 1
+  if printf '%s\n' "$value" | grep -qxE "$4"; then rehearsal_left_out "$1" "$5"; fi
+}
+
+copy_installation() {
+  files=$(directory FileSettings Directory data) && logs=$(directory LogSettings FileLocation logs) &&
+    plugins=$(directory PluginSettings Directory plugins) && clients=$(directory PluginSettings ClientDirectory client/plugins) || exit 1
+  # The parameter data names the configuration if uploads are not backed up.
+  if [ "$(readlink -m "$1")" = "$(readlink -m "$root/config")" ]; then set -- "$files"; fi
+  mirror "$root" "$1" "$files" "$logs" "$root/data" "$root/logs" || exit 1
+  for path in "$root/config" "$root/client" "$plugins" "$clients"; do mirror "$path" || exit 1; done
+  case $store in *://*) ;; *) mirror "$store" || exit 1 ;; esac
+  # When it starts, the server installs the plugins again from their bundles among the uploads.
+  mirror_empty "$files" && mirror "$files/plugins" && mirror_empty "$root/logs"
+}
+
+# The server's own variables, then those that take precedence over them and over its configuration.
+copy_environment() {
+  name=$(sed -n 's/^database=//p' "$copy/settings")
+  if [ "$type" = mysql ]; then
+    source="rota:rota@tcp(127.0.0.1:$port)/$name?charset=utf8mb4,utf8" scheme=mysql://
+  else
+    source=$(setting SqlSettings DataSource) || exit 1
+    login=$(printf '%s\n' "$source" | LC_ALL=C awk -v driver=postgres -f "$ROTA_DATA_SOURCE_AWK") ||
+      fail "cannot parse the server's data source"
+    login=$(field PGUSER "$(printf '%s\n' "PGUSER=$(as_server id -un)" "$environment" "$login")")
+    source="postgres://$login:unchecked@127.0.0.1:$port/$name?sslmode=disable" scheme=
+  fi
+  printf '%s\n' "$environment" | grep -E '^[A-Za-z_][A-Za-z0-9_]*=' | grep -vE '^(NOTIFY_|JOURNAL_STREAM=|PG[A-Z]+=)'
+  case $store in *://*) printf '%s\n' "MM_CONFIG=$scheme$source" ;; *) printf '%s\n' "MM_CONFIG=$store" ;; esac
+  printf 'MM_SQLSETTINGS_%s\n' "DATASOURCE=$source" "DATASOURCEREPLICAS=$source" "DATASOURCESEARCHREPLICAS=$source"
+  printf 'MM_SERVICESETTINGS_%s\n' LISTENADDRESS=127.0.0.1:8065 SITEURL=http://127.0.0.1:8065 CONNECTIONSECURITY= USELETSENCRYPT=false \
+    FORWARD80TO443=false ENABLELOCALMODE=false
+  printf 'MM_%s=false\n' CLUSTERSETTINGS_ENABLE ELASTICSEARCHSETTINGS_ENABLEINDEXING ELASTICSEARCHSETTINGS_ENABLESEARCHING \
+    ELASTICSEARCHSETTINGS_ENABLEAUTOCOMPLETE BLEVESETTINGS_ENABLEINDEXING BLEVESETTINGS_ENABLESEARCHING BLEVESETTINGS_ENABLEAUTOCOMPLETE \
+    LDAPSETTINGS_ENABLESYNC EMAILSETTINGS_SENDEMAILNOTIFICATIONS EMAILSETTINGS_SENDPUSHNOTIFICATIONS FILESETTINGS_DEDICATEDEXPORTSTORE \
+    LOGSETTINGS_ENABLEFILE NOTIFICATIONLOGSETTINGS_ENABLEFILE EXPERIMENTALAUDITSETTINGS_FILEENABLED
+  printf 'MM_%s\n' FILESETTINGS_DRIVERNAME=local CACHESETTINGS_CACHETYPE=lru LOGSETTINGS_ENABLECONSOLE=true
+}
+
+case $command in
+  needs)
+    rehearsal_check && inspect_server || exit 1
+    case $store in
+      *://*)
+        echo 'SELECT count(*) FROM Configurations;' | database_sql >/dev/null ||
+          fail "the server's configuration is in a database that is not backed up, so it cannot be copied; keep it in the server's own database"
+        ;;
+    esac
+    ;;
+  link)
+    program=$(find "$scratch/packages/$1/" -type f -path '*/bin/mattermost' -print -quit)
+    [ -n "$program" ] || fail "the package of release $1 has no bin/mattermost"
+    mkdir -p "$scratch/releases/$1" && ln -s "${program%/bin/mattermost}" "$scratch/releases/$1/mattermost"
+    ;;
+  backup)
+    rehearsal_describe && inspect_server && copy_installation "$1" && copy_environment >"$saved" || exit 1
+    note objects FileSettings DriverName 'amazons3|azureblob' "the object storage, with the plugins that were uploaded to it"
+    note cache CacheSettings CacheType redis "the cache server (Redis)"
+    [ "$(setting ServiceSettings WebserverMode)" != disabled ] || touch "$scratch/headless"
+    ;;
+  restore) rehearsal_start 127.0.0.1 "$port" && rehearsal_login rota rota && rehearsal_load "$scratch/backup/dump/database.sql" ;;
+  schema) rehearsal_schema ;;
+  serve)
+    if [ "$(id -u)" = 0 ]; then set -- setpriv --reuid "$1" --regid "$(id -g "$1")" --init-groups --; else set --; fi
+    # shellcheck disable=SC2016 # expanded by the inner shell, which already runs as the server's user
+    cd "$root" && exec "$@" sh -c 'while IFS= read -r variable; do export "$variable"; done; exec "$0" </dev/null' "$(server_program)" <"$saved"
+    ;;
+  alive)
+    [ ! -e "/proc/$(cat "$scratch/server.pid")/cwd" ] || exit 0
+    # The server prints its usage after the error.
+    fail "the server exited during startup: $(sed '/^Usage:/,/^Use "/d; /^$/d' "$scratch/server.log" | tail -n 2 | cut -c 1-600 | tr '\n' ' ')"
+    ;;
+  *) fail "unknown command $command" ;;
+esac
