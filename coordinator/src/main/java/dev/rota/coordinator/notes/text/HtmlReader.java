@@ -218,7 +218,7 @@ final class HtmlReader {
             }
         }
 
-        /** The rest of a word moves up to its decoded entity, so that {@code don&rsquo;t} stays one word. */
+        /** The rest of a word moves up to its decoded entity, so that an apostrophe does not split it. */
         private void decode(int from, int to) {
             String text = source.text();
             for (int at = from; at < to; at++) {
