@@ -8,15 +8,18 @@ import dev.rota.demo.Installation;
 import dev.rota.demo.Json;
 import dev.rota.demo.Network;
 import dev.rota.demo.Processes;
+import dev.rota.demo.RecipeSource;
 import dev.rota.demo.Stage;
 import dev.rota.demo.SystemdHosts;
 import dev.rota.demo.Unavailable;
 import dev.rota.demo.ejabberd.PackagedEjabberd;
 import dev.rota.demo.ejabberd.PackagedSetup;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.UnaryOperator;
 
 /**
  * A test fixture: stock ejabberd on the systemd hosts {@code n1}, {@code n2}, ..., a spare host {@code services}, a coordinator with the
@@ -29,15 +32,14 @@ final class PackagedCluster implements AutoCloseable {
     private final Stage stage;
     private final PackagedEjabberd product;
 
-    private PackagedCluster(Path directory, int nodes) throws IOException {
-        Path repository = Path.of(System.getProperty("rota.repository", "..")).toRealPath();
+    private PackagedCluster(Path directory, int nodes, Optional<Path> recipes) throws IOException {
         PackagedSetup setup = new PackagedSetup("23.01", false, false);
         stage = new Stage(
-                repository,
+                repository(),
                 directory.toRealPath(),
                 site -> new PackagedEjabberd(site, setup, false),
                 nodes,
-                Optional.empty(),
+                recipes,
                 1,
                 Network.LOOPBACK);
         product = (PackagedEjabberd) stage.product();
@@ -45,7 +47,29 @@ final class PackagedCluster implements AutoCloseable {
 
     /** Boots the hosts with ejabberd stopped, so that a test can configure it. Skips the test if this machine cannot run hosts. */
     static PackagedCluster boot(Path directory, String image, int nodes) throws IOException, InterruptedException {
-        PackagedCluster cluster = new PackagedCluster(directory, nodes);
+        return boot(new PackagedCluster(directory, nodes, Optional.empty()), image);
+    }
+
+    /** The same, with an edited copy of the built-in recipe for the coordinator and the agents. */
+    static PackagedCluster boot(Path directory, String image, int nodes, UnaryOperator<String> edit)
+            throws IOException, InterruptedException {
+        Path recipes = Files.createDirectories(directory.toRealPath().resolve("recipes"));
+        String recipe = edit.apply(RecipeSource.read(repository(), "ejabberd"));
+        Files.writeString(recipes.resolve("ejabberd.yaml"), recipe);
+        PackagedCluster cluster = boot(new PackagedCluster(directory, nodes, Optional.of(recipes)), image);
+        Files.writeString(cluster.hosts().shared().resolve("ejabberd.yaml"), recipe);
+        for (String node : cluster.product().nodes()) {
+            cluster.sh(node, "install -D -m 644 -t \"$1\" /shared/ejabberd.yaml", recipes.toString());
+        }
+        return cluster;
+    }
+
+    static Path repository() throws IOException {
+        return Path.of(System.getProperty("rota.repository", "..")).toRealPath();
+    }
+
+    private static PackagedCluster boot(PackagedCluster cluster, String image)
+            throws IOException, InterruptedException {
         try {
             cluster.hosts().up(image, false);
         } catch (Unavailable e) {
