@@ -21,6 +21,8 @@ case $1 in
   stage) # INSTALLER DIRECTORY
     head -c 1000 "$2" | grep -aqi makeself || fail "this node was installed with ProcessOne's installer, but ${2##*/} is not a .run installer"
     rm -rf "$3"
+    # The installer would create it for root alone.
+    mkdir -p "$3"
     sh "$2" --quiet --nox11 --noexec --target "$3"
     chmod -R a+rX,ug-s "$3"
     ;;

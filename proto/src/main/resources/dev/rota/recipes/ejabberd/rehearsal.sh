@@ -97,7 +97,9 @@ ask_copy() {
 
 explain_exit() {
   tail -n 40 "$console" | cut -c 1-300 >&2
-  cause=$(awk '/^[0-9]+-[0-9]+-[0-9]+ / { inside = /\[critical\]/; sub(/.*\[critical\] (<[0-9.]*>[^ ]* )?/, "") } inside' "$console" | head -n 6)
+  # The critical messages, without the options of a module that has failed.
+  cause=$(awk '/^[0-9]+-[0-9]+-[0-9]+ / { critical = /\[critical\]/; options = 0; sub(/.*\[critical\] (<[0-9.]*>[^ ]* )?/, "") }
+    /^\*\* / { options = /^\*\* Options/ } critical && !options' "$console" | head -n 6)
   fail "ejabberd exited on the copy: $(printf %s "${cause:-$(tail -n 3 "$console")}" | tr -s '[:space:]' ' ' | cut -c 1-600)"
 }
 
