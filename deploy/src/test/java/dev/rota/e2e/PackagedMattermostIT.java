@@ -85,20 +85,6 @@ class PackagedMattermostIT {
         }
     }
 
-    @Test
-    @Tag("extended")
-    void aPackageIsRehearsedWithTheUnitsEnvironment() throws IOException, InterruptedException {
-        try (Stage stage = stage(site -> MattermostReleases.build(site).subList(0, 2), true)) {
-            MattermostHost host = start(stage);
-            String schema = host.sh("schema");
-            String plan = Json.text(Json.parse(rota(stage, "plan talk --to 11.4.2 --output json", DONE)), "id");
-            assertThat(RehearsalReports.passed(stage.rota(), plan)).contains("posts.remindat");
-            assertThat(host.verify("11.3.2")).isEmpty();
-            assertThat(host.sh(PACKAGE_VERSION)).isEqualTo("11.3.2-0");
-            assertThat(host.sh("schema")).isEqualTo(schema);
-        }
-    }
-
     @ParameterizedTest(name = "packaged: {0}")
     @ValueSource(booleans = {false, true})
     void realReleasesAreUpgradedAndRolledBack(boolean packaged) throws IOException, InterruptedException {

@@ -24,7 +24,6 @@ final class RehearsalReports {
         Outcome outcome = rota.rota("rehearse", plan);
         assumeFalse(outcome.output().contains("NO_ISOLATION"), outcome.output());
         assertThat(outcome.exit()).as(outcome.output()).isEqualTo(expected);
-        System.err.println(outcome.output());
         return outcome.output().replaceAll("\\s+", " ");
     }
 }
