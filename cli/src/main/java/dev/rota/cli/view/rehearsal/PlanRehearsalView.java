@@ -3,6 +3,7 @@ package dev.rota.cli.view.rehearsal;
 import dev.rota.cli.view.TimeFormat;
 import dev.rota.cli.view.layout.Text;
 import dev.rota.cli.view.layout.Tone;
+import dev.rota.contract.RefusalCode;
 import dev.rota.wire.operator.v1.Plan;
 import dev.rota.wire.operator.v1.PlanRehearsal;
 import dev.rota.wire.operator.v1.Rehearsal;
@@ -28,8 +29,15 @@ public final class PlanRehearsalView {
             parts.add("overridden by " + r.getOverride().getBy() + ": "
                     + r.getOverride().getReason());
         }
+        if (r.getState().equals("failed")
+                && !r.hasOverride()
+                && !RefusalCode.REHEARSAL_FAILED.matches(rehearsal.getObstacleCode())) {
+            parts.add("the failure concerns another hop or revision of the recipe");
+        }
         if (r.getState().equals("passed")) {
-            parts.add(RehearsalView.schemaSummary(r.getHopsList()));
+            parts.add(RehearsalView.schemaSummary(r.getHopsList().stream()
+                    .filter(hop -> plan.getPathList().containsAll(List.of(hop.getFrom(), hop.getTo())))
+                    .toList()));
             List<String> leftOut = new ArrayList<>(rehearsal.getNotCoveredList());
             leftOut.addAll(r.getLeftOutList());
             if (!leftOut.isEmpty()) {

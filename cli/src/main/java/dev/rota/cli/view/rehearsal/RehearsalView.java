@@ -104,7 +104,7 @@ public final class RehearsalView {
                 .anyMatch(RehearsedSchemaChange::getBreaksOldNodes)) {
             return "the new schema breaks old nodes";
         }
-        if (compared.size() < hops.size()) {
+        if (compared.isEmpty() || compared.size() < hops.size()) {
             return compared.isEmpty() ? "schema not compared" : "schema not compared in every hop";
         }
         int changes = compared.stream()

@@ -143,7 +143,7 @@ final class RehearseTest {
     }
 
     private static Plan withRehearsal(Plan plan, Rehearsal report) {
-        Plan.Builder b = plan.toBuilder().setId(NEXT);
+        Plan.Builder b = plan.toBuilder().setId(NEXT).clearPath().addPath("23.10").addPath("24.02");
         b.getRehearsalBuilder().setReport(report);
         return b.build();
     }
@@ -276,6 +276,17 @@ final class RehearseTest {
         Golden.check("plan-rehearsed", result.out());
         assertThat(run("plan show " + NEXT + " --explain").out())
                 .contains("Rehearsal r-5d41402abc", "migrated in 41.2s", "mix_pam");
+    }
+
+    @Test
+    void aPlanIsNotBlamedForAnotherHop() {
+        Rehearsal.Builder longer = passed().toBuilder();
+        longer.addHops(hazard().getHops(0).toBuilder().setFrom("24.02").setTo("24.06"));
+        afterwards = withRehearsal(PlanSamples.softPlan(), longer.build());
+        assertThat(run("plan show " + NEXT).out()).contains("1 schema change, none known to break old nodes");
+
+        afterwards = withRehearsal(PlanSamples.softPlan(), failed());
+        assertThat(run("plan show " + NEXT).out()).contains("the failure concerns another hop");
     }
 
     @Test
