@@ -39,7 +39,7 @@ final class ManualSql {
             }
         }
         // The body of a procedure has delimiters of its own.
-        return step.title().startsWith("run " + statements.size() + " ") ? statements : List.of();
+        return step.title().startsWith("run " + statements.size() + " ") ? List.copyOf(statements) : List.of();
     }
 
     /** The planner's comments say why a person must judge a statement. A client may read a backslash as a meta-command. */

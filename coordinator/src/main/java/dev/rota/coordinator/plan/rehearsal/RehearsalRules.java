@@ -141,7 +141,7 @@ public final class RehearsalRules {
                 parts.add("this plan's SQL for " + hop.to());
             }
         }
-        return parts;
+        return List.copyOf(parts);
     }
 
     private static boolean sameSql(HopTrial trial, Plan plan, PlannedHop hop) {
