@@ -106,6 +106,16 @@ need_jdk || { fail "JDK" "not found"; finish; }
 check "ShellCheck" 0 "$repo/deploy/lib/shellcheck.sh"
 [ "$profile" != e2e ] || skip "$(tagged soak)" "tagged soak: CI and deploy/test.sh --soak run them"
 [ -n "$all" ] || skip "$(tagged extended)" "tagged extended: deploy/test.sh --all runs them"
+# shellcheck disable=SC2317 # called through check
+sandbox_tools() {
+  command -v bwrap && PATH=$PATH:/usr/sbin:/sbin command -v ip && return
+  if [ "$(id -u)" != 0 ] || ! command -v apt-get; then
+    echo "the tests of rehearsals need them: sudo apt-get install bubblewrap iproute2"
+    return "$unavailable"
+  fi
+  apt-get -qq update && DEBIAN_FRONTEND=noninteractive apt-get -qq -y --no-install-recommends install bubblewrap iproute2
+}
+check "bubblewrap and iproute2" 0 sandbox_tools
 check "test hosts: base image" 0 "$repo/deploy/hosts/hosts.sh" image bookworm
 [ "$profile" = e2e ] || check "build of the last release" 0 "$repo/deploy/lib/released.sh"
 # From clean, because classes that were compiled without static analysis would not be compiled again.
