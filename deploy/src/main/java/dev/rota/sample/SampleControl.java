@@ -56,7 +56,8 @@ public final class SampleControl {
             return 0;
         }
         if (command.equals("schema")) {
-            System.out.println("record\tsample\tentries\tentry key counter writer value" + (faults.on(Faults.SCHEMA) ? " origin" : ""));
+            System.out.println("record\tsample\tentries\tentry key counter writer value"
+                    + (faults.on(Faults.SCHEMA) ? " origin" : ""));
             return 0;
         }
         if (command.equals("migrate")) {

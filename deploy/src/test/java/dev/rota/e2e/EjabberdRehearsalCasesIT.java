@@ -96,8 +96,7 @@ class EjabberdRehearsalCasesIT {
     }
 
     @Test
-    void findsOriginIdOnMariaDbOverTls(@TempDir Path directory)
-            throws IOException, InterruptedException, Unavailable {
+    void findsOriginIdOnMariaDbOverTls(@TempDir Path directory) throws IOException, InterruptedException, Unavailable {
         try (PackagedCluster cluster = boot(directory, PackagedCluster.EJABBERD_23_01)) {
             cluster.hosts().install(NODE, "mariadb-server", "erlang-p1-mysql");
             cluster.sh(NODE, """
@@ -144,7 +143,8 @@ class EjabberdRehearsalCasesIT {
     void installsNothingInProcessOnesLayouts(String format, String installCommand, @TempDir Path directory)
             throws IOException, InterruptedException, Unavailable {
         try (PackagedCluster cluster = boot(directory, "bookworm-processone")) {
-            cluster.sh(NODE, installCommand + " /srv/processone/ejabberd-23.01." + format + "; systemctl stop ejabberd");
+            cluster.sh(
+                    NODE, installCommand + " /srv/processone/ejabberd-23.01." + format + "; systemctl stop ejabberd");
             cluster.start(Map.of());
             Path file = cluster.hosts().image().resolve("srv/processone/ejabberd-23.04." + format);
             cluster.rota("releases", "add", "ejabberd", "23.04", "--file", file.toString())
@@ -155,7 +155,9 @@ class EjabberdRehearsalCasesIT {
                             .hazards())
                     .isEmpty();
 
-            assertThat(cluster.sh(NODE, "ls /opt").lines()).contains("ejabberd-23.01").doesNotContain("ejabberd-23.04");
+            assertThat(cluster.sh(NODE, "ls /opt").lines())
+                    .contains("ejabberd-23.01")
+                    .doesNotContain("ejabberd-23.04");
             assertThat(cluster.product().verify("23.01")).isEmpty();
         }
     }

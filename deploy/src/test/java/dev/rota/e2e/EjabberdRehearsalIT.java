@@ -46,10 +46,11 @@ class EjabberdRehearsalIT {
                     .contains("origin_id");
             assertThat(rehearsal.leftOut()).contains("Uploaded files");
             for (String node : cluster.product().nodes()) {
-                assertThat(new EjabberdOperator(cluster)
-                                .erlang(
-                                        node,
-                                        "{lists:last(mnesia:table_info(archive_msg, attributes)), dets:info(offline_msg, size)}"))
+                assertThat(
+                                new EjabberdOperator(cluster)
+                                        .erlang(
+                                                node,
+                                                "{lists:last(mnesia:table_info(archive_msg, attributes)), dets:info(offline_msg, size)}"))
                         .isEqualTo("{type," + answers(cluster).size() + "}");
             }
         }
@@ -122,7 +123,10 @@ class EjabberdRehearsalIT {
         assertThat(cluster.product().verify("23.01")).isEmpty();
         assertThat(cluster.ejabberdctl("n1", "registered_users", "localhost")).isEqualTo("alice");
         assertThat(cluster.sh("n1", "pgrep -l 'bwrap|postgres' || true")).isEmpty();
-        assertThat(cluster.sh("n1", "find /var/lib -ignore_readdir_race -name 'rota.backup*' -o -name 'ejabberd.tar.*' -o -name passwd.DAT"))
+        assertThat(
+                        cluster.sh(
+                                "n1",
+                                "find /var/lib -ignore_readdir_race -name 'rota.backup*' -o -name 'ejabberd.tar.*' -o -name passwd.DAT"))
                 .isIn("", "/var/lib/ejabberd/passwd.DAT");
         return rehearsal;
     }

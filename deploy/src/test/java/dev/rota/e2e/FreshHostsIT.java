@@ -56,7 +56,8 @@ class FreshHostsIT {
                             .allMatch(node ->
                                     node.getAsJsonObject().get("connected").getAsBoolean()));
             hosts.sh("c1", readme("rota releases add"));
-            assertThat(hosts.run("c1", readme("rota upgrade") + " --yes").output()).contains("[REVIEW_REQUIRED]");
+            assertThat(hosts.run("c1", readme("rota upgrade") + " --yes").output())
+                    .contains("[REVIEW_REQUIRED]");
             assertThat(hosts.sh("c1", readme("rota releases review"))).contains("23.01 -> 24.12", "no release notes");
             hosts.sh("c1", readme("rota releases review") + " --accept");
 

@@ -49,14 +49,13 @@ class RehearsalDatabasesIT {
         try {
             server.sql("postgres", "create role app login password 'pw'");
             server.sql("postgres", "create database cloud owner app template template0 encoding 'LATIN1' locale 'C'");
-            server.sql(
-                    "cloud",
-                    "create extension pg_trgm; set role app;"
-                            + TABLES.formatted("serial"));
+            server.sql("cloud", "create extension pg_trgm; set role app;" + TABLES.formatted("serial"));
             String settings = """
                     type=postgresql secret=/none database='host=127.0.0.1 port=%d user=app password=pw dbname=cloud'
                     """.formatted(server.port());
-            outside(settings, "rehearsal_check && rehearsal_describe && database_dump dump --format=custom --schema=public")
+            outside(
+                            settings,
+                            "rehearsal_check && rehearsal_describe && database_dump dump --format=custom --schema=public")
                     .orThrow("the backup");
             String output = inside(settings, """
                             echo 9.6.24 >"$copy/version" && sed -i 's/^collate=.*/collate=xx_XX/' "$copy/settings"
@@ -64,8 +63,7 @@ class RehearsalDatabasesIT {
                             echo "SELECT name, current_setting('server_encoding'), similarity(name, name) FROM names; DELETE FROM files;" | database_sql
                             psql -h /run/postgresql -p %1$d -U app -Atc "SELECT 'socket'" cloud
                             psql -h 127.0.0.1 -p %1$d -U app -c 'CREATE ROLE other' cloud || true
-                            """.formatted(server.port()))
-                    .orThrow("the copy");
+                            """.formatted(server.port())).orThrow("the copy");
             assertSchema(output, "postgresql cloud", "integer\tnot-null", "character varying(20)", "integer");
             assertThat(output)
                     .contains("Brie|LATIN1|1", "socket", "permission denied")
@@ -94,8 +92,7 @@ class RehearsalDatabasesIT {
                                 -e 'SELECT name, @@collation_database, @@sql_mode FROM names' cloud || exit
                             done
                             echo 'DELETE FROM files;' | rehearsal_sql
-                            """.formatted(server.port()))
-                    .orThrow("the copy");
+                            """.formatted(server.port())).orThrow("the copy");
             assertSchema(output, "mysql cloud", "int(11)\tnot-null", "varchar(20)", "int(11)");
             assertThat(output).contains("Brie\tutf8mb4_bin\tNO_ZERO_DATE").doesNotContain("left_out");
             assertThat(server.sql("cloud", "select count(*) from files")).startsWith("1");
@@ -107,7 +104,8 @@ class RehearsalDatabasesIT {
     @Test
     void sqlite() throws IOException, InterruptedException {
         commands.program("sqlite3", commands.tools().command("sqlite3"));
-        commands.run(List.of("sqlite3", "cloud.db", TABLES.formatted("integer"))).orThrow("sqlite3");
+        commands.run(List.of("sqlite3", "cloud.db", TABLES.formatted("integer")))
+                .orThrow("sqlite3");
         String output = outside(
                         "type=sqlite database=cloud.db",
                         "rehearsal_check && database_dump dump && database=copy.db && rehearsal_load dump && rehearsal_schema")

@@ -46,7 +46,9 @@ class SampleRehearsalIT {
             for (String stage : List.of("migrate", "start")) {
                 Path fault = Files.writeString(faults.resolve(stage), "1.1");
                 JsonObject failed = rehearse(sample, "1.1");
-                assertThat(failed.get("failedStage").getAsString()).as("%s", failed).isEqualTo(stage);
+                assertThat(failed.get("failedStage").getAsString())
+                        .as("%s", failed)
+                        .isEqualTo(stage);
                 assertThat(failed.get("message").getAsString()).contains("fault/" + stage);
                 Files.delete(fault);
             }

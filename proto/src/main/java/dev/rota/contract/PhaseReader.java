@@ -175,7 +175,8 @@ final class PhaseReader {
         if (work instanceof Work.Haproxy
                 || work instanceof Work.Nginx
                 || (work instanceof Work.Packages p && p.operation() != Work.Packages.Operation.STAGE)
-                || (work instanceof Work.Service s && !(stage.isolated() && s.unit().isEmpty()))) {
+                || (work instanceof Work.Service s
+                        && !(stage.isolated() && s.unit().isEmpty()))) {
             return Optional.of("a rehearsal cannot change production's proxy, packages or services;"
                     + " start the copy in the sandbox with service: {start: [PROGRAM], pid: FILE}");
         }
@@ -348,9 +349,7 @@ final class PhaseReader {
                 map.get("when").map(here::matches).orElse(Map.of()));
         if (!action.alive().isEmpty() && action.until().isEmpty()) {
             map.problems()
-                    .add(
-                            map.at("alive"),
-                            "'alive' needs 'until': it is checked while the action waits for 'until'");
+                    .add(map.at("alive"), "'alive' needs 'until': it is checked while the action waits for 'until'");
         }
         if (phase == Phase.STOP) {
             provenWhenSkipped(action, map);

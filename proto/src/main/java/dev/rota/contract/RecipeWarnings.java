@@ -39,7 +39,8 @@ final class RecipeWarnings {
         YamlMap phases = root.require("phases").map();
         recipe.phases().values().forEach(spec -> phase(spec, phases));
         recipe.rehearsal()
-                .ifPresent(section -> rehearsal(section, root.require("rehearsal").map()));
+                .ifPresent(
+                        section -> rehearsal(section, root.require("rehearsal").map()));
         if (has(Phase.DRAIN) && !has(Phase.UNDRAIN)) {
             warn(phases, Phase.DRAIN, "the node never receives clients again; add the phase 'undrain'");
         }

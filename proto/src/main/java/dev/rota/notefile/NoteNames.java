@@ -14,12 +14,12 @@ public final class NoteNames {
     public static final String RULE =
             "its name must end with .md, .rst, .txt, .mdx, .adoc or .html, or have no extension";
 
-    private static final Set<String> READABLE = Set.of(
-            "md markdown mdown mkd mdx rst rest adoc asciidoc html htm xhtml txt text".split(" ", -1));
-    private static final Set<String> DOCUMENTS = Set.of(
-            "pdf doc docx odt rtf epub xml sgml dbk texi texinfo tex pod org textile wiki".split(" ", -1));
-    private static final Set<String> ASSETS = Set.of(
-            "png jpg jpeg gif svg webp ico css js map py rb go java sh sql php".split(" ", -1));
+    private static final Set<String> READABLE =
+            Set.of("md markdown mdown mkd mdx rst rest adoc asciidoc html htm xhtml txt text".split(" ", -1));
+    private static final Set<String> DOCUMENTS =
+            Set.of("pdf doc docx odt rtf epub xml sgml dbk texi texinfo tex pod org textile wiki".split(" ", -1));
+    private static final Set<String> ASSETS =
+            Set.of("png jpg jpeg gif svg webp ico css js map py rb go java sh sql php".split(" ", -1));
 
     /** Endings that qualify a name rather than its format, as in {@code NEWS.Debian}. */
     private static final Set<String> QUALIFIERS = Set.of("debian", "old", "en", "x", "upgrade", "upgrading", "news");

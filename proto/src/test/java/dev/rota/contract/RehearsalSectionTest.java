@@ -41,7 +41,8 @@ class RehearsalSectionTest {
                 """);
 
         Recipe.Rehearsal section = recipe.withQuorum().rehearsal().orElseThrow();
-        assertThat(section.stages()).containsOnlyKeys(Stage.BACKUP, Stage.RESTORE, Stage.SCHEMA, Stage.START, Stage.STOP);
+        assertThat(section.stages())
+                .containsOnlyKeys(Stage.BACKUP, Stage.RESTORE, Stage.SCHEMA, Stage.START, Stage.STOP);
         assertThat(section.mounts().get(0).appliesTo(Map.of("node.name", "n1"))).isTrue();
         assertThat(section.mounts().get(0).appliesTo(Map.of("node.name", "n2"))).isFalse();
         assertThat(load(RECIPE).rehearsal()).isEmpty();

@@ -111,8 +111,8 @@ final class RehearseCommand implements Callable<Integer> {
             var unused = Wiring.prepareQueries(contexts);
             return rehearse(contexts, setup.values(), settings.rehearsal());
         }
-        TrySetup setup =
-                new TrySetup(recipe.orElseThrow(() -> usage("name a recipe, or pass --config")), Optional.empty(), given);
+        TrySetup setup = new TrySetup(
+                recipe.orElseThrow(() -> usage("name a recipe, or pass --config")), Optional.empty(), given);
         ContextFactory contexts = setup.contexts(true);
         try {
             return rehearse(contexts, setup.values(), RehearsalSettings.DEFAULT);
@@ -203,7 +203,8 @@ final class RehearseCommand implements Callable<Integer> {
 
     private RehearsalListener listener() {
         RedactedOutput err = new RedactedOutput(spec.commandLine().getErr());
-        boolean verbose = spec.root().commandLine().getParseResult().originalArgs().contains("--verbose");
+        boolean verbose =
+                spec.root().commandLine().getParseResult().originalArgs().contains("--verbose");
         return new RehearsalListener() {
             @Override
             public void progress(RehearsalProgress progress) {

@@ -38,7 +38,8 @@ public final class WorkerProcess {
             throws IOException, InterruptedException {
         // In a session of its own, a Ctrl-C for the agent does not look like a failure of the worker.
         List<String> command = new ArrayList<>(List.of("setsid"));
-        command.addAll(command(main, List.of("-D" + PARENT + "=" + ProcessHandle.current().pid())));
+        command.addAll(command(
+                main, List.of("-D" + PARENT + "=" + ProcessHandle.current().pid())));
         command.addAll(arguments);
         ProcessBuilder builder = new ProcessBuilder(command).redirectErrorStream(true);
         builder.environment().keySet().removeAll(Set.of("JAVA_TOOL_OPTIONS", "JDK_JAVA_OPTIONS", "_JAVA_OPTIONS"));

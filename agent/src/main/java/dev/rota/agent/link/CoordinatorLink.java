@@ -275,8 +275,8 @@ public final class CoordinatorLink implements JobListener, AutoCloseable {
             case RUN_STEP -> {
                 steps.run(message.getRunStep());
                 if (steps.busy()) {
-                    copies.interrupt("a step of rollout "
-                            + message.getRunStep().getId().getRolloutId() + " began on this node");
+                    copies.interrupt(
+                            "a step of rollout " + message.getRunStep().getId().getRolloutId() + " began on this node");
                 }
             }
             case REHEARSE -> copies.rehearse(message.getRehearse());

@@ -42,7 +42,8 @@ record ColumnType(String family, List<Long> capacities, Set<String> members) {
         long length = sized ? Long.parseLong(size.group(1)) : UNLIMITED;
         long scale = sized && size.group(2) != null ? Long.parseLong(size.group(2)) : 0;
         boolean unsigned = text.contains(" unsigned");
-        String name = size.replaceFirst("").replaceAll(" (unsigned|zerofill)", "").strip();
+        String name =
+                size.replaceFirst("").replaceAll(" (unsigned|zerofill)", "").strip();
         if (store.startsWith("sqlite")) {
             return of(affinity(name));
         }

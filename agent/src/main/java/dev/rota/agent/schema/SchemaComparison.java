@@ -101,7 +101,8 @@ public final class SchemaComparison {
         boolean unused = key.stream()
                 .filter(column -> !old.columns.containsKey(column))
                 .flatMap(column -> Stream.ofNullable(fresh.columns.get(column)))
-                .anyMatch(added -> added.hasDefault() ? key.equals(fresh.primaryKey) && key.size() == 1 : !added.notNull());
+                .anyMatch(added ->
+                        added.hasDefault() ? key.equals(fresh.primaryKey) && key.size() == 1 : !added.notNull());
         return !implied && !unused;
     }
 

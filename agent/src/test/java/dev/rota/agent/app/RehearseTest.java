@@ -62,9 +62,8 @@ class RehearseTest {
         List<String> java = new ArrayList<>(WorkerProcess.command(RotaAgent.class));
         java.add(java.indexOf("-cp"), "-Djava.io.tmpdir=" + temporary);
         classPath.ifPresent(entries -> java.set(java.indexOf("-cp") + 1, entries));
-        List<String> command = Stream.of(prefix, java, arguments(more))
-                .flatMap(List::stream)
-                .toList();
+        List<String> command =
+                Stream.of(prefix, java, arguments(more)).flatMap(List::stream).toList();
         started.add(new ProcessBuilder(command)
                 .directory(dir.toFile())
                 .redirectOutput(dir.resolve("out").toFile())
@@ -77,7 +76,8 @@ class RehearseTest {
     private Optional<String> readableClassPath() throws IOException {
         Path lib = Files.createDirectory(dir.resolve("lib"));
         List<String> copies = new ArrayList<>();
-        for (Path entry : WorkerProcess.files().stream().skip(1).filter(Files::exists).toList()) {
+        for (Path entry :
+                WorkerProcess.files().stream().skip(1).filter(Files::exists).toList()) {
             Path copy = lib.resolve(copies.size() + "-" + entry.getFileName());
             FileTrees.copy(entry, copy, bytes -> {});
             copies.add(copy.toString());
@@ -105,9 +105,10 @@ class RehearseTest {
         Process agent = start(List.of());
         await().atMost(PATIENCE)
                 .until(() -> site.processes().stream()
-                                .filter(p -> p.text().matches("/bin/sh .*daemon.sh"))
-                                .count()
-                        >= 2 && Files.readString(dir.resolve("err")).contains("start: "));
+                                        .filter(p -> p.text().matches("/bin/sh .*daemon.sh"))
+                                        .count()
+                                >= 2
+                        && Files.readString(dir.resolve("err")).contains("start: "));
         assertThat(copies()).hasSize(1);
 
         agent.destroyForcibly().waitFor();
@@ -126,13 +127,13 @@ class RehearseTest {
                 : List.of();
         List<String> probe = new ArrayList<>(nobody);
         probe.addAll(List.of("unshare", "-rmpf", "--mount-proc", "ls", System.getProperty("java.home")));
-        assumeTrue(new ProcessBuilder(probe).start().waitFor() == 0, "needs user namespaces and a readable Java runtime");
+        assumeTrue(
+                new ProcessBuilder(probe).start().waitFor() == 0, "needs user namespaces and a readable Java runtime");
         classPath = readableClassPath();
         FileModes.set(site.production().resolve("version"), 0666);
         site.set("mounts", """
                         [{path: "${root}/data", from: "${rehearsal.dir}/data"}, \
-                        {path: /rota-test/new, from: "${rehearsal.dir}/new"}]""")
-                .shell("verify", """
+                        {path: /rota-test/new, from: "${rehearsal.dir}/new"}]""").shell("verify", """
                         test "$(id -u)" != 0
                         if (echo 2.0 > "$ROOT/version"); then exit 1; fi
                         mkdir -p /rota-test/new/closed/below && chmod 0 /rota-test/new/closed

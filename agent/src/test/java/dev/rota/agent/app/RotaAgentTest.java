@@ -62,7 +62,9 @@ class RotaAgentTest {
         assertThat(run("--version")).isZero();
         assertThat(out.toString()).startsWith("rota-agent ");
         assertThat(run()).isEqualTo(2);
-        assertThat(err.toString()).contains("run, check, observe, try or rehearse").contains("Usage: rota-agent");
+        assertThat(err.toString())
+                .contains("run, check, observe, try or rehearse")
+                .contains("Usage: rota-agent");
         assertThat(run("check")).isEqualTo(2);
         assertThat(err.toString()).contains("--config");
     }

@@ -97,7 +97,8 @@ class RehearsalLinkTest {
         coordinator.close();
         pool.shutdownNow();
         await().atMost(PATIENCE)
-                .until(() -> !jobs.busy() && RehearsalSite.copies(dir.resolve("data")).isEmpty());
+                .until(() -> !jobs.busy()
+                        && RehearsalSite.copies(dir.resolve("data")).isEmpty());
     }
 
     private Rehearse.Builder order(String id) {

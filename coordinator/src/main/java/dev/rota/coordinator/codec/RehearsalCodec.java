@@ -55,8 +55,10 @@ final class RehearsalCodec {
         }
         r.report().ifPresent(report -> b.setReport(encode(report)));
         r.override()
-                .ifPresent(o ->
-                        b.getOverrideBuilder().setBy(o.by()).setReason(o.reason()).setAtUs(TimeCodec.micros(o.at())));
+                .ifPresent(o -> b.getOverrideBuilder()
+                        .setBy(o.by())
+                        .setReason(o.reason())
+                        .setAtUs(TimeCodec.micros(o.at())));
         return b.build();
     }
 

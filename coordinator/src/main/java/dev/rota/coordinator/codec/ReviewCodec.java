@@ -2,10 +2,10 @@ package dev.rota.coordinator.codec;
 
 import dev.rota.contract.Version;
 import dev.rota.coordinator.codec.domain.TimeCodec;
+import dev.rota.coordinator.domain.review.NotesReview;
 import dev.rota.coordinator.domain.review.NotesReviews;
 import dev.rota.wire.journal.review.v1.NotesReviewRecord;
 import dev.rota.wire.journal.review.v1.ReviewChangeRecord;
-import dev.rota.coordinator.domain.review.NotesReview;
 import java.util.Map;
 import java.util.TreeMap;
 
@@ -15,7 +15,8 @@ final class ReviewCodec {
 
     static ReviewChangeRecord diff(NotesReviews before, NotesReviews after) {
         ReviewChangeRecord.Builder b = ReviewChangeRecord.newBuilder();
-        for (NotesReview r : Deltas.diff(before.all(), after.all(), b::addRemoved).values()) {
+        for (NotesReview r :
+                Deltas.diff(before.all(), after.all(), b::addRemoved).values()) {
             b.addReviewsBuilder()
                     .setProduct(r.product())
                     .setFrom(r.from().text())

@@ -36,7 +36,9 @@ final class ActionFindings {
             Scope general = isGuide(document) || isHistory(document, own, hop) ? Scope.GUIDE : Scope.UNDATED;
             Set<Integer> sql = sqlLines(document, own);
             new ActionFinder(document, hop, names, reader, facts)
-                    .find(b -> scope(own.of(b), general), b -> b.kind() == BlockKind.CODE && sql.contains(b.firstLine()))
+                    .find(
+                            b -> scope(own.of(b), general),
+                            b -> b.kind() == BlockKind.CODE && sql.contains(b.firstLine()))
                     .forEach(found -> findings.add(finding(document, found)));
         }
         return findings;

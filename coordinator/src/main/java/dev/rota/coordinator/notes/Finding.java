@@ -52,7 +52,19 @@ public record Finding(
             Optional<Timing> timing,
             boolean optional,
             Optional<SqlBlock> sql) {
-        this(kind, file, firstLine, lastLine, headings, quote, rule, conditions, timing, optional, sql, Optional.empty());
+        this(
+                kind,
+                file,
+                firstLine,
+                lastLine,
+                headings,
+                quote,
+                rule,
+                conditions,
+                timing,
+                optional,
+                sql,
+                Optional.empty());
     }
 
     /** What was found. */

@@ -40,13 +40,12 @@ final class Sections {
             this.unlabelled = (single || scope.namesOnlyHop()) && scope.namedForHop() ? Relation.HOP : Relation.GENERAL;
         }
         for (int i = 0; i < document.blocks().size(); i++) {
-            Relation relation =
-                    switch (scope.of(i)) {
-                        case HOP -> Relation.HOP;
-                        case PARTLY -> whole ? unlabelled : Relation.PARTLY;
-                        case OTHER -> whole ? unlabelled : Relation.OTHER;
-                        case NONE -> unlabelled;
-                    };
+            Relation relation = switch (scope.of(i)) {
+                case HOP -> Relation.HOP;
+                case PARTLY -> whole ? unlabelled : Relation.PARTLY;
+                case OTHER -> whole ? unlabelled : Relation.OTHER;
+                case NONE -> unlabelled;
+            };
             relations.put(document.blocks().get(i).pieces().get(0).start(), relation);
         }
     }

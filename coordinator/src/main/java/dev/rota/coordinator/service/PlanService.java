@@ -129,7 +129,8 @@ public final class PlanService {
                 .orElseGet(TreeMap::new);
         var b = PlanViews.plan(plan, dryRun).toBuilder().addAllLimits(LimitViews.of(plan, recipe, took, heartbeat));
         b.addAllWarnings(revisions.warnings(plan));
-        ReviewViews.add(plan, new ReviewPolicy(state, config), state.get().registry().reviews(), b);
+        ReviewViews.add(
+                plan, new ReviewPolicy(state, config), state.get().registry().reviews(), b);
         RehearsalViews.add(state.get().registry().rehearsals(), plan, b);
         ApprovalViews.of(plan, new ApprovalPolicy(state, config)).ifPresent(b::setApproval);
         if (plan.options().binding().isPresent()) {

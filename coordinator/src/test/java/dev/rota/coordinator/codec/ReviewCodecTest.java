@@ -12,7 +12,15 @@ import org.junit.jupiter.api.Test;
 final class ReviewCodecTest {
     private static NotesReview review(String from, String to, NotesReview.Verdict verdict, int second) {
         return new NotesReview(
-                "shop", Version.parse(from), Version.parse(to), "ab", verdict, "why", "ada", true, Instant.ofEpochSecond(second));
+                "shop",
+                Version.parse(from),
+                Version.parse(to),
+                "ab",
+                verdict,
+                "why",
+                "ada",
+                true,
+                Instant.ofEpochSecond(second));
     }
 
     @Test
@@ -22,7 +30,8 @@ final class ReviewCodecTest {
 
         Registry restored = RegistryCodec.apply(Registry.EMPTY, RegistryCodec.diff(Registry.EMPTY, first));
         assertThat(restored).isEqualTo(first);
-        assertThat(RegistryCodec.apply(restored, RegistryCodec.diff(first, second))).isEqualTo(second);
+        assertThat(RegistryCodec.apply(restored, RegistryCodec.diff(first, second)))
+                .isEqualTo(second);
         assertThat(second.reviews().all()).hasSize(1);
     }
 
@@ -33,7 +42,9 @@ final class ReviewCodecTest {
             reviews = reviews.with(review("2.0", "2." + i, NotesReview.Verdict.ACCEPT, i));
         }
         assertThat(reviews.all()).hasSize(2_000).containsKey("shop/1.0/2.0").doesNotContainKey("shop/2.0/2.1");
-        assertThat(reviews.ban("shop", Version.parse("0.9"), Version.parse("2.1"))).isPresent();
-        assertThat(reviews.ban("shop", Version.parse("1.1"), Version.parse("2.0"))).isEmpty();
+        assertThat(reviews.ban("shop", Version.parse("0.9"), Version.parse("2.1")))
+                .isPresent();
+        assertThat(reviews.ban("shop", Version.parse("1.1"), Version.parse("2.0")))
+                .isEmpty();
     }
 }

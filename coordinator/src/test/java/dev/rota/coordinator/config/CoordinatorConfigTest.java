@@ -143,9 +143,12 @@ class CoordinatorConfigTest {
 
         assertThat(load(head).review()).isFalse();
         assertThat(load(head + "review: required\n").review()).isTrue();
-        assertThat(load(head + clusters).checks()).extractingByKeys("chat", "lab", "shop").extracting(ClusterChecks::review)
+        assertThat(load(head + clusters).checks())
+                .extractingByKeys("chat", "lab", "shop")
+                .extracting(ClusterChecks::review)
                 .containsExactly(false, false, true);
-        assertThat(load(head + "review: required\n" + clusters).checks()).extractingByKeys("chat", "lab", "shop")
+        assertThat(load(head + "review: required\n" + clusters).checks())
+                .extractingByKeys("chat", "lab", "shop")
                 .extracting(ClusterChecks::review)
                 .containsExactly(true, false, true);
     }

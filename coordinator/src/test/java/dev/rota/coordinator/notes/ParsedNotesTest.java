@@ -20,10 +20,7 @@ class ParsedNotesTest {
     private static final String BAN = "All nodes must be stopped for this upgrade.\n";
 
     @ParameterizedTest
-    @CsvSource(
-            delimiter = '|',
-            textBlock =
-                    """
+    @CsvSource(delimiter = '|', textBlock = """
             a.html | <p>A rolling upgrade is <em>not</em> possible.</p>
             a.html | <p>Read on.</b> A rolling&nbsp;upgrade isn&rsquo;t possible.
             a.html | <script type="text/x-template"><li>A rolling upgrade is not possible.</li></script>
@@ -71,8 +68,10 @@ class ParsedNotesTest {
         Note harmless = SourceText.of("2.2.0.md", BAN + "\nThe old framing goes away in 2.4.0.\n");
         Note announcing = SourceText.of("2.2.0.md", "A rolling upgrade to 2.4.0 is not possible.\n");
 
-        assertThat(read(notes(harmless).concerning(HOP)).verdict().forbidsSoft()).isFalse();
-        assertThat(read(notes(announcing).concerning(HOP)).verdict().forbidsSoft()).isTrue();
+        assertThat(read(notes(harmless).concerning(HOP)).verdict().forbidsSoft())
+                .isFalse();
+        assertThat(read(notes(announcing).concerning(HOP)).verdict().forbidsSoft())
+                .isTrue();
     }
 
     @Test

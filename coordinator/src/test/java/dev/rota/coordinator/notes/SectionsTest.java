@@ -28,25 +28,40 @@ class SectionsTest {
                 arguments("a.html", "<h2>Quillbus 2.4.0</h2><p>KEEP<h2>Quillbus <b>1.0.0</b></h2><p>DROP"),
                 arguments("a.html", "<dl><dt>2.4.0<dd>KEEP<dt>1.0.0<dd>DROP</dl>"),
                 arguments("a.html", "<table><tr><td>2.4.0<td>KEEP<tr><td>1.0.0<td><p>DROP</table>"),
-                arguments("a.txt", "Advice\n------\n\nKEEP\n\n2.4.0\n=====\n\nKEEP\n\n1.0.0\n=====\n\nNotes\n-----\n  - DROP\n"),
+                arguments(
+                        "a.txt",
+                        "Advice\n------\n\nKEEP\n\n2.4.0\n=====\n\nKEEP\n\n1.0.0\n=====\n\nNotes\n-----\n  - DROP\n"),
                 arguments("NEWS", "Version 2.4.0\n  KEEP\nVersion 1.0.0\n  DROP\n"),
                 arguments("NEWS", "# Copyright\n# Licence\n\n2.4.0:\n    - KEEP\n\n1.0.0:\n    - DROP\n"),
-                arguments("NEWS", "* Noteworthy changes in release 2.4 (2024-01-02)\n\n** Nodes\n\n  KEEP\n\n* Noteworthy changes in release 1.0 (2020-01-02)\n\n** Nodes\n\n  DROP\n"),
-                arguments("CHANGES", "Changes with quillbus 2.4.0    02 Jan 2024\n\n    *) KEEP\n\nChanges with quillbus 1.0.0    02 Jan 2020\n\n    *) DROP\n"),
-                arguments("changelog", "quillbus (1:2.4.0-1) unstable; urgency=low\n\n  * KEEP\n\n -- A <a@example.org>  Tue, 02 Jan 2024 10:00:00 +0000\n\nquillbus (1.0.0-2) unstable; urgency=low\n\n  * DROP\n"),
+                arguments(
+                        "NEWS",
+                        "* Noteworthy changes in release 2.4 (2024-01-02)\n\n** Nodes\n\n  KEEP\n\n* Noteworthy changes in release 1.0 (2020-01-02)\n\n** Nodes\n\n  DROP\n"),
+                arguments(
+                        "CHANGES",
+                        "Changes with quillbus 2.4.0    02 Jan 2024\n\n    *) KEEP\n\nChanges with quillbus 1.0.0    02 Jan 2020\n\n    *) DROP\n"),
+                arguments(
+                        "changelog",
+                        "quillbus (1:2.4.0-1) unstable; urgency=low\n\n  * KEEP\n\n -- A <a@example.org>  Tue, 02 Jan 2024 10:00:00 +0000\n\nquillbus (1.0.0-2) unstable; urgency=low\n\n  * DROP\n"),
                 arguments("a.md", "**2.4.0**\n\nKEEP\n\n**1.0.0**\n\n**Nodes**\n\nDROP\n\n**All releases**\n\nKEEP\n"),
                 arguments("a.md", "- 2.4.0\n  - KEEP\n- 1.0.0\n  - DROP\n\nKEEP\n"),
                 arguments("a.md", "<h2>2.4.0</h2>\n\nKEEP\n\n<h2>1.0.0</h2>\n\nDROP\n"),
-                arguments("a.md", "## 1.0.0\nDROP\n## 2.3.0\nDROP\n## 2.3.1\nKEEP\n## 2.4.0\nKEEP\n## 2.4.1\nDROP\n## Help\nKEEP\n"),
+                arguments(
+                        "a.md",
+                        "## 1.0.0\nDROP\n## 2.3.0\nDROP\n## 2.3.1\nKEEP\n## 2.4.0\nKEEP\n## 2.4.1\nDROP\n## Help\nKEEP\n"),
                 arguments("a.md", "# 2.4\nKEEP\n## 2.4.1\nDROP\n## 2.4.0\nKEEP\n# 2.3.x\n## 2.3.0\nDROP\n"),
                 arguments("a.md", "# 2.4.0 (2024-01-02)\nKEEP\n## 2.2.5 (2023-01-02)\nDROP\n"),
                 arguments("a.md", "## 2.4.0 - Faster\nKEEP\n## 2.2.0 - Smaller\nDROP\n"),
-                arguments("a.rst", "1. Upgrading to 2.4\n-------------------\n\nKEEP\n\n2. Upgrading to 2.2\n-------------------\n\nDROP\n"),
+                arguments(
+                        "a.rst",
+                        "1. Upgrading to 2.4\n-------------------\n\nKEEP\n\n2. Upgrading to 2.2\n-------------------\n\nDROP\n"),
                 arguments("a.md", "## 2.4.0\n## Fixes\nKEEP\n## 2.2.0\n## Fixes\nDROP\n## Help\nKEEP\n"),
                 arguments("a.md", "# 2.5.0\nDROP\n## Release 2.4.0\n## Upgrade\nKEEP\n"),
-                arguments("a.md", "# 3.0.0\n## Upgrading from 2.x\nDROP\n# 2.4.0\n## From 2.3\nKEEP\n## From 2.2\nDROP\n"),
+                arguments(
+                        "a.md",
+                        "# 3.0.0\n## Upgrading from 2.x\nDROP\n# 2.4.0\n## From 2.3\nKEEP\n## From 2.2\nDROP\n"),
                 arguments("a.md", "## From 2.2 to 2.4\nDROP\n## From 2.3 to 2.4\nKEEP\n"),
-                arguments("a.md", "## Upgrading to 2.4.1 from 1.0.x through 2.3.x\nKEEP\n## Upgrading to 2.3.x\nDROP\n"),
+                arguments(
+                        "a.md", "## Upgrading to 2.4.1 from 1.0.x through 2.3.x\nKEEP\n## Upgrading to 2.3.x\nDROP\n"),
                 arguments("a.md", "## Redis 2.4.0 (2024-01-02)\nKEEP\n## Redis 2.2.0 (2023-01-02)\nDROP\n"));
     }
 

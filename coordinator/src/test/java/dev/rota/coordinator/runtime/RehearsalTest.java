@@ -108,8 +108,9 @@ final class RehearsalTest {
         assertThat(shown(soft).getRehearsal().getObstacleCode()).isEqualTo("STALE_PLAN");
         assertThat(refusal(() -> site.plan(q -> q.setMode("soft")))).startsWith("SOFT_FORBIDDEN");
         Plan stop = plan();
-        assertThat(stop.getReasonsList()).last().satisfies(r -> assertThat(r.getCode())
-                .isEqualTo("SCHEMA_HAZARD"));
+        assertThat(stop.getReasonsList())
+                .last()
+                .satisfies(r -> assertThat(r.getCode()).isEqualTo("SCHEMA_HAZARD"));
         assertThat(apply(stop).plan().id()).isEqualTo(stop.getId());
     }
 
@@ -297,7 +298,9 @@ final class RehearsalTest {
         site.close();
         site = new RehearsalSite(directory, "");
 
-        assertThat(refusal(() -> start(plan(), ""))).startsWith("NOT_REHEARSABLE").contains("no section 'rehearsal'");
+        assertThat(refusal(() -> start(plan(), "")))
+                .startsWith("NOT_REHEARSABLE")
+                .contains("no section 'rehearsal'");
     }
 
     @Test
@@ -311,7 +314,9 @@ final class RehearsalTest {
         waitsFor(rollout, "failed");
         assertThat(site.api()
                         .status()
-                        .explain(ADA, ExplainRequest.newBuilder().setSubject("chat-1").build())
+                        .explain(
+                                ADA,
+                                ExplainRequest.newBuilder().setSubject("chat-1").build())
                         .join()
                         .getWaitingFor())
                 .endsWith("--reason TEXT'");
@@ -379,7 +384,10 @@ final class RehearsalTest {
     }
 
     private RolloutState apply(Plan plan) {
-        return site.coordinator().rollouts().apply(site.id(), plan.getId(), "ada").join();
+        return site.coordinator()
+                .rollouts()
+                .apply(site.id(), plan.getId(), "ada")
+                .join();
     }
 
     private RolloutStatus status(RolloutState rollout) {

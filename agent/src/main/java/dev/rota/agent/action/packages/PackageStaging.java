@@ -69,7 +69,8 @@ final class PackageStaging {
         PackageResolver.Resolution resolution =
                 resolver.resolve(new PackageSet(release, digest, secured ? known.entries() : List.of()));
         RollbackPackages.requireComplete(manager.installed(resolution.set().names()));
-        // Rota never rolls itself back, and its installed package is rarely in a repository. A rehearsal installs nothing.
+        // Rota never rolls itself back, and its installed package is rarely in a repository. A rehearsal installs
+        // nothing.
         boolean mayRollBack = !task.context().recipe().name().equals(Recipes.ROTA)
                 && !task.context().values().asMap().containsKey(Values.REHEARSAL_DIR);
         if (!current.equals(release) && mayRollBack) {

@@ -214,7 +214,10 @@ public final class RehearsalRun {
                 if (proof.getOutcome() != StepOutcome.STEP_OUTCOME_DONE) {
                     throw noIsolation("the sandbox failed its test: " + proof.getMessage(), inside.errors());
                 }
-                inside.errors().lines().filter(line -> line.contains(" in the sandbox")).forEach(result::addLeftOut);
+                inside.errors()
+                        .lines()
+                        .filter(line -> line.contains(" in the sandbox"))
+                        .forEach(result::addLeftOut);
                 stages.upgrade(inside, hops);
             }
         }
@@ -245,7 +248,8 @@ public final class RehearsalRun {
             throw noIsolation(linked.get() + " is a hard link to a file outside the copy; the recipe must copy it", "");
         }
         Sandbox sandbox = new Sandbox(scratch.path().resolve("sandbox"));
-        new SandboxLayout(scratch, contexts, settings).apply(sandbox, new TemplateExpander(first.getValuesMap()), facts);
+        new SandboxLayout(scratch, contexts, settings)
+                .apply(sandbox, new TemplateExpander(first.getValuesMap()), facts);
         return sandbox;
     }
 

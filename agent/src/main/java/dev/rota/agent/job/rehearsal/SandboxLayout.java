@@ -63,8 +63,8 @@ record SandboxLayout(Scratch scratch, ContextFactory contexts, RehearsalSettings
             sandbox.keepTemporary(text);
         }
         mount(sandbox, mounts);
-        List<Path> hidden = new ArrayList<>(
-                List.of(contexts.places().data(), scratch.path().resolveSibling(""), COORDINATOR_DATA));
+        List<Path> hidden =
+                new ArrayList<>(List.of(contexts.places().data(), scratch.path().resolveSibling(""), COORDINATOR_DATA));
         hidden.addAll(settings.hidden());
         for (Path path : hidden) {
             sandbox.hide(path);

@@ -105,8 +105,8 @@ class RehearsalRunTest {
     void theCopyCannotTouchProduction() throws IOException {
         Path key = Files.writeString(site.production().resolve("key.pem"), "private");
         Files.writeString(Files.createDirectories(data()).resolve("term"), "1");
-        settings = new RehearsalSettings(
-                Optional.empty(), Optional.empty(), 0, Optional.empty(), LONG, 1, List.of(key));
+        settings =
+                new RehearsalSettings(Optional.empty(), Optional.empty(), 0, Optional.empty(), LONG, 1, List.of(key));
         try (ServerSocketChannel tcp = ServerSocketChannel.open();
                 ServerSocketChannel early = ServerSocketChannel.open(StandardProtocolFamily.UNIX);
                 ServerSocketChannel late = ServerSocketChannel.open(StandardProtocolFamily.UNIX)) {
@@ -164,7 +164,9 @@ class RehearsalRunTest {
     void hopsShareTheCopyAndItsDaemons() throws IOException {
         site.set("left_out", "[uploads]")
                 .set("hosts", "[\"db.invalid, 192.0.2.7\"]")
-                .shell("stage", "echo \"fact: rehearsal.mount.extra=$ROOT/missing/dir\"; echo 'fact: rehearsal.left_out.a=mail'")
+                .shell(
+                        "stage",
+                        "echo \"fact: rehearsal.mount.extra=$ROOT/missing/dir\"; echo 'fact: rehearsal.left_out.a=mail'")
                 .set("migrate", "{do: [{run: [sh, \"${root}/m.sh\", \"${sql.dir}\", \"${release.version}\"]}]}")
                 .set("start", """
                         {do: [{service: {start: [perl, "${root}/server.pl"], pid: /run/server.pid}, \
@@ -200,7 +202,9 @@ class RehearsalRunTest {
         user = "nobody";
         site.top("user: nobody")
                 .shell("stage", "test \"$(id -un) $(stat -c %a \"$1/../..\")\" = 'nobody 710'")
-                .shell("verify", "test \"$(id -un)\" = nobody; grep 'CapEff:.0*$' /proc/self/status; touch /tmp/a /dev/shm/a");
+                .shell(
+                        "verify",
+                        "test \"$(id -un)\" = nobody; grep 'CapEff:.0*$' /proc/self/status; touch /tmp/a /dev/shm/a");
         List<Integer> modes = new ArrayList<>();
         listener = progress -> {
             try {
@@ -219,7 +223,9 @@ class RehearsalRunTest {
     @Test
     @Tag("soak")
     void aFailedMigrationIsReportedWithItsChangesAndWithoutSecrets() throws IOException {
-        site.shell("migrate", "printf 'table\\tdb\\tother\\n' > \"$ROOT/data/schema\"; echo \"denied: $PASSWORD\"; exit 3");
+        site.shell(
+                "migrate",
+                "printf 'table\\tdb\\tother\\n' > \"$ROOT/data/schema\"; echo \"denied: $PASSWORD\"; exit 3");
 
         RehearsalResult result = rehearse("2.0");
 

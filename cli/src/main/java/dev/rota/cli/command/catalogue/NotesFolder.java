@@ -49,7 +49,9 @@ record NotesFolder(List<LocalNote> notes, List<UnreadNote> unread, List<String> 
             String path = entry.getKey();
             Path file = entry.getValue();
             boolean regular = Files.isRegularFile(file, LinkOption.NOFOLLOW_LINKS);
-            if (hidden(file) || !NoteNames.document(path) || (regular ? Files.size(file) == 0 : !leaves(folder, file))) {
+            if (hidden(file)
+                    || !NoteNames.document(path)
+                    || (regular ? Files.size(file) == 0 : !leaves(folder, file))) {
                 skipped.add(path);
             } else if (!regular) {
                 unread.add(new UnreadNote(path, "it is a link, and links are not followed"));
@@ -77,7 +79,8 @@ record NotesFolder(List<LocalNote> notes, List<UnreadNote> unread, List<String> 
 
     /** The notes, and a marker for each unread one as far as the limit allows. */
     List<LocalNote> upload() {
-        Set<String> taken = notes.stream().map(note -> note.description().getPath()).collect(Collectors.toSet());
+        Set<String> taken =
+                notes.stream().map(note -> note.description().getPath()).collect(Collectors.toSet());
         Stream<LocalNote> markers = unread.stream()
                 .flatMap(note -> note.marker().stream())
                 .filter(marker -> !taken.contains(marker.description().getPath()))

@@ -38,7 +38,8 @@ public final class UploadOptions {
     @Option(
             names = "--notes",
             paramLabel = "FILE",
-            description = "A file of release notes (Markdown, reStructuredText, AsciiDoc, HTML or text); may be repeated.")
+            description =
+                    "A file of release notes (Markdown, reStructuredText, AsciiDoc, HTML or text); may be repeated.")
     List<Path> notes = new ArrayList<>();
 
     private List<LocalNote> toSend = List.of();

@@ -111,7 +111,10 @@ public final class UpgradeCommand extends RemoteCommand {
         }
         // There is nothing to confirm about a plan that will be refused for a rehearsal, a review or an approval.
         boolean blocked = !plan.getRehearsal().getObstacle().isEmpty();
-        ExitCode answer = yes || blocked || ApprovalView.pending(plan) || !ReviewView.pending(plan).isEmpty()
+        ExitCode answer = yes
+                        || blocked
+                        || ApprovalView.pending(plan)
+                        || !ReviewView.pending(plan).isEmpty()
                 ? ExitCode.DONE
                 : context().session().interrupts().guard(() -> confirm(plan));
         return answer == ExitCode.DONE

@@ -71,8 +71,8 @@ public final class RehearseCommand extends RemoteCommand {
     @Override
     protected ExitCode run(OperatorClient client) {
         RehearsalClient rehearsals = new RehearsalClient(client);
-        Optional<Rehearsal> ended =
-                RehearsalWatch.follow(context(), rehearsals, rehearsals.start(context().requestId(), plan, node));
+        Optional<Rehearsal> ended = RehearsalWatch.follow(
+                context(), rehearsals, rehearsals.start(context().requestId(), plan, node));
         if (ended.isEmpty()) {
             return ExitCode.INTERRUPTED;
         }

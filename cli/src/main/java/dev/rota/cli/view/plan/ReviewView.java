@@ -6,8 +6,8 @@ import dev.rota.cli.view.layout.Text;
 import dev.rota.cli.view.layout.TextWidth;
 import dev.rota.cli.view.layout.Tone;
 import dev.rota.wire.operator.v1.Citation;
-import dev.rota.wire.operator.v1.ReleaseReview;
 import dev.rota.wire.operator.v1.Plan;
+import dev.rota.wire.operator.v1.ReleaseReview;
 import dev.rota.wire.operator.v1.ReviewVerdict;
 import java.util.List;
 
@@ -38,7 +38,8 @@ public final class ReviewView {
         if (review.getObjectionsCount() > 0) {
             text.heading("Against a soft upgrade");
             review.getObjectionsList()
-                    .forEach(r -> text.item(r.getSentence() + (r.hasCited() ? ": " + ReasonView.quote(r.getCited()) : "")));
+                    .forEach(r ->
+                            text.item(r.getSentence() + (r.hasCited() ? ": " + ReasonView.quote(r.getCited()) : "")));
         }
         if (review.getPassageCount() > 0) {
             text.heading("To review, most suspicious first");
@@ -75,7 +76,8 @@ public final class ReviewView {
                     .limit(complete ? Long.MAX_VALUE : SHOWN_IN_PLANS)
                     .toList();
             if (!passages.isEmpty()) {
-                text.heading((review.getReviewed() ? "Reviewed for " : "To review for ") + review.getTo()
+                text.heading((review.getReviewed() ? "Reviewed for " : "To review for ")
+                        + review.getTo()
                         + (passages.size() < review.getPassageCount()
                                 ? " (" + passages.size() + " of " + review.getPassageCount() + ")"
                                 : ""));
@@ -93,7 +95,8 @@ public final class ReviewView {
     }
 
     private static String digest(ReleaseReview review) {
-        return review.getDigest().substring(0, Math.min(DIGEST_SHOWN, review.getDigest().length()));
+        return review.getDigest()
+                .substring(0, Math.min(DIGEST_SHOWN, review.getDigest().length()));
     }
 
     private static String passage(Citation c) {

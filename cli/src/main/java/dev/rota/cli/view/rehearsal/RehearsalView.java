@@ -32,7 +32,8 @@ public final class RehearsalView {
                 .field("started", TimeFormat.withAge(r.getStartedAt(), text.page()) + " by " + r.getStartedBy())
                 .field("result", result(r), tone(r))
                 .field("overridden", override(r));
-        boolean tried = r.getRestored() || r.getState().equals("failed") || r.getState().equals("passed");
+        boolean tried =
+                r.getRestored() || r.getState().equals("failed") || r.getState().equals("passed");
         if (tried) {
             text.field(
                     "backup",
@@ -54,7 +55,9 @@ public final class RehearsalView {
             return r.getState() + (r.getProgress().isEmpty() ? "" : ": " + r.getProgress());
         }
         return state(r) + " after " + Units.elapsed(TimeFormat.between(r.getStartedAt(), r.getEndedAt()))
-                + (r.getMessage().isEmpty() || r.getMessage().equals("the rehearsal passed") ? "" : ": " + r.getMessage())
+                + (r.getMessage().isEmpty() || r.getMessage().equals("the rehearsal passed")
+                        ? ""
+                        : ": " + r.getMessage())
                 + (r.getCode().isEmpty() ? "" : " [" + r.getCode() + "]");
     }
 

@@ -69,7 +69,14 @@ class ImportNotesTest {
     @Test
     void sendsEveryFormatAndFilesSuchAsNews() throws IOException {
         List<String> notes = List.of(
-                "00-RELEASENOTES", "CHANGES-2.4", "NEWS", "a.adoc", "b.html", "c.mdx", "debian/NEWS.Debian", "debian/changelog");
+                "00-RELEASENOTES",
+                "CHANGES-2.4",
+                "NEWS",
+                "a.adoc",
+                "b.html",
+                "c.mdx",
+                "debian/NEWS.Debian",
+                "debian/changelog");
         for (String note : notes) {
             file(note, "text");
         }

@@ -46,7 +46,11 @@ final class ReviewCommandTest {
         b.addPassagesBuilder().setKind("missing-notes").setQuote("there are no release notes for 1.5");
         b.addPassagesBuilder().setKind("skipped-note").setFile("2.0.pdf").setQuote("is not text");
         for (int line = 10; line <= 40; line += 10) {
-            b.addPassagesBuilder().setKind("upgrading").setFile("2.0.md").setFirstLine(line).setQuote("Mind the format.");
+            b.addPassagesBuilder()
+                    .setKind("upgrading")
+                    .setFile("2.0.md")
+                    .setFirstLine(line)
+                    .setQuote("Mind the format.");
         }
         b.addObjectionsBuilder()
                 .setSentence("a ban that depends on something unknown")
@@ -68,7 +72,10 @@ final class ReviewCommandTest {
         public void recordReview(RecordReviewRequest q, StreamObserver<ReleaseReview> to) {
             recorded.add(q);
             ReleaseReview.Builder b = review().setReviewed(true);
-            b.getVerdictBuilder().setVerdict(q.getVerdict()).setReason(q.getReason()).setBy("ada");
+            b.getVerdictBuilder()
+                    .setVerdict(q.getVerdict())
+                    .setReason(q.getReason())
+                    .setBy("ada");
             to.onNext(b.build());
             to.onCompleted();
         }
@@ -82,12 +89,14 @@ final class ReviewCommandTest {
 
     @Test
     void aVerdictIsSentWithItsHopAndDigest() {
-        assertThat(run("shop 2.0 --from 1.0 --digest 5d41402a --soft --reason clients").out())
+        assertThat(run("shop 2.0 --from 1.0 --digest 5d41402a --soft --reason clients")
+                        .out())
                 .contains("soft, by ada")
                 .doesNotContain("record a verdict");
         assertThat(recorded)
                 .singleElement()
-                .extracting(RecordReviewRequest::getFrom, RecordReviewRequest::getDigest, RecordReviewRequest::getReason)
+                .extracting(
+                        RecordReviewRequest::getFrom, RecordReviewRequest::getDigest, RecordReviewRequest::getReason)
                 .containsExactly("1.0", "5d41402a", "clients");
     }
 
@@ -107,7 +116,8 @@ final class ReviewCommandTest {
                 .addReview(review())
                 .build();
         assertThat(PlanView.text(plan, new Page(Page.UNLIMITED, false, Instant.EPOCH, ZoneOffset.UTC), false))
-                .contains("To review for 2.0 (3 of 6)", "2.0.md:20", "Review:   rota releases review shop 2.0 --from 1.0")
+                .contains(
+                        "To review for 2.0 (3 of 6)", "2.0.md:20", "Review:   rota releases review shop 2.0 --from 1.0")
                 .doesNotContain("2.0.md:30");
     }
 

@@ -143,7 +143,8 @@ final class RehearseTest {
     }
 
     private static Plan withRehearsal(Plan plan, Rehearsal report) {
-        Plan.Builder b = plan.toBuilder().setId(NEXT).clearPath().addPath("23.10").addPath("24.02");
+        Plan.Builder b =
+                plan.toBuilder().setId(NEXT).clearPath().addPath("23.10").addPath("24.02");
         b.getRehearsalBuilder().setReport(report);
         return b.build();
     }

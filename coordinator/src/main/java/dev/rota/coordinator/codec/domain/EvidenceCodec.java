@@ -11,8 +11,8 @@ import dev.rota.coordinator.domain.review.PlannedReview;
 import dev.rota.wire.journal.v1.CitationRecord;
 import dev.rota.wire.journal.v1.EvidenceRecord;
 import dev.rota.wire.journal.v1.ManualStepRecord;
-import dev.rota.wire.journal.v1.ReasonRecord;
 import dev.rota.wire.journal.v1.PlannedReviewRecord;
+import dev.rota.wire.journal.v1.ReasonRecord;
 import dev.rota.wire.journal.v1.SqlStepRecord;
 import dev.rota.wire.journal.v1.UndoRecord;
 import java.util.Optional;
@@ -53,7 +53,8 @@ public final class EvidenceCodec {
                 .setFrom(list.from().text())
                 .setTo(list.to().text())
                 .setDigest(list.digest())
-                .addAllPassages(list.passages().stream().map(EvidenceCodec::encode).toList())
+                .addAllPassages(
+                        list.passages().stream().map(EvidenceCodec::encode).toList())
                 .setCount(list.count())
                 .setAlarm(list.alarm().name())
                 .setEffect(list.effect().name())

@@ -51,7 +51,8 @@ public record Evidence(
 
     /** Of a plan that has only manual steps and warnings. */
     public static Evidence of(List<ManualStep> manual, List<String> warnings) {
-        return new Evidence(List.of(), manual, new TreeMap<>(), "", "", new TreeMap<>(), warnings, List.of(), List.of());
+        return new Evidence(
+                List.of(), manual, new TreeMap<>(), "", "", new TreeMap<>(), warnings, List.of(), List.of());
     }
 
     /** The SQL statements of a batch; none for most. */

@@ -11,8 +11,10 @@ public record HopTrial(Rehearsal rehearsal, int index) {
 
     /** Empty if the hop was not begun, or the rehearsal still runs. */
     public Optional<RehearsalReport.HopResult> result() {
-        return rehearsal.report().filter(r -> index < r.hops().size()).map(r -> r.hops()
-                .get(index));
+        return rehearsal
+                .report()
+                .filter(r -> index < r.hops().size())
+                .map(r -> r.hops().get(index));
     }
 
     public boolean passed() {

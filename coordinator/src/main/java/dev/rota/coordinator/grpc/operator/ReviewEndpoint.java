@@ -3,9 +3,9 @@ package dev.rota.coordinator.grpc.operator;
 import dev.rota.coordinator.grpc.transport.GrpcCalls;
 import dev.rota.coordinator.service.review.ReviewService;
 import dev.rota.wire.operator.v1.GetReviewRequest;
-import dev.rota.wire.operator.v1.ReleaseReview;
 import dev.rota.wire.operator.v1.NotesReviewsGrpc;
 import dev.rota.wire.operator.v1.RecordReviewRequest;
+import dev.rota.wire.operator.v1.ReleaseReview;
 import io.grpc.stub.StreamObserver;
 
 /** Exposes {@link ReviewService} over gRPC. */

@@ -87,7 +87,11 @@ final class ActionDraft {
 
     /** Adds a code block, whole or not at all: half a command must not be copied. */
     void addCode(Block code) {
-        List<String> all = code.text().stripIndent().lines().filter(line -> !line.isBlank()).toList();
+        List<String> all = code.text()
+                .stripIndent()
+                .lines()
+                .filter(line -> !line.isBlank())
+                .toList();
         if (fits(all.size(), code.text())) {
             all.forEach(line -> lines.add("  " + line));
             commands.addAll(all);
@@ -106,7 +110,8 @@ final class ActionDraft {
         if (cut) {
             shown.add("(incomplete: read the whole section in the notes)");
         }
-        OperatorAction action = new OperatorAction(topic, due, summary(), shown, onlyCommands && !cut ? commands : List.of());
+        OperatorAction action =
+                new OperatorAction(topic, due, summary(), shown, onlyCommands && !cut ? commands : List.of());
         return new FoundAction(action, title.sentence(), title.focus(), firstLine, lastLine, conditions, binding);
     }
 

@@ -64,7 +64,10 @@ public final class ActionFinder {
     private @Nullable Wording order;
 
     /** A sentence that ends with a colon, and the action that it calls for. */
-    private record Lead(Wording wording, List<Condition> conditions, @Nullable ActionDraft draft) {}
+    private record Lead(
+            Wording wording,
+            List<Condition> conditions,
+            @Nullable ActionDraft draft) {}
 
     /**
      * A finder for one note.
@@ -124,11 +127,14 @@ public final class ActionFinder {
 
     private void heading(Block block, Scope scope) {
         order = null;
-        Sentence.of(block).stream().reduce((first, last) -> last).map(Wording::new).ifPresent(w -> {
-            headings.put(Whitespace.fold(block.text()), w);
-            procedure.read(w);
-            order = scope == Scope.HOP && !block.headings().isEmpty() ? w : null;
-        });
+        Sentence.of(block).stream()
+                .reduce((first, last) -> last)
+                .map(Wording::new)
+                .ifPresent(w -> {
+                    headings.put(Whitespace.fold(block.text()), w);
+                    procedure.read(w);
+                    order = scope == Scope.HOP && !block.headings().isEmpty() ? w : null;
+                });
     }
 
     private void enter(Block block) {
@@ -137,7 +143,8 @@ public final class ActionFinder {
         }
         Section next = section(block.headings());
         boolean sameSubject = !next.subject().isEmpty() && next.subject().equals(section.subject());
-        boolean announced = lead != null && lead.draft() != null && section.subject().isEmpty() && awaited;
+        boolean announced =
+                lead != null && lead.draft() != null && section.subject().isEmpty() && awaited;
         open = sameSubject || announced ? open : null;
         section = next;
         unit = block.unit();
@@ -147,10 +154,8 @@ public final class ActionFinder {
     }
 
     private Section section(List<String> path) {
-        List<Wording> above = path.stream()
-                .filter(headings::containsKey)
-                .map(headings::get)
-                .toList();
+        List<Wording> above =
+                path.stream().filter(headings::containsKey).map(headings::get).toList();
         return new Section(
                 Genre.of(document.source().path(), path),
                 Genre.subject(path),
@@ -254,7 +259,9 @@ public final class ActionFinder {
                 && (intro.draft() != null
                         || intro.wording().has(Signal.ALERT)
                         || Procedure.named(intro.wording()).isPresent());
-        return !marked && !instructed && (section.genre() == Genre.CHANGELOG || (section.genre() == Genre.UNKNOWN && item));
+        return !marked
+                && !instructed
+                && (section.genre() == Genre.CHANGELOG || (section.genre() == Genre.UNKNOWN && item));
     }
 
     private List<Condition> with(List<Condition> inherited, Wording w) {
@@ -272,7 +279,8 @@ public final class ActionFinder {
     }
 
     /** Files a cue, and returns the action that it became a part of, if it is binding. */
-    private @Nullable ActionDraft take(Wording w, Cue cue, Scope scope, List<Condition> conditions, Optional<Due> time) {
+    private @Nullable ActionDraft take(
+            Wording w, Cue cue, Scope scope, List<Condition> conditions, Optional<Due> time) {
         if (scope == Scope.PARTLY && !namesRelease(w)) {
             return null;
         }
@@ -287,7 +295,8 @@ public final class ActionFinder {
             return null;
         }
         ActionDraft draft = open;
-        boolean undated = due == Due.BEFORE && cue.request() && Procedure.named(w).isEmpty();
+        boolean undated =
+                due == Due.BEFORE && cue.request() && Procedure.named(w).isEmpty();
         if (draft == null || (draft.due() != due && !(undated && draft.due() == Due.BETWEEN))) {
             boolean vague = cue.topic() == Topic.OTHER;
             draft = new ActionDraft(w, vague ? new Cue(section.topic(), true, true) : cue, due, texts);
@@ -306,7 +315,10 @@ public final class ActionFinder {
                 && (!routine || namesRelease(w) || pressing || cue.topic() == Topic.REQUIREMENT)
                 && !section.spared()
                 && !(section.automated() && cue.topic() == Topic.COMMAND)
-                && !(section.programming() && !cue.request() && !w.has(Signal.SETTING) && cue.topic() != Topic.REQUIREMENT)
+                && !(section.programming()
+                        && !cue.request()
+                        && !w.has(Signal.SETTING)
+                        && cue.topic() != Topic.REQUIREMENT)
                 && conditions.stream().noneMatch(facts::refute)
                 && (cue.request() || !facts.spare(w));
     }

@@ -30,8 +30,9 @@ final class ClusterFacts {
             Map.of("community", "free", "ce", "free", "pro", "paid", "professional", "paid", "enterprise", "paid");
     private static final Set<String> NEGATIONS = Lexicon.set("not|no|without|never|disabled|non|neither");
     private static final Set<String> EXCEPTIONS = Lexicon.set("other|except|but|besides|instead|than");
-    private static final Set<String> FILLERS = Lexicon.set("if|when|unless|you|your|are|re|is|do|not|use|using|used|uses"
-            + "|have|run|running|a|an|the|enabled|configured|behind|reverse|authentication|for|only|with|on");
+    private static final Set<String> FILLERS =
+            Lexicon.set("if|when|unless|you|your|are|re|is|do|not|use|using|used|uses"
+                    + "|have|run|running|a|an|the|enabled|configured|behind|reverse|authentication|for|only|with|on");
     private static final Set<String> NO = Lexicon.set("no|false|off|disabled");
     private static final Set<String> YES = Lexicon.set("yes|true|on|enabled");
 
@@ -91,7 +92,8 @@ final class ClusterFacts {
         return !named.isEmpty()
                 && words.stream().noneMatch(EXCEPTIONS::contains)
                 && DATABASES.keySet().containsAll(used)
-                && meanings(used, DATABASES).stream().noneMatch(u -> named.stream().anyMatch(n -> same(u, n)));
+                && meanings(used, DATABASES).stream()
+                        .noneMatch(u -> named.stream().anyMatch(n -> same(u, n)));
     }
 
     private static boolean same(String a, String b) {

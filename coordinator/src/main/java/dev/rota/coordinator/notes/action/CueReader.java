@@ -12,8 +12,9 @@ import java.util.Set;
 final class CueReader {
     private static final Set<String> FIXES = Lexicon.set("fix|fixed|fixes|resolve|resolved|resolves");
     private static final Set<String> VERBS = Lexicon.set(Lexicon.VERBS);
-    private static final Set<String> READING = Lexicon.set("read|review|see|consult|refer|know|note|notice|monitor|test|plan"
-            + "|expect|schedule|aware|able|not|never|stop|start|restart|shut|back|backup|backups|stopped|started|restarted|backed|running");
+    private static final Set<String> READING = Lexicon.set(
+            "read|review|see|consult|refer|know|note|notice|monitor|test|plan"
+                    + "|expect|schedule|aware|able|not|never|stop|start|restart|shut|back|backup|backups|stopped|started|restarted|backed|running");
     private static final Set<String> INSTALLED = Lexicon.set("upgraded|updated|installed|deployed");
     private static final Set<String> BACKUPS = Lexicon.set("backup|backups");
     private static final Set<String> MODALS = Lexicon.set("must|should|to|sure");
@@ -49,7 +50,8 @@ final class CueReader {
     private Optional<Cue> request(Wording w, boolean changelog) {
         OptionalInt verb = w.imperative();
         boolean ordered = verb.isPresent() && !installsProduct(w, verb.getAsInt());
-        boolean obliged = (w.has(Signal.OBLIGATION) && demandsChange(w, w.at(Signal.OBLIGATION))) || reminds(w, changelog);
+        boolean obliged =
+                (w.has(Signal.OBLIGATION) && demandsChange(w, w.at(Signal.OBLIGATION))) || reminds(w, changelog);
         boolean needed = w.has(Signal.BREAKAGE)
                 || (w.has(Signal.NECESSITY)
                         && (obliged || !w.has(Signal.OBLIGATION))
@@ -57,15 +59,19 @@ final class CueReader {
                         && demandsChange(w, w.at(Signal.NECESSITY)));
         boolean offered = w.has(Signal.OPTIONAL) && w.mentions(VERBS) && (!changelog || w.has(Signal.REINDEX));
         int start = w.request();
-        boolean needless = (w.has(Signal.NEEDLESS) && w.at(Signal.NEEDLESS) <= start + 4)
-                || (w.has(Signal.AUTOMATIC) && !obliged);
+        boolean needless =
+                (w.has(Signal.NEEDLESS) && w.at(Signal.NEEDLESS) <= start + 4) || (w.has(Signal.AUTOMATIC) && !obliged);
         if (w.has(Signal.POINTER) || asksForBackup(w) || (needless && !ordered)) {
             return Optional.empty();
         }
         boolean timed = w.has(Signal.BEFORE, Signal.AFTER, Signal.BETWEEN);
         boolean direct = obliged || (ordered && (!changelog || addressed(w, verb.getAsInt())));
         boolean indirect = needed
-                && (!changelog || timed || w.has(Signal.REINDEX) || w.namesConfigurationFile() || w.mentions("manually"))
+                && (!changelog
+                        || timed
+                        || w.has(Signal.REINDEX)
+                        || w.namesConfigurationFile()
+                        || w.mentions("manually"))
                 && !(changelog && FIXES.contains(w.word(w.head())));
         if (!direct && !indirect) {
             return offered ? Optional.of(new Cue(topic(w), true, false)) : Optional.empty();
@@ -96,7 +102,8 @@ final class CueReader {
         return w.mentions("please")
                 || Math.min(w.at(Signal.BEFORE), w.at(Signal.AFTER)) < verb
                 || (w.has(Signal.BEFORE, Signal.AFTER) && (w.mentions("you") || w.mentions("upgrading")))
-                || (w.word(0).equals("if") && (w.word(1).equals("you") || w.word(1).equals("your")))
+                || (w.word(0).equals("if")
+                        && (w.word(1).equals("you") || w.word(1).equals("your")))
                 || (w.mentions("your") && w.has(Signal.SETTING, Signal.PROXY, Signal.NETWORK));
     }
 
@@ -128,7 +135,9 @@ final class CueReader {
         }
         for (int i = verb + 1; i < w.tokens().size(); i++) {
             String word = w.word(i);
-            if (LINKS.contains(word) || w.tokens().get(i).comma() || w.tokens().get(i).stop()) {
+            if (LINKS.contains(word)
+                    || w.tokens().get(i).comma()
+                    || w.tokens().get(i).stop()) {
                 return true;
             }
             if (!Wording.isNumber(word) && !RELEASE.contains(word) && !names.contains(word)) {
@@ -161,12 +170,15 @@ final class CueReader {
             return Optional.empty();
         }
         boolean binding = !w.has(Signal.NEEDLESS);
-        if (w.has(Signal.REQUIREMENT) && w.hasNumber() && (!changelog || w.has(Signal.PLATFORM) || w.mentions("version"))) {
+        if (w.has(Signal.REQUIREMENT)
+                && w.hasNumber()
+                && (!changelog || w.has(Signal.PLATFORM) || w.mentions("version"))) {
             return Optional.of(new Cue(Topic.REQUIREMENT, false, binding));
         }
         boolean configured = w.has(Signal.SETTING) || w.namesConfigurationFile();
         boolean named = w.code().stream().anyMatch(name -> !name.contains(" "));
-        boolean operated = configured || named || w.has(Signal.BACKEND, Signal.PROGRAM, Signal.PLATFORM, Signal.FEATURE);
+        boolean operated =
+                configured || named || w.has(Signal.BACKEND, Signal.PROGRAM, Signal.PLATFORM, Signal.FEATURE);
         boolean programmed = w.has(Signal.INTERFACE) || w.has(Signal.SCHEMA);
         if (w.has(Signal.UNSUPPORTED) || (w.has(Signal.REMOVED) && operated && !denied(w, Signal.REMOVED))) {
             boolean ended = w.has(Signal.UNSUPPORTED) && endsPlatform(w);
@@ -181,7 +193,8 @@ final class CueReader {
             return report(Topic.RENAME, vital || due, configured);
         }
         if (w.has(Signal.CHANGED) && (configured || w.has(Signal.PROXY))) {
-            boolean due = !changelog && !programmed && !w.mentions("default") && !w.mentions("not") && !w.mentions("no");
+            boolean due =
+                    !changelog && !programmed && !w.mentions("default") && !w.mentions("not") && !w.mentions("no");
             return report(w.has(Signal.PROXY) ? Topic.PROXY : Topic.CONFIGURATION, due, !changelog);
         }
         return report(Topic.CONFIGURATION, false, w.has(Signal.DEPRECATED) && configured);
@@ -202,7 +215,8 @@ final class CueReader {
         }
         // In "Remove dead code from the script", the script stays.
         for (int i = Math.min(w.at(change), w.at(thing)) + 1; i < Math.max(w.at(change), w.at(thing)); i++) {
-            if (w.tokens().get(i).stop() || Set.of("from", "in", "of", "for", "to", "on").contains(w.word(i))) {
+            if (w.tokens().get(i).stop()
+                    || Set.of("from", "in", "of", "for", "to", "on").contains(w.word(i))) {
                 return false;
             }
         }
@@ -211,7 +225,9 @@ final class CueReader {
 
     private static boolean denied(Wording w, Signal change) {
         int at = w.at(change);
-        return w.word(at - 1).equals("not") || w.word(at + 1).equals("not") || w.word(at - 1).equals("can");
+        return w.word(at - 1).equals("not")
+                || w.word(at + 1).equals("not")
+                || w.word(at - 1).equals("can");
     }
 
     private static Optional<Cue> report(Topic topic, boolean binding, boolean notable) {

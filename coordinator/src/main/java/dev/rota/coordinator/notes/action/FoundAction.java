@@ -12,7 +12,13 @@ import java.util.List;
  * @param binding whether a rollout waits for it; otherwise it is advice
  */
 public record FoundAction(
-        OperatorAction action, Sentence sentence, int focus, int firstLine, int lastLine, List<String> conditions, boolean binding) {
+        OperatorAction action,
+        Sentence sentence,
+        int focus,
+        int firstLine,
+        int lastLine,
+        List<String> conditions,
+        boolean binding) {
     /** Copies the list. */
     public FoundAction {
         conditions = List.copyOf(conditions);

@@ -24,9 +24,10 @@ enum Genre {
             Lexicon.set("fixes|fixed|bugfixes|features|improvements|enhancements|highlights|added|changelog");
     private static final Set<String> LOG = Lexicon.set("changes|changed|news|history");
     /** A heading of only these words says nothing about the subject of its section. */
-    private static final Set<String> GENERIC = Lexicon.set("change|release|releases|note|notes|system|configuration"
-            + "|options|steps|instructions|procedure|guide|other|and|to|for|the|of|before|after|you|pre|post|new|what"
-            + "|action|actions|deprecations|deprecated|warning|manual|miscellaneous|version|backward|backwards|security");
+    private static final Set<String> GENERIC = Lexicon.set(
+            "change|release|releases|note|notes|system|configuration"
+                    + "|options|steps|instructions|procedure|guide|other|and|to|for|the|of|before|after|you|pre|post|new|what"
+                    + "|action|actions|deprecations|deprecated|warning|manual|miscellaneous|version|backward|backwards|security");
 
     /** The innermost heading that tells decides, and the file's name counts as the outermost. */
     static Genre of(String path, List<String> headings) {

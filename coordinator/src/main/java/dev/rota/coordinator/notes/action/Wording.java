@@ -25,10 +25,12 @@ final class Wording {
             "if|when|unless|before|after|once|prior|to|for|on|in|with|while|during|otherwise|as|since|because|start");
 
     /** Imperatives that lead up to a change: "Open the file and remove X". */
-    private static final Set<String> PREPARING = Lexicon.set("check|review|find|locate|look|search|go|use|stop|download");
+    private static final Set<String> PREPARING =
+            Lexicon.set("check|review|find|locate|look|search|go|use|stop|download");
 
     private static final Set<String> FINITE = Lexicon.set("is|are|was|were|has|have|will|can|now|of|no|does|fails");
-    private static final Set<String> OBJECTS = Lexicon.set("the|a|an|your|all|any|each|every|it|them|this|these|that|`");
+    private static final Set<String> OBJECTS =
+            Lexicon.set("the|a|an|your|all|any|each|every|it|them|this|these|that|`");
     private static final Set<String> SEQUELS = Lexicon.set("then|afterwards|next|finally");
     private static final Set<String> PRONOUNS = Lexicon.set("this|these|those|it|its|they|them|such");
     private static final Set<String> ALTERNATIVES = Lexicon.set("otherwise|else|others");
@@ -43,7 +45,8 @@ final class Wording {
     Wording(Sentence sentence) {
         this.sentence = sentence;
         this.tokens = Tokenizer.of(sentence);
-        BOOK.in(tokens).forEach(hit -> signals.putIfAbsent(Signal.valueOf(hit.entry().rule()), hit.from()));
+        BOOK.in(tokens)
+                .forEach(hit -> signals.putIfAbsent(Signal.valueOf(hit.entry().rule()), hit.from()));
         if (mentions("not") || mentions("no") || mentions("manually")) {
             signals.remove(Signal.AUTOMATIC);
         }
@@ -115,7 +118,8 @@ final class Wording {
         for (int i = head; i < tokens.size(); i++) {
             Token token = tokens.get(i);
             opens |= token.stop() || token.is("please") || (subordinate && (token.comma() || token.is("then")));
-            opens |= (token.is("so") && token.comma()) || (prepared && Set.of("and", "or").contains(word(i - 1)));
+            opens |= (token.is("so") && token.comma())
+                    || (prepared && Set.of("and", "or").contains(word(i - 1)));
             prepared |= opens && PREPARING.contains(token.word());
             if (opens && VERBS.contains(token.word()) && !isNoun(i)) {
                 return OptionalInt.of(i);
@@ -127,7 +131,9 @@ final class Wording {
 
     /** Tells "Update checks are faster" from "Update the checks". */
     private boolean isNoun(int at) {
-        if (at + 1 >= tokens.size() || tokens.get(at + 1).stop() || Set.of("note", "notes").contains(word(at + 1))) {
+        if (at + 1 >= tokens.size()
+                || tokens.get(at + 1).stop()
+                || Set.of("note", "notes").contains(word(at + 1))) {
             return !word(at).equals("run") && !word(at).equals("execute");
         }
         return !OBJECTS.contains(word(at + 1))
@@ -162,7 +168,8 @@ final class Wording {
     boolean dependsOn(Condition condition) {
         int start = sentence.start() + sentence.text().indexOf(condition.text());
         int first = (int) tokens.stream().filter(t -> t.start() < start).count();
-        boolean closes = tokens.stream().allMatch(t -> t.end() <= start + condition.text().length());
+        boolean closes = tokens.stream()
+                .allMatch(t -> t.end() <= start + condition.text().length());
         return !mentions(ALTERNATIVES)
                 && !Set.of("either", "until").contains(word(first))
                 && (first <= head() + 1 || (closes && !CONNECTIVES.contains(word(first - 1))));
@@ -195,7 +202,8 @@ final class Wording {
     }
 
     boolean namesConfigurationFile() {
-        return tokens.stream().anyMatch(t -> isFile(t.word())) || code().stream().anyMatch(Wording::isFile);
+        return tokens.stream().anyMatch(t -> isFile(t.word()))
+                || code().stream().anyMatch(Wording::isFile);
     }
 
     private static boolean isFile(String name) {

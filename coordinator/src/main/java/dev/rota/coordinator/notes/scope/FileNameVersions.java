@@ -38,7 +38,8 @@ public final class FileNameVersions {
             return Optional.empty();
         }
         return Heading.of(words(name.toLowerCase(Locale.ROOT)))
-                .map(h -> h.certainty() == Certainty.NUMBERED && h.to().low().parts().size() > 2
+                .map(h -> h.certainty() == Certainty.NUMBERED
+                                && h.to().low().parts().size() > 2
                         ? h.with(Certainty.CERTAIN)
                         : h);
     }

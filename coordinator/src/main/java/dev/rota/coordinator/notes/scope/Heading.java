@@ -55,8 +55,8 @@ public record Heading(
         if (open()) {
             return from.filter(source -> startsOrPasses(hop, source)).isPresent();
         }
-        boolean between = from.filter(source -> hop.to().compareTo(source.high()) > 0
-                        && hop.from().compareTo(to.low()) < 0)
+        boolean between = from.filter(source ->
+                        hop.to().compareTo(source.high()) > 0 && hop.from().compareTo(to.low()) < 0)
                 .isPresent();
         return hop.reaches(to) || between || (!to.single() && overlaps(hop));
     }
@@ -78,13 +78,16 @@ public record Heading(
 
     /** The same releases as the start of an upgrade. */
     Heading asSource() {
-        return from.isPresent() ? this : new Heading(Optional.of(to), to.andLater(), Form.SOURCE, certainty, name, dated);
+        return from.isPresent()
+                ? this
+                : new Heading(Optional.of(to), to.andLater(), Form.SOURCE, certainty, name, dated);
     }
 
     /** "From 2.3.0" also concerns an upgrade that leaves the series from 2.3.4. */
     private static boolean startsOrPasses(VersionHop hop, ReleaseRange source) {
         boolean passes = source.low().compareTo(hop.from()) > 0 && source.high().compareTo(hop.to()) < 0;
-        boolean leavesSeries = source.low().sameSeries(hop.from(), 2) && !hop.from().sameSeries(hop.to(), 2);
+        boolean leavesSeries =
+                source.low().sameSeries(hop.from(), 2) && !hop.from().sameSeries(hop.to(), 2);
         return hop.leaves(source) || passes || leavesSeries;
     }
 
@@ -98,6 +101,8 @@ public record Heading(
     }
 
     private boolean isSeries() {
-        return to.text().endsWith("x") && to.text().indexOf(' ') < 0 && !to.text().startsWith("<");
+        return to.text().endsWith("x")
+                && to.text().indexOf(' ') < 0
+                && !to.text().startsWith("<");
     }
 }

@@ -32,12 +32,12 @@ final class HeadingParser {
     private static final Set<String> OTHER_SOFTWARE = words("postgresql postgres mysql mariadb sqlite erlang otp php"
             + " python java jdk go golang ruby nodejs node.js elasticsearch opensearch redis ubuntu debian centos rhel"
             + " nginx seadoc pillow docker helm kubernetes openssl");
-    private static final Set<String> OTHER_THINGS =
-            words("ldap api chart tls ssl http protocol format schema client clients driver sdk stop start run runner plugin");
+    private static final Set<String> OTHER_THINGS = words(
+            "ldap api chart tls ssl http protocol format schema client clients driver sdk stop start run runner plugin");
 
     /** "Foo 2.3 documentation" and "Foo 2.3 clusters" are not about the upgrade to 2.3. */
-    private static final Set<String> SUBJECTS =
-            words("documentation docs manual users cluster clusters nodes servers installations deployments support compatibility");
+    private static final Set<String> SUBJECTS = words(
+            "documentation docs manual users cluster clusters nodes servers installations deployments support compatibility");
 
     private static final Set<String> EARLIER = words("earlier older below lower before previous prior");
     private static final Set<String> LATER = words("later newer above higher up greater beyond onwards");
@@ -85,7 +85,8 @@ final class HeadingParser {
         HeadingWord next = words.get(1);
         boolean closed = next.gap().equals(".") || next.gap().equals(")");
         boolean opens = UPGRADING.contains(next.text()) || RELEASING.contains(next.text());
-        return Character.isDigit(number.charAt(number.length() - 1)) && (closed || (next.gap().isEmpty() && opens))
+        return Character.isDigit(number.charAt(number.length() - 1))
+                        && (closed || (next.gap().isEmpty() && opens))
                 ? new HeadingParser(words.subList(1, words.size())).parse()
                 : Optional.empty();
     }
@@ -109,20 +110,20 @@ final class HeadingParser {
         Certainty certainty = certainty(first, second, name, dated);
         String product = String.join(" ", name);
         if (second.isPresent()) {
-            boolean reversed = second.get().role().equals("from") || second.get().role().equals("since");
+            boolean reversed =
+                    second.get().role().equals("from") || second.get().role().equals("since");
             ReleaseRange from = (reversed ? second.get() : first).range();
             ReleaseRange to = (reversed ? first : second.get()).range();
             boolean downgrade = from.low().compareTo(to.high()) > 0;
             return Optional.of(new Heading(
                     Optional.of(from), to, Form.TARGET, downgrade ? Certainty.MENTIONED : certainty, product, dated));
         }
-        Form form =
-                switch (first.role()) {
-                    case "from" -> Form.SOURCE;
-                    case "since" -> Form.SINCE;
-                    case "to" -> Form.TARGET;
-                    default -> Form.RELEASE;
-                };
+        Form form = switch (first.role()) {
+            case "from" -> Form.SOURCE;
+            case "since" -> Form.SINCE;
+            case "to" -> Form.TARGET;
+            default -> Form.RELEASE;
+        };
         ReleaseRange range = first.range();
         return Optional.of(
                 form == Form.SOURCE || form == Form.SINCE
@@ -134,7 +135,8 @@ final class HeadingParser {
     private boolean completes(Group first, Group next) {
         List<String> between = texts(first.last() + 1, next.first());
         List<String> before = texts(0, first.first());
-        if (between.stream().anyMatch(word -> isOther(word) && !before.contains(word)) || next.range().equals(first.range())) {
+        if (between.stream().anyMatch(word -> isOther(word) && !before.contains(word))
+                || next.range().equals(first.range())) {
             return false;
         }
         if (next.role().equals("from") || next.role().equals("since")) {
@@ -142,11 +144,14 @@ final class HeadingParser {
         }
         // In "1.0.5-2.1 (2024-01-02)" the second number is a package revision.
         boolean revision = words.stream().anyMatch(HeadingWord::isDate)
-                && first.range().low().parts().size() > next.range().low().parts().size();
+                && first.range().low().parts().size()
+                        > next.range().low().parts().size();
         boolean adjacent = between.isEmpty()
                 && !revision
                 && first.range().low().compareTo(next.range().low()) < 0;
-        return adjacent || (next.role().equals("to") && (between.size() <= 3 || first.role().equals("from")));
+        return adjacent
+                || (next.role().equals("to")
+                        && (between.size() <= 3 || first.role().equals("from")));
     }
 
     private Certainty certainty(Group first, Optional<Group> second, List<String> name, boolean dated) {
@@ -160,18 +165,26 @@ final class HeadingParser {
             return Certainty.MENTIONED;
         }
         boolean undirected = first.role().isEmpty() && second.isEmpty();
-        if (undirected && (before.contains("before") || SUBJECTS.contains(word(after)) || word(first.first() - 1).equals("upgrading"))) {
+        if (undirected
+                && (before.contains("before")
+                        || SUBJECTS.contains(word(after))
+                        || word(first.first() - 1).equals("upgrading"))) {
             return Certainty.MENTIONED;
         }
         if (!name.isEmpty()) {
             return Certainty.NAMED;
         }
         boolean titled = texts(after, words.size()).stream().anyMatch(word -> !isLabel(word));
-        if (before.isEmpty() && titled && !dated && second.isEmpty() && !words.get(0).prefixed()) {
+        if (before.isEmpty()
+                && titled
+                && !dated
+                && second.isEmpty()
+                && !words.get(0).prefixed()) {
             return Certainty.NUMBERED;
         }
         // "Notes for 2.3 operators" speaks to those who run that release.
-        boolean attribute = undirected && !before.isEmpty() && words.get(after).gap().isEmpty();
+        boolean attribute =
+                undirected && !before.isEmpty() && words.get(after).gap().isEmpty();
         return attribute && !isKnown(word(after)) ? Certainty.MENTIONED : Certainty.CERTAIN;
     }
 
@@ -213,7 +226,8 @@ final class HeadingParser {
         boolean qualified = JOINTS.contains(word(last + 1));
         boolean bounded = last > first;
         if ((qualified && EARLIER.contains(word(last + 2)))
-                || (!role.equals("to") && near.stream().anyMatch(w -> EARLIER.contains(w) || w.equals("pre") || w.equals("up")))
+                || (!role.equals("to")
+                        && near.stream().anyMatch(w -> EARLIER.contains(w) || w.equals("pre") || w.equals("up")))
                 || (!bounded && (sign.contains("<") || sign.contains("\u2264")))) {
             range = range.andEarlier();
         } else if ((qualified && LATER.contains(word(last + 2)))
@@ -261,7 +275,9 @@ final class HeadingParser {
             return word.release();
         }
         boolean led = texts(Math.max(0, at - 2), at).stream().anyMatch(w -> w.equals("from") || w.equals("to"));
-        boolean counted = !isLabel(word(at + 1)) && !isKnown(word(at + 1)) && words.get(at + 1).gap().isEmpty();
+        boolean counted = !isLabel(word(at + 1))
+                && !isKnown(word(at + 1))
+                && words.get(at + 1).gap().isEmpty();
         boolean whole = word.gap().isEmpty() && word.text().length() <= 3 && !counted;
         return whole && (led || word(at - 1).equals("version") || word(at - 1).equals("release"))
                 ? ReleaseRange.of(word.text())

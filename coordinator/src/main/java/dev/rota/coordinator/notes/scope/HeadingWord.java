@@ -92,7 +92,10 @@ record HeadingWord(String text, String gap) {
             end++;
         }
         String rest = bare.substring(end);
-        boolean series = end > 0 && !rest.isEmpty() && "xyz".indexOf(rest.charAt(0)) >= 0 && (rest.length() == 1 || rest.charAt(1) == '.');
+        boolean series = end > 0
+                && !rest.isEmpty()
+                && "xyz".indexOf(rest.charAt(0)) >= 0
+                && (rest.length() == 1 || rest.charAt(1) == '.');
         String number = bare.substring(0, end > 0 && bare.charAt(end - 1) == '.' && !series ? end - 1 : end);
         if (number.isEmpty() || (number.indexOf('.') < 0 && !(v && rest.isEmpty()))) {
             return Optional.empty();

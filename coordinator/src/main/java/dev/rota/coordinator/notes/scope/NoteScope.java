@@ -58,10 +58,13 @@ public final class NoteScope {
         this.outline = new ReleaseOutline(document);
         this.labels = outline.labels();
         findProductNames();
-        List<Heading> leaving = labels.stream().map(Label::heading).filter(h -> h.leaves(hop)).toList();
+        List<Heading> leaving =
+                labels.stream().map(Label::heading).filter(h -> h.leaves(hop)).toList();
         this.sourceNamed = !leaving.isEmpty();
-        this.targetsFromSource =
-                leaving.stream().filter(h -> !h.open()).map(h -> h.to().low()).collect(Collectors.toCollection(TreeSet::new));
+        this.targetsFromSource = leaving.stream()
+                .filter(h -> !h.open())
+                .map(h -> h.to().low())
+                .collect(Collectors.toCollection(TreeSet::new));
         this.latestPassed = labels.stream()
                 .flatMap(label -> label.heading().from().stream())
                 .map(ReleaseRange::low)
@@ -109,7 +112,8 @@ public final class NoteScope {
         Heading heading = label.heading();
         if (heading.open()) {
             // "Upgrading from 2.x" under "3.0" is about the upgrade to 3.0.
-            boolean qualifies = !parent.open() && heading.to().low().compareTo(parent.to().low()) < 0;
+            boolean qualifies =
+                    !parent.open() && heading.to().low().compareTo(parent.to().low()) < 0;
             return !qualifies || outline.isTitle(parent);
         }
         return certain(label) || hop.reaches(heading.to());
@@ -117,13 +121,17 @@ public final class NoteScope {
 
     /** Whether every release that a label certainly names is on the way. */
     public boolean namesOnlyHop() {
-        return labels.stream().filter(this::certain).allMatch(label -> label.heading().isFor(hop));
+        return labels.stream()
+                .filter(this::certain)
+                .allMatch(label -> label.heading().isFor(hop));
     }
 
     /** Whether the file name, the title or the directory names the hop. */
     public boolean namedForHop() {
         return name.filter(heading -> heading.isFor(hop)).isPresent()
-                || Heading.of(document.title()).filter(title -> title.isFor(hop)).isPresent();
+                || Heading.of(document.title())
+                        .filter(title -> title.isFor(hop))
+                        .isPresent();
     }
 
     /** Whether the file name, the title or the directory certainly names another release, and no label the hop. */
@@ -173,7 +181,9 @@ public final class NoteScope {
     private boolean superseded(Heading since) {
         ReleaseRange start = since.from().orElseThrow();
         return start.low().compareTo(hop.to()) >= 0
-                || latestPassed.filter(later -> later.compareTo(start.high()) > 0).isPresent();
+                || latestPassed
+                        .filter(later -> later.compareTo(start.high()) > 0)
+                        .isPresent();
     }
 
     /** "From 1.4 to 1.6" is not read for an upgrade from 1.5 if the note also has "From 1.5 to 1.6". */
@@ -181,7 +191,9 @@ public final class NoteScope {
         Heading heading = label.heading();
         return !heading.open()
                 && targetsFromSource.contains(heading.to().low())
-                && heading.from().filter(source -> source.high().compareTo(hop.from()) < 0).isPresent();
+                && heading.from()
+                        .filter(source -> source.high().compareTo(hop.from()) < 0)
+                        .isPresent();
     }
 
     /** Within the hop's own section, a number is usually a chapter, a protocol or the release that one comes from. */
@@ -189,13 +201,17 @@ public final class NoteScope {
         Heading heading = label.heading();
         if (heading.open()) {
             ReleaseRange source = heading.from().orElseThrow();
-            boolean earlierMajor = !source.high().sameSeries(hop.from(), 1) && source.high().compareTo(hop.from()) < 0;
+            boolean earlierMajor =
+                    !source.high().sameSeries(hop.from(), 1) && source.high().compareTo(hop.from()) < 0;
             return sourceNamed || earlierMajor || source.text().startsWith("<=");
         }
-        boolean patchOfSeries = !section.open() && section.to().contains(heading.to().low());
+        boolean patchOfSeries =
+                !section.open() && section.to().contains(heading.to().low());
         boolean history = label.place() == Place.HEADING
                 && releases >= HISTORY
-                && (heading.form() == Form.TARGET || section.open() || !section.to().single());
+                && (heading.form() == Form.TARGET
+                        || section.open()
+                        || !section.to().single());
         return patchOfSeries || heading.dated() || history || isAlternative(label);
     }
 
@@ -218,7 +234,8 @@ public final class NoteScope {
                 named.add(heading.to().low());
                 own |= named.size() >= HISTORY
                         || outline.titleHas(heading.name())
-                        || (heading.from().isPresent() && certain.contains(heading.to().low()));
+                        || (heading.from().isPresent()
+                                && certain.contains(heading.to().low()));
             }
             if (own) {
                 productNames.add(heading.name());
@@ -229,11 +246,15 @@ public final class NoteScope {
     /** A file name with unknown words, such as {@code amqp-1.0.md}, counts only if the note's own title agrees. */
     private boolean isCertainName(Heading heading) {
         boolean titled = Heading.of(document.title())
-                .filter(title -> title.certainty() != Certainty.MENTIONED && title.to().meets(heading.to()))
+                .filter(title ->
+                        title.certainty() != Certainty.MENTIONED && title.to().meets(heading.to()))
                 .isPresent();
         return switch (heading.certainty()) {
             case CERTAIN -> heading.form() != Form.SINCE;
-            case NAMED -> titled || labels.stream().anyMatch(l -> certain(l) && l.heading().to().meets(heading.to()));
+            case NAMED ->
+                titled
+                        || labels.stream()
+                                .anyMatch(l -> certain(l) && l.heading().to().meets(heading.to()));
             case FOREIGN, NUMBERED, MENTIONED -> false;
         };
     }

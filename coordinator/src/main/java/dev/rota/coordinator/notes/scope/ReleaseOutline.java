@@ -99,7 +99,8 @@ public final class ReleaseOutline {
         return above.get(block).stream()
                 .filter(this::plausible)
                 .map(Label::heading)
-                .reduce((outer, inner) -> !inner.name().isEmpty() && !inner.name().equals(outer.name()) ? outer : inner);
+                .reduce((outer, inner) ->
+                        !inner.name().isEmpty() && !inner.name().equals(outer.name()) ? outer : inner);
     }
 
     /** Whether a label is more than a mention, a chapter number or a single stray line. */
@@ -115,7 +116,8 @@ public final class ReleaseOutline {
         long irregular = IntStream.range(1, numbers.size())
                 .filter(i -> !isNextChapter(numbers.get(i - 1), numbers.get(i)))
                 .count();
-        boolean enough = numbers.size() > 2 || numbers.stream().allMatch(number -> number.parts().size() > 2);
+        boolean enough = numbers.size() > 2
+                || numbers.stream().allMatch(number -> number.parts().size() > 2);
         return enough && irregular > 0 && 2 * irregular >= numbers.size();
     }
 
@@ -166,7 +168,8 @@ public final class ReleaseOutline {
      */
     private boolean followSiblings(Block block) {
         int depth = block.headings().size();
-        if (block.kind() != BlockKind.HEADING || (preceding.isPresent() && depth > precedingDepth && !startsRelease(block))) {
+        if (block.kind() != BlockKind.HEADING
+                || (preceding.isPresent() && depth > precedingDepth && !startsRelease(block))) {
             return false;
         }
         Optional<Heading> own = parse(block.title());
@@ -178,7 +181,9 @@ public final class ReleaseOutline {
     }
 
     private boolean startsRelease(Block heading) {
-        return parse(heading.title()).filter(h -> h.certainty() == Certainty.CERTAIN && !h.open()).isPresent();
+        return parse(heading.title())
+                .filter(h -> h.certainty() == Certainty.CERTAIN && !h.open())
+                .isPresent();
     }
 
     private Set<String> findRepeatedSiblings() {
@@ -247,7 +252,9 @@ public final class ReleaseOutline {
     private static String lineOf(Block block, int piece) {
         int length = block.pieces().get(piece).length();
         int start = block.textStart(piece);
-        return length > MAX_LINE ? "" : block.text().substring(start, start + length).strip();
+        return length > MAX_LINE
+                ? ""
+                : block.text().substring(start, start + length).strip();
     }
 
     private static boolean startsSentence(String line) {
@@ -264,7 +271,9 @@ public final class ReleaseOutline {
         if (text.endsWith(".") || words.size() > MAX_LINE_WORDS) {
             return false;
         }
-        boolean numbered = HeadingWord.split(text).stream().limit(2).anyMatch(word -> word.release().isPresent());
+        boolean numbered = HeadingWord.split(text).stream()
+                .limit(2)
+                .anyMatch(word -> word.release().isPresent());
         return (numbered && parse(text).isPresent())
                 || parse(text).filter(Heading::dated).isPresent()
                 || (words.size() <= 6 && words.stream().anyMatch(ALL_RELEASES::contains));
@@ -275,13 +284,17 @@ public final class ReleaseOutline {
         if (block.kind() == BlockKind.LIST_ITEM) {
             return column <= lineColumn;
         }
-        return column < lineColumn && !(document.format() == Format.PLAIN && block.text().startsWith("**"));
+        return column < lineColumn
+                && !(document.format() == Format.PLAIN && block.text().startsWith("**"));
     }
 
     /** A line that is a title rather than a sentence, and that is about a release rather than a source of upgrades. */
     private Optional<Heading> releaseLine(String text, boolean item) {
         boolean sentence = text.endsWith(".") || text.endsWith(",") || text.endsWith(";");
-        if (sentence || text.contains("](") || parse(text).isEmpty() || words(text).size() > MAX_LINE_WORDS) {
+        if (sentence
+                || text.contains("](")
+                || parse(text).isEmpty()
+                || words(text).size() > MAX_LINE_WORDS) {
             return Optional.empty();
         }
         return parse(text)
@@ -320,7 +333,8 @@ public final class ReleaseOutline {
     }
 
     private static Optional<String> findTitle(List<Block> blocks) {
-        List<String> last = blocks.isEmpty() ? List.of() : blocks.get(blocks.size() - 1).headings();
+        List<String> last =
+                blocks.isEmpty() ? List.of() : blocks.get(blocks.size() - 1).headings();
         return blocks.stream()
                 .filter(block -> block.kind() == BlockKind.HEADING)
                 .findFirst()

@@ -130,7 +130,11 @@ final class AsciiDocReader {
 
     private static boolean isAttributeList(String text) {
         boolean bracketed = text.startsWith("[") && text.endsWith("]");
-        return bracketed && (text.indexOf(' ') < 0 || text.indexOf('=') > 0 || text.startsWith("[[") || text.startsWith("[source"));
+        return bracketed
+                && (text.indexOf(' ') < 0
+                        || text.indexOf('=') > 0
+                        || text.startsWith("[[")
+                        || text.startsWith("[source"));
     }
 
     private boolean include(LineSpan line, String text) {

@@ -61,7 +61,8 @@ final class FrontMatter {
     /** The position of the colon or equal sign after a top-level key, or -1. */
     private static int separator(String line) {
         int at = 0;
-        while (at < line.length() && (Character.isLetterOrDigit(line.charAt(at)) || "_-".indexOf(line.charAt(at)) >= 0)) {
+        while (at < line.length()
+                && (Character.isLetterOrDigit(line.charAt(at)) || "_-".indexOf(line.charAt(at)) >= 0)) {
             at++;
         }
         if (at > 0 && line.startsWith(" =", at)) {

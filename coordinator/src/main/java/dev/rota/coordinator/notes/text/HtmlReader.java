@@ -92,7 +92,9 @@ final class HtmlReader {
             } else if (node instanceof DataNode data) {
                 data(data);
             } else if (node instanceof Element element) {
-                if (element.nameIs("title") && element.parentElement() != null && element.parentElement().nameIs("head")) {
+                if (element.nameIs("title")
+                        && element.parentElement() != null
+                        && element.parentElement().nameIs("head")) {
                     closed(element);
                     out.title(element.text());
                     return FilterResult.SKIP_ENTIRELY;
@@ -136,7 +138,10 @@ final class HtmlReader {
                 case "script", "style", "textarea" -> closed(element);
                 case "a" -> {
                     // The rules look for links that an operator must read.
-                    if (heading == 0 && preformatted == 0 && start >= 0 && element.attr("href").startsWith("http")) {
+                    if (heading == 0
+                            && preformatted == 0
+                            && start >= 0
+                            && element.attr("href").startsWith("http")) {
                         extend(tag);
                     }
                 }

@@ -122,7 +122,9 @@ final class LineReader {
                 && line.indent(source) == 0
                 && line.length() <= MAX_RELEASE_LINE
                 && lines.get(at - 1).indent(source) > 0
-                && (at + 1 == lines.size() || lines.get(at + 1).indent(source) > 0 || lines.get(at + 1).blank(source))
+                && (at + 1 == lines.size()
+                        || lines.get(at + 1).indent(source) > 0
+                        || lines.get(at + 1).blank(source))
                 && !endsWith(line, ".")
                 && LineMarkers.hasVersion(source, line, line.length());
     }
@@ -159,7 +161,9 @@ final class LineReader {
         }
         char under = at + 1 < lines.size() ? LineMarkers.rule(source, lines.get(at + 1)) : 0;
         boolean fitted = under != 0
-                && Math.abs(lines.get(at + 1).stripEnd(source).length() - line.stripEnd(source).length()) <= 2;
+                && Math.abs(lines.get(at + 1).stripEnd(source).length()
+                                - line.stripEnd(source).length())
+                        <= 2;
         if (line.indent(source) == 0 && ((fitted && under != '`') || LineMarkers.numberSigns(source, line) > 1)) {
             flush(); // No blank line precedes this heading.
         }

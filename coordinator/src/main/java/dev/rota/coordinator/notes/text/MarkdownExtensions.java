@@ -63,7 +63,8 @@ final class MarkdownExtensions {
             if (!shortcodeListing) {
                 replace(line, "```");
             }
-        } else if ((content.startsWith("```") && content.lastIndexOf('`') < run(content)) || content.startsWith("~~~")) {
+        } else if ((content.startsWith("```") && content.lastIndexOf('`') < run(content))
+                || content.startsWith("~~~")) {
             fence = content.substring(0, run(content));
         } else if (content.length() <= MAX_TAG) {
             markup(line, content);
@@ -71,7 +72,8 @@ final class MarkdownExtensions {
     }
 
     private void markup(LineSpan line, String content) {
-        String marker = INCLUDE_LINES.stream().filter(content::startsWith).findFirst().orElse("");
+        String marker =
+                INCLUDE_LINES.stream().filter(content::startsWith).findFirst().orElse("");
         if (!marker.isEmpty()) {
             out.include(line, target(content.substring(marker.length())));
         } else if (isImport(content)) {

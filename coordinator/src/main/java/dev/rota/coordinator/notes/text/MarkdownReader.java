@@ -199,7 +199,10 @@ final class MarkdownReader {
             out.verbatim(argument, content);
         } else {
             if (!argument.isEmpty()) {
-                out.add(BlockKind.ADMONITION, "", List.of(opening.from(opening.in(source).indexOf('}') + 1)));
+                out.add(
+                        BlockKind.ADMONITION,
+                        "",
+                        List.of(opening.from(opening.in(source).indexOf('}') + 1)));
             }
             LineReader.readInside(out, content, BlockKind.ADMONITION, 0);
         }
@@ -207,7 +210,9 @@ final class MarkdownReader {
 
     /** Indented text is prose in MDX, and after a tab, admonition or component of a site generator. */
     private void indented(List<LineSpan> pieces) {
-        if (mdx || tabbed || extensions.containerAfter(headingLine) < pieces.get(0).line()) {
+        if (mdx
+                || tabbed
+                || extensions.containerAfter(headingLine) < pieces.get(0).line()) {
             LineReader.readInside(out, pieces.stream().map(extensions::kept).toList(), BlockKind.ADMONITION, 0);
         } else {
             out.verbatim("", pieces);

@@ -42,7 +42,8 @@ public record HopNotes(
                 .filter(key -> !in.assumptions(request).containsKey(key))
                 .forEach(forProse::remove);
         NotesReading reading = notes.read(hop, forProse);
-        List<Version> missing = in.recipe().notes().required() ? notes.missing(in.recipe(), in.releases(), hop) : List.of();
+        List<Version> missing =
+                in.recipe().notes().required() ? notes.missing(in.recipe(), in.releases(), hop) : List.of();
         return new HopNotes(reading.verdict(), reading.findings(), assumed, missing);
     }
 

@@ -1,14 +1,14 @@
 package dev.rota.coordinator.plan.mode;
 
 import dev.rota.coordinator.domain.plan.Reason;
+import dev.rota.coordinator.domain.review.NotesReview;
 import dev.rota.coordinator.domain.review.NotesReviews;
+import dev.rota.coordinator.domain.review.PlannedReview;
 import dev.rota.coordinator.domain.review.PlannedReview.Alarm;
 import dev.rota.coordinator.domain.review.PlannedReview.Effect;
 import dev.rota.coordinator.notes.NotesVerdict;
-import dev.rota.coordinator.domain.review.PlannedReview;
 import dev.rota.coordinator.plan.PlanInputs;
 import dev.rota.coordinator.plan.path.Hop;
-import dev.rota.coordinator.domain.review.NotesReview;
 import java.util.List;
 import java.util.Optional;
 
@@ -29,7 +29,8 @@ public record HopReview(Optional<PlannedReview> list, Optional<NotesReview> verd
         }
         NotesReviews reviews = in.reviews().get();
         String product = in.recipe().name();
-        PlannedReview list = ReviewReading.of(in.recipe(), in.releases(), notes, hop).list(alarm(in, hop, read));
+        PlannedReview list =
+                ReviewReading.of(in.recipe(), in.releases(), notes, hop).list(alarm(in, hop, read));
         return new HopReview(
                 Optional.of(list.with(reviews.effect(product, list))),
                 reviews.ban(product, hop.from(), hop.to()).or(() -> reviews.current(product, list)));

@@ -228,7 +228,8 @@ public record ModeDecision(Mode mode, List<Reason> reasons) {
                 Code.NOTES_BAN, "release " + first.version() + " forbids a soft upgrade: " + first.reason(), true);
     }
 
-    private static Reason notesUnclear(PlanInputs in, OperationRequest.Upgrade request, HopNotes notes, boolean cleared) {
+    private static Reason notesUnclear(
+            PlanInputs in, OperationRequest.Upgrade request, HopNotes notes, boolean cleared) {
         boolean overridden = !request.overrideNotes().isEmpty();
         String passed = overridden ? "; overridden by " + in.by() + ": " + request.overrideNotes() : "";
         if (notes.verdict().outcome() != Outcome.UNCLEAR && !notes.missing().isEmpty()) {

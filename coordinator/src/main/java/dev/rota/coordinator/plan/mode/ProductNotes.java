@@ -48,7 +48,8 @@ public final class ProductNotes {
     List<Version> missing(Recipe recipe, Collection<Release> releases, Hop hop) {
         return Stream.concat(hop.skipped().stream(), Stream.of(hop.to()))
                 .filter(v -> !recipe.notes().none().contains(v))
-                .filter(v -> releases.stream().noneMatch(r -> r.version().equals(v) && r.soft().isPresent()))
+                .filter(v -> releases.stream()
+                        .noneMatch(r -> r.version().equals(v) && r.soft().isPresent()))
                 .filter(v -> !about(v))
                 .toList();
     }

@@ -5,12 +5,12 @@ import dev.rota.contract.Recipe;
 import dev.rota.contract.Version;
 import dev.rota.coordinator.domain.Citation;
 import dev.rota.coordinator.domain.catalogue.Release;
+import dev.rota.coordinator.domain.review.PlannedReview;
 import dev.rota.coordinator.domain.review.PlannedReview.Alarm;
 import dev.rota.coordinator.notes.Finding;
 import dev.rota.coordinator.notes.NotesReading;
 import dev.rota.coordinator.notes.NotesVerdict;
 import dev.rota.coordinator.notes.ParsedNotes;
-import dev.rota.coordinator.domain.review.PlannedReview;
 import dev.rota.coordinator.plan.path.Hop;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -28,7 +28,11 @@ import java.util.stream.Stream;
  * @param objections the reader's reasons against a soft upgrade
  */
 public record ReviewReading(
-        Hop hop, String digest, List<Citation> passages, List<NotesVerdict.Reason> objections, NotesVerdict.Outcome outcome) {
+        Hop hop,
+        String digest,
+        List<Citation> passages,
+        List<NotesVerdict.Reason> objections,
+        NotesVerdict.Outcome outcome) {
     private static final Set<Finding.Kind> BANS = Set.of(Finding.Kind.BAN, Finding.Kind.CONDITIONAL_BAN);
     private static final int MAX_NAMED = 10;
 
@@ -38,7 +42,8 @@ public record ReviewReading(
         List<Citation> passages = new ArrayList<>();
         List<Version> missing = notes.missing(recipe, releases, hop);
         if (!missing.isEmpty()) {
-            passages.add(new Citation(PlannedReview.MISSING, "", 0, 0, "there are no release notes for " + named(missing)));
+            passages.add(
+                    new Citation(PlannedReview.MISSING, "", 0, 0, "there are no release notes for " + named(missing)));
         }
         reading.review().stream()
                 .filter(p -> !p.topic().equals(PlannedReview.MISSING))
@@ -65,20 +70,23 @@ public record ReviewReading(
 
     /** Whether a stop step in the notes turns the product's soft procedure into a full stop. */
     static boolean stopStepsDecide(Recipe recipe, Hop hop) {
-        return recipe.procedure().soft(hop.change(), false) && !recipe.procedure().soft(hop.change(), true);
+        return recipe.procedure().soft(hop.change(), false)
+                && !recipe.procedure().soft(hop.change(), true);
     }
 
     private static List<NotesVerdict.Reason> objections(Recipe recipe, Hop hop, NotesReading reading) {
         List<NotesVerdict.Reason> all = new ArrayList<>();
         if (reading.verdict().forbidsSoft()) {
             reading.verdict().reasons().stream()
-                    .filter(r -> r.decided() || r.finding().filter(f -> BANS.contains(f.kind())).isPresent())
+                    .filter(r -> r.decided()
+                            || r.finding().filter(f -> BANS.contains(f.kind())).isPresent())
                     .forEach(all::add);
         }
         if (stopStepsDecide(recipe, hop)) {
             reading.findings().stream()
                     .filter(f -> f.kind() == Finding.Kind.STOP_STEP && !f.optional())
-                    .forEach(f -> all.add(new NotesVerdict.Reason("the procedure stops the server", true, Optional.of(f))));
+                    .forEach(f ->
+                            all.add(new NotesVerdict.Reason("the procedure stops the server", true, Optional.of(f))));
         }
         return List.copyOf(all);
     }

@@ -37,7 +37,8 @@ public final class RehearsalRules {
     private static String evidence(HopTrial trial) {
         List<RehearsalReport.SchemaChange> all = trial.breakingChanges();
         return "rehearsal " + trial.rehearsal().id() + " found that nodes on "
-                + trial.hop().from() + " cannot use the schema of " + trial.hop().to() + ": "
+                + trial.hop().from() + " cannot use the schema of "
+                + trial.hop().to() + ": "
                 + all.stream()
                         .limit(CITED_CHANGES)
                         .map(c -> c.object() + " (" + c.store() + ") " + c.change())
@@ -105,13 +106,14 @@ public final class RehearsalRules {
                 .or(() -> newest(verdicts(rehearsals, plan)))
                 .or(() -> newest(rehearsals, plan))
                 .or(() -> newest(plan.hops().stream()
-                        .flatMap(h -> rehearsals
-                                .hazard(
-                                        plan.cluster(),
-                                        h.from(),
-                                        h.to(),
-                                        h.artifact().sha256())
-                                .stream())));
+                        .flatMap(h ->
+                                rehearsals
+                                        .hazard(
+                                                plan.cluster(),
+                                                h.from(),
+                                                h.to(),
+                                                h.artifact().sha256())
+                                        .stream())));
     }
 
     /** The newest rehearsal of any hop of a plan. */
@@ -155,7 +157,8 @@ public final class RehearsalRules {
     }
 
     private static boolean applies(Rehearsals rehearsals, Plan plan) {
-        return plan.operation() instanceof Operation.Upgrade && !rehearsals.all().isEmpty();
+        return plan.operation() instanceof Operation.Upgrade
+                && !rehearsals.all().isEmpty();
     }
 
     private static String shortId(Plan plan) {

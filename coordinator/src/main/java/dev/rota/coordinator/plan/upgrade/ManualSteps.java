@@ -85,7 +85,8 @@ public final class ManualSteps {
         notes.findings().stream()
                 .filter(f -> !f.optional())
                 .filter(f -> statements || f.kind() != Finding.Kind.DATABASE_CHANGE)
-                .filter(f -> f.action().filter(a -> automated.include(a.commands())).isEmpty())
+                .filter(f ->
+                        f.action().filter(a -> automated.include(a.commands())).isEmpty())
                 .sorted(Comparator.comparingInt((Finding f) -> files.indexOf(f.file()))
                         .thenComparingInt(Finding::firstLine))
                 .forEach(steps::take);
@@ -205,24 +206,22 @@ public final class ManualSteps {
     }
 
     private void action(Finding f, OperatorAction action) {
-        String what =
-                switch (action.topic()) {
-                    case REQUIREMENT -> "check the requirements";
-                    case REMOVAL -> "check what was removed";
-                    case RENAME -> "check what was renamed";
-                    case REINDEX -> "rebuild the index";
-                    case CONFIGURATION -> "check the configuration";
-                    case PROXY -> "check the proxy";
-                    case DNS -> "check DNS";
-                    case COMMAND -> "run a command";
-                    case OTHER -> "follow the notes";
-                };
-        int batch =
-                switch (action.due()) {
-                    case BEFORE -> start;
-                    case BETWEEN -> installed;
-                    case AFTER -> end;
-                };
+        String what = switch (action.topic()) {
+            case REQUIREMENT -> "check the requirements";
+            case REMOVAL -> "check what was removed";
+            case RENAME -> "check what was renamed";
+            case REINDEX -> "rebuild the index";
+            case CONFIGURATION -> "check the configuration";
+            case PROXY -> "check the proxy";
+            case DNS -> "check DNS";
+            case COMMAND -> "run a command";
+            case OTHER -> "follow the notes";
+        };
+        int batch = switch (action.due()) {
+            case BEFORE -> start;
+            case BETWEEN -> installed;
+            case AFTER -> end;
+        };
         boolean quoted = action.lines().equals(List.of(action.summary()));
         put(f, batch, what + ": " + action.summary(), quoted ? List.of() : action.lines());
     }

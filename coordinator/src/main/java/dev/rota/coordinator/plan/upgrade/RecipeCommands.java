@@ -22,7 +22,8 @@ final class RecipeCommands {
             if (batches.stream().anyMatch(batch -> batch.has(phase))) {
                 for (Recipe.Action action : spec.actions()) {
                     if (action.when().isEmpty() && action.work() instanceof Work.Run run) {
-                        commands.add(run.command().stream().map(RecipeCommands::name).toList());
+                        commands.add(
+                                run.command().stream().map(RecipeCommands::name).toList());
                     }
                 }
             }

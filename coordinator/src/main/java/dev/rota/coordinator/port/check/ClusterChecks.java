@@ -17,7 +17,12 @@ import java.util.Optional;
  * @param review a plan cannot be applied while passages of its notes are unreviewed
  */
 public record ClusterChecks(
-        Optional<Probe> probe, List<Blocker> blockers, boolean quorum, PlanDefaults defaults, boolean approval, boolean review) {
+        Optional<Probe> probe,
+        List<Blocker> blockers,
+        boolean quorum,
+        PlanDefaults defaults,
+        boolean approval,
+        boolean review) {
     /** Copies the list. */
     public ClusterChecks {
         blockers = List.copyOf(blockers);

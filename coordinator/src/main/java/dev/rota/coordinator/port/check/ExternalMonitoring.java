@@ -10,7 +10,10 @@ import java.util.Map;
  * @param review whether a cluster that is missing requires a review of release notes
  */
 public record ExternalMonitoring(
-        ExternalChecks checks, Map<String, ClusterChecks> clusters, Map<String, NamedCommand> commands, boolean review) {
+        ExternalChecks checks,
+        Map<String, ClusterChecks> clusters,
+        Map<String, NamedCommand> commands,
+        boolean review) {
     /** Copies the maps. */
     public ExternalMonitoring {
         clusters = Map.copyOf(clusters);
@@ -18,7 +21,8 @@ public record ExternalMonitoring(
     }
 
     /** Without a required review by default. */
-    public ExternalMonitoring(ExternalChecks checks, Map<String, ClusterChecks> clusters, Map<String, NamedCommand> commands) {
+    public ExternalMonitoring(
+            ExternalChecks checks, Map<String, ClusterChecks> clusters, Map<String, NamedCommand> commands) {
         this(checks, clusters, commands, false);
     }
 

@@ -112,7 +112,8 @@ public final class RehearsalDispatcher {
             Optional<Plan> plan = Optional.ofNullable(replica.state().plans().get(r.planId()));
             message.setRehearse(RehearsalMessages.request(r, plan, term, !unsent.contains(r.id())));
         } else {
-            message.setCancelRehearsal(CancelRehearsal.newBuilder().setId(r.id()).setTerm(term));
+            message.setCancelRehearsal(
+                    CancelRehearsal.newBuilder().setId(r.id()).setTerm(term));
         }
         if (links.send(r.node(), message.build())) {
             sent.add(key);

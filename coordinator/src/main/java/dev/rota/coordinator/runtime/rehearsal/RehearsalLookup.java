@@ -26,8 +26,7 @@ public final class RehearsalLookup {
                     .orElseThrow(() -> notFound("cluster " + subject + " has no rehearsal"));
         }
         Plan plan = plan(state, subject, "rehearsal, cluster or plan");
-        return RehearsalRules.newest(all, plan)
-                .orElseThrow(() -> notFound("plan " + subject + " has no rehearsal"));
+        return RehearsalRules.newest(all, plan).orElseThrow(() -> notFound("plan " + subject + " has no rehearsal"));
     }
 
     /** The rehearsal with this id, or the failed one that blocks this plan, or else the plan's newest. */

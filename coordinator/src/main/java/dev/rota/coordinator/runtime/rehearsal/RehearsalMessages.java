@@ -46,10 +46,11 @@ final class RehearsalMessages {
                 .setRecipe(r.product())
                 .setRecipeDigest(r.recipeDigest())
                 .setResend(resend || plan.isEmpty());
-        plan.ifPresent(p -> p.hops().forEach(hop -> b.addHopsBuilder()
-                .putAllValues(values(r, p, hop))
-                .setArtifact(StepCodec.artifact(hop.artifact()))
-                .addAllSql(RehearsalScope.of(p, hop).statements())));
+        plan.ifPresent(p -> p.hops()
+                .forEach(hop -> b.addHopsBuilder()
+                        .putAllValues(values(r, p, hop))
+                        .setArtifact(StepCodec.artifact(hop.artifact()))
+                        .addAllSql(RehearsalScope.of(p, hop).statements())));
         return b.build();
     }
 

@@ -53,8 +53,7 @@ final class RehearsalNodes {
             return Optional.of("the agent of " + node + " does not answer");
         }
         if (!seen.version().equals(Optional.of(plan.from()))) {
-            return Optional.of(
-                    node + seen.version().map(v -> " runs " + v).orElse(" does not report its version"));
+            return Optional.of(node + seen.version().map(v -> " runs " + v).orElse(" does not report its version"));
         }
         return seen.healthy() ? Optional.empty() : Optional.of(node + " is unhealthy");
     }

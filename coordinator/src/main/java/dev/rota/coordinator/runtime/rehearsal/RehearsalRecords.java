@@ -65,14 +65,15 @@ final class RehearsalRecords {
 
     private void store(String requestId, Rehearsal r) throws Refusal {
         CoordinatorState state = proposer.visibleState();
-        Rehearsals kept = all().retaining(cluster ->
-                cluster.equals(r.cluster()) || state.inventory().cluster(cluster).isPresent());
+        Rehearsals kept = all().retaining(cluster -> cluster.equals(r.cluster())
+                || state.inventory().cluster(cluster).isPresent());
         proposer.propose(
                 new Entry.RegistryChanged(requestId, r.id(), state.registry().with(kept.with(r))));
     }
 
     private void announce(Rehearsal r, String event, String text) throws Refusal {
-        proposer.propose(new Entry.Announced(Entry.Announced.REHEARSAL + r.id() + "/" + event, r.cluster(), text, now()));
+        proposer.propose(
+                new Entry.Announced(Entry.Announced.REHEARSAL + r.id() + "/" + event, r.cluster(), text, now()));
         proposer.onCommit(() -> LOG.info("{}", text.replaceAll("\\p{Cntrl}", " ")));
     }
 

@@ -6,6 +6,7 @@ import dev.rota.contract.Version;
 import dev.rota.coordinator.domain.catalogue.Release;
 import dev.rota.coordinator.domain.inventory.Inventory;
 import dev.rota.coordinator.domain.inventory.NodeObservation;
+import dev.rota.coordinator.domain.review.NotesReview;
 import dev.rota.coordinator.ledger.CoordinatorState;
 import dev.rota.coordinator.ledger.Entry;
 import dev.rota.coordinator.ledger.Registry;
@@ -24,7 +25,6 @@ import dev.rota.coordinator.runtime.loop.ClusterConfig;
 import dev.rota.coordinator.runtime.loop.Proposer;
 import dev.rota.coordinator.runtime.loop.Refusal;
 import dev.rota.coordinator.runtime.loop.StateReader;
-import dev.rota.coordinator.domain.review.NotesReview;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
@@ -66,7 +66,8 @@ public final class ReviewCommands {
         Version start = from.or(() -> oldestRunning(product, to))
                 .or(() -> previous(recipe, releases, to))
                 .map(v -> KnownReleases.spelling(v, releases, recipe))
-                .orElseThrow(() -> usage("no release of " + product + " before " + to + " is known; give --from VERSION"));
+                .orElseThrow(
+                        () -> usage("no release of " + product + " before " + to + " is known; give --from VERSION"));
         if (start.compareTo(to) >= 0) {
             throw usage("--from must be older than " + to);
         }
@@ -90,7 +91,8 @@ public final class ReviewCommands {
                     .filter(earlier -> earlier.verdict() == NotesReview.Verdict.FULL_STOP)
                     .filter(earlier -> review.verdict() != NotesReview.Verdict.FULL_STOP);
             if (!review.admin() && lifted.isPresent()) {
-                throw denied(lifted.get().by() + " forbade a soft upgrade (" + lifted.get().reason() + ")");
+                throw denied(lifted.get().by() + " forbade a soft upgrade ("
+                        + lifted.get().reason() + ")");
             }
             if (!review.admin()
                     && review.verdict() == NotesReview.Verdict.SOFT
@@ -117,11 +119,15 @@ public final class ReviewCommands {
     }
 
     private Optional<Version> oldestRunning(String product, Version to) {
-        return clusters(product).flatMap(this::running).filter(v -> v.compareTo(to) < 0).min(Comparator.naturalOrder());
+        return clusters(product)
+                .flatMap(this::running)
+                .filter(v -> v.compareTo(to) < 0)
+                .min(Comparator.naturalOrder());
     }
 
     private Stream<Inventory.Cluster> clusters(String product) {
-        return config.inventory().clusters().stream().filter(cluster -> cluster.recipe().equals(product));
+        return config.inventory().clusters().stream()
+                .filter(cluster -> cluster.recipe().equals(product));
     }
 
     private Stream<Version> running(Inventory.Cluster cluster) {
@@ -135,7 +141,8 @@ public final class ReviewCommands {
                 .max(Comparator.naturalOrder());
     }
 
-    private static List<Hop> path(Recipe recipe, Collection<Release> releases, Version from, Version to) throws Refusal {
+    private static List<Hop> path(Recipe recipe, Collection<Release> releases, Version from, Version to)
+            throws Refusal {
         PathResult path = PathFinder.find(recipe, from, to, versions(releases, false), versions(releases, true), false);
         if (path instanceof PathResult.Refused refused) {
             throw new Refusal(Refusal.Kind.REFUSED, refused.code(), refused.sentence());

@@ -8,12 +8,12 @@ import dev.rota.coordinator.domain.Mode;
 import dev.rota.coordinator.domain.plan.Operation;
 import dev.rota.coordinator.domain.plan.Plan;
 import dev.rota.coordinator.domain.plan.PlannedHop;
+import dev.rota.coordinator.domain.review.NotesReview;
 import dev.rota.coordinator.domain.review.NotesReviews;
 import dev.rota.coordinator.domain.review.PlannedReview;
 import dev.rota.coordinator.runtime.loop.ClusterConfig;
 import dev.rota.coordinator.runtime.loop.Refusal;
 import dev.rota.coordinator.runtime.loop.StateReader;
-import dev.rota.coordinator.domain.review.NotesReview;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
@@ -30,7 +30,8 @@ public final class ReviewPolicy {
     }
 
     public boolean required(Plan plan) {
-        return plan.operation() instanceof Operation.Upgrade && config.checks(plan.cluster()).review();
+        return plan.operation() instanceof Operation.Upgrade
+                && config.checks(plan.cluster()).review();
     }
 
     /** The review of a hop's notes as the plan has them. */

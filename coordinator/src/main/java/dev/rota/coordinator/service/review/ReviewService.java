@@ -50,7 +50,8 @@ public final class ReviewService {
             NotesReview.Verdict verdict = verdict(q);
             gate.requireLeader();
             members.requireCurrentLevel("recording a review");
-            boolean admin = caller instanceof Identity.Operator operator && operator.role().includes(Role.ADMIN);
+            boolean admin = caller instanceof Identity.Operator operator
+                    && operator.role().includes(Role.ADMIN);
             return gate.read(caller, () -> unchanged(q)).thenCompose(reading -> {
                 var review = new NotesReview(
                         q.getProduct(),

@@ -246,7 +246,11 @@ public final class ExplanationViews {
         if (RefusalCode.REVIEW_REQUIRED.matches(first.code())) {
             p.evidence().review().stream()
                     .filter(list -> list.count() > 0
-                            && state.get().registry().reviews().current(p.product(), list).isEmpty())
+                            && state.get()
+                                    .registry()
+                                    .reviews()
+                                    .current(p.product(), list)
+                                    .isEmpty())
                     .forEach(list -> b.addAnswers(
                             answer("review", "review the release notes for " + list.to(), list.command(p.product()))));
         }

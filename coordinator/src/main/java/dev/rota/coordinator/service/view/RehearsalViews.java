@@ -51,8 +51,10 @@ public final class RehearsalViews {
                         .setRestoreMs(report.restore().toMillis())
                         .addAllLeftOut(report.leftOut()));
         r.override()
-                .ifPresent(o ->
-                        b.getOverrideBuilder().setBy(o.by()).setReason(o.reason()).setAt(TimeCodec.timestamp(o.at())));
+                .ifPresent(o -> b.getOverrideBuilder()
+                        .setBy(o.by())
+                        .setReason(o.reason())
+                        .setAt(TimeCodec.timestamp(o.at())));
         for (int i = 0; i < r.hops().size(); i++) {
             b.addHops(hop(new HopTrial(r, i)));
         }

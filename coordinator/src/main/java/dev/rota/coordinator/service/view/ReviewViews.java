@@ -3,8 +3,8 @@ package dev.rota.coordinator.service.view;
 import dev.rota.coordinator.codec.domain.TimeCodec;
 import dev.rota.coordinator.domain.plan.Plan;
 import dev.rota.coordinator.domain.review.NotesReviews;
-import dev.rota.coordinator.notes.NotesVerdict;
 import dev.rota.coordinator.domain.review.PlannedReview;
+import dev.rota.coordinator.notes.NotesVerdict;
 import dev.rota.coordinator.plan.mode.HopNotes;
 import dev.rota.coordinator.plan.mode.ReviewReading;
 import dev.rota.coordinator.runtime.review.ReviewPolicy;
@@ -21,14 +21,16 @@ public final class ReviewViews {
                 .clearPassages();
         reading.passages().forEach(passage -> b.addPassages(PlanViews.citation(passage)));
         for (NotesVerdict.Reason objection : reading.objections()) {
-            var reason = b.addObjectionsBuilder().setSentence(objection.sentence()).setDecided(objection.decided());
+            var reason =
+                    b.addObjectionsBuilder().setSentence(objection.sentence()).setDecided(objection.decided());
             objection.finding().ifPresent(f -> reason.setCited(PlanViews.citation(HopNotes.citation(f))));
         }
         return b.build();
     }
 
     /** Adds the review lists of a plan, and a warning for each that is unreviewed. */
-    public static void add(Plan plan, ReviewPolicy policy, NotesReviews reviews, dev.rota.wire.operator.v1.Plan.Builder view) {
+    public static void add(
+            Plan plan, ReviewPolicy policy, NotesReviews reviews, dev.rota.wire.operator.v1.Plan.Builder view) {
         plan.evidence().review().stream()
                 .map(list -> summary(plan.product(), list, reviews))
                 .filter(summary -> summary.getPassageCount() > 0 || summary.getReviewed())

@@ -8,10 +8,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 class HeadingTest {
     @ParameterizedTest
-    @CsvSource(
-            delimiter = '|',
-            textBlock =
-                    """
+    @CsvSource(delimiter = '|', textBlock = """
             Upgrading to 3.8.0 from any version 0.8.x through 3.7.x | 0.8 - 3.7.x > 3.8.0 CERTAIN
             Upgrading from 0.8.x, 0.9.x or 0.10.0.X to 0.10.1.0     | 0.8 - 0.10.0.x > 0.10.1.0 CERTAIN
             Upgrading from 1.9 to 2.0                               | 1.9 > 2.0 CERTAIN
@@ -47,10 +44,7 @@ class HeadingTest {
     }
 
     @ParameterizedTest
-    @CsvSource(
-            delimiter = '|',
-            textBlock =
-                    """
+    @CsvSource(delimiter = '|', textBlock = """
             changes/e6.0.0.en.md             | 6.0.0 CERTAIN
             v3.5/upgrades/upgrade_3_1.md     | 3.1 CERTAIN
             changes-26_0_0.adoc              | 26.0.0 CERTAIN

@@ -129,7 +129,8 @@ class FormatsTest {
 
     @Test
     void proseThatResemblesMarkupIsKept() {
-        assertThat(shown(read("a.md", "---\nStop all nodes.\n\n---\n"))).containsExactly("PARAGRAPH 2-2 [] Stop all nodes.");
+        assertThat(shown(read("a.md", "---\nStop all nodes.\n\n---\n")))
+                .containsExactly("PARAGRAPH 2-2 [] Stop all nodes.");
         assertThat(shown(read("a.md", "First\nSecond\n---\n")))
                 .containsExactly("PARAGRAPH 1-1 [] First", "HEADING 2-2 [] Second");
         assertThat(shown(read("a.rst", ".. warning::\n   :program:`demo` must stop.\n")))
@@ -137,11 +138,7 @@ class FormatsTest {
     }
 
     @ParameterizedTest
-    @CsvSource(
-            delimiter = '|',
-            quoteCharacter = '^',
-            textBlock =
-                    """
+    @CsvSource(delimiter = '|', quoteCharacter = '^', textBlock = """
             a.adoc | include::b.txt[leveloffset=+1]
             a.rst  | .. include:: b.txt
             a.html | <!--#include virtual="b.txt" -->
@@ -193,7 +190,10 @@ class FormatsTest {
                 assertThat(document.blocks())
                         .as("%s in %s", text, html)
                         .anyMatch(b -> b.text().contains(text)
-                                && b.pieces().get(b.pieceAt(b.text().indexOf(text))).line() == line);
+                                && b.pieces()
+                                                .get(b.pieceAt(b.text().indexOf(text)))
+                                                .line()
+                                        == line);
             }
         }
     }

@@ -177,7 +177,8 @@ final class RehearsedPlanTest {
     void rehearsalsWithoutAVerdictNeitherBlockNorDisplaceEvidence(Outcome outcome) {
         rehearse(oneHop(), outcome);
         assertThat(obstacle(plan(oneHop()))).isEmpty();
-        assertThat(PlanCodec.address(plan(oneHop())).id()).isEqualTo(oneHop().plan().id());
+        assertThat(PlanCodec.address(plan(oneHop())).id())
+                .isEqualTo(oneHop().plan().id());
         rehearse(oneHop(), Outcome.PASSED, verified(DROPPED));
         rehearse(oneHop(), Outcome.FAILED, broken());
 

@@ -86,7 +86,8 @@ final class AuditedShop implements AutoCloseable {
                 .addService(new OperatorEndpoint(api))
                 .addService(new AuditEndpoint(new AuditService(gate, c.stateReader(), c.members(), recorder)))
                 .addService(new ApprovalEndpoint(new ApprovalService(gate, approvals, api.plans())))
-                .addService(new ReviewEndpoint(new ReviewService(gate, c.stateReader(), c.members(), reviews, c.clock())))
+                .addService(
+                        new ReviewEndpoint(new ReviewService(gate, c.stateReader(), c.members(), reviews, c.clock())))
                 .intercept(new AuditInterceptor(trail))
                 .intercept(new AsCaller())
                 .build()

@@ -44,7 +44,8 @@ final class NotesReviewTest {
 
     @BeforeEach
     void start(@TempDir Path directory) throws Exception {
-        site = new AuditedShop(directory, UnaryOperator.identity(), ClusterChecks.none().withReview(true));
+        site = new AuditedShop(
+                directory, UnaryOperator.identity(), ClusterChecks.none().withReview(true));
     }
 
     @AfterEach
@@ -57,12 +58,16 @@ final class NotesReviewTest {
         notes("2.0.md", ODD);
         Plan plan = plan();
         assertThat(plan.getMode()).isEqualTo("soft");
-        assertThat(plan.getReview(0).getPassagesList()).extracting(Citation::getFirstLine).containsExactly(5);
+        assertThat(plan.getReview(0).getPassagesList())
+                .extracting(Citation::getFirstLine)
+                .containsExactly(5);
         assertThat(refusal(() -> site.apply(ADA, plan.getId())))
                 .isEqualTo("REVIEW_REQUIRED: cluster chat requires a review of release notes, and 1 passage of the"
                         + " notes for 2.0 is unreviewed: run 'rota releases review shop 2.0 --from 1.0'");
         assertThat(site.as(VIC)
-                        .explain(ExplainRequest.newBuilder().setSubject(plan.getId()).build())
+                        .explain(ExplainRequest.newBuilder()
+                                .setSubject(plan.getId())
+                                .build())
                         .getAnswersList())
                 .extracting(Answer::getCommand)
                 .containsExactly("rota releases review shop 2.0 --from 1.0");
@@ -96,7 +101,8 @@ final class NotesReviewTest {
         notes("2.0.md", ODD + "\nThanks.\n");
         assertThat(show().getReviewed()).isFalse();
         assertThat(refusal(() -> site.apply(ADA, plan().getId()))).startsWith("REVIEW_REQUIRED");
-        assertThat(refusal(() -> record(BOB, request("accept").setDigest(digest)))).contains("no longer have that digest");
+        assertThat(refusal(() -> record(BOB, request("accept").setDigest(digest))))
+                .contains("no longer have that digest");
     }
 
     @Test
@@ -130,7 +136,8 @@ final class NotesReviewTest {
     void anOperatorsVerdictDoesNotClearABanThatTheFactsMakeDefinite() {
         notes("2.0.md", DOUBT);
         record(BOB, "soft");
-        Plan plan = site.as(ADA).createPlan(site.upgrade().putAssume("gossip", "true").build());
+        Plan plan = site.as(ADA)
+                .createPlan(site.upgrade().putAssume("gossip", "true").build());
         assertThat(plan.getMode()).isEqualTo("full-stop");
         assertThat(decided(plan).getSentence()).endsWith("only an admin can override a definite ban");
     }
@@ -155,7 +162,8 @@ final class NotesReviewTest {
         notes("2.0.md", DOUBT + "\n" + ODD);
         record(BOB, "soft");
         String id = plan().getId();
-        var stored = Objects.requireNonNull(site.shop.coordinator().state().plans().get(id));
+        var stored =
+                Objects.requireNonNull(site.shop.coordinator().state().plans().get(id));
         assertThat(stored.evidence().review()).singleElement().matches(list -> list.count() > 0);
         assertThat(PlanCodec.decode(PlanCodec.encode(stored))).isEqualTo(stored);
     }
@@ -165,14 +173,16 @@ final class NotesReviewTest {
         assertThat(refusal(() -> record(BOB, "fine"))).contains("accept, soft or full-stop");
         assertThat(refusal(() -> record(BOB, request("soft").setReason(" ")))).contains("needs a reason");
         assertThat(refusal(() -> record(BOB, request("accept").setFrom("2.0")))).contains("must be older");
-        assertThat(refusal(() -> record(BOB, request("accept").setVersion("9")))).startsWith("NO_RELEASE");
+        assertThat(refusal(() -> record(BOB, request("accept").setVersion("9"))))
+                .startsWith("NO_RELEASE");
         assertThat(show().hasVerdict()).isFalse();
     }
 
     private void notes(String path, String text) {
         byte[] bytes = text.getBytes(StandardCharsets.UTF_8);
         site.shop.store().with(Digest.sha256(bytes), bytes);
-        site.shop.catalogue()
+        site.shop
+                .catalogue()
                 .importNotes(site.id(), "shop", List.of(new NoteRef(path, Digest.sha256(bytes), bytes.length)), false)
                 .join();
     }
@@ -182,12 +192,18 @@ final class NotesReviewTest {
     }
 
     private static Reason decided(Plan plan) {
-        return plan.getReasonsList().stream().filter(Reason::getDecided).findFirst().orElseThrow();
+        return plan.getReasonsList().stream()
+                .filter(Reason::getDecided)
+                .findFirst()
+                .orElseThrow();
     }
 
     private ReleaseReview show() {
         return NotesReviewsGrpc.newBlockingStub(site.channel(VIC))
-                .getReview(GetReviewRequest.newBuilder().setProduct("shop").setVersion("2.0").build());
+                .getReview(GetReviewRequest.newBuilder()
+                        .setProduct("shop")
+                        .setVersion("2.0")
+                        .build());
     }
 
     private RecordReviewRequest.Builder request(String verdict) {
@@ -206,6 +222,4 @@ final class NotesReviewTest {
     private ReleaseReview record(Identity caller, RecordReviewRequest.Builder request) {
         return NotesReviewsGrpc.newBlockingStub(site.channel(caller)).recordReview(request.build());
     }
-
-    
 }
