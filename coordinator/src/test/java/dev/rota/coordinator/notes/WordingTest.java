@@ -1,12 +1,18 @@
 package dev.rota.coordinator.notes;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatCode;
 
 import dev.rota.contract.Version;
 import dev.rota.coordinator.notes.language.Assumptions;
 import dev.rota.coordinator.notes.language.VersionHop;
 import dev.rota.coordinator.notes.text.SourceText;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Random;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -49,6 +55,32 @@ class WordingTest {
 
         assertThat(read(tooOld, "3.9.0", note).verdict().forbidsSoft()).isTrue();
         assertThat(read(newEnough, "3.9.0", note).verdict().forbidsSoft()).isFalse();
+    }
+
+    @Test
+    void noMixtureOfWordsAndMarkupMakesTheReaderFail() throws IOException {
+        List<String> words = new ArrayList<>(List.of(
+                Files.readString(Path.of("src/test/resources/notes/wordings.tsv")).split("\\s+", -1)));
+        List<String> marks = List.of(
+                "\n", "\n\n", "\n# ", "\n== ", "\n- ", "\n1. ", "\n| ", "|", "`", "\n```\n", "\n----\n", "'", "n't", ".", ":",
+                "(", ")", "<", "<=", "+", "v", "2.", ".x", "2.4.0", "99999999999.1", "<h2>", "</p>", "{{<", "version_", "/", "-");
+        Random random = new Random(34);
+        for (int i = 0; i < 3_000; i++) {
+            StringBuilder text = new StringBuilder();
+            int at = 0;
+            for (int n = random.nextInt(60); n >= 0; n--) {
+                at = random.nextInt(4) == 0 ? random.nextInt(words.size()) : (at + 1) % words.size();
+                text.append(random.nextInt(5) == 0 ? marks.get(random.nextInt(marks.size())) : words.get(at));
+                text.append(random.nextInt(8) == 0 ? "" : " ");
+            }
+            String name = List.of("2.4.0.md", "a.rst", "a.adoc", "a.html", "a.mdx", "NEWS").get(i % 6);
+            SourceText note = SourceText.of(name, text.toString());
+            VersionHop hop = new VersionHop(Version.parse("2.3.0"), Version.parse("2.4.0"));
+            assertThatCode(() -> assertThat(READER.read(List.of(note), hop, Assumptions.none()).review())
+                            .allMatch(passage -> passage.lastLine() <= note.lines()))
+                    .as("%s: %s", name, text)
+                    .doesNotThrowAnyException();
+        }
     }
 
     @Test

@@ -271,6 +271,7 @@ final class MixedVersionWording {
             int reach = word.endsWith("ed") ? 2 : 4;
             boolean noun = words.within(i + 1, i + reach, NODE, ROLE, CLUSTER, VERSION)
                     || words.within(i + 1, i + 3, STAND_INS)
+                    || (words.is(i + 1, FORMAT) && words.within(i - REACH, i, NODE, ROLE))
                     || (words.word(i - 1).equals("running") && words.is(i - 2, NODE, ROLE));
             boolean behind = word.equals("upgraded")
                     && (words.within(i - 4, i, Set.of("one", "first"))

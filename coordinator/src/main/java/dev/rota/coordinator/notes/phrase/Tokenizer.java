@@ -153,7 +153,9 @@ public final class Tokenizer {
             add("not", start, at);
         } else if (word.endsWith("n't")) {
             String base = word.substring(0, word.length() - 3);
-            add(base.equals("ca") ? "can" : base.equals("wo") ? "will" : base, start, at);
+            if (!base.isEmpty()) {
+                add(base.equals("ca") ? "can" : base.equals("wo") ? "will" : base, start, at);
+            }
             add("not", start, at);
         } else {
             int apostrophe = word.indexOf('\'');

@@ -40,7 +40,8 @@ public enum WordClass {
     /** What nodes do with each other, or with each other's data. */
     EXCHANGE("join* rejoin* connect* communicat* talk* speak* understand* understood read reads readable decod*"
             + " deserializ* pars* process handle recogni* replicat* sync* exchang* see reach accept* form forming"
-            + " interoper* coexist* share shared send* sent receiv* written write writes heartbeat* handshake*"),
+            + " interoper* coexist* share shared send* sent receiv* written write writes heartbeat* handshake*"
+            + " deal cope interpret* tolerate*"),
     NEED("must need needs needed require requires required requiring necessary necessitates mandatory essential"
             + " imperative ensure sure should demands"),
     DENIAL("not never no nor neither unable unsupported impossible forbidden prohibited disallowed avoid cease"),

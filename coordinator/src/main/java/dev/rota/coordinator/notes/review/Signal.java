@@ -29,6 +29,7 @@ import static dev.rota.coordinator.notes.phrase.WordClass.WARNING;
 
 import dev.rota.coordinator.notes.language.ReleaseRange;
 import dev.rota.coordinator.notes.language.RollingUpgradeWording;
+import dev.rota.coordinator.notes.phrase.PhraseBook;
 import dev.rota.coordinator.notes.phrase.Words;
 import java.util.EnumSet;
 import java.util.Set;
@@ -56,6 +57,9 @@ enum Signal {
     private static final Set<String> OBLIGING = Set.of("before", "first", "please");
     private static final Set<String> RUNNING = Set.of("running", "up", "serving");
     private static final Set<String> GONE = Set.of("unavailable", "unreachable", "maintenance", "off");
+
+    private static final PhraseBook STORED_DATA =
+            PhraseBook.of("state|data|database|index|snapshot file|files|directory|directories");
 
     final int weight;
     final String topic;
@@ -91,7 +95,8 @@ enum Signal {
                         || (words.has(NODE) && words.has(RUNNING) && words.has(DENIAL))
                         || (words.has(RESTART) && words.has(ALL, CLUSTER));
             case CHANGED_FORMAT ->
-                words.has(FORMAT) && words.has(CHANGE, COMPATIBILITY, UPDATE, UPGRADE, VERSION, OLD, CLUSTER);
+                (words.has(FORMAT) || words.match(STORED_DATA))
+                        && words.has(CHANGE, COMPATIBILITY, UPDATE, UPGRADE, VERSION, OLD, CLUSTER, MIXED);
             case COMPATIBLE -> words.has(COMPATIBILITY);
             case UPGRADING -> words.has(UPGRADE);
             case OTHER_VERSION ->
