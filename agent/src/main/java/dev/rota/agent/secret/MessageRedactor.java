@@ -71,8 +71,13 @@ public final class MessageRedactor {
     }
 
     private RehearsalResult redact(RehearsalResult r) {
-        return r.toBuilder()
-                .setMessage(secrets.text(r.getMessage()))
+        RehearsalResult.Builder b = r.toBuilder();
+        b.getHopsBuilderList().stream()
+                .flatMap(hop -> hop.getSchemaChangesBuilderList().stream())
+                .forEach(change -> change.setStore(secrets.name(change.getStore()))
+                        .setObject(secrets.name(change.getObject()))
+                        .setChange(secrets.name(change.getChange())));
+        return b.setMessage(secrets.text(r.getMessage()))
                 .setOutputTail(secrets.tail(r.getOutputTail()))
                 .clearLeftOut()
                 .addAllLeftOut(r.getLeftOutList().stream().map(secrets::text).toList())
