@@ -111,6 +111,9 @@ final class RehearsalTest {
         assertThat(stop.getReasonsList())
                 .last()
                 .satisfies(r -> assertThat(r.getCode()).isEqualTo("SCHEMA_HAZARD"));
+        assertThat(stop.getWarningsList()).noneMatch(w -> w.contains("archive_msg"));
+        assertThat(site.plan(q -> q.setMode("full-stop")).getWarningsList())
+                .anyMatch(w -> w.contains("archive_msg") && w.endsWith("[SCHEMA_HAZARD]"));
         assertThat(apply(stop).plan().id()).isEqualTo(stop.getId());
     }
 
@@ -134,6 +137,24 @@ final class RehearsalTest {
                         tuple(NotificationKind.REHEARSAL, "overridden"));
         assertThat(shown(plan).getRehearsal().getReport().getOverride().getBy()).isEqualTo("cat");
         reaches(apply(plan), RolloutStatus.Succeeded.class);
+    }
+
+    @Test
+    void onlyAPassOnTheSameNodeLiftsAFailure() {
+        Plan plan = plan();
+        report(start(plan, "n2"), failed());
+        report(start(plan, "n1"), passed());
+        assertThat(refusal(() -> apply(plan))).startsWith("REHEARSAL_FAILED").contains("failed on n2");
+
+        assertThat(report(start(plan, ""), passed()).getNode()).isEqualTo("n2");
+        reaches(apply(plan), RolloutStatus.Succeeded.class);
+    }
+
+    @Test
+    void aNodeThatRefusedIsTriedLast() {
+        Plan plan = plan();
+        Rehearsal refused = report(start(plan, ""), result(RehearsalOutcome.REHEARSAL_OUTCOME_REFUSED));
+        assertThat(start(plan, "").getNode()).isNotEqualTo(refused.getNode());
     }
 
     @Test

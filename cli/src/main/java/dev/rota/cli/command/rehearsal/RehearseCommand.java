@@ -98,13 +98,13 @@ public final class RehearseCommand extends RemoteCommand {
                 ? CommandFailure.of(
                         exitCode,
                         "rehearsal " + ended.getId() + " failed and blocks the upgrade: " + why,
-                        "fix the cause, then run: " + again,
+                        "fix the cause, then run: " + again + " --node " + ended.getNode(),
                         "or, as an admin: rota rehearse override " + ended.getId() + " --reason TEXT")
                 : CommandFailure.of(
                         exitCode,
                         "rehearsal " + ended.getId() + " was " + ended.getState()
                                 + " and says nothing about the upgrade: " + why,
-                        "to try again: " + again);
+                        "to try again: " + again + " [--node NODE]");
     }
 
     /** {@code rota rehearse show}. */

@@ -48,7 +48,10 @@ public final class ReviewView {
             text.line("").line("No passage is left to review.");
         }
         if (!review.getReviewed()) {
-            text.heading("Read these lines in the notes, then record a verdict")
+            if (review.getPassagesList().stream().anyMatch(p -> p.getFile().isEmpty())) {
+                text.line("").line("To add the missing notes: rota releases import " + review.getProduct() + " DIRECTORY");
+            }
+            text.heading("Read the notes, then record a verdict")
                     .line("  " + command(review) + " --digest " + digest(review) + " VERDICT")
                     .line("    --accept                    keep the reader's conclusion")
                     .line("    --soft --reason TEXT        nothing in the notes forbids a soft upgrade"
@@ -68,11 +71,11 @@ public final class ReviewView {
                 .forEach(r -> text.field("review", (plan.getHopsCount() > 1 ? r.getTo() + ": " : "") + verdict(r)));
     }
 
-    /** The top of each unreviewed list. Missing notes are among the warnings. */
+    /** The top of each unreviewed list. If it only says that notes are missing, the warning suffices. */
     static void addPassages(Plan plan, Text text, boolean complete) {
         for (ReleaseReview review : plan.getReviewList()) {
             List<Citation> passages = review.getPassagesList().stream()
-                    .filter(p -> complete || (open(review) && !p.getFile().isEmpty()))
+                    .filter(p -> complete || (open(review) && (review.getPassageCount() > 1 || !p.getFile().isEmpty())))
                     .limit(complete ? Long.MAX_VALUE : SHOWN_IN_PLANS)
                     .toList();
             if (!passages.isEmpty()) {

@@ -41,7 +41,7 @@ public final class PlanRehearsalView {
             List<String> leftOut = new ArrayList<>(rehearsal.getNotCoveredList());
             leftOut.addAll(r.getLeftOutList());
             if (!leftOut.isEmpty()) {
-                parts.add("left out: " + String.join(", ", leftOut));
+                parts.add("left out: " + String.join("; ", leftOut));
             }
         }
         text.field("rehearsal", String.join("; ", parts), RehearsalView.tone(r));

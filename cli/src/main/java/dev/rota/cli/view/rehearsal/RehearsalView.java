@@ -95,7 +95,9 @@ public final class RehearsalView {
                         + (sql == 0 ? "" : " (given " + count(sql, "SQL statement") + ")"),
                 hop.getStarted() ? "started in " + time(hop.getStartMs()) : "not started",
                 hop.getVerified() ? "verified" : "not verified",
-                schemaSummary(List.of(hop)));
+                hop.getStarted() || hop.getSchemaChangesCount() > 0 || !hop.getSchemaCompared()
+                        ? schemaSummary(List.of(hop))
+                        : "no schema change before the failure");
     }
 
     /** What is known about the schema, in a few words. */

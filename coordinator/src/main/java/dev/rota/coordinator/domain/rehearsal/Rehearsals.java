@@ -5,8 +5,10 @@ import dev.rota.coordinator.domain.plan.Plan;
 import dev.rota.coordinator.domain.plan.PlannedHop;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -53,6 +55,21 @@ public record Rehearsals(SortedMap<String, Rehearsal> all) {
     /** The newest of {@link #trials(Plan, PlannedHop)} that passed or failed. */
     public Optional<HopTrial> verdict(Plan plan, PlannedHop hop) {
         return verdict(trials(plan, hop).stream());
+    }
+
+    /** The failures of a hop that were not overridden. A node's data can cause one, so only a pass on the same node lifts it. */
+    public List<HopTrial> failures(Plan plan, PlannedHop hop) {
+        return failures(trials(plan, hop).stream());
+    }
+
+    private static List<HopTrial> failures(Stream<HopTrial> newestFirst) {
+        Map<String, HopTrial> byNode = new TreeMap<>();
+        newestFirst
+                .filter(t -> t.passed() || t.failed())
+                .forEach(t -> byNode.putIfAbsent(t.rehearsal().node(), t));
+        return byNode.values().stream()
+                .filter(t -> t.failed() && t.rehearsal().override().isEmpty())
+                .toList();
     }
 
     /**
@@ -106,7 +123,7 @@ public record Rehearsals(SortedMap<String, Rehearsal> all) {
                         .toList()));
     }
 
-    /** 2 if it restricts plans, 1 if it has the verdict on a hop, else 0. */
+    /** 2 if it restricts plans, 1 if it has the verdict on a hop and node, else 0. */
     private int weight(Rehearsal rehearsal) {
         return trials(rehearsal).mapToInt(this::trialWeight).max().orElse(0);
     }
@@ -118,13 +135,15 @@ public record Rehearsals(SortedMap<String, Rehearsal> all) {
         boolean hazard = hazard(own.cluster(), hop.from(), hop.to(), hop.artifactSha256())
                 .filter(same)
                 .isPresent();
-        boolean verdict = verdict(trials(own.cluster(), hop.from(), hop.to(), hop.artifactSha256())
-                        .filter(t -> t.rehearsal().recipeDigest().equals(own.recipeDigest())))
-                .filter(same)
-                .isPresent();
-        if (hazard || (verdict && trial.failed() && own.override().isEmpty())) {
+        List<HopTrial> alike = trials(own.cluster(), hop.from(), hop.to(), hop.artifactSha256())
+                .filter(t -> t.rehearsal().recipeDigest().equals(own.recipeDigest()))
+                .toList();
+        if (hazard || failures(alike.stream()).stream().anyMatch(same)) {
             return 2;
         }
-        return verdict ? 1 : 0;
+        // Dropping the newest verdict on a node would revive an older failure there.
+        Stream<HopTrial> onItsNode =
+                alike.stream().filter(t -> t.rehearsal().node().equals(own.node()));
+        return verdict(onItsNode).filter(same).isPresent() ? 1 : 0;
     }
 }

@@ -51,6 +51,18 @@ public record HopReview(Optional<PlannedReview> list, Optional<NotesReview> verd
         return list.filter(l -> l.effect() == Effect.CLEARED).isPresent();
     }
 
+    /** Why a hop is soft although the reader objects. */
+    Reason clearance(HopNotes notes) {
+        String objection = notes.verdict().forbidsSoft() || notes.missing().isEmpty()
+                ? " dismissed what the notes say against it"
+                : " allowed it without release notes";
+        return new Reason(
+                Reason.Code.PROCEDURE_DEFAULT,
+                "a soft upgrade is possible, because " + verdict.orElseThrow().by() + objection,
+                true,
+                notes.cited().filter(cited -> notes.verdict().forbidsSoft()));
+    }
+
     /** The reviewer's own ban, if there is one. */
     Optional<Reason> ban() {
         return verdict.filter(v -> v.verdict() == NotesReview.Verdict.FULL_STOP)

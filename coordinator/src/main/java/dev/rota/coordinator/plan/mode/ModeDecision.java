@@ -59,8 +59,8 @@ public record ModeDecision(Mode mode, List<Reason> reasons) {
         }
         boolean stops = notes.stops() && !review.cleared();
         Reason procedure = procedure(in, hop, target, notes, stops);
-        looked.add(procedure);
         boolean soft = softlyReleased(target) || in.recipe().procedure().soft(hop.change(), stops);
+        looked.add(soft && review.cleared() ? review.clearance(notes) : procedure);
         return new ModeDecision(soft ? Mode.SOFT : Mode.FULL_STOP, List.copyOf(looked));
     }
 

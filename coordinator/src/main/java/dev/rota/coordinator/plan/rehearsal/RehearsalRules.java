@@ -73,16 +73,28 @@ public final class RehearsalRules {
     private static Refused failed(Rehearsal r) {
         return new Refused(
                 RefusalCode.REHEARSAL_FAILED,
-                "rehearsal " + r.id() + " failed; see 'rota rehearse show " + r.id() + "', fix the cause and rehearse"
+                "rehearsal " + r.id() + " failed on " + r.node() + "; see 'rota rehearse show " + r.id() + "', fix the cause and rehearse"
                         + " again, or have an admin run 'rota rehearse override " + r.id() + " --reason TEXT'");
     }
 
     /** The failed rehearsal that blocks a plan. */
     public static Optional<Rehearsal> failure(Rehearsals rehearsals, Plan plan) {
-        return verdicts(rehearsals, plan)
-                .filter(t -> t.failed() && t.rehearsal().override().isEmpty())
+        return plan.hops().stream()
+                .filter(hop -> applies(rehearsals, plan))
+                .flatMap(hop -> rehearsals.failures(plan, hop).stream())
                 .map(HopTrial::rehearsal)
                 .findFirst();
+    }
+
+    /** The hazards of the hops whose mode an earlier rule has decided, so that the plan would not name them. */
+    public static List<String> unnamedHazards(Rehearsals rehearsals, Plan plan) {
+        return plan.hops().stream()
+                .filter(hop -> applies(rehearsals, plan) && hop.mode() == Mode.FULL_STOP)
+                .flatMap(hop -> hazard(rehearsals, plan.cluster(), hop.from(), hop.to(), hop.artifact())
+                        .filter(reason -> !hop.reasons().contains(reason))
+                        .stream())
+                .map(reason -> reason.sentence() + " [" + reason.code() + "]")
+                .toList();
     }
 
     /** A hazard contradicts a soft hop, and one that promises a rollback on the new data. */

@@ -72,6 +72,12 @@ public final class RehearsalCommands {
     public CompletableFuture<Rehearsal> start(String requestId, String planRef, String node, String by) {
         return proposer.prepare(() -> repeated(requestId), () -> {
             members.requireCurrentLevel("a rehearsal");
+            if (config.inventory().cluster(planRef).isPresent()) {
+                throw new Refusal(
+                        Refusal.Kind.USAGE,
+                        "'" + planRef + "' is a cluster; give a plan, or run 'rota plan " + planRef
+                                + " --to VERSION --rehearse'");
+            }
             Plan plan = state.plan(planRef);
             requireUpgrade(plan);
             Optional<Rehearsal> same = sameRunning(plan, node);
@@ -110,7 +116,7 @@ public final class RehearsalCommands {
                 plan.id(),
                 RehearsalScope.hops(plan),
                 RehearsalScope.notTried(plan),
-                RehearsalNodes.choose(plan, node, seen),
+                RehearsalNodes.choose(plan, node, seen, records.all()),
                 by,
                 now,
                 now.plus(timeLimit(plan)).plus(GRACE),

@@ -29,12 +29,12 @@ public final class RehearsalLookup {
         return RehearsalRules.newest(all, plan).orElseThrow(() -> notFound("plan " + subject + " has no rehearsal"));
     }
 
-    /** The rehearsal with this id, or the failed one that blocks this plan, or else the plan's newest. */
+    /** The rehearsal with this id, or the failed one that blocks this plan, or else the newest of the plan or cluster. */
     static Rehearsal blocking(StateReader state, String subject) throws Refusal {
         Rehearsals all = state.get().registry().rehearsals();
         Optional<Rehearsal> found = all.find(subject);
-        if (found.isEmpty()) {
-            found = RehearsalRules.failure(all, plan(state, subject, "rehearsal or plan"));
+        if (found.isEmpty() && state.get().inventory().cluster(subject).isEmpty()) {
+            found = RehearsalRules.failure(all, plan(state, subject, "rehearsal, cluster or plan"));
         }
         return found.isPresent() ? found.get() : newest(state, subject);
     }

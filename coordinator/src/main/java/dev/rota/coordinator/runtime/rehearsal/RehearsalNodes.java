@@ -4,8 +4,13 @@ import dev.rota.contract.RefusalCode;
 import dev.rota.coordinator.domain.NameLists;
 import dev.rota.coordinator.domain.inventory.NodeObservation;
 import dev.rota.coordinator.domain.plan.Plan;
+import dev.rota.coordinator.domain.rehearsal.Rehearsal;
+import dev.rota.coordinator.domain.rehearsal.RehearsalReport;
+import dev.rota.coordinator.domain.rehearsal.Rehearsals;
+import dev.rota.coordinator.plan.rehearsal.RehearsalRules;
 import dev.rota.coordinator.runtime.loop.Refusal;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -17,11 +22,12 @@ final class RehearsalNodes {
     private RehearsalNodes() {}
 
     /**
-     * A healthy node that runs the plan's old version, preferably the one that the plan has back up the shared data.
+     * A healthy node that runs the plan's old version, preferably one whose failure blocks the plan, and then the one that backs up
+     * the shared data. A node that refused the last rehearsal comes last.
      *
      * @param asked the operator's choice, or empty
      */
-    static String choose(Plan plan, String asked, Map<String, NodeObservation> seen) throws Refusal {
+    static String choose(Plan plan, String asked, Map<String, NodeObservation> seen, Rehearsals earlier) throws Refusal {
         List<String> members = plan.members().stream().map(Plan.Member::node).toList();
         if (!asked.isEmpty() && !members.contains(asked)) {
             throw new Refusal(
@@ -30,8 +36,13 @@ final class RehearsalNodes {
                     "the plan has no node '" + asked + "'; its nodes are " + NameLists.text(members));
         }
         List<String> candidates = asked.isEmpty()
-                ? Stream.concat(plan.sharedBackupNode(plan.hops().get(0)).stream(), members.stream())
+                ? Stream.of(
+                                RehearsalRules.failure(earlier, plan).map(Rehearsal::node).filter(members::contains).stream(),
+                                plan.sharedBackupNode(plan.hops().get(0)).stream(),
+                                members.stream())
+                        .flatMap(nodes -> nodes)
                         .distinct()
+                        .sorted(Comparator.comparing(node -> refusedLast(earlier, plan, node)))
                         .toList()
                 : List.of(asked);
         List<String> problems = new ArrayList<>();
@@ -46,6 +57,15 @@ final class RehearsalNodes {
                 Refusal.Kind.REFUSED,
                 RefusalCode.NOT_REHEARSABLE,
                 "a rehearsal needs a healthy node that runs " + plan.from() + ": " + NameLists.sentences(problems));
+    }
+
+    private static boolean refusedLast(Rehearsals earlier, Plan plan, String node) {
+        return RehearsalRules.failure(earlier, plan).isEmpty()
+                && earlier.of(plan.cluster()).stream()
+                        .filter(r -> r.node().equals(node))
+                        .findFirst()
+                        .filter(r -> r.ended(RehearsalReport.Outcome.REFUSED))
+                        .isPresent();
     }
 
     private static Optional<String> problem(Plan plan, String node, @Nullable NodeObservation seen) {

@@ -60,9 +60,9 @@ public final class ReviewCommands {
     /** Reads the hop to a release. Without {@code from}, it is the last hop of the cluster that is furthest behind. */
     public ReviewReading read(String product, Optional<Version> from, Version version) throws Refusal {
         CoordinatorState now = state.get();
+        Recipe recipe = recipe(product, version);
         Version to = Catalogue.release(now, product, version).version();
         Collection<Release> releases = now.releasesOf(product);
-        Recipe recipe = recipe(product, to);
         Version start = from.or(() -> oldestRunning(product, to))
                 .or(() -> previous(recipe, releases, to))
                 .map(v -> KnownReleases.spelling(v, releases, recipe))
@@ -94,6 +94,10 @@ public final class ReviewCommands {
                 throw denied(lifted.get().by() + " forbade a soft upgrade ("
                         + lifted.get().reason() + ")");
             }
+            if (lifted.isPresent() && review.reason().isEmpty()) {
+                throw usage(lifted.get().by() + " forbade a soft upgrade (" + lifted.get().reason()
+                        + "); to lift that ban, give --reason TEXT");
+            }
             if (!review.admin()
                     && review.verdict() == NotesReview.Verdict.SOFT
                     && reading.outcome() == NotesVerdict.Outcome.FULL_STOP) {
@@ -110,7 +114,7 @@ public final class ReviewCommands {
         Recipe newest = config.recipes()
                 .find(product)
                 .orElseThrow(() -> new Refusal(
-                        Refusal.Kind.NOT_FOUND, RefusalCode.NO_PRODUCT, "there is no recipe '" + product + "'"));
+                        Refusal.Kind.NOT_FOUND, RefusalCode.NO_PRODUCT, "there is no product '" + product + "'; 'rota recipes list' shows them"));
         return clusters(product)
                 .filter(cluster -> running(cluster).anyMatch(v -> v.compareTo(to) < 0))
                 .findFirst()

@@ -23,6 +23,7 @@ public final class RehearsalViews {
                     .addAllNotCovered(RehearsalRules.notCovered(all, rehearsal, plan));
             RehearsalRules.obstacle(all, plan)
                     .ifPresent(no -> b.setObstacle(no.sentence()).setObstacleCode(no.code()));
+            to.addAllWarnings(RehearsalRules.unnamedHazards(all, plan));
             to.addAllWarnings(RehearsedDurations.warnings(all, plan));
         });
     }

@@ -130,6 +130,8 @@ final class NotesReviewTest {
 
         record(CAT, "soft");
         assertThat(plan().getMode()).isEqualTo("soft");
+        assertThat(decided(plan()).getSentence()).endsWith("cat dismissed what the notes say against it");
+        assertThat(decided(plan()).getCited().getQuote()).isEqualTo("A rolling upgrade is not possible.");
     }
 
     @Test
@@ -153,6 +155,7 @@ final class NotesReviewTest {
         assertThat(decided(plan()).getSentence()).contains("bob reviewed the notes from 1.0 to 2.0 and forbade");
         assertThat(refusal(() -> record(ADA, "accept"))).contains("only an admin");
 
+        assertThat(refusal(() -> record(CAT, request("accept").clearReason()))).contains("to lift that ban");
         record(CAT, "accept");
         assertThat(plan().getMode()).isEqualTo("soft");
     }
