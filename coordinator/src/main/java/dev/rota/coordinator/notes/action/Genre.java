@@ -10,7 +10,7 @@ import java.util.Set;
 enum Genre {
     INSTRUCTIONS,
     CHANGELOG,
-    /** Questions, troubleshooting, examples, optional steps and the way back. */
+    /** Questions, troubleshooting, examples, optional steps and rollback. */
     ASIDE,
     /** The headings do not tell: lists are read as a changelog, and paragraphs as instructions. */
     UNKNOWN;

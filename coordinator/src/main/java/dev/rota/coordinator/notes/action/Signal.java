@@ -4,7 +4,7 @@ import java.util.List;
 
 /** The features of a sentence from which {@link CueReader} decides, each with its word patterns. */
 enum Signal {
-    /** The operator is told that something is necessary. */
+    /** The note obliges the operator to do something. */
     OBLIGATION(
             Lexicon.OPERATOR + " ..9 must|should",
             Lexicon.OPERATOR + " ..9 need|needs|have|has|required|requested|asked|expected to",

@@ -128,7 +128,7 @@ public final class HopStatements {
         }
     }
 
-    /** Weakens a ban that is for older releases, for the way back, or a step of one of two procedures. */
+    /** Weakens a ban that is for older releases, for a rollback, or a step of one of two procedures. */
     private Statement inContext(Statement statement, Words words, SectionKind section) {
         if (!statement.forbids() || statement.rule().equals(Statement.RECIPE_BAN)) {
             return statement;
