@@ -28,7 +28,7 @@ class SystemPackagesIT {
     @Test
     void aStepAndTheProductSurviveTheUpgradeAndThePurgeOfTheDeb() throws IOException, InterruptedException {
         try (InstalledHost host = InstalledHost.bare(directory, "bookworm")) {
-            host.sh("apt-get -qq -y install " + host.share(RotaPackages.deb()));
+            host.sh("apt-get -qq -y --no-install-recommends install " + host.share(RotaPackages.deb()));
             assertInstalled(host);
             String next = host.share(RotaPackages.deb(NEXT));
             String before = startAndPause(host);

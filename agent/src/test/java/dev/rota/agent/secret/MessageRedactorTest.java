@@ -17,8 +17,8 @@ class MessageRedactorTest {
     private static final String SECRET = "planted-s3cret";
 
     /** These come from the coordinator or from the agent's own code. */
-    private static final Set<String> KEPT =
-            Set.of("hello", "id", "token", "code", "recipe", "rollout", "hop", "node", "sha256", "stage", "failed_stage");
+    private static final Set<String> KEPT = Set.of(
+            "hello", "id", "token", "code", "recipe", "rollout", "hop", "node", "sha256", "stage", "failed_stage");
 
     /** A new text field fails this test until it is redacted or listed. */
     @Test

@@ -59,11 +59,40 @@ class WordingTest {
 
     @Test
     void noMixtureOfWordsAndMarkupMakesTheReaderFail() throws IOException {
-        List<String> words = new ArrayList<>(List.of(
-                Files.readString(Path.of("src/test/resources/notes/wordings.tsv")).split("\\s+", -1)));
+        List<String> words = new ArrayList<>(List.of(Files.readString(Path.of("src/test/resources/notes/wordings.tsv"))
+                .split("\\s+", -1)));
         List<String> marks = List.of(
-                "\n", "\n\n", "\n# ", "\n== ", "\n- ", "\n1. ", "\n| ", "|", "`", "\n```\n", "\n----\n", "'", "n't", ".", ":",
-                "(", ")", "<", "<=", "+", "v", "2.", ".x", "2.4.0", "99999999999.1", "<h2>", "</p>", "{{<", "version_", "/", "-");
+                "\n",
+                "\n\n",
+                "\n# ",
+                "\n== ",
+                "\n- ",
+                "\n1. ",
+                "\n| ",
+                "|",
+                "`",
+                "\n```\n",
+                "\n----\n",
+                "'",
+                "n't",
+                ".",
+                ":",
+                "(",
+                ")",
+                "<",
+                "<=",
+                "+",
+                "v",
+                "2.",
+                ".x",
+                "2.4.0",
+                "99999999999.1",
+                "<h2>",
+                "</p>",
+                "{{<",
+                "version_",
+                "/",
+                "-");
         Random random = new Random(34);
         for (int i = 0; i < 3_000; i++) {
             StringBuilder text = new StringBuilder();
@@ -73,10 +102,12 @@ class WordingTest {
                 text.append(random.nextInt(5) == 0 ? marks.get(random.nextInt(marks.size())) : words.get(at));
                 text.append(random.nextInt(8) == 0 ? "" : " ");
             }
-            String name = List.of("2.4.0.md", "a.rst", "a.adoc", "a.html", "a.mdx", "NEWS").get(i % 6);
+            String name = List.of("2.4.0.md", "a.rst", "a.adoc", "a.html", "a.mdx", "NEWS")
+                    .get(i % 6);
             SourceText note = SourceText.of(name, text.toString());
             VersionHop hop = new VersionHop(Version.parse("2.3.0"), Version.parse("2.4.0"));
-            assertThatCode(() -> assertThat(READER.read(List.of(note), hop, Assumptions.none()).review())
+            assertThatCode(() -> assertThat(READER.read(List.of(note), hop, Assumptions.none())
+                                    .review())
                             .allMatch(passage -> passage.lastLine() <= note.lines()))
                     .as("%s: %s", name, text)
                     .doesNotThrowAnyException();

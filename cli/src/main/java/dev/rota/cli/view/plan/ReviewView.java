@@ -49,7 +49,8 @@ public final class ReviewView {
         }
         if (!review.getReviewed()) {
             if (review.getPassagesList().stream().anyMatch(p -> p.getFile().isEmpty())) {
-                text.line("").line("To add the missing notes: rota releases import " + review.getProduct() + " DIRECTORY");
+                text.line("")
+                        .line("To add the missing notes: rota releases import " + review.getProduct() + " DIRECTORY");
             }
             text.heading("Read the notes, then record a verdict")
                     .line("  " + command(review) + " --digest " + digest(review) + " VERDICT")
@@ -75,7 +76,10 @@ public final class ReviewView {
     static void addPassages(Plan plan, Text text, boolean complete) {
         for (ReleaseReview review : plan.getReviewList()) {
             List<Citation> passages = review.getPassagesList().stream()
-                    .filter(p -> complete || (open(review) && (review.getPassageCount() > 1 || !p.getFile().isEmpty())))
+                    .filter(p -> complete
+                            || (open(review)
+                                    && (review.getPassageCount() > 1
+                                            || !p.getFile().isEmpty())))
                     .limit(complete ? Long.MAX_VALUE : SHOWN_IN_PLANS)
                     .toList();
             if (!passages.isEmpty()) {

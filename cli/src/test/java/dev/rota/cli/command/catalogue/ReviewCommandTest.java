@@ -117,7 +117,10 @@ final class ReviewCommandTest {
                 .build();
         assertThat(PlanView.text(plan, new Page(Page.UNLIMITED, false, Instant.EPOCH, ZoneOffset.UTC), false))
                 .contains(
-                        "To review for 2.0 (3 of 6)", "no release notes for 1.5", "2.0.md:10", "Review:   rota releases review shop 2.0 --from 1.0")
+                        "To review for 2.0 (3 of 6)",
+                        "no release notes for 1.5",
+                        "2.0.md:10",
+                        "Review:   rota releases review shop 2.0 --from 1.0")
                 .doesNotContain("2.0.md:20");
     }
 

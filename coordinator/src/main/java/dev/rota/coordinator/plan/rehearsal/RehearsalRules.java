@@ -73,8 +73,9 @@ public final class RehearsalRules {
     private static Refused failed(Rehearsal r) {
         return new Refused(
                 RefusalCode.REHEARSAL_FAILED,
-                "rehearsal " + r.id() + " failed on " + r.node() + "; see 'rota rehearse show " + r.id() + "', fix the cause and rehearse"
-                        + " again, or have an admin run 'rota rehearse override " + r.id() + " --reason TEXT'");
+                "rehearsal " + r.id() + " failed on " + r.node() + "; see 'rota rehearse show " + r.id()
+                        + "', fix the cause and rehearse" + " again, or have an admin run 'rota rehearse override "
+                        + r.id() + " --reason TEXT'");
     }
 
     /** The failed rehearsal that blocks a plan. */

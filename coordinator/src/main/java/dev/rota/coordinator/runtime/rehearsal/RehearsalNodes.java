@@ -27,7 +27,8 @@ final class RehearsalNodes {
      *
      * @param asked the operator's choice, or empty
      */
-    static String choose(Plan plan, String asked, Map<String, NodeObservation> seen, Rehearsals earlier) throws Refusal {
+    static String choose(Plan plan, String asked, Map<String, NodeObservation> seen, Rehearsals earlier)
+            throws Refusal {
         List<String> members = plan.members().stream().map(Plan.Member::node).toList();
         if (!asked.isEmpty() && !members.contains(asked)) {
             throw new Refusal(
@@ -37,7 +38,10 @@ final class RehearsalNodes {
         }
         List<String> candidates = asked.isEmpty()
                 ? Stream.of(
-                                RehearsalRules.failure(earlier, plan).map(Rehearsal::node).filter(members::contains).stream(),
+                                RehearsalRules.failure(earlier, plan)
+                                        .map(Rehearsal::node)
+                                        .filter(members::contains)
+                                        .stream(),
                                 plan.sharedBackupNode(plan.hops().get(0)).stream(),
                                 members.stream())
                         .flatMap(nodes -> nodes)

@@ -95,8 +95,8 @@ public final class ReviewCommands {
                         + lifted.get().reason() + ")");
             }
             if (lifted.isPresent() && review.reason().isEmpty()) {
-                throw usage(lifted.get().by() + " forbade a soft upgrade (" + lifted.get().reason()
-                        + "); to lift that ban, give --reason TEXT");
+                throw usage(lifted.get().by() + " forbade a soft upgrade ("
+                        + lifted.get().reason() + "); to lift that ban, give --reason TEXT");
             }
             if (!review.admin()
                     && review.verdict() == NotesReview.Verdict.SOFT
@@ -114,7 +114,9 @@ public final class ReviewCommands {
         Recipe newest = config.recipes()
                 .find(product)
                 .orElseThrow(() -> new Refusal(
-                        Refusal.Kind.NOT_FOUND, RefusalCode.NO_PRODUCT, "there is no product '" + product + "'; 'rota recipes list' shows them"));
+                        Refusal.Kind.NOT_FOUND,
+                        RefusalCode.NO_PRODUCT,
+                        "there is no product '" + product + "'; 'rota recipes list' shows them"));
         return clusters(product)
                 .filter(cluster -> running(cluster).anyMatch(v -> v.compareTo(to) < 0))
                 .findFirst()
