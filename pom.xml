@@ -30,9 +30,11 @@
     <commons.compress.version>1.28.0</commons.compress.version>
     <errorprone.version>2.42.0</errorprone.version>
     <grpc.version>1.83.0</grpc.version>
+    <jetty.version>12.1.16</jetty.version>
     <jgroups.raft.version>1.1.4.Final</jgroups.raft.version>
     <jgroups.version>5.5.7.Final</jgroups.version>
     <jspecify.version>1.0.1</jspecify.version>
+    <jte.version>3.2.5</jte.version>
     <junit.version>6.1.3</junit.version>
     <!-- Only the coordinator's soak tests run long enough to gain from the C2 compiler, and they use all cores in one JVM. -->
     <test.jit>-XX:TieredStopAtLevel=1</test.jit>
@@ -44,7 +46,9 @@
     <picocli.version>4.7.7</picocli.version>
     <project.build.outputTimestamp>2026-01-01T00:00:00Z</project.build.outputTimestamp>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
+    <prometheus.version>1.10.0</prometheus.version>
     <protobuf.version>4.36.1</protobuf.version>
+    <selenium.version>4.55.0</selenium.version>
     <slf4j.version>2.0.20</slf4j.version>
     <snakeyaml.version>3.2</snakeyaml.version>
     <!--
@@ -128,6 +132,31 @@
         <groupId>info.picocli</groupId>
         <artifactId>picocli</artifactId>
         <version>${picocli.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>gg.jte</groupId>
+        <artifactId>jte-runtime</artifactId>
+        <version>${jte.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.eclipse.jetty</groupId>
+        <artifactId>jetty-server</artifactId>
+        <version>${jetty.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.prometheus</groupId>
+        <artifactId>prometheus-metrics-core</artifactId>
+        <version>${prometheus.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.prometheus</groupId>
+        <artifactId>prometheus-metrics-exposition-textformats</artifactId>
+        <version>${prometheus.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.seleniumhq.selenium</groupId>
+        <artifactId>selenium-chrome-driver</artifactId>
+        <version>${selenium.version}</version>
       </dependency>
       <dependency>
         <groupId>org.apache.commons</groupId>

@@ -223,6 +223,15 @@ class ArchitectureTest {
             .callMethodWhere(target(nameMatching("get|getAsync|set|setAsync|sendCommitsImmediately"))
                     .and(target(owner(assignableTo("org.jgroups.raft.Settable")))));
 
+    @ArchTest
+    static final ArchRule onlyHttpAdaptersUseJetty = noClasses()
+            .that()
+            .resideOutsideOfPackages(
+                    "..coordinator.http..", "..coordinator.web..", "..coordinator.metrics..", "..coordinator.app..")
+            .should()
+            .dependOnClassesThat()
+            .resideInAPackage("org.eclipse.jetty..");
+
     /** The server is wired in {@code app}. */
     @ArchTest
     static final ArchRule onlyTheTransportUsesGrpc = noClasses()
@@ -292,7 +301,10 @@ class ArchitectureTest {
                     "..coordinator.artifact..",
                     "..coordinator.config..",
                     "..coordinator.check..",
-                    "..coordinator.logs..")
+                    "..coordinator.logs..",
+                    "..coordinator.http..",
+                    "..coordinator.web..",
+                    "..coordinator.metrics..")
             .layer("app")
             .definedBy("..coordinator.app..")
             .whereLayer("app")

@@ -99,14 +99,26 @@ final class ConfigReloader {
 
     private List<String> needingRestart(CoordinatorConfig next) {
         Map<String, Function<CoordinatorConfig, Object>> fixed = Map.of(
-                "name", CoordinatorConfig::name,
-                "data", CoordinatorConfig::data,
-                "listen", CoordinatorConfig::listen,
-                "tls", CoordinatorConfig::tls,
-                "heartbeat", CoordinatorConfig::heartbeat,
-                "observe", CoordinatorConfig::observe,
-                "coordinators", CoordinatorConfig::coordinators,
-                "failure_detection", CoordinatorConfig::failureDetection);
+                "name",
+                CoordinatorConfig::name,
+                "data",
+                CoordinatorConfig::data,
+                "listen",
+                CoordinatorConfig::listen,
+                "tls",
+                CoordinatorConfig::tls,
+                "heartbeat",
+                CoordinatorConfig::heartbeat,
+                "observe",
+                CoordinatorConfig::observe,
+                "coordinators",
+                CoordinatorConfig::coordinators,
+                "failure_detection",
+                CoordinatorConfig::failureDetection,
+                "web",
+                CoordinatorConfig::web,
+                "metrics",
+                CoordinatorConfig::metrics);
         return fixed.entrySet().stream()
                 .filter(e -> !e.getValue().apply(started).equals(e.getValue().apply(next)))
                 .map(Map.Entry::getKey)

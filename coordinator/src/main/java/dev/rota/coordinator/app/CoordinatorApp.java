@@ -36,8 +36,6 @@ import dev.rota.coordinator.service.rehearsal.RehearsalService;
 import dev.rota.coordinator.service.review.ReviewService;
 import io.grpc.BindableService;
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.InetSocketAddress;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -147,7 +145,7 @@ public final class CoordinatorApp implements AutoCloseable {
                 .all());
         TlsFiles tls = ConfigOption.tls(config);
         GrpcServer server = resources.add(GrpcServer.start(
-                address(config.listen()),
+                config.listen().address(),
                 tls,
                 VerifiedCertificateCache.in(DataLayout.knownCertificates(config.data()), tls.ca()),
                 services,
@@ -155,10 +153,6 @@ public final class CoordinatorApp implements AutoCloseable {
         // Closed before the server: it ends the streams the server would wait for.
         resources.add(agentLink);
         return new CoordinatorApp(resources, server, new ConfigReloader(config, coordinator, messenger));
-    }
-
-    private static InetSocketAddress address(CoordinatorConfig.Listen listen) throws IOException {
-        return new InetSocketAddress(InetAddress.getAllByName(listen.host())[0], listen.port());
     }
 
     private static Thread watcher(Runnable task) {

@@ -12,6 +12,7 @@ import dev.rota.coordinator.domain.inventory.Inventory;
 import dev.rota.coordinator.port.check.NamedCommand;
 import dev.rota.coordinator.port.notification.NotificationTarget;
 import dev.rota.coordinator.security.Names;
+import dev.rota.coordinator.security.WebOrigin;
 import dev.rota.input.YamlFiles;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -53,6 +54,8 @@ final class ConfigReader {
                 "commands",
                 "notifications",
                 "review",
+                "web",
+                "metrics",
                 "clusters");
         String name = name(map.require("name"));
         Path data = path(map.require("data"));
@@ -76,6 +79,8 @@ final class ConfigReader {
         List<NotificationTarget> notifications = map.get("notifications")
                 .map(list -> new NotificationsReader(this::path, inventory).read(list))
                 .orElse(List.of());
+        Optional<CoordinatorConfig.Web> web = map.get("web").map(node -> web(node.map(), tls));
+        Optional<Listen> metrics = map.get("metrics").map(node -> metrics(node.map()));
         root.problems().throwIfAny();
         return new CoordinatorConfig(
                 name,
@@ -92,7 +97,9 @@ final class ConfigReader {
                 clusters.checks(),
                 commands,
                 notifications,
-                review);
+                review,
+                web,
+                metrics);
     }
 
     static String name(YamlNode node) {
@@ -137,6 +144,30 @@ final class ConfigReader {
                             files.get("key").map(this::path).orElse(defaults.key()));
                 })
                 .orElse(defaults);
+    }
+
+    private CoordinatorConfig.Web web(YamlMap map, Tls own) {
+        map.allowOnly("listen", "url", "cert", "key");
+        boolean separate = map.get("cert").isPresent() || map.get("key").isPresent();
+        return new CoordinatorConfig.Web(
+                listen(map.require("listen")),
+                map.get("url").map(ConfigReader::origin),
+                separate ? path(map.require("cert")) : own.certificate(),
+                separate ? path(map.require("key")) : own.key());
+    }
+
+    private static String origin(YamlNode node) {
+        String text = node.word();
+        Optional<String> origin = WebOrigin.parse(text);
+        if (origin.isEmpty() && !text.isEmpty()) {
+            node.problem("expected https://HOST or https://HOST:PORT without a path, found '" + text + "'");
+        }
+        return origin.orElse("");
+    }
+
+    private static Listen metrics(YamlMap map) {
+        map.allowOnly("listen");
+        return listen(map.require("listen"));
     }
 
     private static Duration duration(YamlMap map, String key, Duration byDefault, Duration min, Duration max) {

@@ -6,10 +6,14 @@ import dev.rota.coordinator.domain.inventory.Inventory;
 import dev.rota.coordinator.port.check.ClusterChecks;
 import dev.rota.coordinator.port.check.NamedCommand;
 import dev.rota.coordinator.port.notification.NotificationTarget;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.UnknownHostException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 /**
  * The coordinator's configuration, with paths resolved against the file's directory.
@@ -29,6 +33,8 @@ import java.util.Map;
  * @param commands what scripts may have run, by name
  * @param notifications the notification targets
  * @param review whether clusters require a review of release notes unless they say otherwise
+ * @param web the console; empty if it is not served
+ * @param metrics where metrics and health are served; empty if they are not
  */
 public record CoordinatorConfig(
         String name,
@@ -45,7 +51,9 @@ public record CoordinatorConfig(
         Map<String, ClusterChecks> checks,
         Map<String, NamedCommand> commands,
         List<NotificationTarget> notifications,
-        boolean review) {
+        boolean review,
+        Optional<Web> web,
+        Optional<Listen> metrics) {
     /** Copies the collections. */
     public CoordinatorConfig {
         coordinators = List.copyOf(coordinators);
@@ -56,6 +64,11 @@ public record CoordinatorConfig(
 
     /** A host name or address of this host, and a port; port 0 takes a free one. */
     public record Listen(String host, int port) {
+        /** Resolves the host. */
+        public InetSocketAddress address() throws UnknownHostException {
+            return new InetSocketAddress(InetAddress.getAllByName(host)[0], port);
+        }
+
         @Override
         public String toString() {
             return (host.contains(":") ? "[" + host + "]" : host) + ":" + port;
@@ -77,6 +90,14 @@ public record CoordinatorConfig(
         /** For machines that do nothing else. */
         FAST
     }
+
+    /**
+     * The web console.
+     *
+     * @param url where browsers reach it, as {@code https://HOST[:PORT]}; empty if that follows from {@code listen}
+     * @param certificate a PEM file with its chain
+     */
+    public record Web(Listen listen, Optional<String> url, Path certificate, Path key) {}
 
     /** PEM files. */
     public record Tls(Path ca, Path certificate, Path key) {}
