@@ -11,6 +11,7 @@ import dev.rota.coordinator.rollout.state.NodeFacts;
 import dev.rota.coordinator.rollout.state.NodeRollback;
 import dev.rota.coordinator.rollout.state.NodeState;
 import dev.rota.coordinator.rollout.state.ProbeLog;
+import dev.rota.coordinator.rollout.state.ProbePeriod;
 import dev.rota.coordinator.rollout.state.RolloutState;
 import dev.rota.coordinator.rollout.state.StepRecord;
 import dev.rota.coordinator.rollout.state.StepRecords;
@@ -42,7 +43,8 @@ final class RolloutChangeCodec {
                 Deltas.inserted(before.history(), after.history(), b.getHistoryBuilder()),
                 Deltas.diff(before.rollbacks(), after.rollbacks(), b::addRemovedBack),
                 Deltas.inserted(before.compensations(), after.compensations(), b.getCompensationsBuilder()),
-                Deltas.diff(batches(before), batches(after), b::addRemovedProbeBatches));
+                Deltas.diff(batches(before), batches(after), b::addRemovedProbeBatches),
+                Deltas.inserted(periods(before), periods(after), b.getProbePeriodsBuilder()));
         boolean amended = after.amendments().size() > before.amendments().size();
         return b.setPut(amended ? RolloutCodec.encodeAmended(put, 0) : RolloutCodec.encode(put, 0))
                 .setRemovedFacts(RolloutCodec.encode(combine(before.facts(), after.facts(), Deltas::onlyIn)))
@@ -74,7 +76,8 @@ final class RolloutChangeCodec {
                 history(before, put.history(), change.getHistory()),
                 Deltas.apply(before.rollbacks(), put.rollbacks(), change.getRemovedBackList()),
                 Deltas.spliced(before.compensations(), put.compensations(), change.getCompensations()),
-                Deltas.apply(batches(before), batches(put), change.getRemovedProbeBatchesList()));
+                Deltas.apply(batches(before), batches(put), change.getRemovedProbeBatchesList()),
+                Deltas.spliced(periods(before), periods(put), change.getProbePeriods()));
     }
 
     /** Appending, which is the usual change, keeps the index. */
@@ -86,6 +89,10 @@ final class RolloutChangeCodec {
 
     private static SortedMap<Integer, Availability> batches(RolloutState s) {
         return s.monitoring().probe().batches();
+    }
+
+    private static List<ProbePeriod> periods(RolloutState s) {
+        return s.monitoring().probe().periods();
     }
 
     private static NodeFacts combine(NodeFacts a, NodeFacts b, BinaryOperator<SortedSet<String>> op) {
@@ -107,9 +114,11 @@ final class RolloutChangeCodec {
             List<StepRecord> history,
             SortedMap<String, NodeRollback> back,
             List<Compensation> compensations,
-            SortedMap<Integer, Availability> batches) {
+            SortedMap<Integer, Availability> batches,
+            List<ProbePeriod> periods) {
         ProbeLog p = s.monitoring().probe();
-        ProbeLog probe = new ProbeLog(p.watchedUntil(), p.down(), p.said(), p.excused(), p.total(), batches, p.spent());
+        ProbeLog probe =
+                new ProbeLog(p.watchedUntil(), p.down(), p.said(), p.excused(), p.total(), batches, p.spent(), periods);
         return new RolloutState(
                 s.id(),
                 s.plan(),

@@ -238,7 +238,8 @@ final class States {
                         true,
                         part,
                         new TreeMap<>(Map.of(0, part, 11, part)),
-                        new ProbeLog.Spent(Duration.ofMillis(200), 1)),
+                        new ProbeLog.Spent(Duration.ofMillis(200), 1),
+                        List.of()),
                 List.of(new BaselineProblem("n3", BaselineProblem.NODE_UNHEALTHY, "n3 does not serve: no answer")));
     }
 

@@ -11,6 +11,7 @@ import dev.rota.coordinator.rollout.state.Availability;
 import dev.rota.coordinator.rollout.state.GateTrace;
 import dev.rota.coordinator.rollout.state.MonitoringState;
 import dev.rota.coordinator.rollout.state.ProbeLog;
+import dev.rota.coordinator.rollout.state.ProbePeriod;
 import dev.rota.wire.journal.v1.AvailabilityRecord;
 import dev.rota.wire.journal.v1.BlockerAnswerRecord;
 import dev.rota.wire.journal.v1.GateChangeRecord;
@@ -18,6 +19,7 @@ import dev.rota.wire.journal.v1.GateTraceRecord;
 import dev.rota.wire.journal.v1.LookedRecord;
 import dev.rota.wire.journal.v1.OverseenRecord;
 import dev.rota.wire.journal.v1.ProbeLogRecord;
+import dev.rota.wire.journal.v1.ProbePeriodRecord;
 import dev.rota.wire.journal.v1.ProbeSightRecord;
 import dev.rota.wire.journal.v1.ProbeSpanRecord;
 import dev.rota.wire.journal.v1.ProbedRecord;
@@ -114,6 +116,11 @@ public final class MonitoringStateCodec {
                 .setSpentDownUs(micros(p.spent().down()))
                 .setSpentFailed(p.spent().failed());
         p.batches().forEach((batch, a) -> log.putBatches(batch, encode(a)));
+        p.periods()
+                .forEach(x -> log.addPeriods(ProbePeriodRecord.newBuilder()
+                        .setUnwatched(x.kind() == ProbePeriod.Kind.UNWATCHED)
+                        .setFromUs(TimeCodec.micros(x.from()))
+                        .setToUs(TimeCodec.micros(x.to()))));
         return Optional.of(OverseenRecord.newBuilder()
                 .addAllKnown(MonitoringPolicyCodec.encodeKnown(o.known()))
                 .setProbe(log)
@@ -135,8 +142,18 @@ public final class MonitoringStateCodec {
                         r.getExcused(),
                         decode(r.getTotal()),
                         batches,
-                        new ProbeLog.Spent(duration(r.getSpentDownUs()), r.getSpentFailed())),
+                        new ProbeLog.Spent(duration(r.getSpentDownUs()), r.getSpentFailed()),
+                        r.getPeriodsList().stream()
+                                .map(MonitoringStateCodec::decode)
+                                .toList()),
                 MonitoringPolicyCodec.decodeKnown(rollout.getOverseen().getKnownList()));
+    }
+
+    private static ProbePeriod decode(ProbePeriodRecord r) {
+        return new ProbePeriod(
+                r.getUnwatched() ? ProbePeriod.Kind.UNWATCHED : ProbePeriod.Kind.UNAVAILABLE,
+                TimeCodec.instant(r.getFromUs()),
+                TimeCodec.instant(r.getToUs()));
     }
 
     private static AvailabilityRecord encode(Availability a) {

@@ -6,6 +6,7 @@ import dev.rota.coordinator.domain.monitoring.ProbeSpan;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Collections;
+import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -20,6 +21,7 @@ import java.util.TreeMap;
  * @param total of the whole rollout
  * @param batches of each batch that was probed, by its index
  * @param spent the amount excluded from the budget, because it was excused or an operator resumed
+ * @param periods oldest first; without those from before feature level 7
  */
 public record ProbeLog(
         Instant watchedUntil,
@@ -28,9 +30,11 @@ public record ProbeLog(
         boolean excused,
         Availability total,
         SortedMap<Integer, Availability> batches,
-        Spent spent) {
-    /** Copies the map. */
+        Spent spent,
+        List<ProbePeriod> periods) {
+    /** Copies the collections. */
     public ProbeLog {
+        periods = List.copyOf(periods);
         batches = Collections.unmodifiableSortedMap(new TreeMap<>(batches));
     }
 
@@ -43,7 +47,8 @@ public record ProbeLog(
 
     /** At the beginning of a rollout. */
     static ProbeLog begin(Instant at, boolean excused) {
-        return new ProbeLog(at, false, "", excused, Availability.none(), new TreeMap<>(), new Spent(Duration.ZERO, 0));
+        return new ProbeLog(
+                at, false, "", excused, Availability.none(), new TreeMap<>(), new Spent(Duration.ZERO, 0), List.of());
     }
 
     /** With more probes, during that batch. */
@@ -54,19 +59,24 @@ public record ProbeLog(
         each.put(batch, each.getOrDefault(batch, Availability.none()).and(down, gap, hole, span));
         Availability all = total.and(down, gap, hole, span);
         boolean still = excused && !span.ok();
+        Instant first = watchedUntil.plus(gap);
+        Instant last = span.last().isAfter(first) ? span.last() : first;
+        List<ProbePeriod> before = periodsUntil(first, hole);
         return new ProbeLog(
-                span.last().isAfter(watchedUntil) ? span.last() : watchedUntil,
+                last,
                 !span.ok(),
                 span.ok() ? said : span.said(),
                 still,
                 all,
                 each,
-                excused ? Spent.of(all) : spent);
+                excused ? Spent.of(all) : spent,
+                span.ok() ? before : new ProbePeriod(ProbePeriod.Kind.UNAVAILABLE, first, last).appendTo(before));
     }
 
     /** Nobody probes while a rollout waits for the calendar; that it did is over now. */
     public ProbeLog resumed(Instant now) {
-        return new ProbeLog(now.isAfter(watchedUntil) ? now : watchedUntil, down, said, excused, total, batches, spent);
+        return new ProbeLog(
+                now.isAfter(watchedUntil) ? now : watchedUntil, down, said, excused, total, batches, spent, periods);
     }
 
     /** What would exceed the budget; empty while nothing does. */
@@ -84,12 +94,24 @@ public record ProbeLog(
 
     /** A person lets the rollout go on: the budget counts from here. */
     public ProbeLog budgetReset() {
-        return new ProbeLog(watchedUntil, down, said, excused, total, batches, Spent.of(total));
+        return new ProbeLog(watchedUntil, down, said, excused, total, batches, Spent.of(total), periods);
     }
 
     /** Of the whole rollout until then, the time since the last probe included. */
     public Availability until(Instant end, ProbePlan plan) {
         Duration gap = Duration.between(watchedUntil, end);
         return gap.isNegative() ? total : total.passed(down, gap, plan.hole());
+    }
+
+    /** The periods that {@link #until} counts: the time since the last probe is included. */
+    public List<ProbePeriod> periodsUntil(Instant end, Duration hole) {
+        List<ProbePeriod> all = periods;
+        if (down && end.isAfter(watchedUntil)) {
+            all = new ProbePeriod(ProbePeriod.Kind.UNAVAILABLE, watchedUntil, end).appendTo(all);
+        }
+        if (end.isAfter(watchedUntil.plus(hole))) {
+            all = new ProbePeriod(ProbePeriod.Kind.UNWATCHED, watchedUntil, end).appendTo(all);
+        }
+        return all;
     }
 }

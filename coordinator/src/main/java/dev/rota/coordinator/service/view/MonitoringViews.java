@@ -23,6 +23,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 
 /** Builds the responses that describe external monitoring and its findings. */
@@ -82,6 +83,11 @@ final class MonitoringViews {
                 .setWatchedUntil(TimeCodec.timestamp(log.watchedUntil()))
                 .setDown(log.down())
                 .setSaid(log.said());
+        (ended.isPresent() || late ? log.periodsUntil(until, plan.get().hole()) : log.periods())
+                .forEach(p -> b.addPeriodsBuilder()
+                        .setKind(p.kind().name().toLowerCase(Locale.ROOT))
+                        .setFrom(TimeCodec.timestamp(p.from()))
+                        .setTo(TimeCodec.timestamp(p.to())));
         log.batches().forEach((index, a) -> b.addBatches(batch(s.plan(), index, a, plan.get())));
         return Optional.of(b.build());
     }

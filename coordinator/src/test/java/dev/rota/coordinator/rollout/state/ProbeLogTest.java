@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.rota.coordinator.domain.monitoring.Budget;
 import dev.rota.coordinator.domain.monitoring.ProbePlan;
 import dev.rota.coordinator.domain.monitoring.ProbeSpan;
+import dev.rota.coordinator.rollout.state.ProbePeriod.Kind;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -34,13 +35,55 @@ class ProbeLogTest {
                 List<Shot> row = row(code, length);
                 Availability expected = counted(row);
                 for (int cuts = 0; cuts < Math.max(1, 1 << Math.max(0, length - 1)); cuts++) {
-                    Availability total = delivered(row, cuts).total();
+                    ProbeLog log = delivered(row, cuts);
+                    Availability total = log.total();
                     assertThat(total).as("%s cut as %s", row, cuts).isEqualTo(expected);
+                    assertThat(lengths(log, Kind.UNAVAILABLE)).hasSize((int) total.outages());
+                    assertThat(lengths(log, Kind.UNAVAILABLE).stream().reduce(Duration.ZERO, Duration::plus))
+                            .isEqualTo(total.down());
+                    assertThat(lengths(log, Kind.UNWATCHED).stream().reduce(Duration.ZERO, Duration::plus))
+                            .isEqualTo(total.unwatched());
+                    assertThat(log.periods()).extracting(ProbePeriod::from).isSorted();
                 }
                 rows++;
             }
         }
         assertThat(rows).isEqualTo(1 + 4 + 16 + 64 + 256 + 1024);
+    }
+
+    private static List<Duration> lengths(ProbeLog log, Kind kind) {
+        return log.periods().stream()
+                .filter(p -> p.kind() == kind)
+                .map(p -> Duration.between(p.from(), p.to()))
+                .toList();
+    }
+
+    @Test
+    void anOutageInProgressEndsAtTheLastProbeAndSkipsAWaitForTheCalendar() {
+        ProbeLog log = log(false, "+1000", "-1000", "-1000")
+                .resumed(T0.plusSeconds(60))
+                .and(ProbeSpan.of(false, T0.plusSeconds(61), ""), 0, HOLE);
+
+        assertThat(log.periods())
+                .containsExactly(
+                        new ProbePeriod(Kind.UNAVAILABLE, T0.plusSeconds(2), T0.plusSeconds(3)),
+                        new ProbePeriod(Kind.UNAVAILABLE, T0.plusSeconds(60), log.watchedUntil()));
+        assertThat(log.total().down()).isEqualTo(Duration.ofSeconds(2));
+    }
+
+    @Test
+    void beyondTheLimitTheClosestPeriodsAreMergedAndNoneIsDropped() {
+        List<String> shots = new ArrayList<>();
+        for (int i = 0; i <= ProbePeriod.LIMIT; i++) {
+            shots.addAll(List.of(i == 7 ? "-500" : "-1000", "+1000"));
+        }
+
+        ProbeLog log = log(false, shots.toArray(String[]::new));
+
+        assertThat(log.periods()).hasSize(ProbePeriod.LIMIT);
+        assertThat(log.periods().get(6))
+                .isEqualTo(new ProbePeriod(Kind.UNAVAILABLE, T0.plusSeconds(13), T0.plusMillis(15_500)));
+        assertThat(log.periods().get(ProbePeriod.LIMIT - 1).to()).isEqualTo(log.watchedUntil());
     }
 
     private static Availability batch(ProbeLog log, int index) {
