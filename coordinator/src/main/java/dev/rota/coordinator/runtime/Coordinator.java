@@ -15,6 +15,7 @@ import dev.rota.coordinator.port.ArtifactStore;
 import dev.rota.coordinator.port.Clock;
 import dev.rota.coordinator.port.Journal;
 import dev.rota.coordinator.port.JournalException;
+import dev.rota.coordinator.port.Measurements;
 import dev.rota.coordinator.port.StepLogs;
 import dev.rota.coordinator.port.check.ExternalMonitoring;
 import dev.rota.coordinator.rollout.state.RolloutState;
@@ -131,6 +132,7 @@ public final class Coordinator implements AutoCloseable {
     private final AdmissionScheduler admissions;
     private final ScriptChecks questions;
     private final LeaderDuties duties;
+    private final List<Consumer<Measurements>> measured;
     private final Trigger ticks = new Trigger();
     private final Trigger memberTicks = new Trigger();
 
@@ -250,6 +252,7 @@ public final class Coordinator implements AutoCloseable {
                 rota::observeGate);
         StepResultReceiver results =
                 new StepResultReceiver(nodes, replica, links, logs, watchers, clock, changes::propose, post::execute);
+        this.measured = List.of(replica::measure, prober::measure, results::measure);
         this.rehearsals = new RehearsalDispatcher(replica, proposer, links, clock);
         this.agentEvents = new AgentInbox(
                 replica, nodes, roster, looks, agentQueries, results, dispatcher, rehearsals, reconcile, post);
@@ -411,6 +414,11 @@ public final class Coordinator implements AutoCloseable {
      */
     public void onCommit(Runnable task) {
         replica.observe(task);
+    }
+
+    /** Reports commits, step results and probes from now on. */
+    public void measure(Measurements to) {
+        measured.forEach(component -> component.accept(to));
     }
 
     /** Writes to the journal. */

@@ -26,6 +26,7 @@ import dev.rota.coordinator.rollout.state.GatePurpose;
 import dev.rota.coordinator.rollout.state.RolloutState;
 import dev.rota.coordinator.runtime.agents.LiveNodes;
 import dev.rota.coordinator.runtime.agents.ObservationRounds;
+import dev.rota.coordinator.runtime.loop.EventLoops;
 import dev.rota.coordinator.runtime.monitoring.BlockerPoller;
 import dev.rota.coordinator.runtime.monitoring.Prober;
 import dev.rota.wire.agent.v1.CoordinatorMessage;
@@ -87,6 +88,7 @@ public final class Dispatcher {
     private final ObservationCache recent = new ObservationCache();
     private final SharedRounds sharedRounds;
     private final CheckedHistories histories = new CheckedHistories();
+    private final HoldLog holds = new HoldLog(this::logLater);
 
     private long term;
     private long settledTerm;
@@ -168,6 +170,7 @@ public final class Dispatcher {
         if (term == 0) {
             return;
         }
+        holds.committed(committed);
         prober.reconcile(committed);
         List<Effect> wanted = PendingEffects.of(speculative);
         watch(speculative, wanted);
@@ -196,7 +199,7 @@ public final class Dispatcher {
             recent.done(rollout.id(), step.key().phase());
             if (conflict.isPresent()) {
                 StepReport refusal = RestoreCheck.refusal(rollout, conflict.get());
-                LOG.warn("step {} is not dispatched: {}", step.key(), refusal.message());
+                LOG.warn("step {} is not dispatched: {}", step.key(), LogText.oneLine(refusal.message()));
                 propose.accept(rollout.id(), new Event.StepReported(step.key(), refusal, clock.now()));
             } else if (!awaitsHistory(rollout, step, unheard)) {
                 run(rollout, step);
@@ -255,6 +258,7 @@ public final class Dispatcher {
         recent.forgetAll();
         sharedRounds.clear();
         histories.clear();
+        holds.clear();
     }
 
     /** Lets the agents fetch what the first hop of a plan will need; what does not arrive is fetched by the rollout. */
@@ -285,13 +289,19 @@ public final class Dispatcher {
                 .build();
         if (links.send(step.executor(), message)) {
             sent.add(new Sent(step.key(), step.executor()));
-            LOG.info(
+            RunStep order = message.getRunStep();
+            logLater(() -> LOG.info(
                     "dispatched step {} to {}, term {}, token {}",
                     step.key(),
                     step.executor(),
-                    term,
-                    message.getRunStep().getToken());
+                    order.getTerm(),
+                    order.getToken()));
         }
+    }
+
+    /** A result is logged at the end of the loop's task that also acts on it. Its consequences belong after it in the log. */
+    private void logLater(Runnable line) {
+        EventLoops.execute(loop, line);
     }
 
     private RunStep command(RolloutState rollout, Effect.RunStep step) {

@@ -8,6 +8,7 @@ import dev.rota.coordinator.domain.StepReport;
 import dev.rota.coordinator.ledger.CoordinatorState;
 import dev.rota.coordinator.port.AgentLinks;
 import dev.rota.coordinator.port.Clock;
+import dev.rota.coordinator.port.Measurements;
 import dev.rota.coordinator.port.StepLogs;
 import dev.rota.coordinator.rollout.engine.ReloadRollbackCheck;
 import dev.rota.coordinator.rollout.state.Event;
@@ -21,6 +22,7 @@ import dev.rota.wire.agent.v1.CoordinatorMessage;
 import dev.rota.wire.agent.v1.ResultAck;
 import dev.rota.wire.agent.v1.StepProgress;
 import dev.rota.wire.agent.v1.StepResult;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
@@ -46,6 +48,7 @@ public final class StepResultReceiver {
     private final Clock clock;
     private final Changes changes;
     private final Consumer<Runnable> post;
+    private volatile Measurements measurements = Measurements.NONE;
 
     public StepResultReceiver(
             LiveNodes nodes,
@@ -70,6 +73,11 @@ public final class StepResultReceiver {
     public interface Changes {
         /** Has an event of a rollout committed; {@code then} follows once it is. */
         boolean change(String rolloutId, Event event, Runnable then);
+    }
+
+    /** Reports each committed result from now on; by any thread. */
+    public void measure(Measurements to) {
+        measurements = to;
     }
 
     /** Keeps what a step that is in progress prints; by any thread. */
@@ -102,7 +110,11 @@ public final class StepResultReceiver {
         } else if (tip.isEmpty() || awaiting(replica.state(), node, key, r).isPresent()) {
             reportAfter(replica.quiet(), node, r);
         } else {
-            LOG.debug("ignored result of step {} from {}, token {}: not awaited", key, node, r.getToken());
+            LOG.debug(
+                    "ignored result of step {} from {}, token {}: not awaited",
+                    LogText.oneLine(key),
+                    node,
+                    LogText.oneLine(r.getToken()));
             acknowledge(node, r);
         }
     }
@@ -130,17 +142,18 @@ public final class StepResultReceiver {
             reportAfter(agentClock.sampled(), node, r);
         } else if (predatesStep || r.getCode().equals(RestoreCheck.CODE)) {
             commit(
+                    rollout,
                     node,
                     key,
                     r,
                     RestoreCheck.refusal(
                             rollout, "the agent of " + node + " has already run another step with the id " + key));
         } else {
-            commit(node, key, r, ReloadRollbackCheck.checked(rollout, key, StepCodec.fromWire(r)));
+            commit(rollout, node, key, r, ReloadRollbackCheck.checked(rollout, key, StepCodec.fromWire(r)));
         }
     }
 
-    private void commit(String node, StepKey key, StepResult r, StepReport report) {
+    private void commit(RolloutState rollout, String node, StepKey key, StepResult r, StepReport report) {
         Instant now = clock.now();
         changes.change(key.rolloutId(), new Event.StepReported(key, report, now), () -> {
             acknowledge(node, r);
@@ -151,7 +164,12 @@ public final class StepResultReceiver {
                     node,
                     outcome,
                     report.tookMs(),
-                    report.code().isEmpty() ? "" : ", " + report.code());
+                    report.code().isEmpty() ? "" : ", " + LogText.code(report.code()));
+            measurements.stepEnded(
+                    rollout.plan().cluster(),
+                    key.phase(),
+                    report.outcome(),
+                    Duration.ofMillis(Math.max(0, report.tookMs())));
             logs.append(key, now, key.phase().label() + " " + outcome + ending(report));
         });
     }

@@ -8,6 +8,8 @@ import dev.rota.coordinator.ledger.CoordinatorStateMachine.Outcome;
 import dev.rota.coordinator.ledger.Entry;
 import dev.rota.coordinator.port.Journal;
 import dev.rota.coordinator.port.JournalException;
+import dev.rota.coordinator.port.Measurements;
+import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Arrays;
 import java.util.Deque;
@@ -45,6 +47,7 @@ public final class Replica implements Journal.Listener {
 
     private volatile JournalState committed = JournalState.empty();
     private volatile long leadsTerm;
+    private volatile Measurements measurements = Measurements.NONE;
     private final List<Runnable> observers = new CopyOnWriteArrayList<>();
 
     /** {@code ledger} is what makes entries of the journal states; {@code changes} hears of them. */
@@ -65,6 +68,7 @@ public final class Replica implements Journal.Listener {
     private static final class Proposal {
         private final byte[] bytes;
         private final SpeculativeResult speculative;
+        private final long proposedNanos = System.nanoTime();
         private boolean applied;
         private CompletableFuture<?> ended = CompletableFuture.completedFuture(null);
 
@@ -188,6 +192,11 @@ public final class Replica implements Journal.Listener {
             pending.remove(p);
             speculationInvalid = !pending.isEmpty() && (speculationInvalid || failure != null || !applied);
         }
+        if (failure == null && applied) {
+            measurements.committed(Duration.ofNanos(System.nanoTime() - p.proposedNanos));
+        } else {
+            measurements.commitFailed();
+        }
         if (failure != null) {
             throw failure instanceof CompletionException c ? c : new CompletionException(failure);
         }
@@ -220,6 +229,11 @@ public final class Replica implements Journal.Listener {
         applied.skipped().ifPresent(why -> LOG.warn("journal record {} has no effect: {}", index, why));
         applied.cause().ifPresent(entry -> changes.applied(index, entry, before.state(), state()));
         observers.forEach(Runnable::run);
+    }
+
+    /** Reports the commits of this member's proposals from now on; by any thread. */
+    public void measure(Measurements to) {
+        measurements = to;
     }
 
     /** Calls {@code observer} after each committed record and restored snapshot, on the journal's thread. */

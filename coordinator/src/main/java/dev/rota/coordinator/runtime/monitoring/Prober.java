@@ -3,6 +3,7 @@ package dev.rota.coordinator.runtime.monitoring;
 import dev.rota.coordinator.domain.monitoring.ProbeResult;
 import dev.rota.coordinator.domain.monitoring.ProbeSpan;
 import dev.rota.coordinator.port.Clock;
+import dev.rota.coordinator.port.Measurements;
 import dev.rota.coordinator.port.check.CheckResult;
 import dev.rota.coordinator.port.check.ClusterChecks;
 import dev.rota.coordinator.rollout.state.Event;
@@ -45,6 +46,7 @@ public final class Prober {
     private final BiPredicate<String, Event> urgent;
     private final Map<String, Watch> watches = new LinkedHashMap<>();
     private boolean leads;
+    private volatile Measurements measurements = Measurements.NONE;
 
     /**
      * Creates it.
@@ -69,6 +71,7 @@ public final class Prober {
     }
 
     private static final class Watch {
+        private final String cluster;
         private final ClusterChecks.Probe probe;
         private final List<ProbeSpan> spans = new ArrayList<>();
         private Instant committed;
@@ -76,7 +79,8 @@ public final class Prober {
         private @Nullable ProbeResult sight;
         private @Nullable ScheduledFuture<?> next;
 
-        Watch(ClusterChecks.Probe probe, Instant now) {
+        Watch(String cluster, ClusterChecks.Probe probe, Instant now) {
+            this.cluster = cluster;
             this.probe = probe;
             this.committed = now.minus(SHORTEST);
         }
@@ -109,6 +113,11 @@ public final class Prober {
         }
     }
 
+    /** Reports each probe from now on; by any thread. */
+    public void measure(Measurements to) {
+        measurements = to;
+    }
+
     /** This member leads: rollouts that are in progress are probed from now on. */
     public void lead() {
         leads = true;
@@ -131,7 +140,7 @@ public final class Prober {
         if (!leads || s.status().ended() || s.status() instanceof RolloutStatus.WaitingForCalendar || probe.isEmpty()) {
             end(s.id());
         } else if (!watches.containsKey(s.id())) {
-            Watch w = new Watch(probe.get(), clock.now());
+            Watch w = new Watch(s.plan().cluster(), probe.get(), clock.now());
             watches.put(s.id(), w);
             w.next = loop.schedule(() -> probe(s.id(), w), 0, TimeUnit.MILLISECONDS);
         }
@@ -185,6 +194,7 @@ public final class Prober {
             again(rolloutId, w, Duration.ZERO);
             return;
         }
+        measurements.probed(w.cluster, a.ok());
         w.saw(a.ok(), begun, now, a.ok() ? "" : a.said());
         if (w.due(now) || (!a.ok() && urgent.test(rolloutId, new Event.Probed(w.spans, now)))) {
             flush(rolloutId);
