@@ -34,7 +34,7 @@ system_root() {
     local root=$1 home=$1/usr/lib/rota program
     mkdir -p "$home"/{bin,libexec} "$root"/{etc/rota,usr/bin,usr/share/zsh}
     cp -al "$tree"/{lib,runtime} "$home/"
-    cp -a "$tree"/share/{bash-completion,doc,man} "$root/usr/share/"
+    cp -a "$tree"/share/{bash-completion,doc,man,rota} "$root/usr/share/"
     cp -a "$tree/share/zsh/site-functions" "$root/usr/share/zsh/$2"
     for program in "${programs[@]}"; do
         install "$tree/bin/$program" "$home/libexec/"

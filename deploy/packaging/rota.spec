@@ -45,6 +45,7 @@ fi
 /usr/lib/rota
 /usr/lib/systemd/system/*
 /usr/share/bash-completion/completions/*
+/usr/share/rota
 /usr/share/zsh/site-functions/*
 %doc /usr/share/doc/rota
 %doc /usr/share/man/man1/*

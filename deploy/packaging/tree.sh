@@ -85,6 +85,7 @@ assemble_tree() {
         "$repo/deploy/lib/class-data.sh" "$tree"
     fi
     install_documentation "$tree"
+    install -D -m 644 -t "$tree/share/rota/monitoring" "$repo"/deploy/monitoring/*
     chmod -R u+w,go+rX,go-w "$tree"
 }
 
@@ -95,7 +96,7 @@ installation_tree() {
     runtime=$(cached runtime "$runtime_key" link_runtime)
     inputs=$(
         for part in "${parts[@]}"; do jars "$part"; done
-        find "$repo"/deploy/{bin,doc,lib/class-data.sh} "$packaging/tree.sh" "$repo/LICENSE" -type f | sort
+        find "$repo"/deploy/{bin,doc,monitoring,lib/class-data.sh} "$packaging/tree.sh" "$repo/LICENSE" -type f | sort
     )
     key=$(xargs -d '\n' cksum <<< "$inputs" | digest)
     cached "rota-$label" "$key $runtime_key $SOURCE_DATE_EPOCH $class_data" assemble_tree

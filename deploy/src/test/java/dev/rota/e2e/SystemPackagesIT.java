@@ -158,6 +158,7 @@ class SystemPackagesIT {
                 .contains(".SS rota rollouts watch", ".SS rota\\-agent run", ".SS rota\\-coordinator serve");
         assertThat(host.sh("find /usr/share/bash-completion /usr/share/zsh -name '*rota*'"))
                 .hasLineCount(6);
+        assertThat(host.sh("ls /usr/share/rota/monitoring")).contains("rota.rules.yml", "rota.dashboard.json");
     }
 
     /** Runs a rollout up to its first hook. Returns the process ids of the coordinator and the agent. */

@@ -54,6 +54,7 @@ class TarballIT {
                 useradd --system --user-group --home-dir /var/lib/rota --shell /usr/sbin/nologin rota
                 cp /opt/rota/share/systemd/*.service /etc/systemd/system/
                 """, host.share(tarball));
+        assertThat(host.sh("ls /opt/rota/share/rota/monitoring")).contains("rota.rules.yml", "rota.dashboard.json");
         host.assertUsesClassData();
         host.configure();
         host.sh("systemctl enable --now " + InstalledHost.UNITS);

@@ -7,6 +7,7 @@ import dev.rota.coordinator.domain.monitoring.MonitoringPolicy;
 import dev.rota.coordinator.domain.monitoring.ProbeSpan;
 import dev.rota.coordinator.fixture.Situation;
 import dev.rota.coordinator.fixture.Watched;
+import dev.rota.coordinator.port.Measurements;
 import dev.rota.coordinator.port.check.Check;
 import dev.rota.coordinator.port.check.CheckResult;
 import dev.rota.coordinator.port.check.ClusterChecks;
@@ -80,6 +81,23 @@ class ProberTest {
 
     private static List<String> outcomes(List<ProbeSpan> spans) {
         return spans.stream().map(s -> s.count() + (s.ok() ? " ok" : " failed")).toList();
+    }
+
+    @Test
+    void everyAnswerIsMeasuredOnceEvenIfItCannotBeCommitted() {
+        List<String> measured = new ArrayList<>();
+        prober.measure(new Measurements() {
+            @Override
+            public void probed(String cluster, boolean ok) {
+                measured.add(cluster + " " + ok);
+            }
+        });
+        mayCommit = false;
+        begin();
+        well = false;
+        loop.pass(Duration.ofSeconds(2));
+
+        assertThat(measured).containsExactly("chat true", "chat false", "chat false");
     }
 
     @Test
