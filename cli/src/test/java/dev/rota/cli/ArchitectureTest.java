@@ -34,6 +34,7 @@ class ArchitectureTest {
             .onlyDependOnClassesThat(resideInAnyPackage(
                             "dev.rota.cli.view..",
                             "dev.rota.wire..",
+                            "dev.rota.summary",
                             "com.google.protobuf",
                             "com.google.protobuf.util",
                             "java.lang..",

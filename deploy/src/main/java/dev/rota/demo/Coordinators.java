@@ -22,6 +22,7 @@ public final class Coordinators {
     private final Site site;
     private final Network network;
     private final Map<String, Place> places = new LinkedHashMap<>();
+    private final Map<String, String> consoles = new LinkedHashMap<>();
 
     /**
      * Where one of them is.
@@ -53,6 +54,14 @@ public final class Coordinators {
 
     private String address(String name) {
         return network.host(name) + ":" + site.ports().next();
+    }
+
+    /** Has each serve a web console, on a loopback address of its own as browsers keep cookies per host. Call it before they are set up. */
+    public void serveConsoles() {
+        places.keySet()
+                .forEach(name -> consoles.put(
+                        name,
+                        "127.0.0." + (consoles.size() + 1) + ":" + site.ports().next()));
     }
 
     /** Their names, in order. */
@@ -138,6 +147,8 @@ public final class Coordinators {
             settings.put("data", place.data().toString());
             settings.put("listen", place.address());
             settings.putAll(common.get());
+            Optional.ofNullable(consoles.get(place.name()))
+                    .ifPresent(listen -> settings.put("web", Map.of("listen", listen)));
             if (places.size() > 1) {
                 settings.put(
                         "coordinators",

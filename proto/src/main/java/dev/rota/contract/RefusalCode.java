@@ -63,6 +63,7 @@ public enum RefusalCode {
     NO_COMMAND,
     NO_COORDINATOR,
     NO_FREEZE,
+    NO_CONSOLE,
     NO_MAJORITY,
     NO_MAJORITY_LEFT,
     NO_MODULES,

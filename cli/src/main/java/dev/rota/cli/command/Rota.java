@@ -1,5 +1,6 @@
 package dev.rota.cli.command;
 
+import dev.rota.cli.command.access.ConsoleCommand;
 import dev.rota.cli.command.access.IdentitiesCommand;
 import dev.rota.cli.command.access.JoinCommand;
 import dev.rota.cli.command.access.TokensCommand;
@@ -83,6 +84,7 @@ public final class Rota {
             "logs",
             "recipes",
             "coordinators",
+            "console",
             "tokens",
             "join",
             "identities",
@@ -234,6 +236,7 @@ public final class Rota {
                         .addSubcommand(new TokensCommand.Create(context))
                         .addSubcommand(new TokensCommand.List(context))
                         .addSubcommand(new TokensCommand.Delete(context));
+            case "console" -> new ConsoleCommand(context);
             case "join" -> new JoinCommand(context);
             case "identities" ->
                 new CommandLine(new IdentitiesCommand())

@@ -41,7 +41,7 @@ final class TaskHelp {
                     "hold --all 'storage failure'",
                     "doctor chat --fix"),
             new Task("Schedule", "windows show sunday", "freezes list"),
-            new Task("Inspect", "status", "nodes chat", "audit --since 24h"),
+            new Task("Inspect", "status", "nodes chat", "console", "audit --since 24h"),
             new Task(
                     "Administer",
                     "tokens create --cluster chat",

@@ -23,7 +23,6 @@ import dev.rota.coordinator.service.audit.AuditService;
 import dev.rota.coordinator.service.audit.AuditTrail;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.util.concurrent.Executor;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 
@@ -51,14 +50,34 @@ final class AuditWiring {
         return new ReplicatedStepLogs(DataLayout.logs(data), data.resolve("log-copies"));
     }
 
+    /** Where every transport reports its calls. */
+    AuditTrail trail() {
+        return new AuditTrail(recorder, coordinator.stateReader());
+    }
+
+    AuditService service(RequestGate gate) {
+        return new AuditService(gate, coordinator.stateReader(), coordinator.members(), recorder);
+    }
+
+    ApprovalService approvals(RequestGate gate, PlanService plans) {
+        return new ApprovalService(
+                gate,
+                new ApprovalCommands(
+                        coordinator.stateReader(), coordinator.config(), coordinator.proposer(), coordinator.clock()),
+                plans);
+    }
+
     /** Must precede every interceptor that denies calls. */
     AuditInterceptor interceptor() {
-        return new AuditInterceptor(new AuditTrail(recorder, coordinator.stateReader()));
+        return new AuditInterceptor(trail());
     }
 
     /** Starts the periodic work, and returns the services. */
     AuditEndpoints start(
-            PeerRecordsClient.Channels peerChannels, PlanService plans, Executor executor, ResourceStack resources) {
+            PeerRecordsClient.Channels peerChannels,
+            AuditService audit,
+            ApprovalService approvals,
+            ResourceStack resources) {
         peers.connect(peerChannels);
         ScheduledExecutorService thread = EventLoops.named("rota-audit");
         resources.add(() -> {
@@ -73,13 +92,9 @@ final class AuditWiring {
                 thread,
                 StepLogReplicator.TICK.toMillis(),
                 new StepLogReplicator(state, coordinator.members(), logs, peers)::replicate);
-        RequestGate gate = new RequestGate(coordinator.reads(), coordinator.members(), executor);
-        ApprovalCommands approvals =
-                new ApprovalCommands(state, coordinator.config(), coordinator.proposer(), coordinator.clock());
+
         return new AuditEndpoints(
-                new AuditEndpoint(new AuditService(gate, state, coordinator.members(), recorder)),
-                new ApprovalEndpoint(new ApprovalService(gate, approvals, plans)),
-                new PeerRecordsEndpoint(recorder, logs));
+                new AuditEndpoint(audit), new ApprovalEndpoint(approvals), new PeerRecordsEndpoint(recorder, logs));
     }
 
     private static void repeat(ScheduledExecutorService thread, long millis, Runnable task) {

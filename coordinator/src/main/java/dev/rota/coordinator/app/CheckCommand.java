@@ -37,6 +37,9 @@ final class CheckCommand implements Callable<Integer> {
         CoordinatorConfig config = option.load();
         GrpcServer.check(ConfigOption.tls(config));
         PeerSettings.peers(config);
+        if (config.web().isPresent()) {
+            var unused = ConsoleServer.certificate(config.web().get());
+        }
         int nodes = config.inventory().clusters().stream()
                 .mapToInt(cluster -> cluster.nodes().size())
                 .sum();

@@ -10,6 +10,7 @@ import dev.rota.coordinator.config.CoordinatorConfig;
 import dev.rota.coordinator.grpc.agent.AgentConnections;
 import dev.rota.coordinator.grpc.agent.AgentLinkService;
 import dev.rota.coordinator.grpc.agent.AgentLinkSettings;
+import dev.rota.coordinator.grpc.console.ConsoleEndpoint;
 import dev.rota.coordinator.grpc.operator.InventoryEndpoint;
 import dev.rota.coordinator.grpc.operator.OperatorEndpoint;
 import dev.rota.coordinator.grpc.operator.RehearsalEndpoint;
@@ -19,31 +20,35 @@ import dev.rota.coordinator.grpc.transport.TlsFiles;
 import dev.rota.coordinator.journal.RaftJournal;
 import dev.rota.coordinator.logs.DirectoryNotificationStore;
 import dev.rota.coordinator.logs.ReplicatedStepLogs;
-import dev.rota.coordinator.notes.text.Note;
 import dev.rota.coordinator.port.Clock;
 import dev.rota.coordinator.port.JournalException;
 import dev.rota.coordinator.port.check.ExternalMonitoring;
 import dev.rota.coordinator.runtime.Coordinator;
 import dev.rota.coordinator.runtime.catalogue.Catalogue;
 import dev.rota.coordinator.runtime.loop.CoordinatorAddresses;
+import dev.rota.coordinator.runtime.loop.StateReader;
 import dev.rota.coordinator.runtime.planning.PlanCreation;
 import dev.rota.coordinator.runtime.review.ReviewCommands;
 import dev.rota.coordinator.security.VerifiedCertificateCache;
 import dev.rota.coordinator.service.OperatorApi;
 import dev.rota.coordinator.service.OperatorWiring;
 import dev.rota.coordinator.service.RequestGate;
+import dev.rota.coordinator.service.console.ConsoleQueries;
+import dev.rota.coordinator.service.console.SessionService;
 import dev.rota.coordinator.service.rehearsal.RehearsalService;
 import dev.rota.coordinator.service.review.ReviewService;
+import dev.rota.coordinator.web.ConsoleServices;
+import dev.rota.coordinator.web.ReportRenderer;
 import io.grpc.BindableService;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.Executor;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.function.Consumer;
-import java.util.function.Function;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -57,8 +62,11 @@ public final class CoordinatorApp implements AutoCloseable {
     private final ResourceStack resources;
     private final GrpcServer server;
     private final ConfigReloader reloader;
+    private final Optional<ConsoleServer> console;
 
-    private CoordinatorApp(ResourceStack resources, GrpcServer server, ConfigReloader reloader) {
+    private CoordinatorApp(
+            ResourceStack resources, GrpcServer server, ConfigReloader reloader, Optional<ConsoleServer> console) {
+        this.console = console;
         this.resources = resources;
         this.server = server;
         this.reloader = reloader;
@@ -136,13 +144,18 @@ public final class CoordinatorApp implements AutoCloseable {
         AccessWiring access = AccessWiring.start(config, coordinator, peers.clients(), watchers, resources);
         List<BindableService> services = new ArrayList<>(access.services());
         services.addAll(List.of(agentLink, operators, new InventoryEndpoint(api.inventory()), peers.service()));
-        services.add(reviews(coordinator, peers::notes, watchers));
-        services.add(new RehearsalEndpoint(new RehearsalService(
-                new RequestGate(coordinator.reads(), coordinator.members(), watchers),
-                coordinator.stateReader(),
-                coordinator.rehearsals())));
-        services.addAll(audit.start(peers.clients()::channel, api.plans(), watchers, resources)
+        ConsoleServices shared = shared(coordinator, api, audit, peers, watchers);
+        services.add(new ReviewEndpoint(shared.reviews()));
+        services.add(new RehearsalEndpoint(shared.rehearsals()));
+        services.addAll(audit.start(peers.clients()::channel, shared.audit(), shared.approvals(), resources)
                 .all());
+        Optional<ConsoleServer> console = config.web().isEmpty()
+                ? Optional.empty()
+                : Optional.of(resources.add(new ConsoleServer(config.web().get(), shared)));
+        services.add(new ConsoleEndpoint(
+                shared.sessions(),
+                () -> console.map(ConsoleServer::fingerprint).orElse(""),
+                (caller, q) -> new ReportRenderer(shared).compressed(caller, q)));
         TlsFiles tls = ConfigOption.tls(config);
         GrpcServer server = resources.add(GrpcServer.start(
                 config.listen().address(),
@@ -153,7 +166,7 @@ public final class CoordinatorApp implements AutoCloseable {
         // Closed before the server: it ends the streams the server would wait for.
         resources.add(agentLink);
         MetricsWiring.start(config, coordinator, resources);
-        return new CoordinatorApp(resources, server, new ConfigReloader(config, coordinator, messenger));
+        return new CoordinatorApp(resources, server, new ConfigReloader(config, coordinator, messenger), console);
     }
 
     private static Thread watcher(Runnable task) {
@@ -165,6 +178,7 @@ public final class CoordinatorApp implements AutoCloseable {
     /** Applies the file's reloadable settings and the recipes, or nothing; the log and {@code rota doctor} tell a failure. */
     public void reload(Path file) {
         reloader.reload(file);
+        console.ifPresent(ConsoleServer::reload);
     }
 
     /** The port agents and operators connect to. */
@@ -178,12 +192,23 @@ public final class CoordinatorApp implements AutoCloseable {
         resources.close();
     }
 
-    private static ReviewEndpoint reviews(Coordinator c, Function<String, List<Note>> notes, Executor executor) {
-        return new ReviewEndpoint(new ReviewService(
-                new RequestGate(c.reads(), c.members(), executor),
-                c.stateReader(),
+    /** The services that gRPC and the console both call. */
+    private static ConsoleServices shared(
+            Coordinator c, OperatorApi api, AuditWiring audit, PeerWiring peers, Executor executor) {
+        RequestGate gate = new RequestGate(c.reads(), c.members(), executor);
+        StateReader state = c.stateReader();
+        ReviewCommands reviews =
+                new ReviewCommands(state, c.config(), c.revisions(), c.agents(), peers::notes, c.proposer());
+        return new ConsoleServices(
+                api,
+                audit.approvals(gate, api.plans()),
+                new ReviewService(gate, state, c.members(), reviews, c.clock()),
+                new RehearsalService(gate, state, c.rehearsals()),
+                audit.service(gate),
+                new ConsoleQueries(gate, state, c.config(), peers.catalogue(), c.clock()),
+                new SessionService(gate, state, c.proposer(), c.members(), c.clock()),
+                audit.trail(),
                 c.members(),
-                new ReviewCommands(c.stateReader(), c.config(), c.revisions(), c.agents(), notes, c.proposer()),
-                c.clock()));
+                c.clock());
     }
 }

@@ -63,6 +63,7 @@ record PeerWiring(Catalogue catalogue, ArtifactReconciler care, PeerService serv
                 ProgramVersion.text(),
                 coordinator.members()::ownInventory,
                 () -> coordinator.members().reloadProblems().getOrDefault(config.name(), ""),
+                () -> coordinator.members().consoles().getOrDefault(config.name(), ""),
                 clock,
                 coordinator.notifications()::shared);
         return new PeerWiring(catalogue, care, service, clients);

@@ -2,19 +2,23 @@ package dev.rota.coordinator.codec;
 
 import dev.rota.coordinator.codec.domain.TimeCodec;
 import dev.rota.coordinator.domain.access.Access;
+import dev.rota.coordinator.domain.access.ConsoleSession;
+import dev.rota.coordinator.domain.access.ConsoleSessions;
 import dev.rota.coordinator.domain.access.JoinToken;
 import dev.rota.coordinator.domain.access.KnownCertificate;
 import dev.rota.coordinator.domain.access.Principal;
 import dev.rota.coordinator.domain.access.Revocation;
 import dev.rota.wire.journal.access.v1.AccessChangeRecord;
 import dev.rota.wire.journal.access.v1.CertificateRecord;
+import dev.rota.wire.journal.access.v1.ConsoleChangeRecord;
+import dev.rota.wire.journal.access.v1.ConsoleSessionRecord;
 import dev.rota.wire.journal.access.v1.JoinTokenRecord;
 import dev.rota.wire.journal.access.v1.PrincipalRecord;
 import dev.rota.wire.journal.access.v1.RevocationRecord;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** Encodes and applies changes of tokens, known certificates and revocations. */
+/** Encodes and applies changes of tokens, known certificates, revocations and console sessions. */
 final class AccessCodec {
     private AccessCodec() {}
 
@@ -34,12 +38,7 @@ final class AccessCodec {
         }
         for (KnownCertificate c : Deltas.diff(before.certificates(), after.certificates(), b::addRemovedCertificates)
                 .values()) {
-            b.addCertificatesBuilder()
-                    .setPrincipal(encode(c.principal()))
-                    .setRole(c.role())
-                    .setIssuedAtUs(TimeCodec.micros(c.issuedAt()))
-                    .setExpiresAtUs(TimeCodec.micros(c.expiresAt()))
-                    .setRenewable(c.renewable());
+            b.addCertificates(encode(c));
         }
         for (Revocation r : Deltas.diff(before.revocations(), after.revocations(), b::addRemovedRevocations)
                 .values()) {
@@ -69,15 +68,8 @@ final class AccessCodec {
         }
         Map<String, KnownCertificate> certificates = new TreeMap<>();
         for (CertificateRecord c : change.getCertificatesList()) {
-            Principal principal = decode(c.getPrincipal());
-            certificates.put(
-                    principal.key(),
-                    new KnownCertificate(
-                            principal,
-                            c.getRole(),
-                            TimeCodec.instant(c.getIssuedAtUs()),
-                            TimeCodec.instant(c.getExpiresAtUs()),
-                            c.getRenewable()));
+            KnownCertificate certificate = decode(c);
+            certificates.put(certificate.principal().key(), certificate);
         }
         Map<String, Revocation> revocations = new TreeMap<>();
         for (RevocationRecord r : change.getRevocationsList()) {
@@ -92,6 +84,43 @@ final class AccessCodec {
                 Deltas.apply(before.revocations(), revocations, change.getRemovedRevocationsList()));
     }
 
+    static ConsoleChangeRecord diff(ConsoleSessions before, ConsoleSessions after) {
+        ConsoleChangeRecord.Builder b = ConsoleChangeRecord.newBuilder();
+        for (ConsoleSession s :
+                Deltas.diff(before.all(), after.all(), b::addRemoved).values()) {
+            b.addSessionsBuilder()
+                    .setId(s.id())
+                    .setCertificate(encode(s.certificate()))
+                    .setExpiresAtUs(TimeCodec.micros(s.expiresAt()))
+                    .putAllCookies(s.cookies());
+        }
+        return b.build();
+    }
+
+    static ConsoleSessions apply(ConsoleSessions before, ConsoleChangeRecord change) {
+        Map<String, ConsoleSession> put = new TreeMap<>();
+        for (ConsoleSessionRecord s : change.getSessionsList()) {
+            put.put(
+                    s.getId(),
+                    new ConsoleSession(
+                            s.getId(),
+                            decode(s.getCertificate()),
+                            TimeCodec.instant(s.getExpiresAtUs()),
+                            new TreeMap<>(s.getCookiesMap())));
+        }
+        return new ConsoleSessions(Deltas.apply(before.all(), put, change.getRemovedList()));
+    }
+
+    private static CertificateRecord encode(KnownCertificate c) {
+        return CertificateRecord.newBuilder()
+                .setPrincipal(encode(c.principal()))
+                .setRole(c.role())
+                .setIssuedAtUs(TimeCodec.micros(c.issuedAt()))
+                .setExpiresAtUs(TimeCodec.micros(c.expiresAt()))
+                .setRenewable(c.renewable())
+                .build();
+    }
+
     private static PrincipalRecord encode(Principal p) {
         return PrincipalRecord.newBuilder()
                 .setKind(p.kind().name())
@@ -101,5 +130,14 @@ final class AccessCodec {
 
     private static Principal decode(PrincipalRecord p) {
         return new Principal(Principal.Kind.valueOf(p.getKind()), p.getName());
+    }
+
+    private static KnownCertificate decode(CertificateRecord c) {
+        return new KnownCertificate(
+                decode(c.getPrincipal()),
+                c.getRole(),
+                TimeCodec.instant(c.getIssuedAtUs()),
+                TimeCodec.instant(c.getExpiresAtUs()),
+                c.getRenewable());
     }
 }

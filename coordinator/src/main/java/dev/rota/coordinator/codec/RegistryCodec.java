@@ -27,6 +27,9 @@ final class RegistryCodec {
         if (!Deltas.same(before.rehearsals(), after.rehearsals())) {
             b.setRehearsals(RehearsalCodec.diff(before.rehearsals(), after.rehearsals()));
         }
+        if (!Deltas.same(before.console(), after.console())) {
+            b.setConsole(AccessCodec.diff(before.console(), after.console()));
+        }
         return b.build();
     }
 
@@ -49,6 +52,9 @@ final class RegistryCodec {
         }
         if (change.hasRehearsals()) {
             after = after.with(RehearsalCodec.apply(before.rehearsals(), change.getRehearsals()));
+        }
+        if (change.hasConsole()) {
+            after = after.with(AccessCodec.apply(before.console(), change.getConsole()));
         }
         return after;
     }

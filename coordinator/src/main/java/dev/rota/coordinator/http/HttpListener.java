@@ -93,6 +93,18 @@ public final class HttpListener implements AutoCloseable {
         return true;
     }
 
+    /** Uses another certificate for new connections. */
+    public void reload(SSLContext tls) throws IOException {
+        try {
+            connector
+                    .getConnectionFactory(SslConnectionFactory.class)
+                    .getSslContextFactory()
+                    .reload(ssl -> ssl.setSslContext(tls));
+        } catch (Exception e) {
+            throw new IOException("the new certificate cannot be used: " + e.getMessage(), e);
+        }
+    }
+
     /** The port that is listened on. */
     public int port() {
         return connector.getLocalPort();

@@ -1,6 +1,7 @@
 package dev.rota.coordinator.ledger;
 
 import dev.rota.coordinator.domain.access.Access;
+import dev.rota.coordinator.domain.access.ConsoleSessions;
 import dev.rota.coordinator.domain.audit.Approvals;
 import dev.rota.coordinator.domain.audit.AuditLog;
 import dev.rota.coordinator.domain.inventory.InventoryChanges;
@@ -14,31 +15,42 @@ public record Registry(
         AuditLog audit,
         Approvals approvals,
         NotesReviews reviews,
-        Rehearsals rehearsals) {
+        Rehearsals rehearsals,
+        ConsoleSessions console) {
     public static final Registry EMPTY = new Registry(
-            Access.NONE, InventoryChanges.NONE, AuditLog.EMPTY, Approvals.NONE, NotesReviews.NONE, Rehearsals.NONE);
+            Access.NONE,
+            InventoryChanges.NONE,
+            AuditLog.EMPTY,
+            Approvals.NONE,
+            NotesReviews.NONE,
+            Rehearsals.NONE,
+            ConsoleSessions.NONE);
 
     public Registry with(Access changed) {
-        return new Registry(changed, inventory, audit, approvals, reviews, rehearsals);
+        return new Registry(changed, inventory, audit, approvals, reviews, rehearsals, console);
     }
 
     public Registry with(InventoryChanges changed) {
-        return new Registry(access, changed, audit, approvals, reviews, rehearsals);
+        return new Registry(access, changed, audit, approvals, reviews, rehearsals, console);
     }
 
     public Registry with(AuditLog changed) {
-        return new Registry(access, inventory, changed, approvals, reviews, rehearsals);
+        return new Registry(access, inventory, changed, approvals, reviews, rehearsals, console);
     }
 
     public Registry with(Approvals changed) {
-        return new Registry(access, inventory, audit, changed, reviews, rehearsals);
+        return new Registry(access, inventory, audit, changed, reviews, rehearsals, console);
     }
 
     public Registry with(NotesReviews changed) {
-        return new Registry(access, inventory, audit, approvals, changed, rehearsals);
+        return new Registry(access, inventory, audit, approvals, changed, rehearsals, console);
     }
 
     public Registry with(Rehearsals changed) {
-        return new Registry(access, inventory, audit, approvals, reviews, changed);
+        return new Registry(access, inventory, audit, approvals, reviews, changed, console);
+    }
+
+    public Registry with(ConsoleSessions changed) {
+        return new Registry(access, inventory, audit, approvals, reviews, rehearsals, changed);
     }
 }

@@ -32,9 +32,15 @@ public interface ArtifactPeers {
      * @param featureLevel the highest it supports; 0 from a version without feature levels
      * @param reloadProblem why its last reload is not fully in force; empty if it is
      * @param version of the program that runs
+     * @param consoleUrl the origin of its web console; empty if it serves none
      */
     record Description(
-            String inventorySha256, Optional<Instant> at, int featureLevel, String reloadProblem, String version) {}
+            String inventorySha256,
+            Optional<Instant> at,
+            int featureLevel,
+            String reloadProblem,
+            String version,
+            String consoleUrl) {}
 
     /** Has a coordinator describe itself; fails with an {@link IOException}. */
     CompletableFuture<Description> describe(String coordinator);

@@ -112,6 +112,8 @@ final class RoleTableTest {
             Rehearsals/OverrideRehearsal     - - x - - -  audited
             Rehearsals/StartRehearsal        - x x - - -  audited
             Renewal/RenewCertificate         x x x x - -  audited
+            WebConsole/CreateConsoleLink     x x x - - -  audited
+            WebConsole/GetHtmlReport         x x x - - -
             """;
 
     @TempDir

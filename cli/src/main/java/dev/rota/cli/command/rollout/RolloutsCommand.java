@@ -5,13 +5,22 @@ import dev.rota.cli.command.base.CommandContext;
 import dev.rota.cli.command.base.CommandGroup;
 import dev.rota.cli.command.base.RemoteCommand;
 import dev.rota.cli.command.base.WindowZones;
+import dev.rota.cli.exit.CommandFailure;
 import dev.rota.cli.exit.ExitCode;
 import dev.rota.cli.view.rollout.RolloutView;
 import dev.rota.cli.view.rollout.RolloutsView;
 import dev.rota.wire.operator.v1.GetRolloutRequest;
+import dev.rota.wire.operator.v1.HtmlReport;
 import dev.rota.wire.operator.v1.ListRolloutsRequest;
 import dev.rota.wire.operator.v1.Rollout;
 import dev.rota.wire.operator.v1.RolloutList;
+import dev.rota.wire.operator.v1.WebConsoleGrpc;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.zip.GZIPInputStream;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -85,15 +94,51 @@ public final class RolloutsCommand extends CommandGroup {
                     + " and per batch, and the duration of each phase. For a rollout in progress, report the figures"
                     + " so far.",
             footerHeading = "%nExamples:%n",
-            footer = {"  rota rollouts report chat", "  rota rollouts report 7c1d90 --output json"})
+            footer = {
+                "  rota rollouts report chat",
+                "  rota rollouts report 7c1d90 --output json",
+                "  rota rollouts report chat --html chat.html"
+            })
     public static final class Report extends OneRollout {
+        @Option(
+                names = "--html",
+                paramLabel = "FILE",
+                description = "Write a self-contained page with the timeline to this file, replacing it.")
+        @Nullable Path html;
+
         public Report(CommandContext context) {
             super(context);
         }
 
         @Override
-        protected ExitCode run(OperatorClient client) {
-            return context().show(client, rollout(client), RolloutView::summary);
+        public void validate() {
+            if (html != null
+                    && (Files.isDirectory(html)
+                            || !Files.isDirectory(html.toAbsolutePath().resolveSibling("")))) {
+                throw CommandFailure.of(ExitCode.USAGE, "--html needs a file in an existing directory, found " + html);
+            }
+        }
+
+        @Override
+        protected ExitCode run(OperatorClient client) throws IOException {
+            return html == null ? context().show(client, rollout(client), RolloutView::summary) : write(client, html);
+        }
+
+        private ExitCode write(OperatorClient client, Path file) throws IOException {
+            HtmlReport report = client.call(
+                    WebConsoleGrpc.getGetHtmlReportMethod(),
+                    GetRolloutRequest.newBuilder().setRollout(name()).build());
+            try (InputStream page = new GZIPInputStream(report.getHtmlGzip().newInput())) {
+                Files.write(file, page.readAllBytes());
+            }
+            return context()
+                    .show(
+                            report.toBuilder()
+                                    .clearHtmlGzip()
+                                    .setFile(file.toString())
+                                    .build(),
+                            (shown, page) ->
+                                    "wrote the report of " + shown.getRollout() + " to " + shown.getFile() + "\n");
         }
     }
 

@@ -1,5 +1,6 @@
 package dev.rota.cli.view.layout;
 
+import dev.rota.summary.Durations;
 import java.time.Duration;
 import java.util.Locale;
 
@@ -9,35 +10,14 @@ public final class Units {
 
     private Units() {}
 
-    /** A measured time: {@code 2.19s}, {@code 41.2s}, {@code 1m12s}, {@code 3h05m}, {@code 2d04h}; cut, not rounded; negative counts as zero. */
+    /** See {@link Durations#elapsed}. */
     public static String elapsed(Duration time) {
-        long ms = Math.max(0, time.toMillis());
-        long seconds = ms / 1000;
-        if (seconds < 10) {
-            return String.format(Locale.ROOT, "%d.%02ds", seconds, ms % 1000 / 10);
-        }
-        if (seconds < 60) {
-            return String.format(Locale.ROOT, "%d.%ds", seconds, ms % 1000 / 100);
-        }
-        if (seconds < 3600) {
-            return String.format(Locale.ROOT, "%dm%02ds", seconds / 60, seconds % 60);
-        }
-        if (seconds < 86_400) {
-            return String.format(Locale.ROOT, "%dh%02dm", seconds / 3600, seconds / 60 % 60);
-        }
-        return String.format(Locale.ROOT, "%dd%02dh", seconds / 86_400, seconds / 3600 % 24);
+        return Durations.elapsed(time);
     }
 
-    /** A setting, exactly: {@code 0s}, {@code 30s}, {@code 10m}, {@code 1m30s}, {@code 1500ms}. */
+    /** See {@link Durations#setting}. */
     public static String setting(long ms) {
-        if (ms % 1000 != 0) {
-            return ms + "ms";
-        }
-        long seconds = ms / 1000;
-        String text = (seconds >= 3600 ? seconds / 3600 + "h" : "")
-                + (seconds / 60 % 60 > 0 ? seconds / 60 % 60 + "m" : "")
-                + (seconds % 60 > 0 ? seconds % 60 + "s" : "");
-        return text.isEmpty() ? "0s" : text;
+        return Durations.setting(ms);
     }
 
     /** How long something is by the calendar: {@code 4h}, {@code 1h30m}, {@code 14d}, {@code 1d12h}; parts of a second are cut off. */

@@ -9,6 +9,9 @@ import dev.rota.cli.view.layout.Text;
 import dev.rota.cli.view.layout.TextWidth;
 import dev.rota.cli.view.layout.Tone;
 import dev.rota.cli.view.layout.Units;
+import dev.rota.summary.Durations;
+import dev.rota.summary.PlanSummary;
+import dev.rota.summary.RollbackStatement;
 import dev.rota.wire.operator.v1.Batch;
 import dev.rota.wire.operator.v1.Citation;
 import dev.rota.wire.operator.v1.Gate;
@@ -35,7 +38,7 @@ final class PlanDetailsView {
                 .field("recipe", plan.getRecipeDigest())
                 .field("planned", planned(plan));
         ScheduleView.addForecast("Schedule, if it is applied now", plan.getBinding(), text);
-        List<Hop> hops = PlanView.hops(plan);
+        List<Hop> hops = PlanSummary.hops(plan);
         for (int i = 0; i < hops.size(); i++) {
             Hop hop = hops.get(i);
             text.heading(
@@ -51,7 +54,7 @@ final class PlanDetailsView {
 
     private static void hop(Plan plan, Hop hop, Text text) {
         text.field("strategy", strategy(hop.getMode(), hop.getStrategy()))
-                .field("estimate", hop.getEstimateMs() == 0 ? "" : PlanView.about(hop.getEstimateMs()))
+                .field("estimate", hop.getEstimateMs() == 0 ? "" : Durations.about(hop.getEstimateMs()))
                 .field("artifact", hop.getArtifactSha256())
                 .field("migrations", plan.getHopsCount() > 1 ? String.join(" ", hop.getMigrationsList()) : "");
         text.heading("Rules (>> marks the one that decided the mode)");
@@ -165,7 +168,7 @@ final class PlanDetailsView {
                         Column.right("ESTIMATE"),
                         Column.folded("PHASES", 20));
         int number = hop.getFirstBatch();
-        for (Batch batch : PlanView.batches(plan, hop)) {
+        for (Batch batch : PlanSummary.batches(plan, hop)) {
             number++;
             boolean first = true;
             for (Lane lane : batch.getLanesList()) {

@@ -2,6 +2,7 @@ package dev.rota.cli.view.plan;
 
 import dev.rota.cli.view.layout.Text;
 import dev.rota.cli.view.layout.TextWidth;
+import dev.rota.summary.PlanSummary;
 import dev.rota.wire.operator.v1.Citation;
 import dev.rota.wire.operator.v1.Lane;
 import dev.rota.wire.operator.v1.ManualStep;
@@ -43,9 +44,9 @@ final class PlanStepsView {
     }
 
     private static void manual(ManualStep step, boolean severalHops, Text text, boolean complete) {
-        text.item(
-                step.getId() + ", " + when(step.getWhen()) + (severalHops ? " of the hop to " + step.getRelease() : "")
-                        + ": " + step.getTitle() + source(step.hasCited() ? List.of(step.getCited()) : List.of()));
+        text.item(step.getId() + ", " + PlanSummary.when(step.getWhen())
+                + (severalHops ? " of the hop to " + step.getRelease() : "") + ": " + step.getTitle()
+                + source(step.hasCited() ? List.of(step.getCited()) : List.of()));
         code(step.getLinesList(), text, complete);
     }
 
@@ -77,14 +78,6 @@ final class PlanStepsView {
             case "yes" -> "no";
             case "no" -> "yes";
             default -> "other";
-        };
-    }
-
-    private static String when(String when) {
-        return switch (when) {
-            case "after" -> "after the last node";
-            case "stopped" -> "while all nodes are stopped";
-            default -> "before the first node";
         };
     }
 }

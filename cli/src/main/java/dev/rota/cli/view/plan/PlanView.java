@@ -4,25 +4,21 @@ import dev.rota.cli.view.IdFormat;
 import dev.rota.cli.view.calendar.ScheduleView;
 import dev.rota.cli.view.layout.Page;
 import dev.rota.cli.view.layout.Text;
+import dev.rota.cli.view.layout.TextWidth;
 import dev.rota.cli.view.layout.Tone;
-import dev.rota.cli.view.layout.Units;
 import dev.rota.cli.view.rehearsal.PlanRehearsalView;
 import dev.rota.contract.OperationKind;
-import dev.rota.wire.operator.v1.Batch;
-import dev.rota.wire.operator.v1.FailurePolicy;
+import dev.rota.summary.DowntimeForecast;
+import dev.rota.summary.PlanSummary;
+import dev.rota.summary.RollbackStatement;
 import dev.rota.wire.operator.v1.Hop;
 import dev.rota.wire.operator.v1.Plan;
 import dev.rota.wire.operator.v1.Reason;
-import dev.rota.wire.operator.v1.Undo;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 
 /** Renders a plan for review: a summary that fits one screen, and on request all details. */
 public final class PlanView {
-    /** Reasons that report a doubt instead of a rule. */
-    private static final Set<String> WARNING_CODES = Set.of("MODULES_DIFFER", "PACKAGES_UNSURE");
 
     private PlanView() {}
 
@@ -57,7 +53,7 @@ public final class PlanView {
                         Tone.STRONG,
                         plan.getDryRun() ? "plan (dry run, not kept)" : "plan " + IdFormat.shown(plan.getId())))
                 .field("cluster", cluster(plan.getCluster(), plan.getProduct()))
-                .field("change", change(plan))
+                .field("change", PlanSummary.change(plan))
                 .field("migrations", String.join(" ", plan.getMigrationsList()))
                 .field("nodes", TurnsView.order(plan, complete))
                 .field("left out", SafeguardsView.leftOut(plan.getScope(), complete))
@@ -69,10 +65,10 @@ public final class PlanView {
                 .field("override", plan.getOverride())
                 .field("again", plan.getAgain());
         if (plan.getBatchesCount() > 0) {
-            text.field("duration", duration(plan))
+            text.field("duration", PlanSummary.duration(plan))
                     .field("downtime", DowntimeForecast.of(plan))
-                    .field("on failure", failure(plan));
-            RollbackStatement.add(plan, text);
+                    .field("on failure", PlanSummary.failure(plan));
+            text.field(RollbackStatement.recovers(plan) ? "data" : "rollback", RollbackStatement.of(plan));
             SafeguardsView.addFinalize(plan, text);
         }
         PlanRehearsalView.add(plan, text);
@@ -93,42 +89,6 @@ public final class PlanView {
         return text;
     }
 
-    /** A plan of an older coordinator has no hops, and counts as one. */
-    static List<Hop> hops(Plan plan) {
-        return plan.getHopsCount() > 0
-                ? plan.getHopsList()
-                : List.of(Hop.newBuilder()
-                        .setFrom(plan.getFrom())
-                        .setTo(plan.getTo())
-                        .setMode(plan.getMode())
-                        .addAllReasons(plan.getReasonsList())
-                        .setStrategy(plan.getStrategy())
-                        .setArtifactSha256(plan.getArtifactSha256())
-                        .setBatches(plan.getBatchesCount())
-                        .build());
-    }
-
-    static List<Batch> batches(Plan plan, Hop hop) {
-        return plan.getBatchesList().subList(hop.getFirstBatch(), hop.getFirstBatch() + hop.getBatches());
-    }
-
-    private static String change(Plan plan) {
-        if (!plan.getRestores().isEmpty()) {
-            return "restore backup " + plan.getRestores() + "; the version stays " + plan.getFrom();
-        }
-        if (plan.getOperation().equals("finalize")) {
-            return "finalize the upgrade from " + plan.getFrom() + " to " + plan.getTo();
-        }
-        String reverted = plan.getRollbackOf().isEmpty() ? "" : "roll back " + plan.getRollbackOf();
-        if (keepsReleaseAndData(plan.getOperation())) {
-            return plan.getOperation() + (reverted.isEmpty() ? "" : " to " + reverted) + "; the version stays "
-                    + plan.getFrom();
-        }
-        String path = String.join(
-                " -> ", plan.getPathList().isEmpty() ? List.of(plan.getFrom(), plan.getTo()) : plan.getPathList());
-        return reverted.isEmpty() ? path : reverted + ": " + path;
-    }
-
     /** Whether the nodes keep the release they have, and their data. */
     public static boolean keepsReleaseAndData(String operation) {
         return OperationKind.of(operation)
@@ -137,7 +97,7 @@ public final class PlanView {
     }
 
     private static void modes(Plan plan, Text text) {
-        List<Hop> hops = hops(plan);
+        List<Hop> hops = PlanSummary.hops(plan);
         for (int i = 0; i < hops.size(); i++) {
             Hop hop = hops.get(i);
             Optional<Reason> decided =
@@ -155,54 +115,11 @@ public final class PlanView {
         }
     }
 
-    private static String duration(Plan plan) {
-        if (plan.getEstimateMs() == 0) {
-            return "unknown: not every phase has an estimate yet";
-        }
-        boolean waits = plan.getManualCount() > 0 || plan.getPausesBeforeCount() > 0;
-        return about(plan.getEstimateMs()) + (waits ? ", plus the time it waits for an operator" : "");
-    }
-
-    /** An estimate, rounded up to seconds. */
-    static String about(long ms) {
-        return "about " + Units.setting((ms + 999) / 1000 * 1000);
-    }
-
-    private static String failure(Plan plan) {
-        FailurePolicy policy = plan.getFailure();
-        String retries = policy.getRetries() == 0
-                ? ""
-                : "retry " + (policy.getRetries() == 1 ? "once" : "up to " + policy.getRetries() + " times")
-                        + " (backoff " + Units.setting(policy.getBackoffMs()) + "), then ";
-        boolean onlyFullStop = plan.getMode().equals("full-stop") && plan.getHopsCount() <= 1;
-        String then = onlyFullStop && policy.getThen().startsWith("rollback")
-                ? "hold for an operator: a full stop is never rolled back automatically"
-                : switch (policy.getThen()) {
-                    case "rollback-node" -> "roll back the failed node and end the rollout";
-                    case "rollback-all" -> "roll back the failed node and those before it, and end the rollout";
-                    default -> "hold for an operator";
-                };
-        return retries + then;
-    }
-
     private static void warnings(Plan plan, Text text) {
-        List<String> warnings = new ArrayList<>();
-        for (Hop hop : hops(plan)) {
-            for (Undo undo : hop.getUndoList()) {
-                if (!undo.getPossible() && undo.hasCited()) {
-                    warnings.add("the notes describe an irreversible change: " + ReasonView.quote(undo.getCited()));
-                } else if (!undo.getPossible() && RollbackStatement.recovers(plan)) {
-                    warnings.add(undo.getSentence());
-                }
-            }
-            hop.getReasonsList().stream()
-                    .filter(reason -> WARNING_CODES.contains(reason.getCode()))
-                    .forEach(reason -> warnings.add(reason.getSentence() + " [" + reason.getCode() + "]"));
-        }
-        warnings.addAll(plan.getWarningsList());
+        List<String> warnings = PlanSummary.warnings(plan);
         if (!warnings.isEmpty()) {
             text.heading("Warnings");
-            warnings.stream().distinct().forEach(text::item);
+            warnings.forEach(warning -> text.item(TextWidth.printable(warning)));
         }
     }
 

@@ -3,6 +3,7 @@ package dev.rota.cli.view.plan;
 import dev.rota.cli.view.layout.Text;
 import dev.rota.cli.view.layout.TextWidth;
 import dev.rota.cli.view.layout.Tone;
+import dev.rota.summary.PlanSummary;
 import dev.rota.wire.operator.v1.Citation;
 import dev.rota.wire.operator.v1.Reason;
 
@@ -26,12 +27,11 @@ public final class ReasonView {
     }
 
     static String quote(Citation citation) {
-        return place(citation) + ": \"" + TextWidth.printable(citation.getQuote()) + "\"";
+        return TextWidth.printable(PlanSummary.quote(citation));
     }
 
-    static String place(Citation c) {
-        String last = c.getLastLine() > c.getFirstLine() ? "-" + c.getLastLine() : "";
-        return TextWidth.printable(c.getFile()) + ":" + c.getFirstLine() + last;
+    static String place(Citation citation) {
+        return TextWidth.printable(PlanSummary.place(citation));
     }
 
     /** {@code CODE: sentence}. */

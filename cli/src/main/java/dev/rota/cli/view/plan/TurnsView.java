@@ -5,6 +5,7 @@ import dev.rota.cli.view.layout.Column;
 import dev.rota.cli.view.layout.Table;
 import dev.rota.cli.view.layout.Text;
 import dev.rota.cli.view.layout.TextWidth;
+import dev.rota.summary.PlanSummary;
 import dev.rota.wire.operator.v1.Hop;
 import dev.rota.wire.operator.v1.Lane;
 import dev.rota.wire.operator.v1.Place;
@@ -25,8 +26,8 @@ final class TurnsView {
 
     /** The nodes of the first hop: by turns in a soft rollout, else as a list. */
     static String order(Plan plan, boolean complete) {
-        Hop hop = PlanView.hops(plan).get(0);
-        List<List<String>> turns = PlanView.batches(plan, hop).stream()
+        Hop hop = PlanSummary.hops(plan).get(0);
+        List<List<String>> turns = PlanSummary.batches(plan, hop).stream()
                 .map(batch -> batch.getLanesList().stream()
                         .filter(lane -> lane.getPhasesList().stream().anyMatch(TURN_PHASES::contains))
                         .map(Lane::getNode)
@@ -41,21 +42,6 @@ final class TurnsView {
         return nodes.size() > SUMMARY_NODES
                 ? nodes.size() + " in " + turns.size() + " turns: " + Abbreviations.names(nodes, complete)
                 : turns.stream().map(turn -> String.join(" and ", turn)).collect(Collectors.joining(", then "));
-    }
-
-    /** The bounds, as numbers, with the percentage that was asked for beside them. */
-    static String bounds(Plan plan) {
-        return "at most " + nodes(plan.getMaxUnavailable()) + " out of service"
-                + asked(plan.getMaxUnavailableAsked()) + ", at least " + plan.getMinServing() + " serving"
-                + asked(plan.getMinServingAsked()) + (plan.getQuorum() ? " and never less than a majority" : "");
-    }
-
-    private static String asked(String percent) {
-        return percent.isEmpty() ? "" : " (" + TextWidth.printable(percent) + ")";
-    }
-
-    private static String nodes(int count) {
-        return count + (count == 1 ? " node" : " nodes");
     }
 
     /** What becomes of the nodes whose turn is in progress beside the one that fails. */

@@ -3,7 +3,7 @@ package dev.rota.cli.view.rehearsal;
 import dev.rota.cli.view.TimeFormat;
 import dev.rota.cli.view.layout.Text;
 import dev.rota.cli.view.layout.Tone;
-import dev.rota.contract.RefusalCode;
+import dev.rota.summary.RehearsalSummary;
 import dev.rota.wire.operator.v1.Plan;
 import dev.rota.wire.operator.v1.PlanRehearsal;
 import dev.rota.wire.operator.v1.Rehearsal;
@@ -22,28 +22,10 @@ public final class PlanRehearsalView {
         PlanRehearsal rehearsal = plan.getRehearsal();
         Rehearsal r = rehearsal.getReport();
         List<String> parts = new ArrayList<>();
-        parts.add(RehearsalView.state(r) + " on a copy of " + r.getNode()
+        parts.add(RehearsalSummary.state(r) + " on a copy of " + r.getNode()
                 + (r.hasEndedAt() ? ", " + TimeFormat.age(r.getEndedAt(), text.page()) + " ago" : "") + " ("
                 + r.getId() + ")");
-        if (r.hasOverride()) {
-            parts.add("overridden by " + r.getOverride().getBy() + ": "
-                    + r.getOverride().getReason());
-        }
-        if (r.getState().equals("failed")
-                && !r.hasOverride()
-                && !RefusalCode.REHEARSAL_FAILED.matches(rehearsal.getObstacleCode())) {
-            parts.add("the failure concerns another hop or revision of the recipe");
-        }
-        if (r.getState().equals("passed")) {
-            parts.add(RehearsalView.schemaSummary(r.getHopsList().stream()
-                    .filter(hop -> plan.getPathList().containsAll(List.of(hop.getFrom(), hop.getTo())))
-                    .toList()));
-            List<String> leftOut = new ArrayList<>(rehearsal.getNotCoveredList());
-            leftOut.addAll(r.getLeftOutList());
-            if (!leftOut.isEmpty()) {
-                parts.add("left out: " + String.join("; ", leftOut));
-            }
-        }
+        parts.addAll(RehearsalSummary.remarks(plan));
         text.field("rehearsal", String.join("; ", parts), RehearsalView.tone(r));
         if (!rehearsal.getObstacle().isEmpty()) {
             text.field("blocked", rehearsal.getObstacle() + " [" + rehearsal.getObstacleCode() + "]", Tone.BAD);

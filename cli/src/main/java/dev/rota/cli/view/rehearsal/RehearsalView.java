@@ -6,6 +6,7 @@ import dev.rota.cli.view.layout.Text;
 import dev.rota.cli.view.layout.TextWidth;
 import dev.rota.cli.view.layout.Tone;
 import dev.rota.cli.view.layout.Units;
+import dev.rota.summary.RehearsalSummary;
 import dev.rota.wire.operator.v1.Rehearsal;
 import dev.rota.wire.operator.v1.RehearsalHopReport;
 import dev.rota.wire.operator.v1.RehearsedSchemaChange;
@@ -45,7 +46,7 @@ public final class RehearsalView {
             RehearsalHopReport hop = r.getHops(i);
             text.field(
                     r.getHopsCount() == 1 ? "change" : "hop " + (i + 1),
-                    hop.getFrom() + " -> " + hop.getTo() + (tried ? ": " + stages(hop) : ""));
+                    hop.getFrom() + " -> " + hop.getTo() + (tried ? ": " + RehearsalSummary.stages(hop) : ""));
         }
         text.field("left out", String.join("; ", r.getLeftOutList()));
     }
@@ -54,17 +55,12 @@ public final class RehearsalView {
         if (!r.hasEndedAt()) {
             return r.getState() + (r.getProgress().isEmpty() ? "" : ": " + r.getProgress());
         }
-        return state(r) + " after " + Units.elapsed(TimeFormat.between(r.getStartedAt(), r.getEndedAt()))
+        return RehearsalSummary.state(r) + " after "
+                + Units.elapsed(TimeFormat.between(r.getStartedAt(), r.getEndedAt()))
                 + (r.getMessage().isEmpty() || r.getMessage().equals("the rehearsal passed")
                         ? ""
                         : ": " + r.getMessage())
                 + (r.getCode().isEmpty() ? "" : " [" + r.getCode() + "]");
-    }
-
-    /** Such as {@code passed} or {@code failed in migrate}. */
-    static String state(Rehearsal r) {
-        return r.getState()
-                + (r.getState().equals("failed") && !r.getFailedStage().isEmpty() ? " in " + r.getFailedStage() : "");
     }
 
     static Tone tone(Rehearsal r) {
@@ -82,40 +78,6 @@ public final class RehearsalView {
                         + TimeFormat.full(r.getOverride().getAt()) + ": "
                         + r.getOverride().getReason()
                 : "";
-    }
-
-    private static String stages(RehearsalHopReport hop) {
-        if (!hop.getBegun()) {
-            return "not reached";
-        }
-        int sql = hop.getSqlStatements();
-        return String.join(
-                ", ",
-                (hop.getMigrated() ? "migrated in " + time(hop.getMigrateMs()) : "not migrated")
-                        + (sql == 0 ? "" : " (given " + count(sql, "SQL statement") + ")"),
-                hop.getStarted() ? "started in " + time(hop.getStartMs()) : "not started",
-                hop.getVerified() ? "verified" : "not verified",
-                hop.getStarted() || hop.getSchemaChangesCount() > 0 || !hop.getSchemaCompared()
-                        ? schemaSummary(List.of(hop))
-                        : "no schema change before the failure");
-    }
-
-    /** What is known about the schema, in a few words. */
-    static String schemaSummary(List<RehearsalHopReport> hops) {
-        List<RehearsalHopReport> compared =
-                hops.stream().filter(RehearsalHopReport::getSchemaCompared).toList();
-        if (compared.stream()
-                .flatMap(hop -> hop.getSchemaChangesList().stream())
-                .anyMatch(RehearsedSchemaChange::getBreaksOldNodes)) {
-            return "the new schema breaks old nodes";
-        }
-        if (compared.isEmpty() || compared.size() < hops.size()) {
-            return compared.isEmpty() ? "schema not compared" : "schema not compared in every hop";
-        }
-        int changes = compared.stream()
-                .mapToInt(hop -> hop.getSchemaChangesCount() + hop.getSchemaChangesOmitted())
-                .sum();
-        return changes == 0 ? "schema unchanged" : count(changes, "schema change") + ", none known to break old nodes";
     }
 
     static void schema(RehearsalHopReport hop, Text text) {
@@ -145,10 +107,6 @@ public final class RehearsalView {
             lines.subList(Math.max(0, lines.size() - OUTPUT_LINES), lines.size())
                     .forEach(line -> text.line(("  | " + TextWidth.printable(line)).stripTrailing()));
         }
-    }
-
-    private static String count(int n, String noun) {
-        return n + " " + noun + (n == 1 ? "" : "s");
     }
 
     private static String time(long ms) {

@@ -3,6 +3,7 @@ package dev.rota.coordinator.app.recovery;
 import dev.rota.coordinator.codec.FeatureLevel;
 import dev.rota.coordinator.codec.JournalState;
 import dev.rota.coordinator.domain.access.Access;
+import dev.rota.coordinator.domain.access.ConsoleSessions;
 import dev.rota.coordinator.domain.audit.AuditEvent;
 import dev.rota.coordinator.domain.audit.AuditLog;
 import dev.rota.coordinator.domain.calendar.GlobalPause;
@@ -57,10 +58,12 @@ final class RecoveryHold {
         AuditLog audit = registry.audit()
                 .with(List.of(event(command, coordinator, cause, now)))
                 .orElse(registry.audit());
-        // A token that was used later would otherwise work a second time.
+        // A token or link that was used later would otherwise work a second time, and a closed session would reopen.
         Access access = registry.access().withoutTokens(token -> true);
         return decide(
-                state, new Entry.RegistryChanged("", "", registry.with(audit).with(access)));
+                state,
+                new Entry.RegistryChanged(
+                        "", "", registry.with(audit).with(access).with(ConsoleSessions.NONE)));
     }
 
     /** Marks the gap in the audit log. */

@@ -88,7 +88,8 @@ public final class PeerClients implements ArtifactPeers, NotificationPeers, Auto
                         d.hasAt() ? Optional.of(TimeCodec.instant(d.getAt())) : Optional.empty(),
                         d.getFeatureLevel(),
                         d.getReloadProblem(),
-                        d.getVersion()));
+                        d.getVersion(),
+                        d.getConsoleUrl()));
     }
 
     @Override

@@ -33,6 +33,7 @@ public final class PeerService extends PeerGrpc.PeerImplBase {
     private final Description description;
     private final Supplier<String> inventorySha256;
     private final Supplier<String> reloadProblem;
+    private final Supplier<String> consoleUrl;
     private final Clock clock;
     private final Consumer<NotificationBacklog> notices;
 
@@ -59,6 +60,7 @@ public final class PeerService extends PeerGrpc.PeerImplBase {
             String version,
             Supplier<String> inventorySha256,
             Supplier<String> reloadProblem,
+            Supplier<String> consoleUrl,
             Clock clock,
             Consumer<NotificationBacklog> notices) {
         this.notices = notices;
@@ -66,6 +68,7 @@ public final class PeerService extends PeerGrpc.PeerImplBase {
         this.executor = executor;
         this.inventorySha256 = inventorySha256;
         this.reloadProblem = reloadProblem;
+        this.consoleUrl = consoleUrl;
         this.clock = clock;
         this.description = Description.newBuilder()
                 .setVersion(version)
@@ -114,6 +117,7 @@ public final class PeerService extends PeerGrpc.PeerImplBase {
             to.onNext(description.toBuilder()
                     .setInventorySha256(inventorySha256.get())
                     .setReloadProblem(reloadProblem.get())
+                    .setConsoleUrl(consoleUrl.get())
                     .setAt(TimeCodec.timestamp(clock.now()))
                     .build());
             to.onCompleted();

@@ -276,6 +276,14 @@ public final class Catalogue {
         return StoredNotes.read(store, state.get().notes(product));
     }
 
+    /** One note of a product. */
+    public Optional<Note> note(String product, String path) {
+        List<NoteRef> refs = state.get().notes(product).stream()
+                .filter(ref -> ref.path().equals(path))
+                .toList();
+        return StoredNotes.read(store, refs).stream().findFirst();
+    }
+
     /** Whether the bytes of a note are in the store as they were. */
     public boolean holds(NoteRef note) {
         return StoredNotes.intact(store, note);

@@ -26,6 +26,8 @@ public final class CoordinatorMembers implements Leadership {
     private final Map<String, String> inventories = new ConcurrentHashMap<>();
     private final Map<String, String> reloadProblems = new ConcurrentHashMap<>();
 
+    private final Map<String, String> consoles = new ConcurrentHashMap<>();
+
     public CoordinatorMembers(
             Journal journal,
             Supplier<CoordinatorState> state,
@@ -114,6 +116,21 @@ public final class CoordinatorMembers implements Leadership {
     /** A coordinator has said which clusters its configuration has. */
     public void inventory(String name, String digest) {
         inventories.put(name, digest);
+    }
+
+    /** Records the origin of a coordinator's web console; empty if it serves none. */
+    public void console(String name, String url) {
+        consoles.put(name, url);
+    }
+
+    /** The web consoles of the coordinators, as they last reported them, by name. */
+    public SortedMap<String, String> consoles() {
+        SortedMap<String, String> known = new TreeMap<>(consoles);
+        known.values().removeIf(String::isEmpty);
+        known.keySet()
+                .removeIf(name -> !name.equals(own())
+                        && all().stream().noneMatch(m -> m.name().equals(name)));
+        return known;
     }
 
     /** The committed feature level. */

@@ -57,6 +57,7 @@ public final class PeerMonitor {
                         described.at().ifPresent(t -> clocks.coordinator(other.name(), t, took));
                         members.inventory(other.name(), described.inventorySha256());
                         members.reloadProblem(other.name(), described.reloadProblem());
+                        members.console(other.name(), described.consoleUrl());
                         members.supports(other.name(), described.featureLevel());
                         tell(other.name());
                     } else {

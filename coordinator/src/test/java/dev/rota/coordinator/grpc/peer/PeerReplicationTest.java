@@ -95,6 +95,7 @@ class PeerReplicationTest {
                     "1",
                     () -> "digest of " + name,
                     () -> "",
+                    () -> "https://" + name,
                     () -> NOON,
                     shared::add);
             server = GrpcServer.start(
@@ -188,7 +189,7 @@ class PeerReplicationTest {
     @Test
     void eachSaysWhichClustersItHasAndWhatTimeItIs() {
         assertThat(first.clients.describe("c2").join())
-                .isEqualTo(new ArtifactPeers.Description("digest of c2", Optional.of(NOON), 7, "", "1"));
+                .isEqualTo(new ArtifactPeers.Description("digest of c2", Optional.of(NOON), 7, "", "1", "https://c2"));
     }
 
     @Test

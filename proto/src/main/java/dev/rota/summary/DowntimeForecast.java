@@ -1,4 +1,4 @@
-package dev.rota.cli.view.plan;
+package dev.rota.summary;
 
 import dev.rota.wire.operator.v1.Batch;
 import dev.rota.wire.operator.v1.Hop;
@@ -13,13 +13,13 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Estimates a plan's downtime from the batches during which no node is in service. */
-final class DowntimeForecast {
+public final class DowntimeForecast {
     private static final Set<String> TAKES_OUT = Set.of("drain", "leave", "stop", "install");
 
     private DowntimeForecast() {}
 
-    static String of(Plan plan) {
-        List<Hop> stops = PlanView.hops(plan).stream()
+    public static String of(Plan plan) {
+        List<Hop> stops = PlanSummary.hops(plan).stream()
                 .filter(hop -> !hop.getMode().equals("soft"))
                 .toList();
         if (plan.getHostsCount() > 0) {
@@ -28,10 +28,10 @@ final class DowntimeForecast {
         if (stops.isEmpty()) {
             return plan.getModulesCount() > 0
                     ? "none expected: no node leaves service"
-                    : "none expected: " + TurnsView.bounds(plan);
+                    : "none expected: " + PlanSummary.bounds(plan);
         }
         List<Batch> outage = stops.stream()
-                .flatMap(hop -> outage(PlanView.batches(plan, hop)).stream())
+                .flatMap(hop -> outage(PlanSummary.batches(plan, hop)).stream())
                 .toList();
         String count = stops.size() == 1 ? "one outage" : stops.size() + " outages";
         boolean known = !outage.isEmpty() && lanes(outage).allMatch(lane -> lane.getEstimateMs() > 0);
@@ -41,7 +41,7 @@ final class DowntimeForecast {
                 .map(ManualStep::getId)
                 .toList();
         return count
-                + (known ? " of " + PlanView.about(ms) + (stops.size() == 1 ? "" : " in total") : " of unknown length")
+                + (known ? " of " + Durations.about(ms) + (stops.size() == 1 ? "" : " in total") : " of unknown length")
                 + (manual.isEmpty()
                         ? ""
                         : ", plus the manual " + (manual.size() == 1 ? "step " : "steps ") + String.join(", ", manual));

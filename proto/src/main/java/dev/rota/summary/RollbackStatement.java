@@ -1,6 +1,5 @@
-package dev.rota.cli.view.plan;
+package dev.rota.summary;
 
-import dev.rota.cli.view.layout.Text;
 import dev.rota.contract.OperationKind;
 import dev.rota.wire.operator.v1.Batch;
 import dev.rota.wire.operator.v1.Plan;
@@ -9,36 +8,34 @@ import java.util.List;
 import java.util.Optional;
 
 /** States in one sentence whether a plan's change can be rolled back, and at what cost. */
-final class RollbackStatement {
+public final class RollbackStatement {
     private RollbackStatement() {}
 
     /** Whether the plan is itself a rollback or a restore. What it loses is listed among its warnings. */
-    static boolean recovers(Plan plan) {
+    public static boolean recovers(Plan plan) {
         return !plan.getRollbackOf().isEmpty() || !plan.getRestores().isEmpty();
     }
 
-    static void add(Plan plan, Text text) {
-        List<Undo> notes = PlanView.hops(plan).stream()
+    /** The statement; of a plan that {@link #recovers}, whether it keeps the data. Empty if there is nothing to say. */
+    public static String of(Plan plan) {
+        List<Undo> notes = PlanSummary.hops(plan).stream()
                 .flatMap(hop -> hop.getUndoList().stream())
                 .toList();
         boolean lossless = notes.stream().allMatch(Undo::getPossible);
         if (recovers(plan)) {
-            text.field("data", notes.isEmpty() ? "" : lossless ? "kept" : "not all is kept; see the warnings");
-            return;
+            return notes.isEmpty() ? "" : lossless ? "kept" : "not all is kept; see the warnings";
         }
-        text.field(
-                "rollback",
-                switch (OperationKind.of(plan.getOperation()).orElse(OperationKind.UPGRADE)) {
-                    case UPGRADE -> ofUpgrade(plan);
-                    case PATCH -> "not possible: packages are never downgraded";
-                    case SELF_UPGRADE -> "not possible: " + plan.getRollbackObstacle();
-                    case RESTART -> "not needed: the release and the data do not change";
-                    case RELOAD ->
-                        lossless
-                                ? "possible by reloading the previous modules"
-                                : "not possible with Rota: the recipe cannot reload the previous modules";
-                    case ROLLBACK, RESTORE, REPAIR, FINALIZE -> "";
-                });
+        return switch (OperationKind.of(plan.getOperation()).orElse(OperationKind.UPGRADE)) {
+            case UPGRADE -> ofUpgrade(plan);
+            case PATCH -> "not possible: packages are never downgraded";
+            case SELF_UPGRADE -> "not possible: " + plan.getRollbackObstacle();
+            case RESTART -> "not needed: the release and the data do not change";
+            case RELOAD ->
+                lossless
+                        ? "possible by reloading the previous modules"
+                        : "not possible with Rota: the recipe cannot reload the previous modules";
+            case ROLLBACK, RESTORE, REPAIR, FINALIZE -> "";
+        };
     }
 
     private static String ofUpgrade(Plan plan) {

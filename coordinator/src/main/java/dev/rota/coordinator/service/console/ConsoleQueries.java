@@ -1,0 +1,153 @@
+package dev.rota.coordinator.service.console;
+
+import com.google.common.collect.Lists;
+import dev.rota.coordinator.domain.plan.Plan;
+import dev.rota.coordinator.history.RemainingTime;
+import dev.rota.coordinator.ledger.CoordinatorState;
+import dev.rota.coordinator.notes.text.Note;
+import dev.rota.coordinator.notes.text.SourceText;
+import dev.rota.coordinator.plan.PlanBasis;
+import dev.rota.coordinator.port.Clock;
+import dev.rota.coordinator.rollout.state.RolloutState;
+import dev.rota.coordinator.runtime.approval.ApprovalPolicy;
+import dev.rota.coordinator.runtime.catalogue.Catalogue;
+import dev.rota.coordinator.runtime.loop.ClusterConfig;
+import dev.rota.coordinator.runtime.loop.StateReader;
+import dev.rota.coordinator.security.Identity;
+import dev.rota.coordinator.service.RequestGate;
+import dev.rota.coordinator.service.view.ApprovalViews;
+import dev.rota.coordinator.service.view.PlanViews;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.Collectors;
+
+/** The reads that pages need beyond the operator API. Each needs a viewer and is linearizable. Thread-safe. */
+public final class ConsoleQueries {
+    private final RequestGate gate;
+    private final StateReader state;
+    private final ClusterConfig config;
+    private final Catalogue catalogue;
+    private final Clock clock;
+
+    public ConsoleQueries(RequestGate gate, StateReader state, ClusterConfig config, Catalogue catalogue, Clock clock) {
+        this.gate = gate;
+        this.state = state;
+        this.config = config;
+        this.catalogue = catalogue;
+        this.clock = clock;
+    }
+
+    /** A plan or rollout as a row of a list, without its nodes. {@code took} is empty for a plan. */
+    public record Summary(
+            String id,
+            String cluster,
+            String operation,
+            String from,
+            String to,
+            String mode,
+            String state,
+            String by,
+            Instant at,
+            Optional<Duration> took) {
+        /** The state of a plan that needs an approval and has none. */
+        public static final String UNAPPROVED = "needs approval";
+    }
+
+    /** What a rollout's page needs beside the rollout. Only the newest plans are kept apart from their rollouts. */
+    public record RolloutContext(dev.rota.wire.operator.v1.Plan plan, boolean planKept, Optional<Duration> timeLeft) {}
+
+    /** Completes if a majority confirms that this coordinator leads. */
+    public CompletableFuture<Boolean> confirmLeadership(Identity caller) {
+        return gate.read(caller, () -> true);
+    }
+
+    /** The rollouts that are kept, newest first. */
+    public CompletableFuture<List<Summary>> history(Identity caller) {
+        return gate.read(
+                caller,
+                () -> Lists.reverse(state.get().inOrder()).stream()
+                        .map(r -> summary(
+                                r.id(),
+                                r.plan(),
+                                r.status().label(),
+                                r.startedBy(),
+                                r.startedAt(),
+                                Optional.of(Duration.between(
+                                        r.startedAt(), r.status().endedAt().orElseGet(clock::now)))))
+                        .toList());
+    }
+
+    /** The plans that are newer than their cluster's last rollout, newest first. */
+    public CompletableFuture<List<Summary>> openPlans(Identity caller) {
+        return gate.read(caller, () -> {
+            CoordinatorState now = state.get();
+            ApprovalPolicy policy = new ApprovalPolicy(state, config);
+            return now.plans().values().stream()
+                    .filter(p -> now.rollouts().values().stream().noneMatch(r -> supersedes(r, p)))
+                    .sorted(Comparator.comparing(Plan::createdAt).reversed())
+                    .map(p -> summary(p.id(), p, state(p, policy), p.createdBy(), p.createdAt(), Optional.empty()))
+                    .toList();
+        });
+    }
+
+    private static boolean supersedes(RolloutState r, Plan plan) {
+        return r.plan().id().equals(plan.id())
+                || (r.plan().cluster().equals(plan.cluster()) && r.startedAt().isAfter(plan.createdAt()));
+    }
+
+    private static String state(Plan plan, ApprovalPolicy policy) {
+        return ApprovalViews.of(plan, policy)
+                        .filter(a -> a.getRequired() && !a.getApproved())
+                        .isPresent()
+                ? Summary.UNAPPROVED
+                : "planned";
+    }
+
+    private static Summary summary(String id, Plan p, String state, String by, Instant at, Optional<Duration> took) {
+        return new Summary(
+                id,
+                p.cluster(),
+                p.operation().label(),
+                p.from().text(),
+                p.to().text(),
+                p.mode().label(),
+                state,
+                by,
+                at,
+                took);
+    }
+
+    public CompletableFuture<RolloutContext> context(Identity caller, String rollout) {
+        return gate.read(caller, () -> {
+            RolloutState r = state.rollout(rollout);
+            return new RolloutContext(
+                    PlanViews.plan(r.plan(), false),
+                    state.get().plans().containsKey(r.plan().id()),
+                    RemainingTime.of(r, clock.now()));
+        });
+    }
+
+    /** Whether the product's notes are still those that the plan's citations refer to. */
+    public CompletableFuture<Boolean> notesUnchanged(Identity caller, dev.rota.wire.operator.v1.Plan plan) {
+        return gate.read(
+                caller,
+                () -> plan.getBasisMap()
+                        .containsValue(PlanBasis.notes(state.get().notes(plan.getProduct()))));
+    }
+
+    /** Those of the named notes that the product has and that can be read, by path. */
+    public CompletableFuture<Map<String, SourceText>> notes(Identity caller, String product, Set<String> paths) {
+        return gate.read(
+                caller,
+                () -> paths.stream()
+                        .flatMap(path -> catalogue.note(product, path).stream())
+                        .filter(SourceText.class::isInstance)
+                        .collect(Collectors.toMap(Note::path, SourceText.class::cast)));
+    }
+}

@@ -1,0 +1,207 @@
+package dev.rota.coordinator.web;
+
+import dev.rota.coordinator.runtime.loop.Refusal;
+import dev.rota.coordinator.security.Identity;
+import dev.rota.coordinator.web.view.RolloutAction;
+import java.nio.charset.StandardCharsets;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.stream.Collectors;
+import org.eclipse.jetty.http.HttpFields;
+import org.eclipse.jetty.http.HttpStatus;
+import org.eclipse.jetty.io.Content;
+import org.eclipse.jetty.server.FormFields;
+import org.eclipse.jetty.server.Handler;
+import org.eclipse.jetty.server.Request;
+import org.eclipse.jetty.server.Response;
+import org.eclipse.jetty.util.Callback;
+import org.eclipse.jetty.util.Fields;
+import org.eclipse.jetty.util.Promise;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Routes the console's requests. Everything but assets and signing in needs a session, and every POST its CSRF token. */
+public final class ConsoleHandler extends Handler.Abstract {
+    private static final Logger LOG = LoggerFactory.getLogger(ConsoleHandler.class);
+    private static final int MAX_FIELDS = 50;
+    private static final int MAX_FORM_BYTES = 32 << 10;
+
+    private final ConsoleServices services;
+    private final SignInRoutes signIn;
+    private final Map<String, Reply> assets = Map.of(
+            "GET /console.css", asset("console.css", "text/css"),
+            "GET /console.js", asset("console.js", "text/javascript"),
+            "GET /icon.svg", asset("icon.svg", "image/svg+xml"));
+
+    /** By method and path, with {@code *} for the second segment. */
+    private final Map<String, Route> routes = new HashMap<>();
+
+    private interface Route {
+        Reply serve(Visit visit) throws Refusal;
+    }
+
+    public ConsoleHandler(ConsoleServices services) {
+        this.services = services;
+        this.signIn = new SignInRoutes(services);
+        ClusterPages clusters = new ClusterPages(services);
+        PlanPages plans = new PlanPages(services);
+        NotePages notes = new NotePages(services);
+        RolloutPages rollouts = new RolloutPages(services);
+        RecordPages records = new RecordPages(services);
+        routes.put("GET /", clusters::overview);
+        routes.put("GET /clusters/*", clusters::cluster);
+        routes.put("POST /clusters/*/plan", plans::create);
+        routes.put("GET /plans/*", plans::show);
+        routes.put("GET /plans/*/apply", plans::confirmApply);
+        routes.put("POST /plans/*/apply", plans::apply);
+        routes.put("POST /plans/*/approve", plans::approve);
+        routes.put("POST /plans/*/rehearse", plans::rehearse);
+        routes.put("GET /notes/*", notes::note);
+        routes.put("GET /reviews/*", notes::review);
+        routes.put("POST /reviews/*", notes::record);
+        routes.put("GET /rollouts/*", rollouts::show);
+        routes.put("GET /rollouts/*/log", rollouts::log);
+        routes.put("GET /rollouts/*/report", rollouts::report);
+        for (RolloutAction action : RolloutAction.values()) {
+            routes.put("GET /rollouts/*/" + action.answerName(), visit -> rollouts.confirm(visit, action));
+            routes.put("POST /rollouts/*/" + action.answerName(), visit -> rollouts.perform(visit, action));
+        }
+        routes.put("GET /calendar", records::calendar);
+        routes.put("GET /history", records::history);
+        routes.put("GET /audit", records::audit);
+        routes.put("GET /session", visit -> {
+            var unused = visit.read(services.queries()::confirmLeadership);
+            return Reply.empty(HttpStatus.OK_200);
+        });
+    }
+
+    private static Reply asset(String name, String type) {
+        return Reply.of(HttpStatus.OK_200, type, Templates.asset(name));
+    }
+
+    @Override
+    public boolean handle(Request request, Response response, Callback callback) {
+        Consumer<Fields> respond =
+                fields -> send(reply(new Exchange(request, fields, services.trail())), response, callback);
+        if (request.getMethod().equals("POST")) {
+            // Asynchronous, so that a client that delays its form occupies no thread.
+            FormFields.onFields(
+                    request,
+                    StandardCharsets.UTF_8,
+                    MAX_FIELDS,
+                    MAX_FORM_BYTES,
+                    Promise.Invocable.from(
+                            InvocationType.BLOCKING,
+                            respond,
+                            failure -> Response.writeError(request, response, callback, HttpStatus.BAD_REQUEST_400)));
+        } else {
+            respond.accept(Request.extractQueryParameters(request));
+        }
+        return true;
+    }
+
+    private Reply reply(Exchange exchange) {
+        String route = exchange.method() + " " + exchange.path();
+        try {
+            return switch (route) {
+                case "GET /sign-in" -> signIn.signIn(exchange);
+                case "POST /resume" -> signIn.resume(exchange);
+                case "GET /leader", "HEAD /leader" -> signIn.leader(exchange);
+                default -> {
+                    Reply asset = assets.get(route);
+                    yield asset == null ? signedIn(exchange, route) : asset;
+                }
+            };
+        } catch (Refusal e) {
+            boolean denied = e.kind() == Refusal.Kind.DENIED;
+            return outside(denied ? HttpStatus.UNAUTHORIZED_401 : status(e), String.valueOf(e.getMessage()));
+        } catch (RuntimeException e) {
+            LOG.error("the console failed to serve {}", route, e);
+            return outside(HttpStatus.INTERNAL_SERVER_ERROR_500, "internal error in the coordinator; see its log");
+        }
+    }
+
+    private Reply signedIn(Exchange exchange, String route) throws Refusal {
+        Visit visit = new Visit(exchange, authenticate(exchange), services);
+        try {
+            if (exchange.method().equals("POST")) {
+                visit.requireCsrfToken();
+            }
+            if (route.equals("POST /sign-out")) {
+                return signIn.signOut(visit, exchange);
+            }
+            Route found = routes.get(route.replaceFirst("^(\\w+ /[^/]+/)[^/]+", "$1*"));
+            if (found == null) {
+                throw new Refusal(Refusal.Kind.NOT_FOUND, "there is no such page");
+            }
+            return found.serve(visit);
+        } catch (Refusal e) {
+            return visit.page(
+                            "refusal",
+                            Map.of("refusal", e, "posted", exchange.method().equals("POST")))
+                    .withStatus(status(e));
+        }
+    }
+
+    private Identity.Operator authenticate(Exchange exchange) throws Refusal {
+        try {
+            if (exchange.cookie().isEmpty()) {
+                throw new Refusal(Refusal.Kind.DENIED, "you are not signed in");
+            }
+            return services.sessions().authenticate(exchange.cookie());
+        } catch (Refusal e) {
+            // Every open page of an ended session asks once more, which is no attempt to get in.
+            throw exchange.method().equals("POST")
+                    ? exchange.denied(Optional.empty(), "SubmitForm", String.valueOf(e.getMessage()))
+                    : e;
+        }
+    }
+
+    /** A page that shows nothing of the installation. */
+    private static Reply outside(int status, String message) {
+        return Reply.of(
+                status,
+                "text/html",
+                Templates.render(
+                        "signedOut", Map.of("message", message, "denied", status == HttpStatus.UNAUTHORIZED_401)));
+    }
+
+    private static int status(Refusal e) {
+        return switch (e.kind()) {
+            case USAGE -> HttpStatus.BAD_REQUEST_400;
+            case DENIED -> HttpStatus.FORBIDDEN_403;
+            case NOT_FOUND -> HttpStatus.NOT_FOUND_404;
+            case REFUSED -> HttpStatus.CONFLICT_409;
+            case UNAVAILABLE -> HttpStatus.SERVICE_UNAVAILABLE_503;
+        };
+    }
+
+    private void send(Reply reply, Response response, Callback callback) {
+        HttpFields.Mutable headers = response.getHeaders();
+        // The addresses of the other coordinators are for signed-in operators only.
+        String peers = reply.signedIn()
+                ? services.members().consoles().values().stream()
+                        .map(ConsoleHandler::source)
+                        .collect(Collectors.joining())
+                : "";
+        headers.put(
+                "Content-Security-Policy",
+                "default-src 'none'; script-src 'self'; style-src 'self'; img-src 'self'; base-uri 'none'; frame-ancestors 'none'"
+                        + "; connect-src 'self'" + peers + "; form-action 'self'" + peers);
+        headers.put("X-Content-Type-Options", "nosniff");
+        // With no-referrer, browsers would also blank the Origin header that a handover needs.
+        headers.put("Referrer-Policy", "strict-origin");
+        headers.put("Cross-Origin-Opener-Policy", "same-origin");
+        headers.put("Cache-Control", "no-store");
+        reply.headers().forEach(headers::put);
+        response.setStatus(reply.status());
+        Content.Sink.write(response, true, reply.body(), callback);
+    }
+
+    /** A content security policy cannot name an IPv6 address, only its port on any host. */
+    private static String source(String origin) {
+        return " " + origin.replaceFirst("\\[.*]", "*");
+    }
+}

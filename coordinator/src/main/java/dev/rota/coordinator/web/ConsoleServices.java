@@ -1,0 +1,25 @@
+package dev.rota.coordinator.web;
+
+import dev.rota.coordinator.port.Clock;
+import dev.rota.coordinator.runtime.loop.CoordinatorMembers;
+import dev.rota.coordinator.service.OperatorApi;
+import dev.rota.coordinator.service.audit.ApprovalService;
+import dev.rota.coordinator.service.audit.AuditService;
+import dev.rota.coordinator.service.audit.AuditTrail;
+import dev.rota.coordinator.service.console.ConsoleQueries;
+import dev.rota.coordinator.service.console.SessionService;
+import dev.rota.coordinator.service.rehearsal.RehearsalService;
+import dev.rota.coordinator.service.review.ReviewService;
+
+/** The service layer as the console uses it. These are the instances that serve gRPC. */
+public record ConsoleServices(
+        OperatorApi api,
+        ApprovalService approvals,
+        ReviewService reviews,
+        RehearsalService rehearsals,
+        AuditService audit,
+        ConsoleQueries queries,
+        SessionService sessions,
+        AuditTrail trail,
+        CoordinatorMembers members,
+        Clock clock) {}

@@ -1,0 +1,120 @@
+package dev.rota.coordinator.web;
+
+import dev.rota.coordinator.runtime.loop.Refusal;
+import dev.rota.coordinator.service.OperatorApi;
+import dev.rota.coordinator.service.request.Requests;
+import dev.rota.coordinator.web.view.Excerpts;
+import dev.rota.coordinator.web.view.Links;
+import dev.rota.coordinator.web.view.PlanActions;
+import dev.rota.coordinator.web.view.PlanDecision;
+import dev.rota.wire.operator.v1.ApplyPlanRequest;
+import dev.rota.wire.operator.v1.ApprovePlanRequest;
+import dev.rota.wire.operator.v1.Citation;
+import dev.rota.wire.operator.v1.CreatePlanRequest;
+import dev.rota.wire.operator.v1.ExplainRequest;
+import dev.rota.wire.operator.v1.Explanation;
+import dev.rota.wire.operator.v1.GetPlanRequest;
+import dev.rota.wire.operator.v1.Plan;
+import dev.rota.wire.operator.v1.StartRehearsalRequest;
+import java.time.Duration;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/** Creates, shows, approves, rehearses and applies plans. */
+final class PlanPages {
+    private final ConsoleServices services;
+    private final OperatorApi api;
+
+    PlanPages(ConsoleServices services) {
+        this.services = services;
+        this.api = services.api();
+    }
+
+    /** The fields are named like the options of {@code rota plan}. */
+    Reply create(Visit visit) throws Refusal {
+        CreatePlanRequest.Builder q = CreatePlanRequest.newBuilder()
+                .setRequestId(Visit.requestId())
+                .setCluster(visit.segment(1))
+                .setTo(visit.field("to"))
+                .setMode(visit.field("mode"))
+                .setCanaryCount(visit.number("canary"))
+                .setPauseAfterCanary(!visit.field("pause-after").isEmpty())
+                .setMaxUnavailable(visit.number("max-unavailable"))
+                .setInWindow(visit.field("in-window"))
+                .setAgain(visit.field("again"));
+        if (!visit.field("on-failure").isEmpty()) {
+            q.getFailureBuilder().setThen(visit.field("on-failure"));
+        }
+        String stable = visit.field("stable");
+        if (!stable.isEmpty()) {
+            Duration time = dev.rota.contract.yaml.Units.duration(stable)
+                    .orElseThrow(() -> Requests.usage("expected a time such as 30s or 2m, found '" + stable + "'"));
+            q.setGateStableMs((int) Math.min(time.toMillis(), Integer.MAX_VALUE));
+        }
+        return Reply.redirect(Links.plan(
+                visit.change("CreatePlan", api.plans()::create, q.build()).getId()));
+    }
+
+    Reply show(Visit visit) throws Refusal {
+        Plan plan = plan(visit);
+        boolean unchanged = visit.read(services.queries()::notesUnchanged, plan);
+        Set<String> files =
+                unchanged ? PlanDecision.citations(plan).map(Citation::getFile).collect(Collectors.toSet()) : Set.of();
+        Excerpts notes = new Excerpts(
+                plan.getProduct(), visit.read(caller -> services.queries().notes(caller, plan.getProduct(), files)));
+        Explanation why = visit.read(
+                api.status()::explain,
+                ExplainRequest.newBuilder().setSubject(plan.getId()).build());
+        return visit.page(
+                "plan",
+                Map.of(
+                        "plan", plan,
+                        "why", why,
+                        "next", new PlanActions(plan, why),
+                        "notes", notes,
+                        "notesChanged",
+                                !unchanged
+                                        && PlanDecision.citations(plan)
+                                                .findAny()
+                                                .isPresent()));
+    }
+
+    Reply confirmApply(Visit visit) throws Refusal {
+        Plan plan = plan(visit);
+        return visit.page("confirmApply", Map.of("plan", plan, "action", PlanActions.apply(plan)));
+    }
+
+    Reply apply(Visit visit) throws Refusal {
+        ApplyPlanRequest q = ApplyPlanRequest.newBuilder()
+                .setRequestId(Visit.requestId())
+                .setPlanId(visit.segment(1))
+                .build();
+        return Reply.redirect(Links.rollout(
+                visit.change("ApplyPlan", api.rollouts()::apply, q).getId()));
+    }
+
+    Reply approve(Visit visit) throws Refusal {
+        ApprovePlanRequest q = ApprovePlanRequest.newBuilder()
+                .setRequestId(Visit.requestId())
+                .setPlanId(visit.segment(1))
+                .build();
+        return Reply.redirect(Links.plan(
+                visit.change("ApprovePlan", services.approvals()::approve, q).getId()));
+    }
+
+    Reply rehearse(Visit visit) throws Refusal {
+        StartRehearsalRequest q = StartRehearsalRequest.newBuilder()
+                .setRequestId(Visit.requestId())
+                .setPlanId(visit.segment(1))
+                .build();
+        var unused = visit.change("StartRehearsal", services.rehearsals()::start, q);
+        return Reply.redirect(Links.plan(q.getPlanId()));
+    }
+
+    private Plan plan(Visit visit) throws Refusal {
+        return visit.read(
+                api.plans()::get,
+                GetPlanRequest.newBuilder().setPlanId(visit.segment(1)).build());
+    }
+}

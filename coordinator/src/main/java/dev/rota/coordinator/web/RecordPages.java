@@ -1,0 +1,86 @@
+package dev.rota.coordinator.web;
+
+import dev.rota.coordinator.runtime.loop.Refusal;
+import dev.rota.coordinator.service.CalendarService;
+import dev.rota.coordinator.service.console.ConsoleQueries.Summary;
+import dev.rota.coordinator.web.view.CalendarDays;
+import dev.rota.coordinator.web.view.Slice;
+import dev.rota.wire.operator.v1.Calendar;
+import dev.rota.wire.operator.v1.GetCalendarRequest;
+import dev.rota.wire.operator.v1.GetStatusRequest;
+import dev.rota.wire.operator.v1.ListAuditEventsRequest;
+import dev.rota.wire.operator.v1.PreviewWindowsRequest;
+import dev.rota.wire.operator.v1.Window;
+import dev.rota.wire.operator.v1.WindowPreview;
+import java.time.ZoneId;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+
+/** The calendar, the history of rollouts, and the audit log. */
+final class RecordPages {
+    private static final int PER_PAGE = 50;
+
+    private final ConsoleServices services;
+
+    RecordPages(ConsoleServices services) {
+        this.services = services;
+    }
+
+    Reply calendar(Visit visit) throws Refusal {
+        CalendarService service = services.api().calendar();
+        Calendar calendar = visit.read(service::calendar, GetCalendarRequest.getDefaultInstance());
+        WindowPreview preview = visit.read(
+                service::preview,
+                PreviewWindowsRequest.newBuilder()
+                        .setCount(CalendarDays.MAX_OPENINGS)
+                        .build());
+        List<String> zones = Stream.concat(
+                        calendar.getWindowsList().stream()
+                                .filter(w -> w.getProblem().isEmpty())
+                                .map(Window::getZone),
+                        Stream.of("UTC"))
+                .distinct()
+                .toList();
+        String zone = zones.contains(visit.field("zone")) ? visit.field("zone") : zones.get(0);
+        return visit.page(
+                "calendar",
+                Map.of(
+                        "calendar",
+                        calendar,
+                        "alarms",
+                        preview.getAlarmsList(),
+                        "zones",
+                        zones,
+                        "days",
+                        new CalendarDays(calendar, preview, ZoneId.of(zone), visit.number("page")),
+                        "runs",
+                        visit.read(services.api().status()::getStatus, GetStatusRequest.getDefaultInstance())
+                                .getRunsList(),
+                        "waiting",
+                        visit.read(services.queries()::history).stream()
+                                .filter(r -> r.state().equals("waiting"))
+                                .toList()));
+    }
+
+    Reply history(Visit visit) throws Refusal {
+        String cluster = visit.field("cluster");
+        List<Summary> rollouts = visit.read(services.queries()::history).stream()
+                .filter(r -> cluster.isEmpty() || r.cluster().equals(cluster))
+                .toList();
+        return visit.page(
+                "history", Map.of("cluster", cluster, "rollouts", Slice.of(rollouts, visit.number("page"), PER_PAGE)));
+    }
+
+    Reply audit(Visit visit) throws Refusal {
+        ListAuditEventsRequest q = ListAuditEventsRequest.newBuilder()
+                .setActor(visit.field("actor"))
+                .setCluster(visit.field("cluster"))
+                .setAction(visit.field("action"))
+                .setDenied(!visit.field("denied").isEmpty())
+                .setBefore(visit.number("before"))
+                .setLimit(PER_PAGE)
+                .build();
+        return visit.page("audit", Map.of("query", q, "events", visit.read(services.audit()::list, q)));
+    }
+}

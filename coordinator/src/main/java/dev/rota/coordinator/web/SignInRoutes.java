@@ -1,0 +1,79 @@
+package dev.rota.coordinator.web;
+
+import com.google.protobuf.Empty;
+import dev.rota.coordinator.runtime.loop.CoordinatorMembers;
+import dev.rota.coordinator.runtime.loop.Refusal;
+import dev.rota.coordinator.service.console.SessionService;
+import dev.rota.coordinator.web.view.Links;
+import java.util.Optional;
+import java.util.regex.Pattern;
+import org.eclipse.jetty.http.HttpStatus;
+
+/** Starts, moves and ends sessions. */
+final class SignInRoutes {
+    /** Strict would drop the cookie on the way from a ticket or from the previous leader. No GET with it changes anything. */
+    private static final String ATTRIBUTES = "; Path=/; Secure; HttpOnly; SameSite=Lax";
+
+    private static final Pattern LOCAL_PATH = Pattern.compile("/(?:[a-z][\\w./%?=&+:*-]*)?");
+
+    private final SessionService sessions;
+    private final CoordinatorMembers members;
+
+    SignInRoutes(ConsoleServices services) {
+        this.sessions = services.sessions();
+        this.members = services.members();
+    }
+
+    Reply signIn(Exchange exchange) throws Refusal {
+        String token = exchange.field("token");
+        String leader = members.consoles().get(members.leaderName());
+        if (leader != null
+                && !members.leaderName().equals(members.own())
+                && sessions.holder(token).isPresent()) {
+            return Reply.redirect(leader + SessionService.LINK_PATH + Links.encode(token));
+        }
+        String cookie = exchange.audited(
+                sessions.holder(token),
+                "SignIn",
+                Empty.getDefaultInstance(),
+                () -> Exchange.await(sessions.signIn(token)));
+        return withCookie(Reply.redirect("/"), cookie);
+    }
+
+    /** Takes over a session from the page of another coordinator. */
+    Reply resume(Exchange exchange) throws Refusal {
+        String key = exchange.field("key");
+        if (!fromConsole(exchange)) {
+            throw exchange.denied(
+                    sessions.holder(key), "ResumeSession", "the request does not come from a coordinator's console");
+        }
+        Optional<String> cookie = exchange.audited(
+                sessions.holder(key),
+                "ResumeSession",
+                Empty.getDefaultInstance(),
+                () -> Exchange.await(sessions.handOver(key)));
+        String path = exchange.field("path");
+        Reply reply = Reply.redirect(LOCAL_PATH.matcher(path).matches() ? path : "/");
+        return cookie.map(issued -> withCookie(reply, issued)).orElse(reply);
+    }
+
+    /** Tells a load balancer, or the page of another coordinator, whether this one leads. */
+    Reply leader(Exchange exchange) {
+        Reply reply = Reply.empty(members.leads() ? HttpStatus.OK_200 : HttpStatus.SERVICE_UNAVAILABLE_503);
+        return fromConsole(exchange) ? reply.with("Access-Control-Allow-Origin", exchange.header("Origin")) : reply;
+    }
+
+    Reply signOut(Visit visit, Exchange exchange) throws Refusal {
+        var unused =
+                visit.change("SignOut", (caller, q) -> sessions.signOut(exchange.cookie()), Empty.getDefaultInstance());
+        return Reply.redirect("/").with("Set-Cookie", Exchange.COOKIE + "=; Max-Age=0" + ATTRIBUTES);
+    }
+
+    private boolean fromConsole(Exchange exchange) {
+        return members.consoles().containsValue(exchange.header("Origin"));
+    }
+
+    private static Reply withCookie(Reply reply, String cookie) {
+        return reply.with("Set-Cookie", Exchange.COOKIE + "=" + cookie + ATTRIBUTES);
+    }
+}

@@ -1,0 +1,124 @@
+package dev.rota.coordinator.web.view;
+
+import com.google.protobuf.Timestamp;
+import dev.rota.coordinator.codec.domain.TimeCodec;
+import dev.rota.wire.operator.v1.Calendar;
+import dev.rota.wire.operator.v1.Forecast;
+import dev.rota.wire.operator.v1.Opening;
+import dev.rota.wire.operator.v1.PreviewedOpening;
+import dev.rota.wire.operator.v1.WindowPreview;
+import java.time.Duration;
+import java.time.LocalDate;
+import java.time.LocalDateTime;
+import java.time.ZoneId;
+import java.time.format.DateTimeFormatter;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.stream.Collectors;
+
+/** Lays out windows, freezes and scheduled work by day and local time. */
+public final class CalendarDays {
+    /** How many openings to preview. */
+    public static final int MAX_OPENINGS = 1000;
+
+    private static final int DAYS = 21;
+    private static final int MAX_PAGE = 20;
+    private static final double SECONDS_PER_DAY = 86_400;
+    private static final DateTimeFormatter DAY = DateTimeFormatter.ofPattern("EEE d MMM", Locale.ENGLISH);
+    private static final DateTimeFormatter TIME = DateTimeFormatter.ofPattern("EEE d MMM uuuu HH:mm", Locale.ENGLISH);
+
+    private final Calendar calendar;
+    private final WindowPreview preview;
+    private final ZoneId zone;
+    private final int page;
+
+    /** A row of the chart; {@code text} says the same as its bars. */
+    public record Day(String label, List<Bar> bars, String text) {}
+
+    /** {@code page} counts periods of three weeks from today. */
+    public CalendarDays(Calendar calendar, WindowPreview preview, ZoneId zone, int page) {
+        this.calendar = calendar;
+        this.preview = preview;
+        this.zone = zone;
+        this.page = Math.min(page, MAX_PAGE);
+    }
+
+    public String zone() {
+        return zone.getId();
+    }
+
+    public int page() {
+        return page;
+    }
+
+    public boolean hasLater() {
+        return page < MAX_PAGE;
+    }
+
+    public String local(Timestamp time) {
+        return TIME.format(TimeCodec.instant(time).atZone(zone));
+    }
+
+    /** The start of the last opening that was listed, if the list was cut before the end of this page. */
+    public Optional<String> cutAt() {
+        return preview.getOpeningsList().stream()
+                .skip(MAX_OPENINGS - 1L)
+                .reduce((earlier, later) -> later)
+                .map(last -> last.getOpening().getFrom())
+                .filter(from -> TimeCodec.instant(from)
+                        .isBefore(first().plusDays(DAYS).atStartOfDay(zone).toInstant()))
+                .map(this::local);
+    }
+
+    public List<Forecast> work() {
+        return preview.getOpeningsList().stream()
+                .flatMap(o -> o.getWorkList().stream())
+                .distinct()
+                .toList();
+    }
+
+    public List<Day> days() {
+        return first().datesUntil(first().plusDays(DAYS)).map(this::day).toList();
+    }
+
+    private LocalDate first() {
+        return LocalDate.ofInstant(TimeCodec.instant(calendar.getNow()), zone).plusDays((long) page * DAYS);
+    }
+
+    private Day day(LocalDate date) {
+        List<Bar> bars = new ArrayList<>();
+        calendar.getFreezesList()
+                .forEach(f ->
+                        bar(date, f.getFrom(), f.getTo(), "freeze", f.getName()).ifPresent(bars::add));
+        for (PreviewedOpening previewed : preview.getOpeningsList()) {
+            Opening o = previewed.getOpening();
+            if (!previewed.getFrozen()) {
+                bar(date, o.getFrom(), o.getTo(), "window", o.getWindow()).ifPresent(bars::add);
+            }
+        }
+        work().forEach(w ->
+                bar(date, w.getFrom(), w.getTo(), "work", w.getRollout()).ifPresent(bars::add));
+        return new Day(
+                DAY.format(date),
+                bars,
+                bars.isEmpty() ? "nothing" : bars.stream().map(Bar::title).collect(Collectors.joining("; ")));
+    }
+
+    private Optional<Bar> bar(LocalDate date, Timestamp from, Timestamp to, String style, String name) {
+        double start = share(date, from);
+        double end = share(date, to);
+        return start >= 1 || end <= 0
+                ? Optional.empty()
+                : Optional.of(
+                        new Bar(start, end, style, name, style + " " + name + ", " + local(from) + " to " + local(to)));
+    }
+
+    /** By the clock on the wall, so that the hours line up on the days on which it changes. */
+    private double share(LocalDate date, Timestamp time) {
+        LocalDateTime local = LocalDateTime.ofInstant(TimeCodec.instant(time), zone);
+        return Math.max(
+                0, Math.min(1, Duration.between(date.atStartOfDay(), local).toSeconds() / SECONDS_PER_DAY));
+    }
+}

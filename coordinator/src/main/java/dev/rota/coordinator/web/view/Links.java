@@ -1,0 +1,69 @@
+package dev.rota.coordinator.web.view;
+
+import dev.rota.wire.operator.v1.Citation;
+import dev.rota.wire.operator.v1.ReleaseReview;
+import java.net.URLEncoder;
+import java.nio.charset.StandardCharsets;
+
+/** The console's paths. */
+public final class Links {
+    private Links() {}
+
+    public static String cluster(String name) {
+        return "/clusters/" + encode(name);
+    }
+
+    public static String plan(String id) {
+        return "/plans/" + encode(id);
+    }
+
+    public static String rollout(String id) {
+        return "/rollouts/" + encode(id);
+    }
+
+    public static String node(String rollout, String node) {
+        return with(rollout(rollout), "node", node) + "#steps";
+    }
+
+    /** {@code plan} is where the verdict leads back to; it may be empty. */
+    public static String review(ReleaseReview review, String plan) {
+        return with(
+                "/reviews/" + encode(review.getProduct()),
+                "from",
+                review.getFrom(),
+                "to",
+                review.getTo(),
+                "plan",
+                plan);
+    }
+
+    public static String note(String product, Citation c) {
+        return with(
+                        "/notes/" + encode(product),
+                        "file",
+                        c.getFile(),
+                        "first",
+                        "" + c.getFirstLine(),
+                        "last",
+                        "" + c.getLastLine())
+                + "#cited";
+    }
+
+    /** Appends names and values to the query, leaving out empty values. */
+    public static String with(String path, String... parameters) {
+        StringBuilder link = new StringBuilder(path);
+        for (int i = 0; i < parameters.length; i += 2) {
+            if (!parameters[i + 1].isEmpty()) {
+                link.append(link.indexOf("?") < 0 ? '?' : '&')
+                        .append(parameters[i])
+                        .append('=')
+                        .append(encode(parameters[i + 1]));
+            }
+        }
+        return link.toString();
+    }
+
+    public static String encode(String text) {
+        return URLEncoder.encode(text, StandardCharsets.UTF_8);
+    }
+}

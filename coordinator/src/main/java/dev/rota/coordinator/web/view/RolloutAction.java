@@ -1,0 +1,79 @@
+package dev.rota.coordinator.web.view;
+
+import dev.rota.contract.Digest;
+import dev.rota.coordinator.codec.domain.TimeCodec;
+import dev.rota.wire.operator.v1.Answer;
+import dev.rota.wire.operator.v1.Explanation;
+import dev.rota.wire.operator.v1.Hold;
+import dev.rota.wire.operator.v1.Rollout;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Locale;
+
+/** The answers to a rollout that have a button. The coordinator's explanation decides which of them are offered. */
+public enum RolloutAction {
+    PAUSE("Pause", Action.Kind.DIRECT),
+    RESUME("Resume", Action.Kind.DIRECT),
+    RETRY("Retry", Action.Kind.DIRECT),
+    CONFIRM("Confirm manual steps", Action.Kind.CONFIRMED),
+    SKIP("Skip", Action.Kind.CONFIRMED),
+    ROLLBACK("Roll back", Action.Kind.CONFIRMED),
+    ROLLBACK_ALL("Roll back all nodes", Action.Kind.CONFIRMED),
+    ABORT("Abort", Action.Kind.CONFIRMED),
+    ACCEPT_MIGRATION("Accept migration", Action.Kind.CONFIRMED),
+    ADOPT_RECIPE("Adopt recipe", Action.Kind.CONFIRMED),
+    FINALIZE("Finalize", Action.Kind.CONFIRMED);
+
+    private final String label;
+    private final Action.Kind kind;
+
+    RolloutAction(String label, Action.Kind kind) {
+        this.label = label;
+        this.kind = kind;
+    }
+
+    /** Its name among the answers of {@code rota why}, and in its path. */
+    public String answerName() {
+        return name().toLowerCase(Locale.ROOT).replace('_', '-');
+    }
+
+    public String href(Rollout rollout) {
+        return Links.rollout(rollout.getId()) + "/" + answerName();
+    }
+
+    public boolean needsReason() {
+        return this == ACCEPT_MIGRATION || this == ADOPT_RECIPE;
+    }
+
+    /** The legal answers to the rollout now. */
+    public static List<Action> offered(Rollout rollout, Explanation why) {
+        List<Answer> answers = new ArrayList<>(why.getAnswersList());
+        if (rollout.getFinalization().equals("pending") && rollout.getState().equals("succeeded")) {
+            answers.add(Answer.newBuilder()
+                    .setName(FINALIZE.answerName())
+                    .setEffect("run the finalize phase; the upgrade can then no longer be rolled back")
+                    .setCommand("rota rollouts finalize " + rollout.getId())
+                    .build());
+        }
+        return answers.stream().map(answer -> of(rollout, answer)).toList();
+    }
+
+    private static Action of(Rollout rollout, Answer answer) {
+        return Arrays.stream(values())
+                .filter(a -> a.answerName().equals(answer.getName()))
+                .findFirst()
+                .map(a -> new Action(
+                        a.label, answer.getEffect(), answer.getCommand(), a.href(rollout), a.kind, holdId(rollout)))
+                .orElseGet(() -> Action.commandOnly(answer));
+    }
+
+    /** Differs from one hold to the next; empty without a hold. */
+    public static String holdId(Rollout rollout) {
+        Hold hold = rollout.getHold();
+        return rollout.hasHold()
+                ? Formats.shortId(
+                        Digest.sha256(TimeCodec.instant(hold.getSince()) + hold.getCode() + hold.getSentence()))
+                : "";
+    }
+}

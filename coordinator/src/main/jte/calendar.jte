@@ -1,0 +1,115 @@
+@import dev.rota.coordinator.service.console.ConsoleQueries.Summary
+@import dev.rota.coordinator.web.view.CalendarDays
+@import dev.rota.coordinator.web.view.Frame
+@import dev.rota.coordinator.web.view.Links
+@import dev.rota.summary.Durations
+@import dev.rota.wire.operator.v1.Calendar
+@import dev.rota.wire.operator.v1.Run
+@import java.util.List
+@import static dev.rota.coordinator.web.view.Formats.*
+@param Frame frame
+@param Calendar calendar
+@param List<String> alarms
+@param List<String> zones
+@param CalendarDays days
+@param List<Run> runs
+@param List<Summary> waiting
+!{String path = Links.with("/calendar", "zone", days.zone());}
+@template.part.layout(frame = frame, title = "Calendar", refreshMs = 10000, content = @`
+  <h1>Calendar</h1>
+  <p class="subtitle">Times are in ${days.zone()}@for(var zone : zones)@if(!zone.equals(days.zone())) · <a href="${Links.with("/calendar", "zone", zone)}">${zone}</a>@endif@endfor</p>
+  <div id="calendar" data-live>
+    @if(calendar.hasStandstill())
+      <div class="card edge bad"><p>${calendar.getStandstill().getBy()} paused all rollouts: ${calendar.getStandstill().getReason()}</p><code class="command">rota hold --release</code></div>
+    @endif
+    @for(var alarm : alarms)
+      <p class="card edge bad">${alarm}</p>
+    @endfor
+    @if(calendar.getWindowsCount() + calendar.getFreezesCount() > 0)
+      <section class="card">
+        <div class="chart days">
+          <div class="row axis"><span class="name"></span><div class="ticks"><span>00:00</span><span>06:00</span><span>12:00</span><span>18:00</span><span>24:00</span></div></div>
+          @for(var day : days.days())
+            <div class="row"><span class="name">${day.label()}</span>@template.part.track(bars = day.bars(), label = day.text())</div>
+          @endfor
+        </div>
+        <ul class="legend"><li class="window">window</li><li class="freeze">freeze</li><li class="work">scheduled work</li></ul>
+        @if(days.cutAt().isPresent())
+          <p class="faint">Openings after ${days.cutAt().get()} are not shown.</p>
+        @endif
+        <nav class="pager" aria-label="Weeks">
+          @if(days.page() > 0)
+            <a class="button" id="previous" href="${Links.with(path, "page", "" + (days.page() - 1))}">Earlier</a>
+          @endif
+          @if(days.hasLater())
+            <a class="button" id="next" href="${Links.with(path, "page", "" + (days.page() + 1))}">Later</a>
+          @endif
+        </nav>
+      </section>
+    @endif
+    <section class="card">
+      <h2>Scheduled work</h2>
+      @if(!waiting.isEmpty())
+        @template.part.summaries(rows = waiting, plans = false)
+      @endif
+      <ul class="plain">
+        @for(var work : days.work().stream().limit(20).toList())
+          <li>${days.local(work.getFrom())}: ${work.getRollout()}, ${work.getTitle()}</li>
+        @endfor
+        @if(days.work().size() > 20)
+          <li class="faint">and ${days.work().size() - 20} more</li>
+        @endif
+        @for(var run : runs)
+          <li>Script run ${run.getId()} @template.part.badge(state = run.getState()) ${run.getBarred().getSentence()} <code>rota run show ${run.getId()}</code></li>
+        @endfor
+      </ul>
+      @if(waiting.isEmpty() && days.work().isEmpty() && runs.isEmpty())
+        <p>No rollout or script waits for the calendar.</p>
+      @endif
+    </section>
+    <section class="card">
+      <h2>Windows</h2>
+      @if(calendar.getWindowsCount() == 0)
+        <p>There is no maintenance window.</p>
+      @else
+        <table class="stack">
+          <thead><tr><th>Window</th><th>Next opening</th><th>Length</th><th>Repeats</th><th>Applies to</th></tr></thead>
+          <tbody>
+          @for(var w : calendar.getWindowsList())
+            <tr>
+              <th scope="row">${w.getName()}</th>
+              <td data-label="Next">${!w.getProblem().isEmpty() ? w.getProblem() : w.getNextCount() == 0 ? "none" : days.local(w.getNext(0).getFrom())}</td>
+              <td data-label="Length">${Durations.setting(w.getDurationMs())}</td>
+              <td data-label="Repeats">${w.getRule().isEmpty() ? "" : w.getRule() + " in " + w.getZone()}</td>
+              <td data-label="Applies to">${scope(w.getScope())}</td>
+            </tr>
+          @endfor
+          </tbody>
+        </table>
+      @endif
+      <code class="command">rota windows add --help</code>
+    </section>
+    <section class="card">
+      <h2>Freezes</h2>
+      @if(calendar.getFreezesCount() == 0)
+        <p>There is no freeze.</p>
+      @else
+        <table class="stack">
+          <thead><tr><th>Freeze</th><th>From</th><th>Until</th><th>Applies to</th><th>Reason</th></tr></thead>
+          <tbody>
+          @for(var f : calendar.getFreezesList())
+            <tr>
+              <th scope="row">${f.getName()}</th>
+              <td data-label="From">${days.local(f.getFrom())}</td>
+              <td data-label="Until">${days.local(f.getTo())}</td>
+              <td data-label="Applies to">${scope(f.getScope())}</td>
+              <td data-label="Reason">${f.getReason()} (${f.getBy()})</td>
+            </tr>
+          @endfor
+          </tbody>
+        </table>
+      @endif
+      <code class="command">rota freezes add --help</code>
+    </section>
+  </div>
+`)

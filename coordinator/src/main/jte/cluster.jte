@@ -1,0 +1,118 @@
+@import com.google.common.collect.Lists
+@import dev.rota.coordinator.service.console.ConsoleQueries.Summary
+@import dev.rota.coordinator.web.view.Frame
+@import dev.rota.coordinator.web.view.Links
+@import dev.rota.coordinator.web.view.NodeHealth
+@import dev.rota.coordinator.web.view.Slice
+@import dev.rota.wire.operator.v1.Cluster
+@import dev.rota.wire.operator.v1.Node
+@import dev.rota.wire.operator.v1.Window
+@import java.util.List
+@import static dev.rota.coordinator.web.view.Formats.*
+@param Frame frame
+@param Cluster cluster
+@param Slice<Node> nodes
+@param String filter
+@param List<String> releases
+@param List<Window> windows
+@param List<Summary> plans
+!{String path = Links.cluster(cluster.getName());}
+@template.part.layout(frame = frame, title = cluster.getName(), refreshMs = 3000, content = @`
+  <div id="heading" data-live>
+    <h1>${cluster.getName()}</h1>
+    <p class="subtitle">${cluster.getRecipe()} ${String.join(", ", cluster.getVersionsList())} · ${cluster.getServing()} of ${count(cluster.getNodes(), "node")} serving ·
+      <a id="history" href="${Links.with("/history", "cluster", cluster.getName())}">history</a></p>
+    @if(!cluster.getActiveRollout().isEmpty())
+      <p class="card edge ${tone(cluster.getActiveRolloutState())}">Rollout <a id="active" href="${Links.rollout(cluster.getActiveRollout())}">${cluster.getActiveRollout()}</a> is ${cluster.getActiveRolloutState()}.</p>
+    @endif
+  </div>
+  <section class="card">
+    <h2>Plan an upgrade</h2>
+    @if(releases.isEmpty())
+      <p>The catalogue has no other release of ${cluster.getRecipe()}. To add one:</p>
+      <code class="command">rota releases add ${cluster.getRecipe()} VERSION --file FILE</code>
+    @else
+      <form method="post" action="${path}/plan" data-command="rota plan ${cluster.getName()}">
+        <input type="hidden" name="csrf" value="${frame.csrf()}">
+        <div class="fields">
+          <label>Release
+            <select name="to" data-option required>
+              <option value="">Choose</option>
+              @for(var version : Lists.reverse(releases))
+                <option>${version}</option>
+              @endfor
+            </select>
+          </label>
+          <label>Mode
+            <select name="mode" data-option><option value="">From the evidence</option><option>soft</option><option>full-stop</option></select>
+          </label>
+          <label>On failure
+            <select name="on-failure" data-option><option value="">Default</option><option>hold</option><option>rollback-node</option><option>rollback-all</option></select>
+          </label>
+          <label>Window
+            <select name="in-window" data-option>
+              <option value="">Default</option>
+              @for(var window : windows)
+                <option>${window.getName()}</option>
+              @endfor
+            </select>
+          </label>
+        </div>
+        <details>
+          <summary>More options</summary>
+          <div class="fields">
+            <label>Canaries <input name="canary" type="number" min="1" max="50" placeholder="Default" data-option></label>
+            <label>Nodes at a time <input name="max-unavailable" type="number" min="1" max="1000" placeholder="Default" data-option></label>
+            <label>Healthy for <input name="stable" placeholder="Default, or such as 30s" data-option></label>
+            <label>Reason to try a rolled-back release <input name="again" maxlength="500" data-option></label>
+            <label class="check"><input name="pause-after" type="checkbox" value="canary" data-option> Pause after the canaries</label>
+          </div>
+        </details>
+        <code class="command">rota plan ${cluster.getName()} --to VERSION</code>
+        <p class="buttons"><button id="create-plan" class="primary" disabled="${!frame.mayOperate()}">Create plan</button>
+          <span class="faint">${frame.mayOperate() ? "A plan changes nothing until you apply it." : "A viewer cannot change anything."}</span></p>
+      </form>
+    @endif
+  </section>
+  <div id="plans" data-live>
+    @if(!plans.isEmpty())
+      <section class="card">
+        <h2>Plans that are not applied</h2>
+        @template.part.summaries(rows = plans, plans = true)
+      </section>
+    @endif
+  </div>
+  <section class="card">
+    <h2>Nodes</h2>
+    @if(cluster.getNodes() > 20)
+      <form class="filter" method="get" action="${path}">
+        <label>Name contains <input name="filter" value="${filter}"></label>
+        <button>Filter</button>
+      </form>
+    @endif
+    <div id="nodes" data-live>
+      @if(nodes.total() == 0)
+        <p>${filter.isEmpty() ? "The cluster has no node yet." : "No node has such a name."}</p>
+      @else
+        <table class="stack">
+          <thead><tr><th>Node</th><th>Health</th><th>Version</th><th>Zone</th><th>In the rollout</th><th>Problems</th></tr></thead>
+          <tbody>
+          @for(var node : nodes.items())
+            !{var health = NodeHealth.of(node);}
+            <tr>
+              <th scope="row">${node.getName()}</th>
+              <td data-label="Health"><span class="badge ${health.tone()}">${health.label()}</span></td>
+              <td data-label="Version">${node.getVersion()}</td>
+              <td data-label="Zone">${node.getZone()}</td>
+              <td data-label="Rollout">${node.getPhase()}</td>
+              <td data-label="Problems">${String.join("; ", health.problems())}</td>
+            </tr>
+          @endfor
+          </tbody>
+        </table>
+        @template.part.pager(slice = nodes, path = Links.with(path, "filter", filter))
+      @endif
+    </div>
+    <code class="command">rota nodes ${cluster.getName()}</code>
+  </section>
+`)

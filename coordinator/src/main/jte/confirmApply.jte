@@ -1,0 +1,16 @@
+@import dev.rota.coordinator.web.view.Action
+@import dev.rota.coordinator.web.view.Frame
+@import dev.rota.coordinator.web.view.Links
+@import dev.rota.summary.PlanSummary
+@import dev.rota.wire.operator.v1.Plan
+@param Frame frame
+@param Plan plan
+@param Action action
+@template.part.layout(frame = frame, title = "Apply the plan?", content = @`
+  <h1>Apply this plan to ${plan.getCluster()}?</h1>
+  <section class="card edge ${plan.getMode().equals("soft") ? "warn" : "bad"}">
+    <h2>${plan.getProduct()}, ${PlanSummary.change(plan).replace("->", "→")} @template.part.badge(state = plan.getMode())</h2>
+    @template.part.planFacts(plan = plan)
+    @template.part.confirm(frame = frame, action = action, cancel = Links.plan(plan.getId()))
+  </section>
+`)

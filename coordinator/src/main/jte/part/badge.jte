@@ -1,0 +1,3 @@
+@import static dev.rota.coordinator.web.view.Formats.*
+@param String state
+<span class="badge ${tone(state)}">${state}</span>

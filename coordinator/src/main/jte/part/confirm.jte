@@ -1,0 +1,18 @@
+@import dev.rota.coordinator.web.view.Action
+@import dev.rota.coordinator.web.view.Frame
+@param Frame frame
+@param Action action
+@param String cancel
+@param boolean needsReason = false
+<form method="post" action="${action.href()}">
+  <input type="hidden" name="csrf" value="${frame.csrf()}">
+  <input type="hidden" name="seen" value="${action.seen()}">
+  @if(needsReason)
+    <label>Reason <input name="reason" required maxlength="500"></label>
+  @endif
+  <code class="command">${action.command()}</code>
+  <p class="buttons">
+    <a class="button" href="${cancel}">Cancel</a>
+    <button id="confirm" class="danger" disabled="${!frame.mayOperate()}">${action.label()}</button>
+  </p>
+</form>

@@ -1,0 +1,5 @@
+@import java.util.List
+@param List<String> lines
+@if(!lines.isEmpty())
+  <pre>${String.join("\n", lines)}</pre>
+@endif

@@ -1,0 +1,13 @@
+@import dev.rota.wire.operator.v1.Rollout
+@import static dev.rota.coordinator.web.view.Formats.*
+@param Rollout rollout
+@template.part.fact(name = "Availability", value = availability(rollout))
+@template.part.fact(name = "Rollback", value = rollout.getGoingBack())
+@if(rollout.hasRollback())
+  @template.part.fact(name = "Rollback by " + rollout.getRollback().getBy(), value = rollout.getRollback().getWhy())
+@endif
+@template.part.fact(name = "Two versions since", value = rollout.hasMixedSince() ? time(rollout.getMixedSince()) : "")
+@template.part.fact(name = "Not changed", value = String.join(", ", rollout.getRemainingList()))
+@for(var amendment : rollout.getAmendmentsList())
+  @template.part.fact(name = "Amended", value = amendment.getSentence())
+@endfor

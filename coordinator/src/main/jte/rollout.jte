@@ -1,0 +1,115 @@
+@import dev.rota.coordinator.service.console.ConsoleQueries.RolloutContext
+@import dev.rota.coordinator.web.view.Action
+@import dev.rota.coordinator.web.view.Frame
+@import dev.rota.coordinator.web.view.Links
+@import dev.rota.coordinator.web.view.LogTail
+@import dev.rota.coordinator.web.view.Slice
+@import dev.rota.coordinator.web.view.Timeline
+@import dev.rota.summary.Durations
+@import dev.rota.wire.operator.v1.Explanation
+@import dev.rota.wire.operator.v1.NodeProgress
+@import dev.rota.wire.operator.v1.Rollout
+@import java.util.List
+@import static dev.rota.coordinator.web.view.Formats.*
+@param Frame frame
+@param Rollout rollout
+@param RolloutContext context
+@param Explanation why
+@param List<Action> actions
+@param List<NodeProgress> all
+@param Slice<NodeProgress> nodes
+@param Timeline timeline
+@param String node
+@param LogTail log
+!{String path = Links.rollout(rollout.getId());}
+!{boolean waits = rollout.hasHold() || !rollout.getState().equals("running");}
+@template.part.layout(frame = frame, title = rollout.getId() + " " + rollout.getState(), refreshMs = rollout.hasEndedAt() ? 10000 : 1000, content = @`
+  <h1 id="heading" data-live>${rollout.getId()} <span id="state" class="badge ${tone(rollout.getState())}">${rollout.getState()}</span></h1>
+  <p class="subtitle"><a href="${Links.cluster(rollout.getCluster())}">${rollout.getCluster()}</a> ·
+    ${rollout.getProduct()} ${change(rollout.getOperation(), rollout.getFrom(), rollout.getTo())}, ${rollout.getMode()} ·
+    started by ${rollout.getStartedBy()}, ${time(rollout.getStartedAt())} ·
+    @if(context.planKept())<a href="${Links.plan(rollout.getPlanId())}">plan</a> ·@endif
+    <a href="${path}/report">report</a></p>
+  <div id="hold" data-live>
+    @if(waits && (!actions.isEmpty() || !rollout.getState().equals("succeeded")))
+      <section class="card edge ${tone(rollout.getState())}">
+        @if(rollout.hasHold())
+          <h2>${rollout.getHold().getSentence()}</h2>
+          <p><code>${rollout.getHold().getCode()}</code> since ${time(rollout.getHold().getSince())}</p>
+          @template.part.evidence(lines = rollout.getHold().getEvidenceList())
+        @else
+          <h2>${sentence(why.getWaitingFor().replaceFirst("^nothing: ", ""))}</h2>
+          @template.part.evidence(lines = why.getEvidenceList())
+        @endif
+        @template.part.actions(frame = frame, actions = actions)
+      </section>
+    @endif
+  </div>
+  <section class="card">
+    <div id="progress" data-live>
+      <dl class="figures">
+        <div><dt>Steps</dt><dd>${rollout.getStepsDone()} of ${rollout.getStepsTotal()}</dd></div>
+        <div><dt>${rollout.hasEndedAt() ? "Took" : "Elapsed"}</dt><dd>${took(rollout, frame.now())}</dd></div>
+        @if(!rollout.hasEndedAt())
+          <div><dt>${waits ? "Work left" : "Time left"}</dt><dd>${context.timeLeft().map(left -> Durations.about(Math.max(1, left.toMillis()))).orElse("unknown")}</dd></div>
+        @endif
+        <div><dt>Nodes done</dt><dd>${all.stream().filter(n -> n.getState().equals("done")).count()} of ${all.size()}</dd></div>
+        <div><dt>Out of service</dt><dd>${all.stream().filter(NodeProgress::getOutOfService).count()}</dd></div>
+      </dl>
+      <progress aria-label="Steps done" value="${rollout.getStepsDone()}" max="${rollout.getStepsTotal()}"></progress>
+      @if(!waits)
+        <p class="${why.getCode().isEmpty() ? "faint" : ""} now">Waiting for ${why.getWaitingFor()}</p>
+      @endif
+    </div>
+    @if(nodes.pages() > 1)
+      <div id="map" class="map" aria-hidden="true" data-live>
+        @for(var n : all)
+          <a class="${tone(n.getState())}" tabindex="-1" title="${n.getNode()}: ${n.getState()}" href="${Links.with(path, "node", n.getNode())}"></a>
+        @endfor
+      </div>
+      <form class="filter" method="get" action="${path}">
+        <label>Node <input name="node" value="${node}"></label>
+        <button>Show</button>
+      </form>
+    @endif
+    <div id="timeline" data-live>
+      @template.part.timeline(rollout = rollout, timeline = timeline, links = true)
+    </div>
+    @template.part.legend()
+    <div id="pages" data-live>
+      @template.part.pager(slice = nodes, path = path)
+    </div>
+    <dl id="facts" class="facts" data-live>
+      @template.part.rolloutFacts(rollout = rollout)
+    </dl>
+  </section>
+  <div id="controls" data-live>
+    @if(!waits)
+      <section class="card">
+        @template.part.actions(frame = frame, actions = actions)
+      </section>
+    @endif
+  </div>
+  @if(!node.isEmpty())
+    <section id="steps" class="card" data-live>
+      <h2>Steps of ${node}</h2>
+      @for(var n : all)
+        @if(n.getNode().equals(node))
+          @template.part.steps(steps = Timeline.steps(n))
+        @endif
+      @endfor
+    </section>
+  @endif
+  <section class="card">
+    <h2>Output of ${node.isEmpty() ? "all nodes" : node}</h2>
+    <div id="log" class="log" tabindex="0" role="group" aria-label="The last lines of output" data-live data-tail>
+      @for(var line : log.lines())
+        <div><span class="faint">${line.source()}</span> ${line.text()}</div>
+      @else
+        <div class="faint">No step has written output.</div>
+      @endfor
+    </div>
+    <p><a href="${Links.with(path + "/log", "node", node)}">Download all of it</a>@if(!node.isEmpty()) · <a href="${path}">Show all nodes</a>@endif</p>
+    <code class="command">rota logs ${rollout.getId()}${node.isEmpty() ? "" : " --node " + node}</code>
+  </section>
+`)

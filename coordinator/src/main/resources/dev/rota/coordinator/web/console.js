@@ -1,0 +1,131 @@
+// Keeps a page current by fetching it again, marks it when that fails, and follows the leader. Every page also works without this script.
+"use strict";
+
+const TIMEOUT_MS = 5000;
+const HEARTBEAT_MS = 5000;
+const RETRY_MS = 1000;
+// A page that is expensive to render is requested less often.
+const REST_FACTOR = 5;
+
+const refreshMs = Number(document.body.dataset.refresh);
+const unavailable = document.body.dataset.unavailable === "true";
+const rendered = new Map([...document.querySelectorAll("[data-live]")].map((region) => [region.id, region.innerHTML]));
+let timer = 0;
+let due = Date.now();
+let fetching = false;
+let leaving = false;
+let pressed = false;
+
+function markStale(stale) {
+  const since = document.getElementById("stale-since");
+  if (since) since.textContent = document.getElementById("updated").dataset.time;
+  document.getElementById("stale").hidden = !stale;
+  document.body.classList.toggle("stale", stale);
+  for (const form of document.querySelectorAll("main form")) form.inert = stale;
+}
+
+function replace(region, fresh) {
+  const focused = region.contains(document.activeElement) ? document.activeElement : null;
+  const focusable = () => [...region.querySelectorAll("a, button, summary")];
+  const position = focusable().indexOf(focused);
+  const open = new Map([...region.querySelectorAll("details[id]")].map((details) => [details.id, details.open]));
+  const atEnd = region.scrollTop + region.clientHeight >= region.scrollHeight - 8;
+  rendered.set(region.id, fresh.innerHTML);
+  Object.assign(region.dataset, fresh.dataset);
+  region.replaceChildren(...fresh.childNodes);
+  for (const details of region.querySelectorAll("details[id]")) details.open = open.get(details.id) ?? details.open;
+  if (atEnd && "tail" in region.dataset) region.scrollTop = region.scrollHeight;
+  // Buttons have ids, so the focus never moves to a different action.
+  const same = focused?.id ? document.getElementById(focused.id) : focusable()[position];
+  if (same && same.textContent === focused.textContent) same.focus({ preventScroll: true });
+}
+
+function update(html) {
+  const page = new DOMParser().parseFromString(html, "text/html");
+  document.title = page.title;
+  for (const fresh of page.querySelectorAll("[data-live]")) {
+    const region = document.getElementById(fresh.id);
+    if (region && rendered.get(fresh.id) !== fresh.innerHTML) replace(region, fresh);
+  }
+}
+
+function request(url) {
+  return fetch(url, { signal: AbortSignal.timeout(TIMEOUT_MS) });
+}
+
+// Fails for a console whose certificate the browser does not trust; its button remains.
+async function followLeader() {
+  const leads = async (form) => ((await request(form.dataset.console + "/leader")).ok ? form : Promise.reject());
+  const form = await Promise.any([...document.querySelectorAll("form[data-console]")].map(leads)).catch(() => null);
+  if (form && !leaving) {
+    leaving = true;
+    form.submit();
+  }
+}
+
+async function poll() {
+  if (fetching || leaving || document.hidden) return;
+  fetching = true;
+  const started = Date.now();
+  // The tab was hidden, or the device slept.
+  if (started > due + TIMEOUT_MS) markStale(true);
+  let pause = RETRY_MS;
+  try {
+    const response = await request(refreshMs > 0 ? location.href : "/session");
+    if (response.status === 401 || response.status === 404 || (response.ok && unavailable)) {
+      location.replace(document.querySelector("#refusal") && !unavailable ? "/" : location.pathname + location.search);
+      return;
+    }
+    if (!response.ok) throw new Error(response.statusText);
+    const html = await response.text();
+    // Replacing a link between press and release would swallow the click.
+    if (refreshMs > 0 && !pressed) update(html);
+    markStale(false);
+    pause = Math.max(refreshMs || HEARTBEAT_MS, Math.min(HEARTBEAT_MS, (Date.now() - started) * REST_FACTOR));
+  } catch {
+    markStale(true);
+    await followLeader();
+  } finally {
+    fetching = false;
+  }
+  schedule(pause);
+}
+
+function schedule(pause) {
+  clearTimeout(timer);
+  due = Date.now() + pause;
+  timer = setTimeout(poll, pause);
+}
+
+function showCommand(form) {
+  const quote = (word) => (/^[\w.,:=/+-]+$/.test(word) ? word : `'${word.replaceAll("'", "'\\''")}'`);
+  const words = [...form.querySelectorAll("[data-option]")].flatMap((field) => {
+    if (field.type === "radio") return field.checked ? ["--" + field.value] : [];
+    if (field.type === "checkbox" && !field.checked) return [];
+    if (field.type === "checkbox" && !field.hasAttribute("value")) return ["--" + field.name];
+    return field.value ? ["--" + field.name, quote(field.value)] : [];
+  });
+  if (words.length > 0) form.querySelector(".command").textContent = [form.dataset.command, ...words].join(" ");
+  return words.length > 0;
+}
+
+for (const form of document.querySelectorAll("form[data-command]")) {
+  const command = form.querySelector(".command");
+  const initial = command.textContent;
+  const show = () => showCommand(form) || (command.textContent = initial);
+  form.addEventListener("input", show);
+  form.addEventListener("change", show);
+  addEventListener("pageshow", show);
+}
+for (const log of document.querySelectorAll("[data-tail]")) log.scrollTop = log.scrollHeight;
+document.querySelector("[data-back]")?.addEventListener("click", () => history.back());
+document.addEventListener("submit", (event) => {
+  // A second click would repeat the request.
+  if (event.target.classList.contains("busy")) event.preventDefault();
+  else if (event.target.method === "post" && !event.target.dataset.console) event.target.classList.add("busy");
+});
+addEventListener("pageshow", (event) => event.persisted && location.reload());
+addEventListener("pointerdown", (event) => (pressed = event.button === 0 && event.target.closest("a, button, summary") !== null));
+for (const type of ["pointerup", "pointercancel"]) addEventListener(type, () => (pressed = false));
+document.addEventListener("visibilitychange", poll);
+schedule(unavailable ? 0 : refreshMs || HEARTBEAT_MS);

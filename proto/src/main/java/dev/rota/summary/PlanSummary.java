@@ -1,0 +1,139 @@
+package dev.rota.summary;
+
+import dev.rota.contract.OperationKind;
+import dev.rota.wire.operator.v1.Batch;
+import dev.rota.wire.operator.v1.Citation;
+import dev.rota.wire.operator.v1.FailurePolicy;
+import dev.rota.wire.operator.v1.Hop;
+import dev.rota.wire.operator.v1.Plan;
+import dev.rota.wire.operator.v1.Undo;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+
+/** Describes the parts of a plan, one sentence each. The sentences contain unescaped text of notes and operators. */
+public final class PlanSummary {
+    /** Reasons that report a doubt instead of a rule. */
+    private static final Set<String> WARNING_CODES = Set.of("MODULES_DIFFER", "PACKAGES_UNSURE");
+
+    private PlanSummary() {}
+
+    /** A plan of an older coordinator has no hops, and counts as one. */
+    public static List<Hop> hops(Plan plan) {
+        return plan.getHopsCount() > 0
+                ? plan.getHopsList()
+                : List.of(Hop.newBuilder()
+                        .setFrom(plan.getFrom())
+                        .setTo(plan.getTo())
+                        .setMode(plan.getMode())
+                        .addAllReasons(plan.getReasonsList())
+                        .setStrategy(plan.getStrategy())
+                        .setArtifactSha256(plan.getArtifactSha256())
+                        .setBatches(plan.getBatchesCount())
+                        .build());
+    }
+
+    public static List<Batch> batches(Plan plan, Hop hop) {
+        return plan.getBatchesList().subList(hop.getFirstBatch(), hop.getFirstBatch() + hop.getBatches());
+    }
+
+    /** What the plan changes. */
+    public static String change(Plan plan) {
+        if (!plan.getRestores().isEmpty()) {
+            return "restore backup " + plan.getRestores() + "; the version stays " + plan.getFrom();
+        }
+        if (plan.getOperation().equals("finalize")) {
+            return "finalize the upgrade from " + plan.getFrom() + " to " + plan.getTo();
+        }
+        String reverted = plan.getRollbackOf().isEmpty() ? "" : "roll back " + plan.getRollbackOf();
+        if (OperationKind.of(plan.getOperation())
+                .filter(OperationKind::keepsReleaseAndData)
+                .isPresent()) {
+            return plan.getOperation() + (reverted.isEmpty() ? "" : " to " + reverted) + "; the version stays "
+                    + plan.getFrom();
+        }
+        String path = String.join(
+                " -> ", plan.getPathList().isEmpty() ? List.of(plan.getFrom(), plan.getTo()) : plan.getPathList());
+        return reverted.isEmpty() ? path : reverted + ": " + path;
+    }
+
+    /** The expected duration. */
+    public static String duration(Plan plan) {
+        if (plan.getEstimateMs() == 0) {
+            return "unknown: not every phase has an estimate yet";
+        }
+        boolean waits = plan.getManualCount() > 0 || plan.getPausesBeforeCount() > 0;
+        return Durations.about(plan.getEstimateMs()) + (waits ? ", plus the time it waits for an operator" : "");
+    }
+
+    /** What a failed step leads to. */
+    public static String failure(Plan plan) {
+        FailurePolicy policy = plan.getFailure();
+        String retries = policy.getRetries() == 0
+                ? ""
+                : "retry " + (policy.getRetries() == 1 ? "once" : "up to " + policy.getRetries() + " times")
+                        + " (backoff " + Durations.setting(policy.getBackoffMs()) + "), then ";
+        boolean onlyFullStop = plan.getMode().equals("full-stop") && plan.getHopsCount() <= 1;
+        String then = onlyFullStop && policy.getThen().startsWith("rollback")
+                ? "hold for an operator: a full stop is never rolled back automatically"
+                : switch (policy.getThen()) {
+                    case "rollback-node" -> "roll back the failed node and end the rollout";
+                    case "rollback-all" -> "roll back the failed node and those before it, and end the rollout";
+                    default -> "hold for an operator";
+                };
+        return retries + then;
+    }
+
+    /** What an operator should know before applying the plan. */
+    public static List<String> warnings(Plan plan) {
+        List<String> warnings = new ArrayList<>();
+        for (Hop hop : hops(plan)) {
+            for (Undo undo : hop.getUndoList()) {
+                if (!undo.getPossible() && undo.hasCited()) {
+                    warnings.add("the notes describe an irreversible change: " + quote(undo.getCited()));
+                } else if (!undo.getPossible() && RollbackStatement.recovers(plan)) {
+                    warnings.add(undo.getSentence());
+                }
+            }
+            hop.getReasonsList().stream()
+                    .filter(reason -> WARNING_CODES.contains(reason.getCode()))
+                    .forEach(reason -> warnings.add(reason.getSentence() + " [" + reason.getCode() + "]"));
+        }
+        warnings.addAll(plan.getWarningsList());
+        return warnings.stream().distinct().toList();
+    }
+
+    /** The bounds, as numbers, with the percentage that was asked for beside them. */
+    public static String bounds(Plan plan) {
+        return "at most " + nodes(plan.getMaxUnavailable()) + " out of service"
+                + asked(plan.getMaxUnavailableAsked()) + ", at least " + plan.getMinServing() + " serving"
+                + asked(plan.getMinServingAsked()) + (plan.getQuorum() ? " and never less than a majority" : "");
+    }
+
+    private static String asked(String percent) {
+        return percent.isEmpty() ? "" : " (" + percent + ")";
+    }
+
+    private static String nodes(int count) {
+        return count + (count == 1 ? " node" : " nodes");
+    }
+
+    /** The timing of a manual step, in words. */
+    public static String when(String when) {
+        return switch (when) {
+            case "after" -> "after the last node";
+            case "stopped" -> "while all nodes are stopped";
+            default -> "before the first node";
+        };
+    }
+
+    /** Such as {@code notes.md:8-9: "words"}. */
+    public static String quote(Citation citation) {
+        return place(citation) + ": \"" + citation.getQuote() + "\"";
+    }
+
+    /** Such as {@code notes.md:8-9}. */
+    public static String place(Citation c) {
+        return c.getFile() + ":" + c.getFirstLine() + (c.getLastLine() > c.getFirstLine() ? "-" + c.getLastLine() : "");
+    }
+}

@@ -1,0 +1,5 @@
+/** The statements about plans and rehearsals that the command line and the console both show. */
+@NullMarked
+package dev.rota.summary;
+
+import org.jspecify.annotations.NullMarked;
