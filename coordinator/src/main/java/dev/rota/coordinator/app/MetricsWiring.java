@@ -2,11 +2,7 @@ package dev.rota.coordinator.app;
 
 import dev.rota.coordinator.app.common.ProgramVersion;
 import dev.rota.coordinator.config.CoordinatorConfig;
-import dev.rota.coordinator.domain.access.Access;
-import dev.rota.coordinator.domain.access.KnownCertificate;
-import dev.rota.coordinator.domain.access.Principal;
 import dev.rota.coordinator.http.HttpListener;
-import dev.rota.coordinator.ledger.CoordinatorState;
 import dev.rota.coordinator.metrics.CertificateGauges;
 import dev.rota.coordinator.metrics.ClusterGauges;
 import dev.rota.coordinator.metrics.EventMetrics;
@@ -14,6 +10,7 @@ import dev.rota.coordinator.metrics.Exposition;
 import dev.rota.coordinator.metrics.Health;
 import dev.rota.coordinator.metrics.MetricsHandler;
 import dev.rota.coordinator.runtime.Coordinator;
+import dev.rota.coordinator.runtime.access.CertificateExpiry;
 import dev.rota.coordinator.service.view.CoordinatorViews;
 import dev.rota.coordinator.service.view.LiveRolloutViews;
 import dev.rota.coordinator.service.view.RunViews;
@@ -29,8 +26,6 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
-import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -62,7 +57,9 @@ final class MetricsWiring {
                 health,
                 events,
                 new ClusterGauges(c.stateReader(), c.config(), statusViews(c), c.clock()),
-                new CertificateGauges(ownCertificates, () -> certificatesInUse(c)));
+                new CertificateGauges(
+                        ownCertificates,
+                        new CertificateExpiry(c.stateReader(), c.members(), c.announcements(), c.clock())::inUse));
         return MetricsHandler.listen(address, exposition, health);
     }
 
@@ -91,21 +88,6 @@ final class MetricsWiring {
                 .map(certificate -> certificate.getNotAfter().toInstant())
                 .min(Comparator.naturalOrder())
                 .orElseThrow();
-    }
-
-    /** Those of agents and operators that {@code rota doctor} warns about. */
-    private static List<KnownCertificate> certificatesInUse(Coordinator c) {
-        CoordinatorState state = c.state();
-        Access access = state.registry().access();
-        Set<String> nodes = state.inventory().clusters().stream()
-                .flatMap(cluster -> cluster.nodeNames().stream())
-                .collect(Collectors.toSet());
-        return access.certificates().values().stream()
-                .filter(known -> access.revocationOf(known).isEmpty())
-                .filter(known -> known.principal().kind() == Principal.Kind.AGENT
-                        ? nodes.contains(known.principal().name())
-                        : c.clock().now().isBefore(known.expiresAt()))
-                .toList();
     }
 
     private static StatusViews statusViews(Coordinator c) {

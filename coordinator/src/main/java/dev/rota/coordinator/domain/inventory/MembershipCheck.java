@@ -40,18 +40,21 @@ public final class MembershipCheck {
         if (own.isEmpty() || own.get().members().isEmpty()) {
             return false;
         }
-        List<NodeObservation> others = cluster.nodeNames().stream()
-                .filter(n -> !n.equals(node))
-                .flatMap(n -> observed(view, n).stream())
-                .filter(o -> o.members().isPresent())
-                .toList();
         List<String> listed = own.get().members().get();
-        return !others.isEmpty()
-                && others.stream()
-                        .noneMatch(o -> listed.contains(o.member())
-                                || o.members()
-                                        .orElse(List.of())
-                                        .contains(own.get().member()));
+        boolean othersList = false;
+        // Status asks this for every node, so it returns at the first link instead of collecting all others.
+        for (Inventory.Node other : cluster.nodes()) {
+            Optional<NodeObservation> seen = observed(view, other.name())
+                    .filter(o -> !other.name().equals(node) && o.members().isPresent());
+            if (seen.isPresent()) {
+                if (listed.contains(seen.get().member())
+                        || seen.get().members().orElseThrow().contains(own.get().member())) {
+                    return false;
+                }
+                othersList = true;
+            }
+        }
+        return othersList;
     }
 
     private static Optional<NodeObservation> observed(Map<String, NodeObservation> view, String node) {

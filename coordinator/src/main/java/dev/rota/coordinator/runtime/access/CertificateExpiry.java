@@ -20,6 +20,8 @@ import java.time.ZoneOffset;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -42,13 +44,22 @@ public final class CertificateExpiry {
         this.clock = clock;
     }
 
+    /** The certificates whose expiry matters. */
+    public List<KnownCertificate> inUse() {
+        return inUse(state.get(), clock.now(), c -> true).toList();
+    }
+
+    private Stream<KnownCertificate> inUse(CoordinatorState s, Instant now, Predicate<KnownCertificate> wanted) {
+        Access access = s.registry().access();
+        return access.certificates().values().stream()
+                .filter(c -> wanted.test(c) && access.revocationOf(c).isEmpty() && isInUse(c, s, now));
+    }
+
     /** The warnings, the earliest expiry first. Those about agents name their cluster. */
     public List<Doctor.Finding> findings() {
         Instant now = clock.now();
         CoordinatorState s = state.get();
-        Access access = s.registry().access();
-        return access.certificates().values().stream()
-                .filter(c -> c.expiring(now) && access.revocationOf(c).isEmpty() && isInUse(c, s, now))
+        return inUse(s, now, c -> c.expiring(now))
                 .sorted(Comparator.comparing(KnownCertificate::expiresAt))
                 .map(c -> finding(c, s, now))
                 .toList();

@@ -155,13 +155,14 @@ public final class StatusViews {
         TreeSet<Version> versions = new TreeSet<>();
         live.forEach(n -> n.observation().flatMap(NodeObservation::version).ifPresent(versions::add));
         ModuleWarnings modules = new ModuleWarnings(state, moduleWatch, c);
+        SortedMap<String, NodeObservation> seen = seen(c);
         Cluster.Builder b = Cluster.newBuilder()
                 .setName(c.name())
                 .setRecipe(c.recipe())
                 .setNodes(c.nodes().size())
                 .setConnected((int) live.stream().filter(LiveNode::connected).count())
-                .setServing(
-                        (int) c.nodeNames().stream().filter(n -> serving(c, n)).count())
+                .setServing((int)
+                        c.nodeNames().stream().filter(n -> serving(c, n, seen)).count())
                 .addAllVersions(versions.stream().map(Version::text).toList())
                 .setLeftOver(facts().leftOver(c.name()).size())
                 .setStale(modules.stale())
@@ -215,7 +216,8 @@ public final class StatusViews {
         NodeList.Builder b = NodeList.newBuilder();
         clusters.forEach(c -> {
             ModuleWarnings modules = new ModuleWarnings(state, moduleWatch, c);
-            c.nodes().forEach(n -> b.addNodes(node(c, n, modules)));
+            SortedMap<String, NodeObservation> seen = seen(c);
+            c.nodes().forEach(n -> b.addNodes(node(c, n, modules, seen)));
         });
         return b.build();
     }
@@ -228,7 +230,8 @@ public final class StatusViews {
         return Optional.ofNullable(facts().recorded().get(node));
     }
 
-    private Node node(Inventory.Cluster c, Inventory.Node n, ModuleWarnings modules) {
+    private Node node(
+            Inventory.Cluster c, Inventory.Node n, ModuleWarnings modules, SortedMap<String, NodeObservation> seen) {
         LiveNode live = agents.node(n.name());
         Node.Builder b = Node.newBuilder()
                 .setCluster(c.name())
@@ -236,7 +239,7 @@ public final class StatusViews {
                 .setZone(n.zone())
                 .setConnected(live.connected())
                 .setAgentVersion(live.agentVersion())
-                .setServing(serving(c, n.name()));
+                .setServing(serving(c, n.name(), seen));
         modules.stale(n.name()).ifPresent(s -> {
             b.addAllStaleModules(s.modules());
             if (!s.why().isEmpty()) {
@@ -263,7 +266,7 @@ public final class StatusViews {
             r.driftSince().ifPresent(t -> b.setDriftSince(TimeCodec.timestamp(t)));
         });
         if (state.get().active(c.name()).isEmpty()) {
-            alone(c, n.name()).ifPresent(b::addProblems);
+            alone(c, n.name(), seen).ifPresent(b::addProblems);
         }
         state.get().active(c.name()).ifPresent(r -> {
             b.setPhase(phase(r, n.name()));
@@ -273,8 +276,8 @@ public final class StatusViews {
     }
 
     /** While a rollout is in progress nodes leave and join as it is meant; otherwise this is for a person to repair. */
-    private Optional<String> alone(Inventory.Cluster c, String node) {
-        return MembershipCheck.isAlone(c, node, seen(c))
+    private static Optional<String> alone(Inventory.Cluster c, String node, SortedMap<String, NodeObservation> seen) {
+        return MembershipCheck.isAlone(c, node, seen)
                 ? Optional.of("the node is outside the cluster: it lists no other node, and none lists it; rejoin it"
                         + " manually")
                 : Optional.empty();
@@ -289,7 +292,7 @@ public final class StatusViews {
         return seen;
     }
 
-    private boolean serving(Inventory.Cluster c, String node) {
+    private boolean serving(Inventory.Cluster c, String node, SortedMap<String, NodeObservation> seen) {
         LiveNode live = agents.node(node);
         return live.connected()
                 && live.observation().filter(NodeObservation::healthy).isPresent()
@@ -297,7 +300,7 @@ public final class StatusViews {
                         .active(c.name())
                         .filter(r -> r.facts().outOfService().contains(node))
                         .isEmpty()
-                && !MembershipCheck.isAlone(c, node, seen(c));
+                && !MembershipCheck.isAlone(c, node, seen);
     }
 
     private static String phase(RolloutState r, String node) {
@@ -358,14 +361,15 @@ public final class StatusViews {
                                     .orElse("run 'rota-agent check' on the node"))
                     .build();
         }
-        boolean serving = serving(c, node);
+        SortedMap<String, NodeObservation> seen = seen(c);
+        boolean serving = serving(c, node, seen);
         live.observation().ifPresent(o -> {
             if (!o.unhealthyReason().isEmpty()) {
                 b.addEvidence(o.unhealthyReason());
             }
             b.addAllEvidence(o.problems());
         });
-        Optional<String> alone = alone(c, node);
+        Optional<String> alone = alone(c, node, seen);
         if (alone.isPresent()) {
             return b.setState("not serving")
                     .setCode(RefusalCode.MEMBERS_DISAGREE.name())
