@@ -126,8 +126,13 @@ public final class Demo implements Operator.Desk {
         }
     }
 
+    /** No browser could reach the network namespace of systemd hosts. */
+    private boolean hasConsole() {
+        return options.keep() && options.packaged().isEmpty();
+    }
+
     /** What stays and how to be rid of it: a run that went as it was meant to leaves nothing. */
-    private void leave(WorkDirectory directory, int exit, boolean keep) throws IOException {
+    private void leave(WorkDirectory directory, int exit, boolean keep) throws IOException, InterruptedException {
         boolean heldOrRolledBack = exit == Operator.HELD
                 || (exit == Operator.ENDED_BADLY
                         && (options.damages() || !options.onFailure().equals("hold")));
@@ -136,6 +141,12 @@ public final class Demo implements Operator.Desk {
                 || (heldOrRolledBack && options.failure().isPresent());
         if (!asMeant) {
             out.diagnose(directory.path().resolve("log/demo.log"));
+        }
+        if (keep && hasConsole()) {
+            JsonObject link =
+                    Json.parse(stage.rota().rota("console", "--output", "json").orThrow("rota console"));
+            say("to open the console, accept its throw-away certificate ('rota console' prints a new link):");
+            out.story("  " + Json.text(link, "url"));
         }
         if (keep && options.setupOnly()) {
             stage.afterSetup(notes).forEach(out::story);
@@ -191,6 +202,9 @@ public final class Demo implements Operator.Desk {
         }
         if (options.operation() == Options.Operation.PATCH) {
             hosts = Optional.of(stage.rota().withHosts());
+        }
+        if (hasConsole()) {
+            stage.rota().coordinators().serveConsoles();
         }
         stage.bringUp();
         for (ReleaseFile release : product.releases()) {

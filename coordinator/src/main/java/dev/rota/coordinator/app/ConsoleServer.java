@@ -7,6 +7,7 @@ import dev.rota.coordinator.security.WebOrigin;
 import dev.rota.coordinator.web.ConsoleHandler;
 import dev.rota.coordinator.web.ConsoleServices;
 import java.io.IOException;
+import java.time.Instant;
 import java.util.Optional;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -40,6 +41,10 @@ final class ConsoleServer implements AutoCloseable {
                 : settings.listen().host();
         String url = settings.url().orElse("https://" + new CoordinatorConfig.Listen(host, listener.port()));
         return WebOrigin.parse(url).orElse("https://localhost:" + listener.port());
+    }
+
+    Instant expiry() {
+        return certificate.leaf().getNotAfter().toInstant();
     }
 
     String fingerprint() {

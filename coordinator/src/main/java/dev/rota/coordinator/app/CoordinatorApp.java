@@ -165,7 +165,7 @@ public final class CoordinatorApp implements AutoCloseable {
                 List.of(audit.interceptor(), access.guard())));
         // Closed before the server: it ends the streams the server would wait for.
         resources.add(agentLink);
-        MetricsWiring.start(config, coordinator, resources);
+        MetricsWiring.start(config, coordinator, console, resources);
         return new CoordinatorApp(resources, server, new ConfigReloader(config, coordinator, messenger), console);
     }
 

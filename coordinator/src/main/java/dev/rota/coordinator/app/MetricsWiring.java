@@ -23,9 +23,10 @@ import java.net.UnknownHostException;
 import java.security.cert.X509Certificate;
 import java.time.Instant;
 import java.util.Comparator;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -36,17 +37,18 @@ final class MetricsWiring {
     private MetricsWiring() {}
 
     /** Call this last: readiness relies on the port being open only while the coordinator serves. */
-    static void start(CoordinatorConfig config, Coordinator c, ResourceStack resources) throws IOException {
+    static void start(CoordinatorConfig config, Coordinator c, Optional<ConsoleServer> console, ResourceStack resources)
+            throws IOException {
         if (config.metrics().isPresent()) {
             CoordinatorConfig.Listen listen = config.metrics().get();
-            HttpListener listener =
-                    listen(address(listen), ownCertificates(config, c.clock().now()), c);
+            HttpListener listener = listen(
+                    address(listen), ownCertificates(config, console, c.clock().now()), c);
             resources.add(listener);
             LOG.info("metrics are served on {}", new CoordinatorConfig.Listen(listen.host(), listener.port()));
         }
     }
 
-    static HttpListener listen(InetSocketAddress address, Map<String, Instant> ownCertificates, Coordinator c)
+    static HttpListener listen(InetSocketAddress address, Supplier<Map<String, Instant>> ownCertificates, Coordinator c)
             throws IOException {
         Health health = new Health(c.members(), System::nanoTime);
         c.onTick(health::tick);
@@ -71,16 +73,13 @@ final class MetricsWiring {
         }
     }
 
-    /** Read once, like the certificates themselves: a replaced file is not in use before a restart. */
-    private static Map<String, Instant> ownCertificates(CoordinatorConfig config, Instant now) throws IOException {
-        Map<String, Instant> expiry = new HashMap<>();
-        expiry.put("ca", earliest(TlsCredentials.authoritiesIn(config.tls().ca(), now)));
-        expiry.put("coordinator", earliest(PemFiles.certificates(config.tls().certificate())));
-        if (config.web().isPresent()) {
-            expiry.put(
-                    "console", earliest(PemFiles.certificates(config.web().get().certificate())));
-        }
-        return expiry;
+    /** Only the console's certificate can be replaced without a restart. */
+    private static Supplier<Map<String, Instant>> ownCertificates(
+            CoordinatorConfig config, Optional<ConsoleServer> console, Instant now) throws IOException {
+        Instant ca = earliest(TlsCredentials.authoritiesIn(config.tls().ca(), now));
+        Instant own = earliest(PemFiles.certificates(config.tls().certificate()));
+        return () -> console.map(web -> Map.of("ca", ca, "coordinator", own, "console", web.expiry()))
+                .orElse(Map.of("ca", ca, "coordinator", own));
     }
 
     private static Instant earliest(List<X509Certificate> certificates) {

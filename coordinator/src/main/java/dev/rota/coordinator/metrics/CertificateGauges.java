@@ -10,7 +10,7 @@ import java.util.function.Supplier;
 
 /** The earliest expiry of each kind of certificate. */
 public final class CertificateGauges {
-    private final Map<String, Instant> own;
+    private final Supplier<Map<String, Instant>> own;
     private final Supplier<List<KnownCertificate>> inUse;
 
     /**
@@ -19,14 +19,14 @@ public final class CertificateGauges {
      * @param own the expiry of the certificates that this coordinator loaded, by kind
      * @param inUse the journal's certificates that still matter
      */
-    public CertificateGauges(Map<String, Instant> own, Supplier<List<KnownCertificate>> inUse) {
-        this.own = Map.copyOf(own);
+    public CertificateGauges(Supplier<Map<String, Instant>> own, Supplier<List<KnownCertificate>> inUse) {
+        this.own = own;
         this.inUse = inUse;
     }
 
     /** Every coordinator reports its own certificate, so the journal's record of it, which may be older, is left out. */
     void addTo(GaugeValues values, boolean leads) {
-        Map<String, Instant> earliest = new HashMap<>(own);
+        Map<String, Instant> earliest = new HashMap<>(own.get());
         if (leads) {
             inUse.get().stream()
                     .filter(c -> c.principal().kind() != Principal.Kind.COORDINATOR)

@@ -356,7 +356,8 @@ class MetricsTest {
     }
 
     private HttpListener listen(int port) throws IOException {
-        return MetricsWiring.listen(new InetSocketAddress("127.0.0.1", port), Map.of("ca", CA_EXPIRY), coordinator);
+        return MetricsWiring.listen(
+                new InetSocketAddress("127.0.0.1", port), () -> Map.of("ca", CA_EXPIRY), coordinator);
     }
 
     private Map<String, Double> samples() throws IOException, InterruptedException {
