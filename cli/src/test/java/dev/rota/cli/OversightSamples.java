@@ -6,6 +6,7 @@ import dev.rota.wire.operator.v1.Availability;
 import dev.rota.wire.operator.v1.BatchAvailability;
 import dev.rota.wire.operator.v1.Blocker;
 import dev.rota.wire.operator.v1.Hold;
+import dev.rota.wire.operator.v1.MetricGate;
 import dev.rota.wire.operator.v1.Oversight;
 import dev.rota.wire.operator.v1.Plan;
 import dev.rota.wire.operator.v1.Probe;
@@ -41,6 +42,45 @@ public final class OversightSamples {
                         .setBetweenStableMs(60_000)
                         .addAlreadyBroken(BROKEN))
                 .build();
+    }
+
+    /** With metric gates, and without canaries. */
+    public static Plan gated() {
+        return PlanSamples.softPlan().toBuilder()
+                .setOversight(Oversight.newBuilder()
+                        .setPrometheus("https://prometheus.example.org")
+                        .addMetricGates(MetricGate.newBuilder()
+                                .setName("errors")
+                                .setQuery(
+                                        "sum(errors{instance=~\"${nodes}\"})\n  / sum(requests{instance=~\"${nodes}\"})")
+                                .setAfter("node")
+                                .setObserveMs(120_000)
+                                .setLimits("at most 0.05"))
+                        .addMetricGates(MetricGate.newBuilder()
+                                .setName("latency")
+                                .setQuery("latency{instance=~\"${nodes}\"}")
+                                .setAfter("canaries")
+                                .setObserveMs(600_000)
+                                .setLimits("at most 1.5 * baseline + 0.01")
+                                .setHasBaseline(true)))
+                .build();
+    }
+
+    /** One metric gate passed, and an operator skipped the other. */
+    public static Rollout measured() {
+        Rollout.Builder rollout = Samples.succeeded().toBuilder();
+        rollout.getNodesBuilder(0)
+                .addGatesBuilder()
+                .setPhase("verify")
+                .setMessage("metrics")
+                .setOutcome("failed")
+                .setTookMs(600_000)
+                .putFacts("metric.errors", "0.002, max 0.05")
+                .putFacts("result.errors", "passed")
+                .putFacts("metric.latency", "0.9, max 0.31, baseline 0.2")
+                .putFacts("result.latency", "failed")
+                .putFacts("skipped", "ann");
+        return rollout.build();
     }
 
     /** One with an outage and a hole. */

@@ -40,6 +40,7 @@ public final class SampleProduct implements Product, Reloadable {
     private Optional<KeyValueLoad> load = Optional.empty();
     private Map<String, Object> extras = Map.of();
     private boolean watched;
+    private Map<String, Object> settings = Map.of();
 
     /** Plans the cluster; nothing is made yet. */
     public SampleProduct(Site site) {
@@ -198,7 +199,19 @@ public final class SampleProduct implements Product, Reloadable {
                                         List.of("/usr/bin/test", "!", "-e", alert().toString()),
                                         "every",
                                         every)))
-                : Map.of();
+                : settings;
+    }
+
+    /** Gives a cluster that is not watched these settings in the coordinator's configuration. */
+    public void configure(Map<String, Object> cluster) {
+        settings = Map.copyOf(cluster);
+    }
+
+    /** Makes a release fail 20 % of its requests on every node, although it passes its health check. */
+    public void makeFlaky(String release) throws IOException {
+        for (String node : nodes()) {
+            fault(node, "flaky", true, release);
+        }
     }
 
     @Override

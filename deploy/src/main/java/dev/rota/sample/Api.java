@@ -19,6 +19,7 @@ final class Api implements HttpHandler {
 
     private static final int MAX_VALUE_BYTES = 65_536;
     private static final int MAX_KEY_LENGTH = 200;
+    private static final int FLAKY_EVERY = 5;
     private static final String KV = "/kv/";
     private static final String MODULES = "/admin/modules/";
     private static final String ASK = "/ask/";
@@ -28,6 +29,7 @@ final class Api implements HttpHandler {
     private final Counters counters;
     private final Faults faults;
     private final Modules modules;
+    private final RequestMetrics metrics = new RequestMetrics();
 
     Api(Member member, Release release, Counters counters, Faults faults, Modules modules) {
         this.modules = modules;
@@ -58,6 +60,13 @@ final class Api implements HttpHandler {
         } catch (IOException | RuntimeException e) {
             answer = new Answer(500, e + "\n", false);
         }
+        String path = exchange.getRequestURI().getRawPath();
+        if (path.startsWith(KV) && answer.status() >= 500) {
+            metrics.error();
+        }
+        if (path.equals("/metrics")) {
+            exchange.getResponseHeaders().set("Content-Type", "text/plain; version=0.0.4");
+        }
         byte[] bytes = answer.body().getBytes(StandardCharsets.UTF_8);
         exchange.getResponseHeaders().set("X-Sample-Version", release.version());
         if ("close".equalsIgnoreCase(exchange.getRequestHeaders().getFirst("Connection"))) {
@@ -77,6 +86,9 @@ final class Api implements HttpHandler {
         String path = exchange.getRequestURI().getRawPath();
         String method = exchange.getRequestMethod();
         if (path.startsWith(KV)) {
+            if (metrics.request() % FLAKY_EVERY == 0 && faults.on(Faults.FLAKY)) {
+                throw new Refused(500, "cannot answer: fault/" + Faults.FLAKY);
+            }
             return keyValue(method, decode(path.substring(KV.length())), body, length);
         }
         if (path.startsWith(MODULES) && method.equals("POST")) {
@@ -97,6 +109,7 @@ final class Api implements HttpHandler {
             case "/members" -> Answer.ok(members());
             case "/leader" -> Answer.ok(member.leader() + "\n");
             case "/ready" -> ready();
+            case "/metrics" -> Answer.ok(metrics.text());
             case "/count" -> Answer.ok(member.store().count() + "\n");
             case "/digest" -> Answer.ok(member.store().digest() + "\n");
             case "/replicas" ->

@@ -18,6 +18,8 @@ record Faults(Path home) {
     static final String NEVER_ANSWER = "never-answer";
     /** The node says it is not ready, although it works. */
     static final String NOT_READY = "not-ready";
+    /** Every fifth request for a key fails, while the node says that it is ready. */
+    static final String FLAKY = "flaky";
     /** Refuses to leave the cluster. */
     static final String LEAVE = "leave";
     /** Refuses to join a cluster. */

@@ -20,6 +20,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
 
 /** A coordinator, agents and the sample cluster, running for one test class, and short words for what tests do with them. */
@@ -36,29 +37,33 @@ final class Scene implements AutoCloseable {
 
     /** Brings everything up, with three nodes of 1.0 and all releases known. */
     Scene(Path directory, Optional<Path> recipes) throws IOException, InterruptedException, Unavailable {
-        this(directory, recipes, 3, Map.of(), false);
+        this(directory, recipes, 3, Map.of(), product -> {});
     }
 
     /** The same; {@code watched} has the coordinator probe the service and ask a blocker. */
     Scene(Path directory, Optional<Path> recipes, boolean watched)
             throws IOException, InterruptedException, Unavailable {
-        this(directory, recipes, 3, Map.of(), watched);
+        this(directory, recipes, 3, Map.of(), watched ? SampleProduct::watch : product -> {});
+    }
+
+    /** The same with a product that is set up before anything starts. */
+    Scene(Path directory, Consumer<SampleProduct> setUp) throws IOException, InterruptedException, Unavailable {
+        this(directory, Optional.empty(), 3, Map.of(), setUp);
     }
 
     /** The same with so many nodes, some of which are in zones. */
     Scene(Path directory, Optional<Path> recipes, int nodes, Map<String, String> zones)
             throws IOException, InterruptedException, Unavailable {
-        this(directory, recipes, nodes, zones, false);
+        this(directory, recipes, nodes, zones, product -> {});
     }
 
-    private Scene(Path directory, Optional<Path> recipes, int nodes, Map<String, String> zones, boolean watched)
+    private Scene(
+            Path directory, Optional<Path> recipes, int nodes, Map<String, String> zones, Consumer<SampleProduct> setUp)
             throws IOException, InterruptedException, Unavailable {
         this.stage = new Stage(repository(), directory, "sample", nodes, recipes);
         stage.rota().zones(zones);
         try {
-            if (watched) {
-                stage.product().watch();
-            }
+            setUp.accept((SampleProduct) stage.product());
             stage.bringUp();
             stage.rota().addReleases();
         } catch (IOException | InterruptedException | Unavailable | RuntimeException e) {

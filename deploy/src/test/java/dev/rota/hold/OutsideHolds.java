@@ -3,6 +3,7 @@ package dev.rota.hold;
 import dev.rota.contract.Phase;
 import dev.rota.coordinator.domain.monitoring.BlockerResult;
 import dev.rota.coordinator.domain.monitoring.ExternalCheckResults;
+import dev.rota.coordinator.domain.monitoring.MetricResult;
 import dev.rota.coordinator.domain.monitoring.ProbeResult;
 import dev.rota.coordinator.fixture.Drive;
 import dev.rota.coordinator.fixture.Watched;
@@ -37,6 +38,10 @@ final class OutsideHolds {
                         .untilWorking("n2", Phase.START)
                         .wait(Duration.ofSeconds(7))
                         .away(Duration.ofMillis(5004))));
+        Drive observed =
+                Watched.drive(Holds.chat(), Watched.metrics(Watched.ERRORS)).untilObserving("n2");
+        all.put("metrics-observed", Holds.why(observed));
+        all.put("metrics-failed", Holds.why(observed.measure("n2", query -> MetricResult.of(Map.of("", 0.2)))));
         return all;
     }
 

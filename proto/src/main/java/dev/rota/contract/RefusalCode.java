@@ -34,6 +34,7 @@ public enum RefusalCode {
     LEFT_OVER,
     MAX_UNAVAILABLE,
     MEMBERS_DISAGREE,
+    METRIC_QUERY,
     MIN_SERVING,
     MIXED_VERSIONS,
     MODULE_BROKEN,

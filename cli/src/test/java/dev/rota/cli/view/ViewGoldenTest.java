@@ -189,6 +189,8 @@ class ViewGoldenTest {
                 new View<>("hold-blocked", OversightSamples.blocked(), HoldView::text),
                 new View<>("hold-over-budget", OversightSamples.overBudget(), HoldView::text),
                 new View<>("plan-watched", OversightSamples.plan(), ViewGoldenTest::plan),
+                new View<>("plan-gated", OversightSamples.gated(), ViewGoldenTest::plan),
+                new View<>("report-measured", OversightSamples.measured(), RolloutView::summary),
                 new View<>("rollout-probed", OversightSamples.probed(), RolloutView::text),
                 new View<>("report-probed", OversightSamples.probed(), RolloutView::summary),
                 new View<>("why", Samples.explanation(), ExplanationView::text),

@@ -17,6 +17,7 @@ public final class ExternalCheckRunner implements ExternalChecks, AutoCloseable 
     private final ThreadPoolExecutor threads = new ThreadPoolExecutor(
             0, THREADS_MAX, 30, TimeUnit.SECONDS, new SynchronousQueue<>(), ExternalCheckRunner::thread);
     private final HttpCheck http = new HttpCheck(threads);
+    private final PrometheusCheck prometheus = new PrometheusCheck(threads);
 
     private static Thread thread(Runnable task) {
         Thread thread = new Thread(task, "rota-checks");
@@ -29,6 +30,8 @@ public final class ExternalCheckRunner implements ExternalChecks, AutoCloseable 
         try {
             if (check instanceof Check.Http h) {
                 http.ask(h, timeout, answer);
+            } else if (check instanceof Check.Query q) {
+                prometheus.ask(q, timeout, answer);
             } else if (check instanceof Check.Tcp t) {
                 threads.execute(() -> answer.accept(TcpCheck.ask(t, timeout)));
             } else {

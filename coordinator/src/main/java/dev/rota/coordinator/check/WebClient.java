@@ -25,7 +25,7 @@ import java.util.concurrent.TimeoutException;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/** Sends each HTTP request over a new connection. Follows no redirects and reads at most 64 KB of a response. */
+/** Sends each HTTP request over a new connection. Follows no redirects and reads only the beginning of a long response. */
 final class WebClient {
     private static final int MAX_BYTES = 64 * 1024;
 
@@ -37,9 +37,16 @@ final class WebClient {
 
     private final HttpClient client;
     private final Executor threads;
+    private final int maxBytes;
 
     /** {@code threads} look at the answers. */
     WebClient(Executor threads, Proxy proxy) {
+        this(threads, proxy, MAX_BYTES);
+    }
+
+    /** Reads up to {@code maxBytes} of a response. */
+    WebClient(Executor threads, Proxy proxy, int maxBytes) {
+        this.maxBytes = maxBytes;
         this.threads = threads;
         this.client = HttpClient.newBuilder()
                 .version(HttpClient.Version.HTTP_1_1)
@@ -90,7 +97,7 @@ final class WebClient {
     }
 
     /** The beginning of a body; what comes after is not waited for. */
-    private static final class Beginning implements HttpResponse.BodySubscriber<String> {
+    private final class Beginning implements HttpResponse.BodySubscriber<String> {
         private final CompletableFuture<String> body = new CompletableFuture<>();
         private final ByteArrayOutputStream bytes = new ByteArrayOutputStream();
         private Flow.@Nullable Subscription subscription;
@@ -109,11 +116,11 @@ final class WebClient {
         @Override
         public void onNext(List<ByteBuffer> buffers) {
             for (ByteBuffer b : buffers) {
-                byte[] part = new byte[Math.min(b.remaining(), MAX_BYTES - bytes.size())];
+                byte[] part = new byte[Math.min(b.remaining(), maxBytes - bytes.size())];
                 b.get(part);
                 bytes.write(part, 0, part.length);
             }
-            if (bytes.size() >= MAX_BYTES) {
+            if (bytes.size() >= maxBytes) {
                 if (subscription != null) {
                     subscription.cancel();
                 }

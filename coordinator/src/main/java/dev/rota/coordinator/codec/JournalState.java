@@ -172,7 +172,9 @@ public final class JournalState {
         } catch (IllegalArgumentException unknownPhaseOrEvent) {
             return Optional.empty();
         }
-        boolean tooNew = entry instanceof Entry.PlanMade && parse(bytes).getFormat() > featureLevel;
+        boolean tooNew = entry instanceof Entry.PlanMade made
+                && (parse(bytes).getFormat() > featureLevel
+                        || made.plan().oversight().metrics().isPresent());
         return tooNew || !effective(EntryCodec.decode(bytes)).equals(effective(entry))
                 ? Optional.empty()
                 : Optional.of(bytes);

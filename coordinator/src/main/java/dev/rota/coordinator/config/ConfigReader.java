@@ -67,7 +67,7 @@ final class ConfigReader {
         Duration clockSkew = duration(map, "clock_skew", DEFAULT_SKEW, Duration.ofMillis(500), Duration.ofMinutes(5));
         Optional<Recipes> recipes = recipes(map);
         boolean review = InventoryReader.review(map, false);
-        InventoryReader clusters = new InventoryReader(recipes, review);
+        InventoryReader clusters = new InventoryReader(recipes, review, new SecretReader(this::path));
         Inventory inventory = map.get("clusters").map(clusters::read).orElse(new Inventory(List.of()));
         List<Member> coordinators = map.get("coordinators")
                 .map(list -> new CoordinatorsReader().read(list, name))

@@ -26,11 +26,13 @@ final class InventoryReader {
 
     private final Optional<Recipes> recipes;
     private final boolean reviewByDefault;
+    private final SecretReader secrets;
     private final Map<String, String> placeOfNode = new HashMap<>();
     private final SortedMap<String, ClusterChecks> checks = new TreeMap<>();
 
     /** {@code recipes} is empty when they could not be read; then recipe names are not checked. */
-    InventoryReader(Optional<Recipes> recipes, boolean reviewByDefault) {
+    InventoryReader(Optional<Recipes> recipes, boolean reviewByDefault, SecretReader secrets) {
+        this.secrets = secrets;
         this.recipes = recipes;
         this.reviewByDefault = reviewByDefault;
     }
@@ -61,7 +63,17 @@ final class InventoryReader {
 
     private Cluster cluster(String name, YamlNode node) {
         YamlMap map = node.map();
-        map.allowOnly("recipe", "nodes", "assume", "probe", "blockers", "quorum", "defaults", "approval", "review");
+        map.allowOnly(
+                "recipe",
+                "nodes",
+                "assume",
+                "probe",
+                "blockers",
+                "metric_gates",
+                "quorum",
+                "defaults",
+                "approval",
+                "review");
         List<Node> members = map.get("nodes").map(list -> list.list(this::node)).orElse(List.of());
         Optional<YamlNode> recipe = members.isEmpty() ? map.get("recipe") : Optional.of(map.require("recipe"));
         if (members.size() > ClusterLimits.MAX_NODES) {
@@ -82,7 +94,8 @@ final class InventoryReader {
                         map.get("approval")
                                 .filter(rule -> rule.oneOf("none", "required").equals("required"))
                                 .isPresent(),
-                        review(map, reviewByDefault)));
+                        review(map, reviewByDefault),
+                        map.get("metric_gates").map(gates -> MetricGatesReader.read(gates, secrets))));
         return new Cluster(name, recipe.map(this::recipe).orElse(""), members, assume(map.get("assume")));
     }
 

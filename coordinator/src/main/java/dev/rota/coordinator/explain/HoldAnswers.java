@@ -8,6 +8,7 @@ import dev.rota.coordinator.rollout.engine.FailedMigrations;
 import dev.rota.coordinator.rollout.engine.NodeRollbackSteps;
 import dev.rota.coordinator.rollout.engine.SkipRules;
 import dev.rota.coordinator.rollout.engine.WindowCloseRules;
+import dev.rota.coordinator.rollout.metrics.MetricRules;
 import dev.rota.coordinator.rollout.state.HoldCode;
 import dev.rota.coordinator.rollout.state.NodeRollback;
 import dev.rota.coordinator.rollout.state.NodeState.Stuck;
@@ -97,8 +98,10 @@ public final class HoldAnswers {
     }
 
     private static String andTheOthers(RolloutState s, boolean all) {
-        List<String> others = othersToGoBack(s);
-        return others.isEmpty() || !(all || alreadyAll(s))
+        List<String> others = othersToGoBack(s).stream()
+                .filter(n -> all || alreadyAll(s) || MetricRules.rejected(s, n))
+                .toList();
+        return others.isEmpty()
                 ? "; then end the rollout"
                 : "; then roll back " + NameLists.text(others) + (others.size() == 1 ? "" : ", one at a time")
                         + "; then end the rollout";

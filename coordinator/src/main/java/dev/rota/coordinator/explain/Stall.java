@@ -4,6 +4,7 @@ import dev.rota.contract.Phase;
 import dev.rota.coordinator.domain.NameLists;
 import dev.rota.coordinator.domain.plan.Plan;
 import dev.rota.coordinator.rollout.engine.GateHandler;
+import dev.rota.coordinator.rollout.metrics.MetricRules;
 import dev.rota.coordinator.rollout.state.GatePurpose;
 import dev.rota.coordinator.rollout.state.NodeState;
 import dev.rota.coordinator.rollout.state.RolloutState;
@@ -61,7 +62,8 @@ public record Stall(Instant since, Optional<String> node, Optional<Phase> phase,
         }
         return state instanceof NodeState.Gating g
                 ? Optional.of(new Stall(
-                        g.since().plus(longest(s.plan(), g.purpose())),
+                        (MetricRules.holds(g) ? MetricRules.deadline(s, g) : g.since())
+                                .plus(longest(s.plan(), g.purpose())),
                         Optional.of(node),
                         Optional.of(g.phase()),
                         "the " + g.purpose().label() + " gate of " + node))

@@ -14,6 +14,8 @@ import dev.rota.coordinator.rollout.engine.ParallelTurnRules;
 import dev.rota.coordinator.rollout.engine.PendingEffects;
 import dev.rota.coordinator.rollout.engine.ReloadRules;
 import dev.rota.coordinator.rollout.engine.WindowCloseRules;
+import dev.rota.coordinator.rollout.metrics.MetricCheck;
+import dev.rota.coordinator.rollout.metrics.MetricRules;
 import dev.rota.coordinator.rollout.state.HoldCode;
 import dev.rota.coordinator.rollout.state.NodeFacts;
 import dev.rota.coordinator.rollout.state.NodeState;
@@ -26,6 +28,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Explains a rollout's wait: its cause, start time and evidence, and the commands that resolve it.
@@ -328,6 +331,12 @@ public record WaitExplanation(
         return RolloutDescriptions.does(s.plan()) + " is waiting for " + silent(s, node, w);
     }
 
+    /** What an open metric gate waits for. */
+    public static String observing(RolloutState s, NodeState.Gating gate) {
+        return "observing " + String.join(", ", MetricRules.checkpoint(s).names()) + " until "
+                + Instant.ofEpochSecond(MetricRules.deadline(s, gate).getEpochSecond());
+    }
+
     private static Optional<WaitExplanation> busy(
             RolloutState s, Map.Entry<String, NodeState> e, Predicate<String> connected) {
         String node = e.getKey();
@@ -344,6 +353,24 @@ public record WaitExplanation(
                     Optional.of(node),
                     Optional.of(w.phase()),
                     inProgress(s, node),
+                    answers(s)));
+        } else if (e.getValue() instanceof NodeState.Gating g
+                && MetricRules.holds(g)
+                && g.evidence().isEmpty()) {
+            List<String> evidence = MetricCheck.of(s).stream()
+                    .flatMap(c -> Stream.of(
+                            c.gate().name() + " must be " + c.gate().limits(),
+                            "query: " + c.query().text()))
+                    .toList();
+            return Optional.of(new WaitExplanation(
+                    "",
+                    s.status().label(),
+                    "the metrics gate of "
+                            + NameLists.text(MetricRules.checkpoint(s).nodes()) + ": " + observing(s, g),
+                    Optional.of(g.since()),
+                    Optional.of(node),
+                    Optional.of(g.phase()),
+                    evidence,
                     answers(s)));
         } else if (e.getValue() instanceof NodeState.Gating g) {
             boolean passing = g.passingSince().isPresent();
@@ -376,7 +403,10 @@ public record WaitExplanation(
             return Optional.of(new WaitExplanation(
                     DiagnosticCode.RETRYING.name(),
                     s.status().label(),
-                    "the retry of the " + r.phase().label() + " step of " + node + " at " + r.until(),
+                    "the retry of the "
+                            + (MetricRules.retries(r)
+                                    ? "metrics gate"
+                                    : r.phase().label() + " step") + " of " + node + " at " + r.until(),
                     Optional.empty(),
                     Optional.of(node),
                     Optional.of(r.phase()),

@@ -3,6 +3,7 @@ package dev.rota.coordinator.plan;
 import dev.rota.contract.Recipe;
 import dev.rota.contract.Recipe.GateSettings;
 import dev.rota.coordinator.domain.inventory.Inventory;
+import dev.rota.coordinator.domain.monitoring.MetricPolicy;
 import dev.rota.coordinator.domain.plan.Evidence;
 import dev.rota.coordinator.domain.plan.Operation;
 import dev.rota.coordinator.domain.plan.Plan;
@@ -12,6 +13,7 @@ import dev.rota.coordinator.domain.plan.Safeguards;
 import dev.rota.coordinator.domain.plan.Turns;
 import java.time.Instant;
 import java.util.List;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Function;
@@ -28,6 +30,7 @@ public final class PlanBuilder {
     private Turns turns = Turns.PLAIN;
     private boolean replicasCompared;
     private List<String> absent = List.of();
+    private Optional<MetricPolicy> metrics = Optional.empty();
     private Evidence evidence = Evidence.none();
     private SortedMap<String, String> basis = new TreeMap<>();
 
@@ -53,6 +56,7 @@ public final class PlanBuilder {
         RolloutOptions options = request.options().with(MonitoringPlanner.of(in, request));
         PlanBuilder builder = new PlanBuilder(in.cluster(), in.recipe(), member, options, in.now(), in.by());
         builder.absent = in.absent();
+        builder.metrics = in.monitoring().metrics();
         return builder;
     }
 
@@ -103,7 +107,7 @@ public final class PlanBuilder {
                 replicasCompared,
                 Safeguards.of(recipe, absent),
                 evidence,
-                options,
+                options.with(options.monitoring().withMetrics(metrics.filter(m -> operation.gatedByMetrics()))),
                 basis,
                 now,
                 by);

@@ -61,6 +61,7 @@ import dev.rota.coordinator.runtime.loop.StateReader;
 import dev.rota.coordinator.runtime.loop.Watchers;
 import dev.rota.coordinator.runtime.monitoring.BlockerPoller;
 import dev.rota.coordinator.runtime.monitoring.LoopChecks;
+import dev.rota.coordinator.runtime.monitoring.MetricQueries;
 import dev.rota.coordinator.runtime.monitoring.Prober;
 import dev.rota.coordinator.runtime.notification.Announcements;
 import dev.rota.coordinator.runtime.notification.Notifier;
@@ -244,6 +245,7 @@ public final class Coordinator implements AutoCloseable {
                 looks,
                 prober,
                 blockers,
+                new MetricQueries(checks, config::checks),
                 loop,
                 clock,
                 changes::propose,

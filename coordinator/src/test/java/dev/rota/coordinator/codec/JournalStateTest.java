@@ -5,9 +5,15 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.rota.contract.Version;
 import dev.rota.coordinator.domain.inventory.RecordedNode;
+import dev.rota.coordinator.domain.monitoring.MetricGate;
+import dev.rota.coordinator.domain.monitoring.MetricPolicy;
+import dev.rota.coordinator.domain.monitoring.MetricResult;
+import dev.rota.coordinator.domain.monitoring.MonitoringPolicy;
+import dev.rota.coordinator.domain.plan.Plan;
 import dev.rota.coordinator.fixture.Drive;
 import dev.rota.coordinator.fixture.RandomRun;
 import dev.rota.coordinator.fixture.Situation;
+import dev.rota.coordinator.fixture.Watched;
 import dev.rota.coordinator.ledger.ClusterFacts;
 import dev.rota.coordinator.ledger.CoordinatorState;
 import dev.rota.coordinator.ledger.CoordinatorStateMachine;
@@ -17,9 +23,11 @@ import dev.rota.wire.journal.v1.EntryRecord;
 import dev.rota.wire.journal.v1.OutcomeRecord;
 import dev.rota.wire.journal.v1.StateChangeRecord;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Random;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -56,6 +64,32 @@ class JournalStateTest {
                     .as(name)
                     .isLessThanOrEqualTo(FeatureLevel.INITIAL);
         });
+    }
+
+    @Test
+    void metricGatesAreRefusedBelowTheLevelAndSurviveRecordsAndSnapshotsAtIt() {
+        Situation shop = Situation.of("shop", "23.01", "23.04", "n1", "n2");
+        MetricGate bounded = new MetricGate(
+                "all",
+                "x",
+                false,
+                Duration.ofSeconds(1),
+                Optional.of(0.0),
+                Optional.of(1.0),
+                Optional.of(new MetricGate.Baseline(Optional.of(0.0), Optional.empty(), 0)));
+        MetricPolicy policy =
+                new MetricPolicy("http://p", new TreeMap<>(Map.of("n1", "a:1")), List.of(bounded, Watched.LATENCY));
+        Plan plan = Watched.with(shop.plan(), MonitoringPolicy.none().withMetrics(Optional.of(policy)));
+        Drive held = Drive.of(shop, plan).untilObserving("n2").measure("n2", query -> MetricResult.of(Map.of("", 2.0)));
+
+        assertThat(initial.decide(new Entry.PlanMade("q", plan), CoordinatorStateMachine::apply)
+                        .outcome())
+                .isInstanceOfSatisfying(
+                        CoordinatorStateMachine.Outcome.Rejected.class,
+                        r -> assertThat(r.reason()).contains("needs feature level 7"));
+        JournalState replayed = RecordedHistory.replay(RecordedHistory.of(held.entries()));
+        assertThat(replayed.state()).isEqualTo(held.state());
+        assertThat(JournalState.restore(replayed.snapshot()).state()).isEqualTo(held.state());
     }
 
     @Test

@@ -78,6 +78,11 @@ public final class Shop implements AutoCloseable {
                 new ExternalMonitoring(ExternalMonitoring.none().checks(), Map.of("chat", settings)));
     }
 
+    /** With these external checks. */
+    public Shop(Path directory, ExternalMonitoring outside) throws Exception {
+        this(directory, EventLoops.engine(), RECIPE, outside);
+    }
+
     Shop(Path directory, ScheduledExecutorService loop) throws Exception {
         this(directory, loop, RECIPE, ExternalMonitoring.none());
     }

@@ -34,6 +34,7 @@ final class Onlooker {
 
     private final World world;
     private final Schedule schedule;
+    private final MetricSource metrics;
     private long blockedUntilMs;
     private long cutUntilMs;
     private boolean down;
@@ -45,6 +46,7 @@ final class Onlooker {
     Onlooker(World world) {
         this.world = world;
         this.schedule = world.schedule();
+        this.metrics = new MetricSource(world);
     }
 
     private boolean watched() {
@@ -79,7 +81,11 @@ final class Onlooker {
     /** What a coordinator is configured to ask. */
     ExternalMonitoring asked(Host host, int life) {
         if (!watched()) {
-            return ExternalMonitoring.none();
+            return world.plan()
+                    .oversight()
+                    .metrics()
+                    .map(policy -> metrics.asked(host, life, policy))
+                    .orElseGet(ExternalMonitoring::none);
         }
         return new ExternalMonitoring(
                 (check, timeout, answer) -> schedule.in(1 + schedule.random(LATENCY_MS), () -> {
@@ -115,6 +121,7 @@ final class Onlooker {
 
     /** No node goes against a blocker, and none begins when the budget is spent. */
     void committed(RolloutState before, RolloutState after, Event event) {
+        metrics.committed(before, after, event);
         if (after.status() instanceof RolloutStatus.Held h) {
             holds.add(h.code());
         }

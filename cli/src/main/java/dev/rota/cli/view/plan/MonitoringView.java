@@ -11,7 +11,9 @@ import dev.rota.wire.operator.v1.AlreadyBroken;
 import dev.rota.wire.operator.v1.Availability;
 import dev.rota.wire.operator.v1.BatchAvailability;
 import dev.rota.wire.operator.v1.Blocker;
+import dev.rota.wire.operator.v1.MetricGate;
 import dev.rota.wire.operator.v1.Oversight;
+import dev.rota.wire.operator.v1.Plan;
 import dev.rota.wire.operator.v1.Probe;
 import dev.rota.wire.operator.v1.ProbeReport;
 import java.util.ArrayList;
@@ -39,6 +41,39 @@ public final class MonitoringView {
                     "the whole cluster must be healthy for " + Units.setting(o.getBetweenStableMs())
                             + " before the next node is taken out");
         }
+    }
+
+    /** The metric gates of a plan, and when they are evaluated; nothing without gates. */
+    static void addMetricGates(Plan plan, Text text, boolean complete) {
+        Oversight o = plan.getOversight();
+        if (o.getMetricGatesCount() == 0) {
+            return;
+        }
+        text.heading("Metric gates (" + TextWidth.printable(o.getPrometheus()) + ")");
+        for (MetricGate gate : o.getMetricGatesList()) {
+            text.item(gate.getName() + ": " + gate.getLimits() + "; evaluated " + Units.setting(gate.getObserveMs())
+                    + " after " + when(plan, gate));
+            if (complete) {
+                gate.getQuery().lines().forEach(line -> text.line("    | " + TextWidth.printable(line)));
+            }
+        }
+        if (o.getMetricGatesList().stream().anyMatch(MetricGate::getHasBaseline)) {
+            text.paragraph(
+                    2,
+                    "The baseline is the same query over the nodes that were not changed yet. Once none is left, it is the value at the start of the rollout.");
+        }
+    }
+
+    private static String when(Plan plan, MetricGate gate) {
+        if (PlanView.hops(plan).stream().noneMatch(hop -> hop.getMode().equals("soft"))) {
+            return "all nodes serve again";
+        }
+        if (!gate.getAfter().equals("canaries")) {
+            return "each turn";
+        }
+        return plan.getOrderList().stream().anyMatch(place -> place.getWhy().equals("canary"))
+                ? "the canaries"
+                : "the first turn, because the plan has no canaries";
     }
 
     private static String probe(Probe p) {

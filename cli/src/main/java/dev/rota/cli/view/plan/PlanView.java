@@ -78,6 +78,7 @@ public final class PlanView {
         PackagesView.add(plan, text, complete);
         HostsView.add(plan, text, complete);
         ModulesView.add(plan, text, complete);
+        MonitoringView.addMetricGates(plan, text, complete);
         warnings(plan, text);
         ReviewView.addPassages(plan, text, complete);
         MonitoringView.broken(plan.getOversight().getAlreadyBrokenList(), text);

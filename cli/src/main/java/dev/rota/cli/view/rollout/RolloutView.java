@@ -36,6 +36,7 @@ public final class RolloutView {
         ModulesView.add(rollout, text);
         MonitoringView.broken(rollout.getAlreadyBrokenList(), text);
         ScheduleView.addForecast("Remaining work", rollout.getBinding(), text);
+        MetricGatesView.add(rollout, text);
         addProbe(rollout, text);
         addPhases(rollout, text);
         if (rollout.hasHold()) {
@@ -52,6 +53,7 @@ public final class RolloutView {
         addFacts(rollout, text);
         ModulesView.add(rollout, text);
         MonitoringView.broken(rollout.getAlreadyBrokenList(), text);
+        MetricGatesView.add(rollout, text);
         addProbe(rollout, text);
         addPhases(rollout, text);
         OutcomeView.add(rollout, text);

@@ -3,15 +3,20 @@ package dev.rota.coordinator.codec.domain;
 import dev.rota.coordinator.domain.monitoring.BaselineProblem;
 import dev.rota.coordinator.domain.monitoring.BlockerPlan;
 import dev.rota.coordinator.domain.monitoring.Budget;
+import dev.rota.coordinator.domain.monitoring.MetricGate;
+import dev.rota.coordinator.domain.monitoring.MetricPolicy;
 import dev.rota.coordinator.domain.monitoring.MonitoringPolicy;
 import dev.rota.coordinator.domain.monitoring.ProbePlan;
 import dev.rota.wire.journal.v1.BlockerPlanRecord;
 import dev.rota.wire.journal.v1.KnownRecord;
+import dev.rota.wire.journal.v1.MetricGateRecord;
+import dev.rota.wire.journal.v1.MetricPolicyRecord;
 import dev.rota.wire.journal.v1.OversightRecord;
 import dev.rota.wire.journal.v1.ProbePlanRecord;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.TreeMap;
 
 /** Encodes and decodes a plan's monitoring policy. */
 public final class MonitoringPolicyCodec {
@@ -31,6 +36,7 @@ public final class MonitoringPolicyCodec {
                 .forEach(x -> b.addBlockers(
                         BlockerPlanRecord.newBuilder().setName(x.name()).setWhat(x.what())));
         o.between().ifPresent(d -> b.setBetweenMs(d.toMillis()));
+        o.metrics().ifPresent(m -> b.setMetrics(encode(m)));
         return b.addAllKnown(encodeKnown(o.known())).build();
     }
 
@@ -47,7 +53,53 @@ public final class MonitoringPolicyCodec {
                         .toList(),
                 Duration.ofMillis(r.getBlockedLimitMs()),
                 r.hasBetweenMs() ? Optional.of(Duration.ofMillis(r.getBetweenMs())) : Optional.empty(),
-                decodeKnown(r.getKnownList()));
+                decodeKnown(r.getKnownList()),
+                r.hasMetrics() ? Optional.of(decode(r.getMetrics())) : Optional.empty());
+    }
+
+    private static MetricPolicyRecord encode(MetricPolicy policy) {
+        MetricPolicyRecord.Builder b = MetricPolicyRecord.newBuilder()
+                .setPrometheus(policy.prometheus())
+                .putAllLabels(policy.labels());
+        for (MetricGate g : policy.gates()) {
+            MetricGateRecord.Builder gate = b.addGatesBuilder()
+                    .setName(g.name())
+                    .setQuery(g.query())
+                    .setCanariesOnly(g.canariesOnly())
+                    .setObserveMs(g.observe().toMillis());
+            g.min().ifPresent(gate::setMin);
+            g.max().ifPresent(gate::setMax);
+            g.baseline().ifPresent(baseline -> {
+                baseline.minRatio().ifPresent(gate::setMinRatio);
+                baseline.maxRatio().ifPresent(gate::setMaxRatio);
+                gate.setTolerance(baseline.tolerance());
+            });
+        }
+        return b.build();
+    }
+
+    private static MetricPolicy decode(MetricPolicyRecord r) {
+        return new MetricPolicy(
+                r.getPrometheus(),
+                new TreeMap<>(r.getLabelsMap()),
+                r.getGatesList().stream().map(MonitoringPolicyCodec::decode).toList());
+    }
+
+    private static MetricGate decode(MetricGateRecord r) {
+        MetricGate.Baseline baseline = new MetricGate.Baseline(
+                when(r.hasMinRatio(), r.getMinRatio()), when(r.hasMaxRatio(), r.getMaxRatio()), r.getTolerance());
+        return new MetricGate(
+                r.getName(),
+                r.getQuery(),
+                r.getCanariesOnly(),
+                Duration.ofMillis(r.getObserveMs()),
+                when(r.hasMin(), r.getMin()),
+                when(r.hasMax(), r.getMax()),
+                when(r.hasMinRatio() || r.hasMaxRatio(), baseline));
+    }
+
+    private static <T> Optional<T> when(boolean present, T value) {
+        return present ? Optional.of(value) : Optional.empty();
     }
 
     private static ProbePlan decode(ProbePlanRecord p) {

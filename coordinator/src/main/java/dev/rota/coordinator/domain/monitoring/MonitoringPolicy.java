@@ -14,6 +14,7 @@ import java.util.Optional;
  * @param between how long the cluster must stay healthy before the next node is taken out; empty means the recipe's
  *     value in a request, and no wait in a plan
  * @param known what was broken when the plan was made
+ * @param metrics the metric gates, if any
  */
 public record MonitoringPolicy(
         Optional<ProbePlan> probe,
@@ -21,7 +22,8 @@ public record MonitoringPolicy(
         List<BlockerPlan> blockers,
         Duration blockedLimit,
         Optional<Duration> between,
-        List<BaselineProblem> known) {
+        List<BaselineProblem> known,
+        Optional<MetricPolicy> metrics) {
     /** How long blockers may block unless the plan says otherwise. */
     public static final Duration BLOCKED_LIMIT = Duration.ofHours(1);
 
@@ -29,6 +31,22 @@ public record MonitoringPolicy(
     public MonitoringPolicy {
         blockers = List.copyOf(blockers);
         known = List.copyOf(known);
+    }
+
+    /** Without metric gates. */
+    public MonitoringPolicy(
+            Optional<ProbePlan> probe,
+            Budget budget,
+            List<BlockerPlan> blockers,
+            Duration blockedLimit,
+            Optional<Duration> between,
+            List<BaselineProblem> known) {
+        this(probe, budget, blockers, blockedLimit, between, known, Optional.empty());
+    }
+
+    /** With these metric gates. */
+    public MonitoringPolicy withMetrics(Optional<MetricPolicy> gates) {
+        return new MonitoringPolicy(probe, budget, blockers, blockedLimit, between, known, gates);
     }
 
     /** How long the whole cluster must keep being well between two nodes. */

@@ -2,6 +2,7 @@ package dev.rota.coordinator.domain.plan;
 
 import dev.rota.coordinator.domain.Citation;
 import dev.rota.coordinator.domain.review.PlannedReview;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.SortedMap;
@@ -61,5 +62,12 @@ public record Evidence(
                 .filter(s -> s.batch() == batch)
                 .flatMap(s -> s.statements().stream())
                 .toList();
+    }
+
+    /** With further warnings. */
+    Evidence warning(List<String> more) {
+        List<String> all = new ArrayList<>(warnings);
+        all.addAll(more);
+        return new Evidence(findings, manual, assumed, override, again, detected, all, sql, review);
     }
 }

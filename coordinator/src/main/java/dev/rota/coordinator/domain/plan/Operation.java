@@ -111,6 +111,14 @@ public sealed interface Operation
         };
     }
 
+    /** Whether the cluster's metric gates apply. They must not delay the cure for a failing service. */
+    default boolean gatedByMetrics() {
+        return switch (kind()) {
+            case UPGRADE, RESTART, PATCH, RELOAD -> !recovers();
+            case ROLLBACK, RESTORE, REPAIR, FINALIZE, SELF_UPGRADE -> false;
+        };
+    }
+
     /** See {@link OperationKind#keepsReleaseAndData}. */
     default boolean keepsReleaseAndData() {
         return kind().keepsReleaseAndData();

@@ -284,22 +284,27 @@ public record Plan(
 
     /** This plan under its content address. */
     public Plan withId(String newId) {
-        return copy(newId, recipeDigest, batches, gate, turns, safeguards, options);
+        return copy(newId, recipeDigest, batches, gate, turns, safeguards, evidence, options);
     }
 
     /** With other options, and so without a content address. */
     public Plan with(RolloutOptions other) {
-        return copy("", recipeDigest, batches, gate, turns, safeguards, other);
+        return copy("", recipeDigest, batches, gate, turns, safeguards, evidence, other);
+    }
+
+    /** With further warnings, and so without a content address. */
+    public Plan withWarnings(List<String> more) {
+        return copy("", recipeDigest, batches, gate, turns, safeguards, evidence.warning(more), options);
     }
 
     /** With the turns in another order. An amended plan keeps the id of the plan that was approved. */
     public Plan reordered(List<Batch> newBatches, Turns newTurns) {
-        return copy(id, recipeDigest, newBatches, gate, newTurns, safeguards, options);
+        return copy(id, recipeDigest, newBatches, gate, newTurns, safeguards, evidence, options);
     }
 
     /** With another revision of the recipe, under the same id. */
     public Plan withRecipe(String digest, List<Batch> newBatches, GateSettings newGate, Safeguards newSafeguards) {
-        return copy(id, digest, newBatches, newGate, turns, newSafeguards, options);
+        return copy(id, digest, newBatches, newGate, turns, newSafeguards, evidence, options);
     }
 
     private Plan copy(
@@ -309,6 +314,7 @@ public record Plan(
             GateSettings newGate,
             Turns newTurns,
             Safeguards newSafeguards,
+            Evidence newEvidence,
             RolloutOptions newOptions) {
         return new Plan(
                 newId,
@@ -324,7 +330,7 @@ public record Plan(
                 membersCompared,
                 replicasCompared,
                 newSafeguards,
-                evidence,
+                newEvidence,
                 newOptions,
                 basis,
                 createdAt,

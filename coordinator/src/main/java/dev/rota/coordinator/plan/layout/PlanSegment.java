@@ -1,6 +1,7 @@
 package dev.rota.coordinator.plan.layout;
 
 import dev.rota.contract.Phase;
+import dev.rota.coordinator.domain.plan.MetricCheckpoint;
 import dev.rota.coordinator.domain.plan.Plan;
 import dev.rota.coordinator.domain.plan.Plan.Batch;
 import dev.rota.coordinator.domain.plan.Plan.PlannedStep;
@@ -69,7 +70,10 @@ public record PlanSegment(int first, int end, boolean touches, Duration forward,
                 first,
                 end,
                 batches.stream().anyMatch(PlanSegment::touches),
-                batches.stream().map(b -> takes(plan, b, s -> true)).reduce(Duration.ZERO, Duration::plus),
+                batches.stream()
+                        .map(b -> takes(plan, b, s -> true))
+                        .reduce(Duration.ZERO, Duration::plus)
+                        .plus(MetricCheckpoint.observation(plan, first, end)),
                 batches.stream()
                         .map(b -> takes(plan, b, PlanSegment::isTakenBack))
                         .reduce(Duration.ZERO, Duration::plus));

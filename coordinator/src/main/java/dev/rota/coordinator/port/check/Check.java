@@ -1,5 +1,6 @@
 package dev.rota.coordinator.port.check;
 
+import dev.rota.coordinator.domain.monitoring.MetricQuery;
 import java.net.URI;
 import java.net.URISyntaxException;
 import java.util.Collections;
@@ -11,7 +12,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
-/** The definition of an external HTTP, TCP or command check. */
+/** The definition of an external HTTP, TCP, command or PromQL check. */
 public sealed interface Check {
     /** What is asked, in one line; two checks that ask the same have the same line. */
     String what();
@@ -109,6 +110,14 @@ public sealed interface Check {
         @Override
         public String toString() {
             return from == to ? Integer.toString(from) : from + ".." + to;
+        }
+    }
+
+    /** A PromQL query is evaluated; it is well when Prometheus returns a result, even an empty one. */
+    record Query(String prometheus, Map<String, String> headers, MetricQuery query) implements Check {
+        @Override
+        public String what() {
+            return "query " + prometheus + ": " + query.text();
         }
     }
 

@@ -1,12 +1,15 @@
 package dev.rota.coordinator.port.check;
 
+import java.util.Map;
+
 /**
  * The result of an external check.
  *
  * @param ok all was as it should be
  * @param said the failure or command output, as one line of at most {@value #MAX_SAID} characters
+ * @param series the result of a {@link Check.Query}: values by their labels
  */
-public record CheckResult(boolean ok, String said) {
+public record CheckResult(boolean ok, String said, Map<String, Double> series) {
     /** Longer answers are cut. */
     public static final int MAX_SAID = 300;
 
@@ -14,5 +17,11 @@ public record CheckResult(boolean ok, String said) {
     public CheckResult {
         said = said.strip().replaceAll("\\p{Cntrl}+", " ");
         said = said.length() > MAX_SAID ? said.substring(0, MAX_SAID) + "..." : said;
+        series = Map.copyOf(series);
+    }
+
+    /** Without series. */
+    public CheckResult(boolean ok, String said) {
+        this(ok, said, Map.of());
     }
 }

@@ -1,10 +1,12 @@
 package dev.rota.coordinator.port.check;
 
 import dev.rota.coordinator.domain.monitoring.BlockerPlan;
+import dev.rota.coordinator.domain.monitoring.MetricPolicy;
 import dev.rota.coordinator.domain.monitoring.ProbePlan;
 import dev.rota.coordinator.plan.defaults.PlanDefaults;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /**
@@ -15,6 +17,7 @@ import java.util.Optional;
  * @param quorum a majority of the members must stay up, whatever the recipe says
  * @param approval a second operator must approve a plan before it is applied
  * @param review a plan cannot be applied while passages of its notes are unreviewed
+ * @param metrics the metric gates, if any
  */
 public record ClusterChecks(
         Optional<Probe> probe,
@@ -22,10 +25,22 @@ public record ClusterChecks(
         boolean quorum,
         PlanDefaults defaults,
         boolean approval,
-        boolean review) {
+        boolean review,
+        Optional<Metrics> metrics) {
     /** Copies the list. */
     public ClusterChecks {
         blockers = List.copyOf(blockers);
+    }
+
+    /** Without metric gates. */
+    public ClusterChecks(
+            Optional<Probe> probe,
+            List<Blocker> blockers,
+            boolean quorum,
+            PlanDefaults defaults,
+            boolean approval,
+            boolean review) {
+        this(probe, blockers, quorum, defaults, approval, review, Optional.empty());
     }
 
     /** Without the need for a review. */
@@ -78,8 +93,24 @@ public record ClusterChecks(
         }
     }
 
+    /**
+     * Metric gates, and how Prometheus is queried.
+     *
+     * @param headers may contain secrets, and are not part of a plan
+     */
+    public record Metrics(MetricPolicy policy, Map<String, String> headers, Duration timeout) {}
+
+    public ClusterChecks withMetrics(Optional<Metrics> gates) {
+        return new ClusterChecks(probe, blockers, quorum, defaults, approval, review, gates);
+    }
+
+    /** The metric gates as a plan contains them. */
+    public Optional<MetricPolicy> metricPolicy() {
+        return metrics.map(Metrics::policy);
+    }
+
     public ClusterChecks withReview(boolean required) {
-        return new ClusterChecks(probe, blockers, quorum, defaults, approval, required);
+        return new ClusterChecks(probe, blockers, quorum, defaults, approval, required, metrics);
     }
 
     /** The probe as a plan names it. */

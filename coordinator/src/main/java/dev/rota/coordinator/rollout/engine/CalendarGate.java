@@ -9,6 +9,7 @@ import dev.rota.coordinator.domain.plan.Plan.Batch;
 import dev.rota.coordinator.domain.plan.Plan.PlannedStep;
 import dev.rota.coordinator.plan.layout.PlanSegment;
 import dev.rota.coordinator.rollout.engine.SafetyRules.Violation;
+import dev.rota.coordinator.rollout.metrics.MetricRules;
 import dev.rota.coordinator.rollout.state.GatePurpose;
 import dev.rota.coordinator.rollout.state.NodeState.Gating;
 import dev.rota.coordinator.rollout.state.NodeState.Ready;
@@ -106,7 +107,12 @@ final class CalendarGate {
             return Optional.empty();
         }
         return s.admission().code().isEmpty()
-                ? tooShort("the turn of " + node, PlanSegment.turn(s.plan(), lane, step), s.admission(), now)
+                ? tooShort(
+                        "the turn of " + node,
+                        PlanSegment.turn(s.plan(), lane, step)
+                                .plus(MetricRules.checkpoint(s).observation()),
+                        s.admission(),
+                        now)
                 : Optional.of(closed(s.admission(), now));
     }
 
@@ -228,7 +234,9 @@ final class CalendarGate {
     private static Optional<Instant> begun(RolloutState s) {
         return lanes(s).flatMap(n -> s.node(n) instanceof Working w
                         ? Stream.of(w.since())
-                        : s.node(n) instanceof Gating g ? Stream.of(g.since()) : Stream.empty())
+                        : s.node(n) instanceof Gating g && !MetricRules.holds(g)
+                                ? Stream.of(g.since())
+                                : Stream.empty())
                 .min(Comparator.naturalOrder());
     }
 

@@ -1,6 +1,7 @@
 package dev.rota.coordinator.rollout.engine;
 
 import dev.rota.coordinator.domain.plan.FailurePolicy;
+import dev.rota.coordinator.rollout.metrics.MetricRules;
 import dev.rota.coordinator.rollout.state.NodeRollback;
 import dev.rota.coordinator.rollout.state.NodeState.Stuck;
 import dev.rota.coordinator.rollout.state.RolloutState;
@@ -29,7 +30,9 @@ final class FailureHandler {
         if (s.rollbacks().containsKey(node)) {
             return hold(s.with(node, stuck), held);
         }
-        int tries = s.attempts(node, stuck.phase()) - s.attemptsBefore(s.batch(), node, stuck.phase());
+        int tries = MetricRules.holds(stuck)
+                ? MetricRules.failures(s, node)
+                : s.attempts(node, stuck.phase()) - s.attemptsBefore(s.batch(), node, stuck.phase());
         int used = Math.max(0, tries - 1);
         if (mayPass && used < policy.retries()) {
             return s.with(node, stuck.retryAt(now.plus(pause(policy, used)), held.sentence()));

@@ -8,6 +8,8 @@ import dev.rota.coordinator.domain.inventory.NodeObservation;
 import dev.rota.coordinator.domain.plan.Plan;
 import dev.rota.coordinator.rollout.cluster.LeaderDeferral;
 import dev.rota.coordinator.rollout.cluster.SelfUpgradeRules;
+import dev.rota.coordinator.rollout.metrics.MetricEvaluation;
+import dev.rota.coordinator.rollout.metrics.MetricRules;
 import dev.rota.coordinator.rollout.state.Event;
 import dev.rota.coordinator.rollout.state.GateProblem;
 import dev.rota.coordinator.rollout.state.GatePurpose;
@@ -35,6 +37,9 @@ public final class GateHandler {
         NodeState now = s.nodes().getOrDefault(e.node(), new NodeState.Waiting());
         if (!(now instanceof Gating g) || g.purpose() != e.purpose() || g.attempt() != e.attempt()) {
             return new Rejected(RefusalCode.LATE, "this gate of " + e.node() + " is not open");
+        }
+        if (g.purpose() == GatePurpose.METRICS) {
+            return new Accepted(metrics(s, g, e));
         }
         boolean health = g.purpose() == GatePurpose.VERIFY;
         Instant from = health ? g.since().plus(s.plan().gate().initial()) : g.since();
@@ -70,6 +75,29 @@ public final class GateHandler {
                 failsTooLong(s.plan(), failing, problems, from, e.at())
                         ? gateHeld(t, e.node(), failing, problems, e.at())
                         : t);
+    }
+
+    /** A breach is final. Missing data is queried again for as long as other gates may fail, and then uses the plan's retries. */
+    private static RolloutState metrics(RolloutState s, Gating g, Event.GateObserved e) {
+        if (e.at().isBefore(MetricRules.deadline(s, g))) {
+            return s;
+        }
+        MetricEvaluation result = new MetricEvaluation(s, e.checkResults().metrics());
+        if (result.problems().isEmpty()) {
+            return result.recorded(s, e.node(), g, e.at()).with(e.node(), new NodeState.Waiting());
+        }
+        Gating failing = g.failing(e.at(), result.problems());
+        Instant limit = failing.trace().sickSince().orElseThrow().plus(Engine.PERMIT_RETRY);
+        if (!result.breached() && e.at().isBefore(limit)) {
+            return s.with(e.node(), failing);
+        }
+        return FailureHandler.failed(
+                result.recorded(s, e.node(), g, e.at()),
+                e.node(),
+                g.stuck(),
+                result.hold(e.node(), g, e.at()),
+                !result.breached(),
+                e.at());
     }
 
     private static RolloutState gateHeld(
@@ -110,6 +138,7 @@ public final class GateHandler {
             }
             case JOIN, STOP, FINALIZE -> StepScheduler.work(r, node, g.step(), step, now);
             case VERIFY -> verified(r, node, g, now);
+            case METRICS -> throw new IllegalArgumentException("a metric gate guards no step");
         };
     }
 
@@ -165,7 +194,7 @@ public final class GateHandler {
         return switch (purpose) {
             case VERIFY -> plan.gate().stable();
             case TAKE_OUT -> plan.oversight().betweenStable();
-            case LEAVE, JOIN, STOP, FINALIZE -> Duration.ZERO;
+            case LEAVE, JOIN, STOP, FINALIZE, METRICS -> Duration.ZERO;
         };
     }
 

@@ -12,6 +12,7 @@ import dev.rota.coordinator.plan.upgrade.HopProgress;
 import dev.rota.coordinator.plan.upgrade.RollbackFeasibility;
 import dev.rota.coordinator.plan.upgrade.RollbackFeasibility.Scope;
 import dev.rota.coordinator.plan.upgrade.RollbackFeasibility.Verdict;
+import dev.rota.coordinator.rollout.metrics.MetricRules;
 import dev.rota.coordinator.rollout.state.GatePurpose;
 import dev.rota.coordinator.rollout.state.NodeFacts;
 import dev.rota.coordinator.rollout.state.NodeRollback;
@@ -56,9 +57,10 @@ public final class NodeRollbackSteps {
         return new NodeRollbackSteps(state, node).steps();
     }
 
-    /** The node that goes back next, of those that were upgraded before and are to go back as well: the last one upgraded first. */
+    /** The node that goes back next, of those that were upgraded before and are to go back as well: the last one upgraded first. Nodes that failed a metric gate together are all rolled back. */
     static Optional<String> next(RolloutState state) {
-        if (state.rollbacks().values().stream().noneMatch(NodeRollback::all)) {
+        boolean all = state.rollbacks().values().stream().anyMatch(NodeRollback::all);
+        if (!all && state.plan().oversight().metrics().isEmpty()) {
             return Optional.empty();
         }
         List<String> upgraded = new ArrayList<>();
@@ -70,7 +72,10 @@ public final class NodeRollbackSteps {
                 upgraded.add(0, r.node());
             }
         }
-        return upgraded.stream().filter(n -> obstacle(state, n).isEmpty()).findFirst();
+        return upgraded.stream()
+                .filter(n -> all || MetricRules.rejected(state, n))
+                .filter(n -> obstacle(state, n).isEmpty())
+                .findFirst();
     }
 
     private Optional<String> obstacle() {
@@ -102,7 +107,11 @@ public final class NodeRollbackSteps {
         }
         boolean inService =
                 facts.upgraded().contains(node) && !facts.outOfService().contains(node);
-        if (inService && !finalizing() && state.rollbacks().values().stream().noneMatch(NodeRollback::all)) {
+        boolean judged = MetricRules.holds(state.node(node)) || MetricRules.rejected(state, node);
+        if (inService
+                && !judged
+                && !finalizing()
+                && state.rollbacks().values().stream().noneMatch(NodeRollback::all)) {
             return Optional.of(node + " is already upgraded and back in service");
         }
         Verdict verdict = verdict();

@@ -3,6 +3,7 @@ package dev.rota.coordinator.rollout.engine;
 import dev.rota.contract.Phase;
 import dev.rota.coordinator.domain.Mode;
 import dev.rota.coordinator.rollout.cluster.SelfUpgradeRules;
+import dev.rota.coordinator.rollout.metrics.MetricRules;
 import dev.rota.coordinator.rollout.state.HoldCode;
 import dev.rota.coordinator.rollout.state.NodeState;
 import dev.rota.coordinator.rollout.state.NodeState.Stuck;
@@ -103,6 +104,7 @@ public final class SkipRules {
 
     private static boolean stepOnly(RolloutState s, String node, Stuck stuck) {
         return WITHOUT_BEARING.contains(stuck.phase())
+                || MetricRules.holds(stuck)
                 || stuck.phase().runsSql()
                 || PendingEffects.undoes(s, node, stuck.step());
     }
@@ -110,6 +112,9 @@ public final class SkipRules {
     /** Goes on without. */
     static RolloutState skip(
             RolloutState state, String node, Stuck stuck, List<String> faulty, String by, Instant now) {
+        if (MetricRules.holds(stuck)) {
+            return MetricRules.skip(state, node, by);
+        }
         RolloutState s = state;
         if (!faulty.isEmpty()) {
             for (String other : faulty) {
@@ -125,6 +130,9 @@ public final class SkipRules {
 
     /** What is left out, for an operator. */
     public static String effect(RolloutState s, String node, Stuck stuck) {
+        if (MetricRules.holds(stuck)) {
+            return "accept these metrics and continue; later turns are still checked";
+        }
         List<String> faulty = faultyOthers(s, node, stuck);
         if (!faulty.isEmpty()) {
             return "continue without " + String.join(", ", faulty)

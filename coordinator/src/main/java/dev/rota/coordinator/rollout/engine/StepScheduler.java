@@ -8,6 +8,7 @@ import dev.rota.coordinator.domain.plan.Plan.Batch;
 import dev.rota.coordinator.domain.plan.Plan.PlannedStep;
 import dev.rota.coordinator.rollout.cluster.FinalizeRules;
 import dev.rota.coordinator.rollout.cluster.QuorumRules;
+import dev.rota.coordinator.rollout.metrics.MetricRules;
 import dev.rota.coordinator.rollout.state.GatePurpose;
 import dev.rota.coordinator.rollout.state.HoldCode;
 import dev.rota.coordinator.rollout.state.NodeRollback;
@@ -33,6 +34,9 @@ final class StepScheduler {
             return held(s, now);
         }
         boolean onward = false;
+        if (aborting(s)) {
+            s = MetricRules.abandon(s);
+        }
         if (s.status() instanceof RolloutStatus.WaitingForCalendar
                 && !s.unconfirmed().isEmpty()) {
             s = s.with(new RolloutStatus.Running());
@@ -62,6 +66,13 @@ final class StepScheduler {
             }
             if (!mayStart(s.status()) || !finished(s, batch.get())) {
                 return s;
+            }
+            Optional<String> unjudged = MetricRules.pending(s);
+            if (unjudged.isPresent() && s.status() instanceof RolloutStatus.Stopping st && st.abort()) {
+                s = abort(s, st.by(), now);
+                continue;
+            } else if (unjudged.isPresent()) {
+                return MetricRules.open(s, unjudged.get(), now);
             }
             if (s.rollbacks().isEmpty()) {
                 s = openNext(s, now);
@@ -110,7 +121,7 @@ final class StepScheduler {
 
     /** It ends early, and all that is left to do is to undo something. */
     static boolean undoing(RolloutState s) {
-        boolean early = !s.rollbacks().isEmpty() || (s.status() instanceof RolloutStatus.Stopping st && st.abort());
+        boolean early = !s.rollbacks().isEmpty() || aborting(s);
         return early && s.currentBatch().filter(Plan.Batch::undoes).isPresent();
     }
 
@@ -159,8 +170,9 @@ final class StepScheduler {
         NodeRollback first = s.rollbacks().values().stream()
                 .filter(NodeRollback::all)
                 .findFirst()
-                .orElseThrow();
-        NodeRollback turnback = new NodeRollback(first.by(), now, first.why(), true, NodeRollbackSteps.steps(s, node));
+                .orElseGet(() -> s.rollbacks().values().iterator().next());
+        NodeRollback turnback =
+                new NodeRollback(first.by(), now, first.why(), first.all(), NodeRollbackSteps.steps(s, node));
         NodeState begun = s.node(node) instanceof NodeState.Waiting w ? w.begin() : s.node(node);
         return s.turned(node, turnback).with(s.facts().rollbackStarted(node)).with(node, begun);
     }
@@ -174,6 +186,10 @@ final class StepScheduler {
             return new RolloutStatus.Aborted(st.by(), now);
         }
         return new RolloutStatus.RolledBack(first.by(), now, all);
+    }
+
+    private static boolean aborting(RolloutState s) {
+        return s.status() instanceof RolloutStatus.Stopping st && st.abort();
     }
 
     private static boolean mayStart(RolloutStatus status) {

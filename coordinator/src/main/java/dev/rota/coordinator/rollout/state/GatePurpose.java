@@ -16,7 +16,9 @@ public enum GatePurpose {
     /** Before a drained node is stopped: the quorum still holds without it. */
     STOP("stop"),
     /** Before irreversible work: every node runs the target. */
-    FINALIZE("finalize");
+    FINALIZE("finalize"),
+    /** After a turn, before the rollout continues: the metric gates pass. */
+    METRICS("metrics");
 
     private final String label;
 

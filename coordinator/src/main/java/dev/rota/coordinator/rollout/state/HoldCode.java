@@ -26,6 +26,7 @@ public enum HoldCode {
     NOT_OK_TO_STOP,
     PROBE_FAILS,
     BLOCKED,
+    METRICS_FAILED,
 
     // A limit stops the rollout.
     SAFETY_RULE,

@@ -2,8 +2,11 @@ package dev.rota.coordinator.runtime.agents;
 
 import dev.rota.coordinator.domain.inventory.Inventory;
 import dev.rota.coordinator.domain.inventory.NodeObservation;
+import dev.rota.coordinator.domain.monitoring.MetricPolicy;
+import dev.rota.coordinator.domain.plan.Plan;
 import dev.rota.coordinator.runtime.loop.ClusterConfig;
 import dev.rota.coordinator.runtime.monitoring.LoopChecks;
+import dev.rota.coordinator.runtime.monitoring.MetricQueries;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
@@ -41,6 +44,21 @@ public final class ClusterObserver {
         Consumer<Optional<String>> survey =
                 failure -> looks.survey(cluster.nodeNames(), nodes -> result.complete(new Report(nodes, failure)));
         return CompletableFuture.runAsync(() -> probe(cluster, survey), loop).thenCompose(started -> result);
+    }
+
+    /** Tries a plan's metric gates and returns the warnings; see {@link MetricQueries#trial}. A plan whose gates have changed is stale, and is not tried. */
+    public CompletableFuture<List<String>> tryMetricGates(Plan plan) {
+        Optional<MetricPolicy> planned = plan.oversight().metrics();
+        if (planned.isEmpty()) {
+            return CompletableFuture.completedFuture(List.of());
+        }
+        return CompletableFuture.supplyAsync(
+                        () -> config.checks(plan.cluster()).metricPolicy().equals(planned), loop)
+                .thenComposeAsync(
+                        current -> current
+                                ? new MetricQueries(checks, config::checks).trial(plan)
+                                : CompletableFuture.completedFuture(List.of()),
+                        loop);
     }
 
     private void probe(Inventory.Cluster cluster, Consumer<Optional<String>> failure) {

@@ -28,6 +28,7 @@ import dev.rota.coordinator.runtime.agents.LiveNodes;
 import dev.rota.coordinator.runtime.agents.ObservationRounds;
 import dev.rota.coordinator.runtime.loop.EventLoops;
 import dev.rota.coordinator.runtime.monitoring.BlockerPoller;
+import dev.rota.coordinator.runtime.monitoring.MetricQueries;
 import dev.rota.coordinator.runtime.monitoring.Prober;
 import dev.rota.wire.agent.v1.CoordinatorMessage;
 import dev.rota.wire.agent.v1.Observe;
@@ -77,6 +78,7 @@ public final class Dispatcher {
     private final ObservationRounds looks;
     private final Prober prober;
     private final BlockerPoller blockers;
+    private final MetricQueries metrics;
     private final ScheduledExecutorService loop;
     private final Clock clock;
     private final BiConsumer<String, Event> propose;
@@ -109,6 +111,7 @@ public final class Dispatcher {
             ObservationRounds looks,
             Prober prober,
             BlockerPoller blockers,
+            MetricQueries metrics,
             ScheduledExecutorService loop,
             Clock clock,
             BiConsumer<String, Event> propose,
@@ -123,6 +126,7 @@ public final class Dispatcher {
         this.looks = looks;
         this.prober = prober;
         this.blockers = blockers;
+        this.metrics = metrics;
         this.loop = loop;
         this.clock = clock;
         this.propose = propose;
@@ -399,7 +403,15 @@ public final class Dispatcher {
         List<String> nodes =
                 rollout.plan().members().stream().map(Plan.Member::node).toList();
         boolean connected = nodes.stream().allMatch(links::connected);
-        if (settledTerm < term && !connected) {
+        if (look.purpose() == GatePurpose.METRICS) {
+            metrics.evaluate(
+                    rollout,
+                    results -> report(
+                            rollout,
+                            look,
+                            new TreeMap<>(),
+                            new ExternalCheckResults(Optional.empty(), List.of(), results)));
+        } else if (settledTerm < term && !connected) {
             gate.next = schedule(rollout, look, FIRST_PAUSE);
         } else if (rollout.plan().upgradesRota()) {
             rotaGates.observe(rollout, look.node(), view -> looked(rollout, look, view, List.of()));
@@ -473,11 +485,18 @@ public final class Dispatcher {
             Effect.ObserveGate look,
             SortedMap<String, NodeObservation> view,
             List<BlockerResult> answers) {
+        report(rollout, look, view, new ExternalCheckResults(prober.latestResult(rollout), answers));
+    }
+
+    private void report(
+            RolloutState rollout,
+            Effect.ObserveGate look,
+            SortedMap<String, NodeObservation> view,
+            ExternalCheckResults sight) {
         if (!gates.containsKey(look)) {
             return;
         }
         Instant now = clock.now();
-        ExternalCheckResults sight = new ExternalCheckResults(prober.latestResult(rollout), answers);
         propose.accept(
                 look.rolloutId(),
                 new Event.GateObserved(look.node(), look.purpose(), look.attempt(), view, sight, now));

@@ -67,8 +67,10 @@ public final class ConfigurationChanges {
             state.active(active.name())
                     .filter(rollout -> monitors(config.checks(active.name()), rollout.plan())
                             && !monitors(next.outside().of(active.name()), rollout.plan()))
-                    .ifPresent(rollout -> all.add("rollout " + rollout.id() + " needs the probe and the blockers of"
-                            + " cluster " + active.name() + " as they were planned; change them after its end"));
+                    .ifPresent(rollout -> all.add("rollout " + rollout.id() + " needs the "
+                            + (rollout.plan().oversight().metrics().isEmpty() ? "" : "metric gates, the ")
+                            + "probe and the blockers of" + " cluster " + active.name()
+                            + " as they were planned; change them after its end"));
         }
         return all;
     }
@@ -80,7 +82,9 @@ public final class ConfigurationChanges {
 
     private static boolean monitors(ClusterChecks checks, Plan plan) {
         return (plan.oversight().probe().isEmpty() || plan.oversight().probe().equals(checks.probePlan()))
-                && checks.blockerPlans().containsAll(plan.oversight().blockers());
+                && checks.blockerPlans().containsAll(plan.oversight().blockers())
+                && (plan.oversight().metrics().isEmpty()
+                        || plan.oversight().metrics().equals(checks.metricPolicy()));
     }
 
     /** Where settings contradict the nodes that were added at run time, one sentence each. */

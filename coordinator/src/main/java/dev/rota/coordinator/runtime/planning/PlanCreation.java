@@ -1,6 +1,7 @@
 package dev.rota.coordinator.runtime.planning;
 
 import dev.rota.contract.Recipe;
+import dev.rota.contract.RefusalCode;
 import dev.rota.contract.Version;
 import dev.rota.coordinator.codec.FeatureLevel;
 import dev.rota.coordinator.codec.domain.PlanCodec;
@@ -101,11 +102,21 @@ public final class PlanCreation {
                             .thenComposeAsync(
                                     seen -> {
                                         Plan plan = Futures.unchecked(() -> compute(cluster, request, kind, seen, by));
-                                        return proposer.submit(
-                                                () -> repeated(requestId), () -> store(requestId, request, plan, seen));
+                                        return withMetricWarnings(plan)
+                                                .thenCompose(tried -> proposer.submit(
+                                                        () -> repeated(requestId),
+                                                        () -> store(requestId, request, tried, seen)));
                                     },
                                     planning));
         });
+    }
+
+    private CompletableFuture<Plan> withMetricWarnings(Plan plan) {
+        if (plan.oversight().metrics().isEmpty()) {
+            return CompletableFuture.completedFuture(plan);
+        }
+        return observer.tryMetricGates(plan)
+                .thenApplyAsync(warnings -> PlanCodec.address(plan.withWarnings(warnings)), planning);
     }
 
     private CompletableFuture<PlannerFactory.Prepared> prepare(Inventory.Cluster cluster, PlanRequest request) {
@@ -152,7 +163,11 @@ public final class PlanCreation {
                                 FailedVersions.of(s, cluster.name(), cluster.recipe()),
                                 now,
                                 by,
-                                new MonitoringInputs(checks.probePlan(), checks.blockerPlans(), seen.probeFailure()),
+                                new MonitoringInputs(
+                                        checks.probePlan(),
+                                        checks.blockerPlans(),
+                                        seen.probeFailure(),
+                                        checks.metricPolicy()),
                                 recorded,
                                 List.of(),
                                 Optional.of(s.registry().reviews())
@@ -162,6 +177,14 @@ public final class PlanCreation {
             throw Refusal.of(no);
         }
         Plan plan = PlanCodec.address(bindings.bound(((PlanResult.Planned) result).plan(), cluster));
+        if (plan.oversight().metrics().isPresent() && featureLevel.getAsInt() < FeatureLevel.OUTCOMES) {
+            throw new Refusal(
+                    Refusal.Kind.REFUSED,
+                    RefusalCode.FEATURE_LEVEL,
+                    "the metric gates of cluster " + cluster.name() + " need feature level " + FeatureLevel.OUTCOMES
+                            + ", and the coordinators are at level " + featureLevel.getAsInt()
+                            + "; upgrade and start every coordinator ('rota coordinators list')");
+        }
         // Fills the cache, so that the check on the loop need not expand recurrence rules.
         plan.options().binding().ifPresent(binding -> forecasts.of(plan));
         return plan;

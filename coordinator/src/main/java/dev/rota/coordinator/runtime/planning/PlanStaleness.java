@@ -107,7 +107,11 @@ public final class PlanStaleness {
                 .or(() -> alike
                         ? Optional.empty()
                         : Optional.of("the outside probe or the blockers of cluster " + plan.cluster()
-                                + " changed since planning"));
+                                + " changed since planning"))
+                .or(() -> !plan.operation().gatedByMetrics()
+                                || plan.oversight().metrics().equals(checks.metricPolicy())
+                        ? Optional.empty()
+                        : Optional.of("the metric gates of cluster " + plan.cluster() + " changed since planning"));
     }
 
     /** A node that is not what the plan was made for; one that was not seen is one, too. */

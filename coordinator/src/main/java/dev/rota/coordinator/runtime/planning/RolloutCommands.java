@@ -79,7 +79,8 @@ public final class RolloutCommands {
             preconditions.notApplied(plan);
             Inventory.Cluster cluster =
                     plan.upgradesRota() ? preconditions.cluster(plan) : config.cluster(plan.cluster());
-            return () -> observer.survey(cluster)
+            return () -> observer.tryMetricGates(plan)
+                    .thenCompose(warnings -> observer.survey(cluster))
                     .thenCompose(seen -> modules(plan)
                             .thenCompose(modules -> proposer.submit(() -> repeated(requestId), () -> {
                                 preconditions.none(plan, seen.nodes(), modules);

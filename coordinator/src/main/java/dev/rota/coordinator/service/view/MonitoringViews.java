@@ -9,6 +9,7 @@ import dev.rota.coordinator.domain.monitoring.MonitoringPolicy;
 import dev.rota.coordinator.domain.monitoring.ProbePlan;
 import dev.rota.coordinator.domain.plan.Plan;
 import dev.rota.coordinator.explain.BlockedNode;
+import dev.rota.coordinator.rollout.engine.Engine;
 import dev.rota.coordinator.rollout.state.Availability;
 import dev.rota.coordinator.rollout.state.ProbeLog;
 import dev.rota.coordinator.rollout.state.RolloutState;
@@ -40,6 +41,17 @@ final class MonitoringViews {
                 .setBetweenStableMs((int) o.betweenStable().toMillis())
                 .addAllAlreadyBroken(wire(o.known()));
         o.probe().ifPresent(p -> b.setProbe(wire(p)));
+        o.metrics().ifPresent(m -> {
+            b.setPrometheus(m.prometheus());
+            m.gates()
+                    .forEach(g -> b.addMetricGatesBuilder()
+                            .setName(g.name())
+                            .setQuery(g.query())
+                            .setAfter(g.canariesOnly() ? "canaries" : "node")
+                            .setObserveMs(g.observe().toMillis())
+                            .setLimits(g.limits())
+                            .setHasBaseline(g.baseline().isPresent()));
+        });
         o.budget().downtime().ifPresent(d -> b.setDowntimeBudgetMs((int) d.toMillis()));
         o.budget().failedProbes().ifPresent(b::setFailedProbesBudget);
         o.blockers()
@@ -154,6 +166,9 @@ final class MonitoringViews {
             all.add(limit("outside probe, every", p.every(), "configuration", "the service is probed again"));
             all.add(limit("outside probe, answer", p.timeout(), "configuration", "the probe has failed"));
         });
+        o.metrics()
+                .ifPresent(m -> all.add(
+                        limit("metric gate without data", Engine.PERMIT_RETRY, "built in", "the gate has failed")));
         String held = "the rollout is held: BUDGET_EXCEEDED";
         o.budget().downtime().ifPresent(d -> all.add(limit("total downtime", d, "option", held)));
         o.budget().failedProbes().ifPresent(n -> all.add(limit("failed probes", n + "", "option", held)));

@@ -6,6 +6,7 @@ import dev.rota.coordinator.domain.Citation;
 import dev.rota.coordinator.domain.Mode;
 import dev.rota.coordinator.domain.plan.FailurePolicy;
 import dev.rota.coordinator.domain.plan.ManualStep;
+import dev.rota.coordinator.domain.plan.MetricCheckpoint;
 import dev.rota.coordinator.domain.plan.NodeSelection;
 import dev.rota.coordinator.domain.plan.Operation;
 import dev.rota.coordinator.domain.plan.Plan;
@@ -49,7 +50,7 @@ public final class PlanViews {
                 .setArtifactSha256(p.hops().get(p.hops().size() - 1).artifact().sha256())
                 .setRecipeDigest(p.recipeDigest())
                 .setDryRun(dryRun)
-                .setEstimateMs(estimate(p.batches()))
+                .setEstimateMs(estimate(p, 0, p.batches().size()))
                 .setFailure(failure(p.options().failure()))
                 .setAgain(p.evidence().again())
                 .putAllBasis(p.basis())
@@ -105,7 +106,11 @@ public final class PlanViews {
                         .addAllCited(s.cited().stream().map(PlanViews::citation).toList()));
         List<Reversibility> back = RollbackFeasibility.afterEachBatch(p);
         for (int i = 0; i < p.batches().size(); i++) {
-            b.addBatches(batch(p.batches().get(i)).setReversibility(back.get(i).label()));
+            MetricCheckpoint metrics = MetricCheckpoint.after(p, i);
+            b.addBatches(batch(p.batches().get(i))
+                    .addAllMetricGates(metrics.names())
+                    .setObserveMs(metrics.observation().toMillis())
+                    .setReversibility(back.get(i).label()));
         }
         return b.build();
     }
@@ -175,7 +180,7 @@ public final class PlanViews {
                 .addAllMigrations(hop.migrations())
                 .setFirstBatch(hop.firstBatch())
                 .setBatches(own.size())
-                .setEstimateMs(estimate(own));
+                .setEstimateMs(estimate(p, hop.firstBatch(), p.endOf(hop)));
         hop.reasons().forEach(r -> b.addReasons(reason(r)));
         hop.undo().forEach(u -> b.addUndo(undo(u)));
         return b.build();
@@ -193,10 +198,10 @@ public final class PlanViews {
         return b.build();
     }
 
-    /** The longest lane of each batch; 0 when one is not known. */
-    private static long estimate(List<Plan.Batch> batches) {
-        long sum = 0;
-        for (Plan.Batch batch : batches) {
+    /** The longest lane of each batch, and the observation after it; 0 when one is not known. */
+    private static long estimate(Plan p, int from, int to) {
+        long sum = MetricCheckpoint.observation(p, from, to).toMillis();
+        for (Plan.Batch batch : p.batches().subList(from, to)) {
             List<Optional<Duration>> lanes =
                     batch.lanes().stream().map(PlanViews::estimate).toList();
             if (lanes.stream().anyMatch(Optional::isEmpty)) {

@@ -12,6 +12,7 @@ import dev.rota.coordinator.history.TimeBreakdown;
 import dev.rota.coordinator.ledger.MixedVersions;
 import dev.rota.coordinator.rollout.engine.CanaryPause;
 import dev.rota.coordinator.rollout.engine.PendingEffects;
+import dev.rota.coordinator.rollout.metrics.MetricRules;
 import dev.rota.coordinator.rollout.state.GatePurpose;
 import dev.rota.coordinator.rollout.state.NodeRollback;
 import dev.rota.coordinator.rollout.state.NodeState;
@@ -31,6 +32,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 
 /** Builds the responses that describe rollouts. */
 public final class RolloutViews {
@@ -119,7 +121,14 @@ public final class RolloutViews {
                         .setBy(a.by())
                         .setAt(TimeCodec.timestamp(a.at()))
                         .setSentence(a.sentence()));
-        p.members().forEach(m -> b.addNodes(node(s, m.node())));
+        // Nodes that are judged together all show the state of the one that holds their metric gate.
+        Optional<NodeState> gate = MetricRules.pending(s)
+                .map(s::node)
+                .filter(n -> MetricRules.holds(n) || (n instanceof NodeState.Retrying r && MetricRules.retries(r)));
+        Set<String> judged = Set.copyOf(MetricRules.checkpoint(s).nodes());
+        p.members()
+                .forEach(m -> b.addNodes(node(
+                        s, m.node(), gate.filter(g -> judged.contains(m.node())).orElseGet(() -> s.node(m.node())))));
         Map<String, TransferProgress> transfers = TransferViews.of(s, agents);
         for (NodeProgress.Builder node : b.getNodesBuilderList()) {
             TransferProgress transfer = transfers.get(node.getNode());
@@ -185,7 +194,7 @@ public final class RolloutViews {
                 .build());
     }
 
-    private static NodeProgress node(RolloutState s, String node) {
+    private static NodeProgress node(RolloutState s, String node, NodeState state) {
         NodeProgress.Builder b = NodeProgress.newBuilder()
                 .setNode(node)
                 .setOutOfService(s.facts().outOfService().contains(node));
@@ -196,7 +205,7 @@ public final class RolloutViews {
                 b.addSteps(record(s, r));
             }
         });
-        s.node(node).match(new NodeState.Cases<NodeProgress.Builder>() {
+        state.match(new NodeState.Cases<NodeProgress.Builder>() {
             @Override
             public NodeProgress.Builder waiting(NodeState.Waiting w) {
                 return b.setState(resting(s, node));
@@ -227,7 +236,8 @@ public final class RolloutViews {
 
             @Override
             public NodeProgress.Builder gating(NodeState.Gating g) {
-                String why = g.evidence().isEmpty() ? "" : ": " + g.evidence().get(0);
+                String idle = MetricRules.holds(g) ? ": " + WaitExplanation.observing(s, g) : "";
+                String why = g.evidence().isEmpty() ? idle : ": " + g.evidence().get(0);
                 return b.setState("gate")
                         .putAllGateFacts(g.trace().facts())
                         .setAttempt(s.tryOf(node, g.phase(), g.attempt()))
@@ -239,14 +249,19 @@ public final class RolloutViews {
             public NodeProgress.Builder retrying(NodeState.Retrying r) {
                 return b.setState("retrying")
                         .setAttempt(s.tryOf(node, r.phase(), r.attempt()))
-                        .setDetail(r.phase().label() + " again at " + r.until());
+                        .setDetail((MetricRules.retries(r)
+                                        ? "metrics gate"
+                                        : r.phase().label()) + " again at " + r.until());
             }
 
             @Override
             public NodeProgress.Builder stuck(NodeState.Stuck st) {
                 return b.setState("held")
                         .setAttempt(s.tryOf(node, st.phase(), st.attempt()))
-                        .setDetail(st.phase().label());
+                        .setDetail(
+                                MetricRules.holds(st)
+                                        ? "metrics gate"
+                                        : st.phase().label());
             }
         });
         if (s.rollbacks().containsKey(node) && !(s.node(node) instanceof NodeState.Waiting)) {

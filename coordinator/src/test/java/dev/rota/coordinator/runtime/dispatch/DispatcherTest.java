@@ -21,6 +21,7 @@ import dev.rota.coordinator.runtime.agents.LiveNodes;
 import dev.rota.coordinator.runtime.agents.ObservationRounds;
 import dev.rota.coordinator.runtime.monitoring.BlockerPoller;
 import dev.rota.coordinator.runtime.monitoring.LoopChecks;
+import dev.rota.coordinator.runtime.monitoring.MetricQueries;
 import dev.rota.coordinator.runtime.monitoring.Prober;
 import dev.rota.wire.agent.v1.AcceptedStep;
 import dev.rota.wire.agent.v1.CoordinatorMessage;
@@ -76,6 +77,7 @@ class DispatcherTest {
                 new ObservationRounds(links, loop, loop, node -> ""),
                 new Prober(checks, c -> ClusterChecks.none(), loop, clock, (r, e) -> true, (r, e) -> false),
                 new BlockerPoller(checks, c -> ClusterChecks.none(), clock),
+                new MetricQueries(checks, c -> ClusterChecks.none()),
                 loop,
                 clock,
                 (rollout, event) -> proposed.add(event),

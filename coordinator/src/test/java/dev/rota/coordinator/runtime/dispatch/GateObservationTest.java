@@ -27,6 +27,7 @@ import dev.rota.coordinator.runtime.agents.LiveNodes;
 import dev.rota.coordinator.runtime.agents.ObservationRounds;
 import dev.rota.coordinator.runtime.monitoring.BlockerPoller;
 import dev.rota.coordinator.runtime.monitoring.LoopChecks;
+import dev.rota.coordinator.runtime.monitoring.MetricQueries;
 import dev.rota.coordinator.runtime.monitoring.Prober;
 import dev.rota.wire.agent.v1.CoordinatorMessage;
 import java.time.Duration;
@@ -97,6 +98,7 @@ class GateObservationTest {
                 looks,
                 new Prober(checks, c -> ClusterChecks.none(), loop, clock, (r, e) -> true, (r, e) -> false),
                 new BlockerPoller(checks, c -> new ClusterChecks(Optional.empty(), List.of(ALERTS)), clock),
+                new MetricQueries(checks, c -> ClusterChecks.none()),
                 loop,
                 clock,
                 (rollout, event) -> seen.add((Event.GateObserved) event),

@@ -20,6 +20,7 @@ import dev.rota.coordinator.runtime.agents.LiveNodes;
 import dev.rota.coordinator.runtime.agents.ObservationRounds;
 import dev.rota.coordinator.runtime.monitoring.BlockerPoller;
 import dev.rota.coordinator.runtime.monitoring.LoopChecks;
+import dev.rota.coordinator.runtime.monitoring.MetricQueries;
 import dev.rota.coordinator.runtime.monitoring.Prober;
 import dev.rota.wire.agent.v1.CoordinatorMessage;
 import dev.rota.wire.agent.v1.Observation;
@@ -151,6 +152,7 @@ class LargeClusterTest {
                     rounds,
                     new Prober(checks, c -> ClusterChecks.none(), loop, drive::now, (r, e) -> true, (r, e) -> false),
                     new BlockerPoller(checks, c -> ClusterChecks.none(), drive::now),
+                    new MetricQueries(checks, c -> ClusterChecks.none()),
                     loop,
                     drive::now,
                     (rollout, event) -> propose(event),

@@ -1,0 +1,151 @@
+package dev.rota.coordinator.check;
+
+import com.google.gson.Gson;
+import com.google.gson.JsonArray;
+import com.google.gson.JsonElement;
+import com.google.gson.JsonObject;
+import com.google.gson.JsonParseException;
+import dev.rota.coordinator.port.check.Check;
+import dev.rota.coordinator.port.check.CheckResult;
+import java.net.Proxy;
+import java.net.URI;
+import java.net.URLEncoder;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.concurrent.Executor;
+import java.util.function.Consumer;
+import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/** Evaluates an instant query through the HTTP API of Prometheus. */
+final class PrometheusCheck {
+    /** Enough for several series from each of a thousand nodes. */
+    private static final int MAX_BYTES = 1 << 20;
+
+    private static final int MAX_LABELS = 200;
+    private static final Gson GSON = new Gson();
+
+    private final WebClient web;
+
+    PrometheusCheck(Executor threads) {
+        this.web = new WebClient(threads, Proxy.NO_PROXY, MAX_BYTES);
+    }
+
+    void ask(Check.Query check, Duration timeout, Consumer<CheckResult> answer) {
+        // A form, because a query that names many nodes is too long for a URL.
+        String form = "query=" + URLEncoder.encode(check.query().promql(), StandardCharsets.UTF_8)
+                + check.query()
+                        .time()
+                        .map(t -> "&time=" + URLEncoder.encode(t.toString(), StandardCharsets.UTF_8))
+                        .orElse("");
+        HttpRequest.Builder request = HttpRequest.newBuilder(URI.create(check.prometheus() + "/api/v1/query"))
+                .header("Content-Type", "application/x-www-form-urlencoded")
+                .POST(HttpRequest.BodyPublishers.ofString(form));
+        check.headers().forEach(request::header);
+        UnaryOperator<String> redact = RequestSecrets.of(check.headers(), credentials(check.headers()))::text;
+        web.ask(
+                request,
+                timeout,
+                response -> answer.accept(read(response, redact)),
+                why -> answer.accept(new CheckResult(false, redact.apply(why))));
+    }
+
+    /** An error page may repeat a token without its scheme, such as {@code Bearer}. */
+    private static List<String> credentials(Map<String, String> headers) {
+        return headers.values().stream()
+                .filter(value -> value.contains(" "))
+                .map(value -> value.substring(value.lastIndexOf(' ') + 1))
+                .toList();
+    }
+
+    private static CheckResult read(HttpResponse<String> response, UnaryOperator<String> redact) {
+        String problem;
+        try {
+            JsonObject body =
+                    GSON.fromJson(response.body(), JsonElement.class) instanceof JsonObject o ? o : new JsonObject();
+            Optional<String> error = error(body);
+            if (error.isEmpty() && response.statusCode() == 200) {
+                return values(member(body, "data").getAsJsonObject(), redact);
+            }
+            problem = error.orElseGet(() -> unexpected(response));
+        } catch (JsonParseException | IllegalStateException | UnsupportedOperationException | NumberFormatException e) {
+            problem = unexpected(response);
+        }
+        return new CheckResult(false, redact.apply(problem));
+    }
+
+    /** Thanos and remote read report a partial result as a warning. Prometheus 2 also lists its hints there. */
+    private static Optional<String> error(JsonObject body) {
+        if (body.has("error")) {
+            return Optional.of(member(body, "error").getAsString());
+        }
+        return Objects.requireNonNullElseGet(body.get("warnings"), JsonArray::new).getAsJsonArray().asList().stream()
+                .map(JsonElement::getAsString)
+                .filter(warning -> !warning.startsWith("PromQL info"))
+                .findFirst()
+                .map(warning -> "the result may be incomplete: " + warning);
+    }
+
+    private static String unexpected(HttpResponse<String> response) {
+        return response.body().getBytes(StandardCharsets.UTF_8).length >= MAX_BYTES
+                ? "the result is larger than 1 MiB; aggregate it, for example with sum or max"
+                : "status " + response.statusCode() + " without a query result"
+                        + (response.body().isBlank() ? "" : ": " + response.body());
+    }
+
+    private static CheckResult values(JsonObject data, UnaryOperator<String> redact) {
+        String type = member(data, "resultType").getAsString();
+        if (type.equals("scalar")) {
+            return new CheckResult(true, "", Map.of("", value(member(data, "result"))));
+        }
+        if (!type.equals("vector")) {
+            return new CheckResult(false, redact.apply("expected an instant vector or a scalar, found a " + type));
+        }
+        Map<String, Double> series = new TreeMap<>();
+        for (JsonElement each : member(data, "result").getAsJsonArray()) {
+            JsonObject sample = each.getAsJsonObject();
+            String labels = redact.apply(labels(member(sample, "metric").getAsJsonObject()));
+            if (labels.length() > MAX_LABELS) {
+                labels = labels.substring(0, MAX_LABELS) + "... " + Integer.toHexString(labels.hashCode());
+            }
+            if (series.put(labels, value(member(sample, "value"))) != null) {
+                return new CheckResult(false, "two series have the labels " + labels);
+            }
+        }
+        return new CheckResult(true, "", series);
+    }
+
+    private static String labels(JsonObject metric) {
+        return metric.isEmpty()
+                ? ""
+                : new TreeMap<>(metric.asMap())
+                        .entrySet().stream()
+                                .map(label -> label.getKey() + "=" + label.getValue())
+                                .collect(Collectors.joining(",", "{", "}"));
+    }
+
+    /** A sample is a pair of a time and a value. */
+    private static double value(JsonElement sample) {
+        JsonArray pair = sample.getAsJsonArray();
+        if (pair.size() != 2) {
+            throw new JsonParseException("not a sample");
+        }
+        return Double.parseDouble(pair.get(1).getAsString().replace("Inf", "Infinity"));
+    }
+
+    private static JsonElement member(JsonObject object, String name) {
+        @Nullable JsonElement member = object.get(name);
+        if (member == null) {
+            throw new JsonParseException("no " + name);
+        }
+        return member;
+    }
+}

@@ -1,0 +1,21 @@
+package dev.rota.coordinator.domain.monitoring;
+
+import java.time.Instant;
+import java.util.Optional;
+
+/**
+ * An instant query.
+ *
+ * @param time when it is evaluated; empty for the present
+ */
+public record MetricQuery(String promql, Optional<Instant> time) {
+    /** A query that names a thousand nodes is too long for evidence. */
+    private static final int MAX_SHOWN = 2000;
+
+    /** The query on one line. */
+    public String text() {
+        String line = promql.strip().replaceAll("\\s*\\R\\s*", " ");
+        return (line.length() > MAX_SHOWN ? line.substring(0, MAX_SHOWN) + "..." : line)
+                + time.map(t -> " at " + t).orElse("");
+    }
+}

@@ -1,0 +1,113 @@
+package dev.rota.coordinator.domain.plan;
+
+import dev.rota.contract.Phase;
+import dev.rota.coordinator.domain.Mode;
+import dev.rota.coordinator.domain.monitoring.MetricGate;
+import dev.rota.coordinator.domain.monitoring.MetricPolicy;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.function.Predicate;
+
+/**
+ * The metric gates that are due at the end of a batch. In soft mode that is every turn, and in a full stop the batch that returns the
+ * last node to service.
+ *
+ * @param checks empty if none is due
+ */
+public record MetricCheckpoint(List<Check> checks) {
+    /** Copies the list. */
+    public MetricCheckpoint {
+        checks = List.copyOf(checks);
+    }
+
+    /** A gate, and the nodes that it judges in the order of their turns. */
+    public record Check(MetricGate gate, List<String> nodes) {}
+
+    /** As planned. */
+    public static MetricCheckpoint after(Plan plan, int batch) {
+        return after(plan, batch, node -> false);
+    }
+
+    /** Without the nodes whose turns were skipped. */
+    public static MetricCheckpoint after(Plan plan, int batch, Predicate<String> skipped) {
+        List<MetricGate> gates =
+                plan.oversight().metrics().map(MetricPolicy::gates).orElse(List.of());
+        if (gates.isEmpty()
+                || batch < 0
+                || batch >= plan.batches().size()
+                || !returnsNodes(plan.batches().get(batch))) {
+            return new MetricCheckpoint(List.of());
+        }
+        PlannedHop hop = plan.hopOf(batch);
+        int first = hop.firstBatch();
+        List<String> turn;
+        List<String> canaries;
+        if (hop.mode() == Mode.SOFT) {
+            // Without canaries, or if all were skipped, the first nodes that change take their place.
+            int lastCanary = plan.turns().order().stream()
+                    .filter(p -> p.why() == Turns.Why.CANARY && p.batch() >= first && p.batch() < plan.endOf(hop))
+                    .mapToInt(Turns.Place::batch)
+                    .max()
+                    .orElse(first);
+            boolean due = batch == lastCanary
+                    || (batch > lastCanary && nodes(plan, first, batch, skipped).isEmpty());
+            turn = nodes(plan, batch, batch + 1, skipped);
+            canaries = due ? nodes(plan, first, batch + 1, skipped) : List.of();
+        } else {
+            boolean last = plan.batches().subList(batch + 1, plan.endOf(hop)).stream()
+                    .noneMatch(MetricCheckpoint::returnsNodes);
+            turn = last ? nodes(plan, first, batch + 1, skipped) : List.of();
+            canaries = turn;
+        }
+        List<Check> checks = new ArrayList<>();
+        gates.forEach(gate -> checks.add(new Check(gate, gate.canariesOnly() ? canaries : turn)));
+        checks.removeIf(check -> check.nodes().isEmpty());
+        return new MetricCheckpoint(checks);
+    }
+
+    private static boolean returnsNodes(Plan.Batch batch) {
+        return (batch.has(Phase.VERIFY) || batch.has(Phase.UNDRAIN)) && !batch.undoes();
+    }
+
+    private static List<String> nodes(Plan plan, int from, int to, Predicate<String> skipped) {
+        return plan.batches().subList(from, to).stream()
+                .filter(MetricCheckpoint::returnsNodes)
+                .flatMap(b -> b.lanes().stream())
+                .map(Plan.Lane::node)
+                .filter(skipped.negate())
+                .distinct()
+                .toList();
+    }
+
+    /** The total observation time that a plan has from one batch up to, and without, another. */
+    public static Duration observation(Plan plan, int from, int to) {
+        Duration sum = Duration.ZERO;
+        for (int batch = from; batch < to; batch++) {
+            sum = sum.plus(after(plan, batch).observation());
+        }
+        return sum;
+    }
+
+    /** The gates are evaluated together, after the longest of their observation times. */
+    public Duration observation() {
+        return checks.stream()
+                .map(c -> c.gate().observe())
+                .max(Comparator.naturalOrder())
+                .orElse(Duration.ZERO);
+    }
+
+    /** All nodes that are judged, in the order of their turns. The last one is judged by every check. */
+    public List<String> nodes() {
+        return checks.stream()
+                .map(Check::nodes)
+                .max(Comparator.comparingInt(List::size))
+                .orElse(List.of());
+    }
+
+    /** The names of the gates. */
+    public List<String> names() {
+        return checks.stream().map(c -> c.gate().name()).toList();
+    }
+}
