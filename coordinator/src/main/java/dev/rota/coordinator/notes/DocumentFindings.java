@@ -205,6 +205,7 @@ final class DocumentFindings {
                 listedIntro.ifPresent(suspicion -> review.add(document.source(), sentence, suspicion));
             }
             link(sentence);
+            notYetPossible(sentence, words);
             if (leads) {
                 own.addAll(reader.conditions(sentence));
             }
@@ -266,6 +267,9 @@ final class DocumentFindings {
     /** Under the heading of another release, only a ban that names a release on the way matters. */
     private void elsewhere(Block block) {
         for (Sentence sentence : Sentence.of(block)) {
+            if (sentence.text().contains("olling")) {
+                notYetPossible(sentence, Words.of(Tokenizer.of(sentence)));
+            }
             boolean named = Tokenizer.of(sentence).stream()
                     .filter(token -> token.word().indexOf('.') > 0)
                     .anyMatch(token ->
@@ -279,6 +283,13 @@ final class DocumentFindings {
                 }
             }
         }
+    }
+
+    private void notYetPossible(Sentence sentence, Words words) {
+        statements
+                .notYetPossible(sentence, words)
+                .ifPresent(ban ->
+                        weigh(sentence, List.of(ban), new Suspicion("upgrading", 0), Relation.GENERAL, List.of()));
     }
 
     private void endOfProcedure() {

@@ -18,6 +18,7 @@ import dev.rota.coordinator.notes.sql.SqlStatement;
 import dev.rota.coordinator.notes.text.Block;
 import dev.rota.coordinator.notes.text.Sentence;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Locale;
@@ -26,9 +27,12 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 
 /** Combines statements into a verdict. Bans take precedence over unclear statements, and those over permissions. */
 final class VerdictBuilder {
+    private static final Set<String> NOTED = Set.of("noted", "mentioned", "stated", "indicated");
+
     private final VersionHop hop;
     private final Assumptions assumptions;
     private final boolean schemaNeedsPermission;
@@ -47,6 +51,11 @@ final class VerdictBuilder {
     private boolean meant;
 
     private boolean permittedForHop;
+    /** A permission names the release that the hop starts from, and no other target. */
+    private boolean permittedExactly;
+    /** The bans that such a permission outranks. */
+    private final Set<Finding> vague = new TreeSet<>(
+            Comparator.comparing(Finding::place).thenComparing(Finding::quote).thenComparing(Finding::rule));
 
     /** What one section or table cell says about the schema. */
     private static final class Unit {
@@ -113,6 +122,9 @@ final class VerdictBuilder {
         Optional<Condition> unknown = conditions.stream()
                 .filter(c -> assumptions.of(c) == Truth.UNKNOWN)
                 .findFirst();
+        if (conditions.isEmpty() && isVague(statement, words, relation)) {
+            vague.add(finding);
+        }
         if (failing.isPresent()) {
             passed.add(new Reason(
                     "a ban whose condition is false for this cluster: '"
@@ -140,10 +152,40 @@ final class VerdictBuilder {
             (relation == Relation.GENERAL ? generalBans : bans)
                     .add(new Reason("the note forbids a soft upgrade", true, Optional.of(finding)));
         }
-        return !statement.tentative() && (failing.isPresent() || unknown.isEmpty());
+        return !statement.tentative()
+                && !(relation == Relation.GENERAL && vague.contains(finding))
+                && (failing.isPresent() || unknown.isEmpty());
     }
 
-    private void permission(Finding finding, Statement statement, List<Condition> conditions, Relation relation) {
+    /** A ban that names no release, and is either a general description of a stop or a guess that names no nodes. */
+    private static boolean isVague(Statement statement, Words words, Relation relation) {
+        if (!statement.releases().isEmpty() || words.has(WordClass.LIMIT, WordClass.NEED)) {
+            return false;
+        }
+        boolean guess = statement.rule().equals("suspect");
+        if (relation == Relation.GENERAL) {
+            return !words.has(WordClass.DENIAL)
+                    && (guess
+                            || statement.says() == StatementKind.DEMANDS_STOP
+                            || statement.rule().equals("offline-only"));
+        }
+        return guess
+                && words.has(WordClass.COMPATIBILITY)
+                && !words.has(
+                        WordClass.NODE,
+                        WordClass.ROLE,
+                        WordClass.CLUSTER,
+                        WordClass.UPGRADE,
+                        WordClass.UPDATE,
+                        WordClass.OUTAGE,
+                        WordClass.FORMAT);
+    }
+
+    private void permission(Finding finding, Statement statement, List<Condition> stated, Relation relation) {
+        // "Unless noted otherwise" refers to bans that are read on their own.
+        List<Condition> conditions = stated.stream()
+                .filter(c -> !c.unless() || c.words().stream().noneMatch(NOTED::contains))
+                .toList();
         Words words = Words.of(Tokenizer.of(statement.sentence()));
         Optional<Boolean> kind = HopKindMatcher.named(words, hop);
         boolean limited = words.has(Set.of("only"));
@@ -183,6 +225,9 @@ final class VerdictBuilder {
             return;
         }
         permittedForHop |= relation != Relation.GENERAL && statement.says() == StatementKind.ALLOWS;
+        permittedExactly |= statement.says() == StatementKind.ALLOWS
+                && ((statement.rule().equals(HopStatements.FLOOR) && relation != Relation.GENERAL)
+                        || statement.spans(hop));
         meant |= kind.isPresent() && statement.says() == StatementKind.ALLOWS;
         unit(statement.sentence().block().unit()).said.putIfAbsent(statement.says(), finding);
         Reason reason = new Reason("the note allows a soft upgrade", true, Optional.of(finding));
@@ -242,6 +287,10 @@ final class VerdictBuilder {
             bans.addAll(generalBans);
             unclear.addAll(generalUnclear);
         }
+        if (permittedExactly) {
+            outrank(bans);
+            outrank(unclear);
+        }
         // A caveat yields to a permission that is at least as specific.
         (permittedForHop ? passed : unclear).addAll(decided(caveats, false));
         (permissions.isEmpty() ? unclear : passed).addAll(decided(generalCaveats, false));
@@ -256,6 +305,16 @@ final class VerdictBuilder {
         reasons.addAll(others);
         reasons.addAll(passed);
         return new NotesVerdict(outcome, once(reasons));
+    }
+
+    private void outrank(List<Reason> reasons) {
+        Predicate<Reason> outranked =
+                reason -> reason.finding().filter(vague::contains).isPresent();
+        reasons.stream()
+                .filter(outranked)
+                .forEach(reason -> passed.add(new Reason(
+                        "the note allows a soft upgrade for exactly these releases", false, reason.finding())));
+        reasons.removeIf(outranked);
     }
 
     private Outcome outcome(List<String> problems, List<Reason> allowing) {

@@ -21,7 +21,7 @@ class ReviewListTest {
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
             upgrading     | Think twice before you upgrade a busy cluster.
-            compatibility | Nodes of this version form their own cluster and ignore older nodes.
+            compatibility | Nodes of this version keep to themselves among older nodes.
             data-format   | The journal has a new layout, which every node must adopt.
             stopping      | Have a word with your users about the downtime.
             """)

@@ -149,6 +149,52 @@ class WordingTest {
     }
 
     @Test
+    void aPermissionForExactlyTheHopOutranksAGeneralProcedureButNoBan() {
+        String releases = "\n\n## 2.4.0\n\nA rolling upgrade from 2.3 to 2.4 is supported.\n\n## 2.3.0\n\nFaster.\n";
+        assertThat(read("2.3.0", "2.4.0", "Stop all nodes." + releases)
+                        .verdict()
+                        .forbidsSoft())
+                .isFalse();
+        assertThat(read("2.2.0", "2.3.0", "Stop all nodes." + releases)
+                        .verdict()
+                        .forbidsSoft())
+                .isTrue();
+        for (String ban : List.of(
+                "All nodes must be stopped.",
+                "If you use quotas, stop all nodes.",
+                "Rolling upgrades are not supported.")) {
+            assertThat(read("2.3.0", "2.4.0", ban + releases).verdict().forbidsSoft())
+                    .as(ban)
+                    .isTrue();
+        }
+    }
+
+    @Test
+    void aCodenameStandsForTheSeriesThatTheNoteTiesItTo() {
+        String note =
+                "# 3.0.0\n\n## Upgrading from Heron\n\nHeron v2.3.z is old. Stop all nodes.\n\n## Upgrading from Ibis\n\nInstall the packages over 2.4 (Ibis).\n";
+        assertThat(read("2.3.1", "3.0.0", note).verdict().forbidsSoft()).isTrue();
+        assertThat(read("2.4.1", "3.0.0", note).verdict().forbidsSoft()).isFalse();
+        assertThat(read("2.4.1", "3.0.0", note.replace("v2.3.z ", "")).verdict().forbidsSoft())
+                .isTrue();
+    }
+
+    @Test
+    void rollingUpgradesThatALaterReleaseIntroducesAreNotPossibleBefore() {
+        String note = "## 2.5.0\n\nDemo 2.5.0 introduces rolling upgrades.\n\n## 2.4.0\n\nFaster.\n";
+        assertThat(read("2.3.0", "2.4.0", note).verdict().forbidsSoft()).isTrue();
+        assertThat(read("2.5.0", "2.6.0", note).verdict().forbidsSoft()).isFalse();
+    }
+
+    @Test
+    void theTextOfACrossReferenceIsRead() {
+        SourceText note = SourceText.of("notes.adoc", "== 2.4.0\n\nYou cannot do a <<procedure,rolling upgrade>>.\n");
+        VersionHop hop = new VersionHop(Version.parse("2.3.0"), Version.parse("2.4.0"));
+        assertThat(READER.read(List.of(note), hop, Assumptions.none()).verdict().forbidsSoft())
+                .isTrue();
+    }
+
+    @Test
     void aBanPhraseOfARecipeIsNotSetAside() {
         NotesReader reader = new NotesReader(new RecipePhrases(Set.of("demo"), List.of("cold swap"), List.of(), false));
         SourceText note = SourceText.of("notes.md", "# 2.4.0\n\n## Features\n\n- A new store, by cold swap.\n");

@@ -11,6 +11,7 @@ import dev.rota.coordinator.notes.text.BlockKind;
 import dev.rota.coordinator.notes.text.Sentence;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.IntStream;
 
 /**
  * Detects a denial that refers to the previous sentence: "You know rolling upgrades. This time they are not possible."
@@ -35,6 +36,10 @@ final class BackReference {
             "unsupported");
     private static final PhraseBook DENYING_INTRO =
             PhraseBook.of("not|no ..1 supported|possible|support", "unsupported");
+    private static final Set<String> GRADUAL = Set.of("rolling", "online", "zero", "mixed", "coexist", "coexists");
+    private static final Set<String> NO = Set.of("no", "n", "not", "none", "never", "false", "unsupported");
+    private static final String CROSSES = "\u274c\u2716\u2717\u2718\u26d4";
+    private static final Set<String> METHOD = Set.of("upgrade", "type", "method", "procedure", "strategy");
     private static final int LEAD = 5;
     private static final int REACH = 4;
 
@@ -46,7 +51,7 @@ final class BackReference {
         boolean introduced = !sentence.block().equals(previous.block());
         if (introduced
                 && (sentence.block().kind() == BlockKind.TABLE_ROW
-                        ? deniesInTable(words, before)
+                        ? deniesInTable(sentence, words, previous, before)
                         : answers(words, before))) {
             return true;
         }
@@ -55,7 +60,8 @@ final class BackReference {
         if (lead.stream().noneMatch(t -> PRONOUNS.contains(t.word()))) {
             return false;
         }
-        return (RollingUpgradeWording.isNamed(before.tokens()) && unable(tokens))
+        boolean exception = words.has(Set.of("exception")) && !words.has(DENIAL);
+        return (RollingUpgradeWording.isNamed(before.tokens()) && (exception || unable(tokens)))
                 || MixedVersionWording.isDeniedOf(words, before);
     }
 
@@ -66,13 +72,27 @@ final class BackReference {
                 && (RollingUpgradeWording.isNamed(item.tokens()) || MixedVersionWording.pair(item));
     }
 
-    /** Whether a table row says no under a heading that names a gradual upgrade, or yes under "Downtime". */
-    private static boolean deniesInTable(Words row, Words header) {
-        boolean gradual = RollingUpgradeWording.isNamed(header.tokens()) || header.has(Set.of("rolling", "online"));
-        if (gradual) {
-            return row.has(Set.of("no", "not", "unsupported"));
+    /** Compares each cell with its header. Where the columns cannot be told apart, the row counts as one cell. */
+    private static boolean deniesInTable(Sentence row, Words words, Sentence header, Words titles) {
+        String[] cells = row.text().split("\\|", -1);
+        String[] headers = header.text().split("\\|", -1);
+        if (cells.length != headers.length) {
+            return deniesInCell(row.text(), words, titles);
         }
-        return header.has(OUTAGE) && row.has(Set.of("yes", "required")) && !row.has(DENIAL);
+        return IntStream.range(0, cells.length)
+                .anyMatch(i ->
+                        deniesInCell(cells[i], Words.of(Tokenizer.of(cells[i])), Words.of(Tokenizer.of(headers[i]))));
+    }
+
+    /** Whether a cell says no under a header that names a gradual upgrade, or yes under "Downtime". */
+    private static boolean deniesInCell(String text, Words cell, Words header) {
+        if (RollingUpgradeWording.isNamed(header.tokens()) || header.has(GRADUAL)) {
+            return cell.has(NO) || text.chars().anyMatch(c -> CROSSES.indexOf(c) >= 0);
+        }
+        if (header.has(OUTAGE)) {
+            return cell.has(Set.of("yes", "y", "required", "minutes", "hours")) && !cell.has(DENIAL);
+        }
+        return header.has(METHOD) && cell.size() == 1 && cell.has(Set.of("offline", "cold"));
     }
 
     private static boolean unable(List<Token> tokens) {

@@ -7,23 +7,29 @@ import static dev.rota.coordinator.notes.phrase.WordClass.DOWNGRADE;
 import static dev.rota.coordinator.notes.phrase.WordClass.EXCHANGE;
 import static dev.rota.coordinator.notes.phrase.WordClass.FAILURE;
 import static dev.rota.coordinator.notes.phrase.WordClass.FORMAT;
+import static dev.rota.coordinator.notes.phrase.WordClass.LIMIT;
 import static dev.rota.coordinator.notes.phrase.WordClass.MIXED;
 import static dev.rota.coordinator.notes.phrase.WordClass.NEED;
+import static dev.rota.coordinator.notes.phrase.WordClass.NEW;
 import static dev.rota.coordinator.notes.phrase.WordClass.NODE;
 import static dev.rota.coordinator.notes.phrase.WordClass.OLD;
 import static dev.rota.coordinator.notes.phrase.WordClass.OUTAGE;
 import static dev.rota.coordinator.notes.phrase.WordClass.OUTSIDER;
+import static dev.rota.coordinator.notes.phrase.WordClass.RESTART;
 import static dev.rota.coordinator.notes.phrase.WordClass.ROLE;
 import static dev.rota.coordinator.notes.phrase.WordClass.SETTING;
 import static dev.rota.coordinator.notes.phrase.WordClass.STOP;
+import static dev.rota.coordinator.notes.phrase.WordClass.UPDATE;
 import static dev.rota.coordinator.notes.phrase.WordClass.UPGRADE;
 import static dev.rota.coordinator.notes.phrase.WordClass.VERSION;
 
 import dev.rota.coordinator.notes.phrase.PhraseBook;
 import dev.rota.coordinator.notes.phrase.PhraseBook.Hit;
 import dev.rota.coordinator.notes.phrase.Words;
+import dev.rota.coordinator.notes.text.Sentence;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.IntStream;
 
 /** Recognizes sentences that sound like a ban but restrict something other than the upgrade. */
 final class BanSubject {
@@ -41,17 +47,34 @@ final class BanSubject {
     private static final Set<String> CHOOSING =
             Set.of("prefer", "willing", "accept", "acceptable", "afford", "tolerate");
     private static final PhraseBook OLD_BUG = PhraseBook.of("had|was a|an ..1 bug|issue|problem");
-    private static final List<String> OPTIONAL = List.of("enabl", "disabl", "activat", "rotat");
+    private static final List<String> OPTIONAL = List.of(
+            "enabl", "disabl", "activat", "rotat", "restor", "recover", "uninstall", "renam", "reset", "decommission");
     private static final Set<String> COPIES = Set.of("backup", "backups", "snapshot", "snapshots");
     private static final PhraseBook SINGLE = PhraseBook.of(
             "standalone ..1 servers|install*|deploy*|setups", "single node|server install*|deploy*|setup*");
-    private static final PhraseBook RECOVERY =
-            PhraseBook.of("if the upgrade|migration fails ..12 restore|revert|downgrade|back");
+    private static final PhraseBook RECOVERY = PhraseBook.of(
+            "if the upgrade|migration fails ..12 restore|revert|downgrade|back",
+            "if ..3 lose|lost|loses ..12 recover*|restor*");
+    private static final PhraseBook EITHER_WAY = PhraseBook.of(
+            "upgrad*|restart|update|shutdown or", "two|both ..1 ways|methods|options|approaches|strategies");
     private static final PhraseBook FOR_A_FEATURE = PhraseBook.of("for this|it to work", "to use this|the ..1 feature");
     private static final PhraseBook FUTURE = PhraseBook.of("in ..1 future|next ..1 version*|release* ..12 will|may");
     private static final PhraseBook WHILE_MIXED =
             PhraseBook.of("do not run|start|use|add|remove|change|create ..2 while|during ..5 mixed");
     private static final PhraseBook WITHDRAWN = PhraseBook.of("no longer support*|possible|compatible|work|works");
+    private static final PhraseBook COMPLETED = PhraseBook.of(
+            "after|once ..1 all|every ..5 upgraded|updated",
+            "after|once ..5 finaliz*|finalis*",
+            "after|once ..4 version ..3 raised|bumped|increased");
+    private static final PhraseBook BY_THE_WAY = PhraseBook.of(
+            "attacker|attackers",
+            "denial of service",
+            "for best|optimal ..3 performance",
+            "upgrading|restarting|stopping more than one ..2 at");
+    private static final PhraseBook ONE_OF_THE_WAYS = PhraseBook.of(
+            "in|for|during a|an|the offline|downtime|cold upgrade",
+            "if ..2 offline ..2 method|procedure ..1 selected|chosen|used");
+    private static final PhraseBook FIXED_SETTING = PhraseBook.of("not be changed|modified|enabled|disabled|resized");
     private static final int SUBJECT = 6;
 
     private BanSubject() {}
@@ -75,7 +98,10 @@ final class BanSubject {
                         "entails"));
         boolean instructs = hit.from() <= 1 && section == SectionKind.LIST;
         boolean routine = (section == SectionKind.CHANGELOG || section == SectionKind.LIST) && !advises && !instructs;
-        if (routine || anotherOccasion(words) || (limitsTheMixture(words) && words.has(MIXED))) {
+        boolean repaired = section == SectionKind.CHANGELOG
+                && words.has(Set.of("could", "would", "previously"))
+                && !words.has(DENIAL, NEED, COMPATIBILITY, STOP);
+        if (routine || repaired || anotherOccasion(words) || (limitsTheMixture(words) && words.has(MIXED))) {
             return Certainty.DISMISSED;
         }
         return withheldWhileMixed(words) ? Certainty.CAVEAT : Certainty.SURE;
@@ -89,6 +115,10 @@ final class BanSubject {
         boolean doubted = gradual && !RollingUpgradeWording.isPresupposed(words.tokens());
         if (limitsTheMixture(words)
                 || anotherOccasion(words)
+                || words.within(0, 2, Set.of("optional", "optionally"))
+                || (words.within(0, 1, Set.of("check", "monitor", "watch"))
+                        && !words.has(Set.of("whether", "if"))
+                        && !words.has(DENIAL))
                 || (words.match(WHILE_MIXED) && !fails)
                 || (aboutGoingBack(words) && !meeting)
                 || (!gradual && aboutOtherSoftware(words))
@@ -106,15 +136,45 @@ final class BanSubject {
         int verb = words.word(0).equals("to") ? 1 : 0;
         String word = words.word(verb);
         boolean back = words.is(verb, DOWNGRADE) || words.word(verb + 1).equals("back");
-        boolean setting = word.startsWith("chang") && (words.has(SETTING) || words.has(Set.of("name")));
+        boolean setting = word.startsWith("chang") && !words.has(VERSION, FORMAT);
         boolean optional = OPTIONAL.stream().anyMatch(word::startsWith) || setting;
         boolean purpose = verb == 1 || word.endsWith("ing");
         boolean alone = words.match(SINGLE)
                 && !words.has(CLUSTER)
                 && !words.has(Set.of("or", "and", "even", "too", "else", "but", "other", "others"));
         boolean later = words.match(FUTURE) && !words.has(Set.of("this", "now"));
-        boolean chosen = (purpose && (back || optional)) || words.match(FOR_A_FEATURE);
-        return (chosen && !words.has(UPGRADE)) || alone || later || words.match(RECOVERY);
+        boolean forRelease = IntStream.range(1, words.size())
+                .anyMatch(i -> Set.of("to", "installing").contains(words.word(i - 1))
+                        && words.word(i).indexOf('.') > 0);
+        boolean chosen = (back && (purpose || !words.has(Set.of("and"))))
+                || (purpose && optional && !forRelease)
+                || (words.match(FIXED_SETTING) && !words.has(VERSION, FORMAT, OLD))
+                || words.match(FOR_A_FEATURE);
+        return (chosen && !words.has(UPGRADE))
+                || alone
+                || later
+                || words.match(RECOVERY)
+                || (!words.has(DENIAL, COMPATIBILITY) && words.match(BY_THE_WAY))
+                || isAfterwards(words)
+                || isHistory(words);
+    }
+
+    /** "Earlier releases required a full stop." */
+    private static boolean isHistory(Words words) {
+        int start = words.word(0).equals("in") ? 1 : 0;
+        return words.is(start, OLD)
+                && words.is(start + 1, VERSION)
+                && words.has(Set.of("required", "needed", "was", "were", "had", "could"))
+                && (start == 1 || !words.word(2).equals("could"))
+                && !words.has(Set.of("this", "now", "still", "too", "also", "so", "is", "are", "will", "can", "must"));
+    }
+
+    /** "Once all nodes are upgraded, an old one cannot join": no upgrade gets into that state. */
+    private static boolean isAfterwards(Words words) {
+        return words.within(0, 2, Set.of("after", "once"))
+                && words.has(DENIAL)
+                && !words.has(STOP, RESTART, OUTAGE, ROLE)
+                && words.match(COMPLETED);
     }
 
     /** In a changelog, a failure is one that was repaired, unless it is said to lie ahead. */
@@ -133,7 +193,8 @@ final class BanSubject {
     /** Whether stopping is one of several ways: "as an alternative", "if you can accept downtime". */
     static boolean offersAChoice(Words words) {
         boolean also = words.has(Set.of("also")) && words.has(Set.of("possible", "can", "may"));
-        boolean choice = words.has(ALTERNATIVE) || also || (words.has(CHOOSING) && words.has(Set.of("if")));
+        boolean framed = words.within(0, 1, Set.of("in", "for", "during", "if")) && words.match(ONE_OF_THE_WAYS);
+        boolean choice = framed || words.has(ALTERNATIVE) || also || (words.has(CHOOSING) && words.has(Set.of("if")));
         return choice && !words.has(DENIAL) && !words.has(Set.of("only", "must"));
     }
 
@@ -205,6 +266,33 @@ final class BanSubject {
                     && !words.is(i + 1, NODE, ROLE)) {
                 boolean nodes = words.has(CLUSTER) || words.has(Set.of("node", "nodes"));
                 return !words.has(OUTAGE) && !(nodes && MixedVersionWording.isMeant(words));
+            }
+        }
+        return false;
+    }
+
+    /** Whether a full stop is named beside a gradual upgrade, and neither is demanded or ruled out. */
+    static boolean listsBothWays(Words words) {
+        return !words.has(DENIAL, FAILURE, LIMIT, NEED)
+                && !words.has(
+                        Set.of("if", "depending", "instead", "usually", "normally", "this", "cause", "causes", "means"))
+                && RollingUpgradeWording.isNamed(words.tokens())
+                && words.match(EITHER_WAY);
+    }
+
+    /** "From plain text to TLS": a change of technique. A capital letter may start the name of a release. */
+    static boolean switchesTechnique(Sentence sentence, Words words) {
+        boolean switching = words.within(0, 2, Set.of("switching", "moving", "converting", "switch", "convert"));
+        for (int i = 0; i + 1 < words.size(); i++) {
+            if (words.word(i).equals("from") && words.within(i + 2, i + 6, Set.of("to"))) {
+                char first =
+                        sentence.block().text().charAt(words.tokens().get(i + 1).start());
+                boolean numbered =
+                        words.tokens().stream().anyMatch(t -> t.word().chars().anyMatch(Character::isDigit));
+                return (switching || (Character.isLowerCase(first) && words.is(i - 1, UPGRADE, UPDATE)))
+                        && !numbered
+                        && !words.has(VERSION, OLD, NEW)
+                        && !words.has(Set.of("this"));
             }
         }
         return false;

@@ -87,11 +87,17 @@ final class Clauses {
                     && i + 1 < tokens.size()
                     && WITH.contains(tokens.get(i + 1).word())) {
                 who(tokens, i, found);
-            } else if (word.equals("only")) {
+            } else if (word.equals("only") && !limitsTheCount(tokens, i)) {
                 only(tokens, i, found);
             }
         }
         return found;
+    }
+
+    /** "In a cluster, only one server may be running" is a rule, not a condition. */
+    private static boolean limitsTheCount(List<Token> tokens, int only) {
+        List<Token> next = tokens.subList(only + 1, Math.min(tokens.size(), only + 1 + MAX_ONLY));
+        return next.size() > 1 && next.get(0).is("one") && next.stream().anyMatch(t -> t.is("running") || t.is("run"));
     }
 
     /** A clause at the start of a sentence ends at "then" or at the comma before what follows; a later one at the next comma. */

@@ -10,7 +10,7 @@ import java.util.Set;
 final class FormEntries {
     private static final int LONGEST = 6;
     private static final int LONGEST_QUESTION = 20;
-    private static final Set<String> NO = Set.of("no", "none", "never");
+    private static final Set<String> NO = Set.of("no", "none", "never", "false");
     private static final Set<String> GRADUAL = Set.of("rolling", "zero", "online", "live", "hot");
     private static final Set<String> STOPS =
             Set.of("downtime", "outage", "interruption", "shutdown", "stop", "restart");
@@ -30,7 +30,8 @@ final class FormEntries {
         if (last < 1 || last >= (asked ? LONGEST_QUESTION : LONGEST)) {
             return Optional.empty();
         }
-        boolean no = NO.contains(tokens.get(last).word());
+        boolean no = NO.contains(tokens.get(last).word())
+                || (tokens.get(last - 1).is("n") && tokens.get(last).is("a"));
         if (!no && !tokens.get(last).is("yes")) {
             return Optional.empty();
         }

@@ -68,13 +68,16 @@ final class FullStopWording {
             "upgrad* ..6 in|during|within a maintenance window",
             "upgrade|update type|mode|method|strategy offline|cold|disruptive");
 
+    private static final PhraseBook ACCIDENT = PhraseBook.of("node|network|power|zone outage|outages");
+
     private FullStopWording() {}
 
     static boolean in(Words words) {
         if (words.has(SPARING) || words.has(DENIAL)) {
             return false;
         }
-        if (words.has(OUTAGE) && words.has(COMING)) {
+        // An outage of a node or of the network is an accident.
+        if (words.has(OUTAGE) && words.has(COMING) && !words.match(ACCIDENT)) {
             return true;
         }
         boolean moves = words.has(UPGRADE, UPDATE, RESTART) || words.has(Set.of("switch", "switched"));

@@ -7,6 +7,7 @@ import static dev.rota.coordinator.notes.phrase.WordClass.OLD;
 import static dev.rota.coordinator.notes.phrase.WordClass.OUTAGE;
 import static dev.rota.coordinator.notes.phrase.WordClass.RESTART;
 import static dev.rota.coordinator.notes.phrase.WordClass.STOP;
+import static dev.rota.coordinator.notes.phrase.WordClass.UPDATE;
 import static dev.rota.coordinator.notes.phrase.WordClass.UPGRADE;
 import static dev.rota.coordinator.notes.phrase.WordClass.VERSION;
 
@@ -40,7 +41,21 @@ public final class HopStatements {
             "not possible|supported ..2 upgrad*|update ..3 from|directly",
             "upgrad*|updating ..2 from ..10 is|are not ..1 supported|possible|allowed");
     private static final PhraseBook FULL_STOP = PhraseBook.of(
-            "offline|cold upgrad*|update", "full ..1 restart|stop|shutdown", "with downtime", "non rolling");
+            "offline|cold|downtime upgrad*|update", "full ..1 restart|stop|shutdown", "with downtime", "non rolling");
+
+    private static final PhraseBook CONTINUATION = PhraseBook.of(
+            "it|this|that will|would|requires|required|needs|needed|means|meant",
+            "the solution|workaround|remedy",
+            "in that|such|this case|cases");
+    private static final PhraseBook PRESENT =
+            PhraseBook.of("this time|one|release|version", "now|also|too|again|still|same");
+    private static final PhraseBook INTRODUCED = PhraseBook.of(
+            "introduc*|adds|added|brings ..3 rolling upgrad*|updat*",
+            "first ..4 support* rolling upgrad*|updat*",
+            "rolling upgrad*|updat* ..3 supported|possible|available|introduced since|starting|beginning|in|as",
+            "since|starting|beginning ..5 rolling upgrad*|updat* is|are supported|possible|available");
+
+    private static final PhraseBook WITHOUT_DOWNTIME = PhraseBook.of("upgrad* ..2 without ..1 downtime");
 
     private final SentenceReader reader;
     private final VersionHop hop;
@@ -55,6 +70,8 @@ public final class HopStatements {
     /** Sentences since the last floor that is met. */
     private int sinceFloor = FORGOTTEN;
 
+    /** The most that a ban weighs if it continues the previous sentence. */
+    private Certainty carried = Certainty.SURE;
     /** The block that offers a full stop as one of several ways. */
     private Optional<Block> choice = Optional.empty();
 
@@ -66,7 +83,8 @@ public final class HopStatements {
     public HopStatements(SentenceReader reader, VersionHop hop, List<String> headings) {
         this.bothProcedures = headings.stream()
                 .map(heading -> Words.of(Tokenizer.of(heading)))
-                .anyMatch(words -> RollingUpgradeWording.isNamed(words.tokens()) && !words.has(DENIAL));
+                .anyMatch(words -> (RollingUpgradeWording.isNamed(words.tokens()) && !words.has(DENIAL))
+                        || words.match(WITHOUT_DOWNTIME));
         this.reader = reader;
         this.hop = hop;
         this.procedure = reader.procedure();
@@ -94,18 +112,20 @@ public final class HopStatements {
             Sentence sentence, Words words, Optional<Sentence> before, SectionKind section, List<Condition> inherited) {
         enter(sentence.block(), words);
         List<Statement> found = new ArrayList<>(reader.read(sentence, words, before, section));
+        List<Mention> mentions = reader.mentions(words);
+        Certainty limit = limit(sentence, words, mentions, before);
         found.replaceAll(statement -> inContext(statement, words, section));
+        found.replaceAll(s -> s.forbids() && !s.rule().equals(Statement.RECIPE_BAN) ? s.atMost(limit) : s);
         boolean reported = found.stream().anyMatch(s -> s.forbids() && s.certainty() != Certainty.DISMISSED);
         procedure.read(
                 words,
                 () -> reported
                         ? Optional.empty()
                         : Optional.of(inContext(stopStep(sentence, words, inherited), words, section)));
-        List<Mention> mentions = reader.mentions(words);
         Optional<VersionFloor> floor = mentions.isEmpty() ? Optional.empty() : VersionFloor.in(words, mentions, hop);
         if (floor.isPresent() && floor.get().isMetBy(hop.from())) {
             sinceFloor = floor.get().soft() ? 0 : FORGOTTEN;
-            return met(found, sentence, words);
+            return met(found, sentence, words, floor.get());
         }
         if (floor.isPresent()) {
             return unmet(found, sentence, floor.get());
@@ -114,6 +134,50 @@ public final class HopStatements {
             found.add(Statement.ban("no-direct-path", sentence, Certainty.POSSIBLE));
         }
         return found;
+    }
+
+    /** A release beyond the hop is said to be the first with rolling upgrades. */
+    public Optional<Statement> notYetPossible(Sentence sentence, Words words) {
+        if (!words.has(UPGRADE, UPDATE)
+                || !words.has(Set.of("rolling"))
+                || words.has(DENIAL)
+                || words.has(Set.of("major", "minor", "for", "of", "between", "from"))
+                || !words.match(INTRODUCED)) {
+            return Optional.empty();
+        }
+        List<Mention> mentions = reader.mentions(words);
+        boolean later = !mentions.isEmpty()
+                && mentions.stream().allMatch(m -> m.range().low().compareTo(hop.end()) > 0);
+        return later ? Optional.of(Statement.ban("rolling-not-yet", sentence, Certainty.CAVEAT)) : Optional.empty();
+    }
+
+    /** The most that a ban in a sentence weighs. "The solution is to stop all nodes" is about what precedes it. */
+    private Certainty limit(Sentence sentence, Words words, List<Mention> mentions, Optional<Sentence> before) {
+        boolean continues = carried != Certainty.SURE
+                && mentions.isEmpty()
+                && before.filter(previous -> previous.block().equals(sentence.block()))
+                        .isPresent()
+                && Words.of(words.tokens().subList(0, Math.min(3, words.size())))
+                        .match(CONTINUATION)
+                && !words.match(PRESENT);
+        if (continues) {
+            return carried;
+        }
+        boolean technique = BanSubject.switchesTechnique(sentence, words);
+        carried = technique ? Certainty.CAVEAT : isAnotherHop(words, mentions) ? Certainty.DISMISSED : Certainty.SURE;
+        return technique ? Certainty.CAVEAT : Certainty.SURE;
+    }
+
+    /** Whether a sentence is about an upgrade that ends at or before the installed release. */
+    private boolean isAnotherHop(Words words, List<Mention> mentions) {
+        return !mentions.isEmpty()
+                && words.has(UPGRADE, UPDATE)
+                && !words.match(PRESENT)
+                && mentions.stream()
+                        .allMatch(m ->
+                                !m.range().contains(hop.to()) && m.range().low().compareTo(hop.from()) <= 0)
+                && mentions.stream().noneMatch(m -> m.from() && hop.leaves(m.range()))
+                && (mentions.stream().anyMatch(Mention::to) || mentions.stream().noneMatch(m -> hop.leaves(m.range())));
     }
 
     private void enter(Block block, Words words) {
@@ -134,11 +198,12 @@ public final class HopStatements {
             return statement;
         }
         boolean older = sinceFloor < FORGOTTEN && statement.releases().isEmpty() && aboutOlderSources(words);
-        if (older || (section == SectionKind.WAY_BACK && !words.has(UPGRADE))) {
+        if (older || BanSubject.listsBothWays(words) || (section == SectionKind.WAY_BACK && !words.has(UPGRADE))) {
             return statement.atMost(Certainty.DISMISSED);
         }
-        boolean offered =
-                otherProcedure || choice.equals(Optional.of(statement.sentence().block()));
+        boolean offered = otherProcedure
+                || (bothProcedures && statement.rule().equals("offline-only") && !words.has(NEED))
+                || choice.equals(Optional.of(statement.sentence().block()));
         return offered && isStep(statement, words) ? statement.atMost(Certainty.CAVEAT) : statement;
     }
 
@@ -167,11 +232,15 @@ public final class HopStatements {
     /** "You cannot upgrade from 2.3 to 2.5 directly", for this hop. */
     private boolean barsThePath(Words words, List<Mention> mentions) {
         List<Mention> targets = mentions.stream().filter(Mention::to).toList();
+        boolean detour = targets.stream()
+                .anyMatch(m -> words.word(m.token() + 1).equals("first")
+                        && hop.reaches(m.range())
+                        && !m.range().contains(hop.to()));
         return mentions.stream().anyMatch(m -> (m.from() || m.range().openBelow()) && hop.leaves(m.range()))
                 && (targets.isEmpty()
                         || words.has(Set.of("this"))
                         || targets.stream().anyMatch(m -> hop.reaches(m.range())))
-                && words.match(NO_PATH);
+                && (detour || words.match(NO_PATH));
     }
 
     /** Whether a heading names the procedure with a full stop, without demanding it. */
@@ -188,7 +257,7 @@ public final class HopStatements {
     }
 
     /** What the sentence forbids is for older releases, and what it permits no longer depends on the release. */
-    private static List<Statement> met(List<Statement> found, Sentence sentence, Words words) {
+    private static List<Statement> met(List<Statement> found, Sentence sentence, Words words, VersionFloor floor) {
         List<Statement> kept = new ArrayList<>();
         for (Statement statement : found) {
             List<Condition> others =
@@ -201,6 +270,18 @@ public final class HopStatements {
             } else if (separate || others.stream().anyMatch(c -> c.words().contains("and"))) {
                 kept.add(statement);
             }
+        }
+        boolean gradual = floor.soft() && RollingUpgradeWording.isNamed(words.tokens());
+        if (gradual && kept.stream().noneMatch(s -> s.forbids() || s.permits()) && !words.has(Set.of("if", "unless"))) {
+            kept.add(new Statement(
+                    StatementKind.ALLOWS,
+                    FLOOR,
+                    sentence,
+                    sentence.start(),
+                    sentence.end(),
+                    List.of(),
+                    Certainty.SURE,
+                    List.of()));
         }
         kept.add(Statement.ban(FLOOR, sentence, Certainty.DISMISSED));
         return kept;

@@ -1,6 +1,7 @@
 package dev.rota.coordinator.notes.language;
 
 import static dev.rota.coordinator.notes.phrase.WordClass.CLUSTER;
+import static dev.rota.coordinator.notes.phrase.WordClass.DENIAL;
 import static dev.rota.coordinator.notes.phrase.WordClass.NODE;
 import static dev.rota.coordinator.notes.phrase.WordClass.OLD;
 import static dev.rota.coordinator.notes.phrase.WordClass.OUTAGE;
@@ -16,6 +17,7 @@ import dev.rota.coordinator.notes.phrase.Token;
 import dev.rota.coordinator.notes.phrase.Words;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.IntStream;
 
 /** Recognizes matches of a ban phrase whose words do not belong together, or do not mean the product's nodes. */
 final class Misreading {
@@ -32,6 +34,8 @@ final class Misreading {
             case "rolling-not-possible" -> deniesSomethingElse(words, hit);
             case "stop-all" -> otherActors(words, hit) || stopsSomethingElse(words, hit);
             case "mixed-versions" -> otherActors(words, hit) || aboutClients(words, hit) || aboutTheResult(words, hit);
+            case "offline-only" ->
+                otherActors(words, hit) || Set.of("tool", "tools", "utility").contains(words.word(hit.to()));
             default -> otherActors(words, hit);
         };
     }
@@ -50,13 +54,20 @@ final class Misreading {
                 && !words.within(from, hit.to() + REACH, NODE, CLUSTER, OUTAGE)
                 && !words.has(Set.of("during", "while"));
         boolean newcomer = Set.of("new", "existing").contains(words.word(from)) && words.is(from + 1, NODE, ROLE);
-        return (helpers || newcomer) && !words.has(UPGRADE, UPDATE, VERSION, OLD);
+        boolean target = IntStream.range(1, words.size())
+                .anyMatch(i -> words.word(i - 1).equals("to")
+                        && words.word(i).indexOf('.') > 0
+                        && ReleaseRange.of(words.word(i)).isPresent());
+        return (helpers || newcomer) && !target && !words.has(UPGRADE, UPDATE, VERSION, OLD);
     }
 
     /** "Errors stop once all nodes are upgraded", "stop all processes on this server". */
     private static boolean stopsSomethingElse(Words words, Hit hit) {
         boolean intransitive = Set.of("after", "once", "when").contains(words.word(hit.from() + 1));
-        boolean inTurn = words.word(hit.from()).equals("each") && RollingUpgradeWording.isNamed(words.tokens());
+        boolean inTurn = words.within(0, hit.to(), Set.of("each"))
+                && !words.has(DENIAL)
+                && !words.has(Set.of("instead", "rather", "unlike", "but"))
+                && RollingUpgradeWording.isNamed(words.tokens());
         return intransitive || inTurn || (!words.has(CLUSTER) && words.match(ON_ONE_NODE));
     }
 

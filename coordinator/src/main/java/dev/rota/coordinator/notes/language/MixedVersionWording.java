@@ -162,7 +162,7 @@ final class MixedVersionWording {
     static boolean fails(Words words) {
         for (int i = 0; i < words.size(); i++) {
             if (words.is(i, FAILURE)
-                    && !words.within(i - 3, i, Set.of("no", "not", "without", "never"))
+                    && !words.within(i - 3, i, Set.of("no", "not", "without", "never", "longer"))
                     && !words.is(i + 1, VERSION)) {
                 return true;
             }
@@ -189,7 +189,7 @@ final class MixedVersionWording {
                         || mentions.stream().anyMatch(m -> m.token() < at && m.token() >= at - 4);
                 boolean between = words.has(CLUSTER)
                         || words.has(Set.of("gossip", "replication", "raft"))
-                        || words.has(Set.of("between", "internode", "inter", "handshake"));
+                        || words.has(Set.of("between", "internode", "inter", "handshake", "wire"));
                 return otherRelease
                         ? words.has(FORMAT, NODE, ROLE, CLUSTER)
                                 || (release && words.word(i + 1).equals("with"))
@@ -246,7 +246,9 @@ final class MixedVersionWording {
             boolean oldAndNew = words.is(i, OLD) && words.word(i + 1).equals("and") && words.within(i + 2, i + 4, NEW);
             if ((several && versions && ours(words, i))
                     || (oldAndNew && words.within(i + 3, i + 5, VERSION) && ours(words, i + 2))
-                    || (mixed && words.within(i + 1, i + 4, CLUSTER))
+                    || (mixed
+                            && (words.within(i + 1, i + 4, CLUSTER)
+                                    || words.word(i + 1).equals("deployment")))
                     || (words.is(i, VERSION) && words.is(i + 1, MIXED))) {
                 return true;
             }

@@ -25,6 +25,11 @@ public final class RollingUpgradeWording {
             "gradual",
             "staggered",
             "seamless",
+            "smooth",
+            "smoothly",
+            "seamlessly",
+            "grayscale",
+            "nondisruptive",
             "sequential",
             "individual",
             "uninterrupted");
@@ -62,8 +67,24 @@ public final class RollingUpgradeWording {
             "inconsistent");
     private static final Set<String> RELIEF =
             Set.of("no", "not", "without", "avoid", "avoids", "fix", "fixes", "prevent");
-    private static final Set<String> HARM =
-            Set.of("fail", "break", "harm", "corrupt", "lead", "cause", "affect", "lose");
+    /** Denied, these say that all is well. */
+    static final Set<String> HARM = Set.of(
+            "fail",
+            "break",
+            "harm",
+            "corrupt",
+            "lead",
+            "cause",
+            "affect",
+            "lose",
+            "require",
+            "need",
+            "interrupt",
+            "disrupt",
+            "impact",
+            "involve",
+            "incur");
+
     private static final int REACH = 3;
 
     private RollingUpgradeWording() {}
@@ -179,7 +200,8 @@ public final class RollingUpgradeWording {
                     || (rolling && (MANNERS.contains(next) || UPGRADES.stream().anyMatch(third::startsWith)));
         }
         return switch (word) {
-            case "node", "server", "host", "broker", "member", "instance" -> next.equals("by") && third.equals(word);
+            case "node", "server", "host", "broker", "member", "instance" ->
+                (next.equals("by") || next.equals("after")) && third.equals(word);
             case "one" ->
                 (next.equals("by") && third.equals("one"))
                         || next.equals("after")
@@ -187,10 +209,10 @@ public final class RollingUpgradeWording {
                         || (third.equals("at") && word(tokens, at + 3).equals("a"))
                         || third.equals("after");
             case "on" -> next.equals("the") && third.equals("fly") && upgrades(tokens);
-            case "individually", "separately", "gradually" ->
+            case "individually", "independently", "separately", "gradually" ->
                 upgrades(tokens) || word(tokens, at - 1).equals("out");
             case "downtime" -> next.equals("free");
-            case "zero" -> next.equals("downtime") && UPGRADES.stream().anyMatch(third::startsWith);
+            case "zero", "no" -> next.equals("downtime") && UPGRADES.stream().anyMatch(third::startsWith);
             default -> false;
         };
     }

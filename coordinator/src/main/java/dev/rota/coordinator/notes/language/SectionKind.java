@@ -10,7 +10,7 @@ import java.util.Set;
 public enum SectionKind {
     /** Advice on upgrading, breaking changes or known problems. */
     ADVICE,
-    /** How to downgrade or roll back. */
+    /** How to downgrade, roll back, recover or uninstall. */
     WAY_BACK,
     /** A list of fixes or features. */
     CHANGELOG,
@@ -19,10 +19,12 @@ public enum SectionKind {
     OTHER;
 
     private static final Set<String> ADVISING = Set.of("known", "action", "actions", "migration", "migrating");
+    private static final Set<String> UNDOING = Set.of("uninstall", "uninstalling", "disaster");
     private static final Set<String> LISTING = Set.of(
             "fix",
             "fixes",
             "fixed",
+            "resolved",
             "bugfixes",
             "bugs",
             "features",
@@ -40,7 +42,9 @@ public enum SectionKind {
         for (int i = headings.size() - 1; i >= 0; i--) {
             Words words = Words.of(Tokenizer.of(headings.get(i)));
             boolean urgent = words.has(WordClass.COMPATIBILITY, WordClass.WARNING) || words.has(ADVISING);
-            boolean back = words.is(0, WordClass.DOWNGRADE) || words.word(1).equals("back");
+            boolean back = words.is(0, WordClass.DOWNGRADE)
+                    || words.word(1).equals("back")
+                    || (words.has(UNDOING) && !words.has(WordClass.UPGRADE) && !urgent && words.size() <= 3);
             if (back && !words.has(Set.of("and", "or"))) {
                 return WAY_BACK;
             }

@@ -21,8 +21,6 @@ public final class SentenceReader {
     private static final Set<String> NEGATIONS = Set.of(
             "not", "no", "never", "without", "non", "nor", "neither", "nothing", "zero", "avoid", "avoids", "avoiding");
     private static final Set<String> TROUBLE = Set.of("issue", "issues", "problem", "problems");
-    private static final Set<String> HARM =
-            Set.of("fail", "break", "harm", "corrupt", "lead", "cause", "affect", "lose");
     private static final Set<String> TENTATIVE =
             Set.of("may", "might", "could", "possibly", "sometimes", "likely", "cases");
     private static final Set<String> INSISTING =
@@ -32,7 +30,7 @@ public final class SentenceReader {
     private static final Set<String> BARRED =
             Set.of("not", "never", "fail", "fails", "break", "breaks", "lose", "loses", "lost", "corrupt", "corrupts");
     private static final Set<String> OFFERING =
-            Set.of("can", "may", "could", "alternatively", "optionally", "want", "wish", "prefer");
+            Set.of("can", "may", "could", "alternatively", "optionally", "want", "wish", "prefer", "lets");
     private static final Set<String> EXCEPTIONS = Set.of("except", "but", "apart", "other", "excluding");
     private static final Set<String> CONTRAST = Set.of("but", "however", "although", "though", "except");
     private static final Set<StatementKind> BANS = EnumSet.of(StatementKind.FORBIDS, StatementKind.DEMANDS_STOP);
@@ -74,6 +72,26 @@ public final class SentenceReader {
     private static final Set<String> NEWS = Set.of("new", "added", "adds", "introduced", "improved");
     private static final Set<String> FEATURES =
             Set.of("flag", "option", "command", "setting", "button", "parameter", "endpoint", "function");
+    private static final Set<String> ABLE =
+            Set.of("possible", "support", "supported", "able", "way", "allowed", "safe");
+    private static final Set<String> MENDING = Set.of(
+            "fixed",
+            "fixes",
+            "resolved",
+            "resolves",
+            "corrected",
+            "corrects",
+            "addresses",
+            "addressed",
+            "solves",
+            "solved");
+    private static final Set<String> FAULTS =
+            Set.of("issue", "issues", "bug", "bugs", "problem", "problems", "error", "regression");
+    private static final Set<String> CONSEQUENCE =
+            Set.of("therefore", "however", "consequently", "unfortunately", "hence", "means", "must");
+    private static final Set<String> WITHHELD = Set.of("unavailable", "except");
+    private static final Set<String> COMMITS = Set.of("handle", "prevent", "restored", "reduce", "reduced");
+    private static final PhraseBook ALL_BUT_ONE = PhraseBook.of("all but|except one");
     private static final int BEFORE = 4;
 
     private final PhraseBook book;
@@ -106,9 +124,17 @@ public final class SentenceReader {
     }
 
     List<Statement.NamedRelease> releases(Words words) {
-        return VersionMentions.in(words.tokens(), names).stream()
-                .map(m -> new Statement.NamedRelease(m.range(), m.from(), m.to(), m.topic()))
-                .toList();
+        List<Statement.NamedRelease> releases = new ArrayList<>();
+        int target = -1;
+        for (VersionMentions.Mention m : mentions(words)) {
+            // "Not from 2.2 to 2.4 without going to 2.3 first" says nothing against the upgrade to 2.3.
+            boolean waypoint = target >= 0 && m.to() && words.within(target, m.token(), Set.of("without", "unless"));
+            if (!waypoint) {
+                releases.add(new Statement.NamedRelease(m.range(), m.from(), m.to(), m.topic()));
+                target = m.to() ? m.token() : target;
+            }
+        }
+        return releases;
     }
 
     /** What a sentence says on its own, from left to right; nothing twice. */
@@ -132,8 +158,12 @@ public final class SentenceReader {
         List<Hit> hits = book.in(tokens);
         boolean denial = before.filter(previous -> BackReference.denies(sentence, words, previous))
                 .isPresent();
+        SectionKind place = place(sentence, words, section);
+        Optional<Certainty> signalled =
+                sentence.block().kind() == BlockKind.HEADING ? Optional.empty() : BanSignals.in(words, names, place);
         if (hits.isEmpty()
                 && !denial
+                && signalled.isEmpty()
                 && PossibleBanDetector.in(words, List.of(), names).isEmpty()) {
             return List.of();
         }
@@ -141,15 +171,15 @@ public final class SentenceReader {
         List<Statement.NamedRelease> releases = releases(words);
         List<Statement> found = new ArrayList<>();
         Set<StatementKind> said = EnumSet.noneOf(StatementKind.class);
-        SectionKind place = section == SectionKind.OTHER && sentence.block().kind() == BlockKind.LIST_ITEM
-                ? SectionKind.LIST
-                : section;
         boolean awaited = false;
         boolean dismissed = false;
         boolean path = hits.stream().anyMatch(h -> h.entry().says() == StatementKind.FORBIDS_PATH);
         for (Hit hit : hits) {
             if (path && SCHEMA.contains(hit.entry().says())) {
                 continue;
+            }
+            if (signalled.isPresent() && hit.entry().rule().equals("rolling-possible")) {
+                continue; // It names a rolling upgrade only to speak against it.
             }
             awaited |= asked(tokens, clauses, hit);
             Optional<StatementKind> says = BANS.contains(hit.entry().says()) && Misreading.of(words, hit)
@@ -174,11 +204,14 @@ public final class SentenceReader {
         }
         Optional<Certainty> doubt =
                 denial ? Optional.of(Certainty.POSSIBLE) : PossibleBanDetector.in(words, clauses, names);
+        if (doubt.isEmpty() && (!dismissed || words.match(ALL_BUT_ONE))) {
+            doubt = signalled;
+        }
         // Beside a permission, a denial is mostly part of it: "no need to stop", "without errors".
         boolean permitted = said.stream().anyMatch(WEIGHTY::contains);
         if (doubt.isPresent() && (!permitted || words.has(CONTRAST))) {
-            Certainty certainty = doubt.get().atMost(BanSubject.ofSuspicion(words, section));
-            boolean routine = certainty == Certainty.CAVEAT && section == SectionKind.CHANGELOG;
+            Certainty certainty = doubt.get().atMost(BanSubject.ofSuspicion(words, place));
+            boolean routine = certainty == Certainty.CAVEAT && place == SectionKind.CHANGELOG;
             found.add(suspicion(sentence, tokens, clauses, releases).atMost(routine ? Certainty.DISMISSED : certainty));
         } else if (awaited && !permitted) {
             found.add(suspicion(sentence, tokens, List.of(), releases));
@@ -186,6 +219,27 @@ public final class SentenceReader {
             found.add(suspicion(sentence, tokens, List.of(), releases).atMost(Certainty.DISMISSED));
         }
         return found;
+    }
+
+    /** A list item that cites a ticket, or reads like a commit, is a line of a changelog, whatever its heading. */
+    private static SectionKind place(Sentence sentence, Words words, SectionKind section) {
+        if (section != SectionKind.OTHER || sentence.block().kind() != BlockKind.LIST_ITEM) {
+            return section;
+        }
+        return COMMITS.contains(words.word(0))
+                        || words.tokens().stream()
+                                .anyMatch(t -> isTicket(sentence.block().text(), t))
+                ? SectionKind.CHANGELOG
+                : SectionKind.LIST;
+    }
+
+    /** The number in "#412" or "DEMO-412". */
+    private static boolean isTicket(String text, Token token) {
+        int at = token.start();
+        boolean marked = at > 1
+                && (text.charAt(at - 1) == '#'
+                        || (text.charAt(at - 1) == '-' && Character.isUpperCase(text.charAt(at - 2))));
+        return marked && token.word().length() > 2 && token.word().chars().allMatch(Character::isDigit);
     }
 
     /** A question says nothing; its answer may stand anywhere. */
@@ -249,7 +303,13 @@ public final class SentenceReader {
                         || VersionMentions.ofOthers(tokens, hit, names))) {
             return Optional.empty();
         }
-        if (hit.entry().rule().equals("rolling-possible") && RollingUpgradeWording.isTroubled(tokens)) {
+        if (hit.entry().rule().equals("rolling-possible")
+                && (RollingUpgradeWording.isTroubled(tokens) || ruledOut(tokens, hit))) {
+            return Optional.empty();
+        }
+        if (says == StatementKind.ALLOWS
+                && (within(tokens, hit.to(), hit.to() + BEFORE, WITHHELD)
+                        || within(tokens, hit.from(), hit.to(), WITHHELD))) {
             return Optional.empty();
         }
         boolean negated = negated(tokens, hit);
@@ -277,15 +337,54 @@ public final class SentenceReader {
         return says == StatementKind.FORBIDS && denied(tokens, hit) ? Optional.empty() : Optional.of(says);
     }
 
-    /** "Fixed a bug where ...": it is told what was wrong. */
+    /** "It is not possible to get there by a rolling upgrade": the denial may stand far from the permission. */
+    private static boolean ruledOut(List<Token> tokens, Hit hit) {
+        for (int i = hit.to() - 1; i >= 0; i--) {
+            boolean denial = tokens.get(i).is("not") || tokens.get(i).is("no");
+            if (tokens.get(i).is("impossible")
+                    || (denial && (within(tokens, i + 1, i + 2, ABLE) || within(tokens, i - 1, i, Set.of("can"))))) {
+                return true;
+            }
+            if (i <= hit.from()
+                    && (tokens.get(i).stop()
+                            || tokens.get(i).comma()
+                            || CONTRAST.contains(tokens.get(i).word()))) {
+                return false;
+            }
+        }
+        return false;
+    }
+
+    /** "Fixed a bug where ...": it is told what was wrong, and not what follows from the fix. */
     private static boolean repair(List<Token> tokens) {
-        boolean first =
-                tokens.get(0).word().startsWith("fix") || tokens.get(0).word().startsWith("resolve");
-        boolean fixed = within(tokens, 0, 8, Set.of("fixed", "fixes", "resolved", "corrected"))
-                && within(tokens, 0, 8, Set.of("issue", "issues", "bug", "bugs", "problem", "error"));
+        boolean first = tokens.get(0).word().startsWith("fix")
+                || tokens.get(0).word().startsWith("resolve")
+                || tokens.get(0).is("bugfix");
+        boolean fixed = within(tokens, 0, 8, MENDING) && within(tokens, 0, 8, FAULTS);
+        for (int i = 0; i < tokens.size() && !fixed; i++) {
+            boolean active = MENDING.contains(tokens.get(i).word())
+                    && tokens.get(i).word().endsWith("s");
+            fixed = active && within(tokens, i + 1, i + 5, FAULTS) && !within(tokens, 0, i, NEGATIONS);
+        }
         // "Fixes to the lock manager make ..." is about their consequences.
         boolean noun = tokens.get(0).is("fixes") && within(tokens, 1, 2, Set.of("to", "in"));
-        return (first && !noun) || fixed;
+        return ((first && !noun) || fixed) && !hasConsequence(tokens);
+    }
+
+    private static boolean hasConsequence(List<Token> tokens) {
+        boolean so = false;
+        for (int i = 0; i < tokens.size(); i++) {
+            so |= tokens.get(i).is("so") && tokens.get(i).comma() && !within(tokens, i + 1, i + 2, Set.of("that"));
+            boolean added = Set.of("and", "but", "which").contains(tokens.get(i).word())
+                    && within(tokens, i + 1, i + 2, Set.of("is", "requires", "needs", "breaks"));
+            added |= tokens.get(i).is("makes") && within(tokens, i + 1, i + 3, Set.of("rolling"));
+            if (added
+                    || CONSEQUENCE.contains(tokens.get(i).word())
+                    || (so && tokens.get(i).is("not"))) {
+                return true;
+            }
+        }
+        return false;
     }
 
     private static boolean past(List<Token> tokens, Hit hit) {
@@ -303,7 +402,7 @@ public final class SentenceReader {
         boolean outside = within(tokens, hit.from(), hit.to() + 6, Set.of("outside"));
         boolean noLonger = within(tokens, hit.from() - 3, hit.from(), Set.of("longer", "previously", "formerly"));
         boolean harmless = within(tokens, hit.to() - 1, hit.to(), Set.of("not", "never"))
-                && within(tokens, hit.to(), hit.to() + 2, HARM);
+                && within(tokens, hit.to(), hit.to() + 2, RollingUpgradeWording.HARM);
         boolean untroubled = within(tokens, hit.from() + 1, hit.to() + 1, TROUBLE);
         return outside || noLonger || harmless || untroubled || deniedOnce(tokens, hit);
     }
@@ -322,7 +421,9 @@ public final class SentenceReader {
         if (negated && insisted(tokens, hit)) {
             return Optional.of(StatementKind.DEMANDS_STOP);
         }
-        boolean denied = within(tokens, hit.to(), hit.to() + 2, Set.of("not", "never"))
+        boolean denied = (within(tokens, hit.to(), hit.to() + 2, Set.of("not", "never"))
+                        || (within(tokens, hit.to(), hit.to() + 2, Set.of("no"))
+                                && within(tokens, hit.to(), hit.to() + 3, Set.of("longer"))))
                 && within(tokens, hit.to(), hit.to() + 5, Set.of("required", "needed", "necessary", "need"));
         if (negated || denied || within(tokens, hit.from(), hit.to(), Set.of("not", "no", "never", "without"))) {
             return Optional.of(StatementKind.ALLOWS);

@@ -1,9 +1,12 @@
 package dev.rota.coordinator.notes.language;
 
 import dev.rota.coordinator.notes.phrase.StatementKind;
+import dev.rota.coordinator.notes.phrase.Tokenizer;
+import dev.rota.coordinator.notes.phrase.Words;
 import dev.rota.coordinator.notes.text.Sentence;
 import java.util.List;
 import java.util.Locale;
+import java.util.Set;
 import java.util.stream.Stream;
 
 /**
@@ -106,6 +109,12 @@ public record Statement(
                         .noneMatch(sentence.text().toLowerCase(Locale.ROOT)::contains);
     }
 
+    /** Whether it names the release that a hop starts from, and the one that it ends at. */
+    public boolean spans(VersionHop hop) {
+        return releases.stream().anyMatch(r -> r.from() && r.range().contains(hop.from()))
+                && releases.stream().anyMatch(r -> r.to() && r.range().contains(hop.to()));
+    }
+
     /** Whether it is only about getting to a series that is installed already. */
     public boolean arrived(VersionHop hop) {
         return !releases.isEmpty()
@@ -122,11 +131,15 @@ public record Statement(
 
     /** Whether all releases it names are single ones behind the hop, and only by the way: it neither starts with one nor leads from one. */
     public boolean looksBack(VersionHop hop) {
-        return releases.stream()
-                .noneMatch(r -> r.topic()
-                        || r.from()
-                        || !r.range().single()
-                        || r.range().high().compareTo(hop.from()) > 0);
+        Words words = Words.of(Tokenizer.of(sentence));
+        boolean history = words.has(Set.of("was", "were", "had"))
+                && !words.has(Set.of("this", "now", "is", "are", "can", "will", "must", "so"));
+        return !history
+                && releases.stream()
+                        .noneMatch(r -> r.topic()
+                                || r.from()
+                                || !r.range().single()
+                                || r.range().high().compareTo(hop.from()) > 0);
     }
 
     /** The same, said with less certainty. */

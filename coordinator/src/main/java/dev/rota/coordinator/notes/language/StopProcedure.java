@@ -14,6 +14,7 @@ import dev.rota.coordinator.notes.phrase.Words;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
+import java.util.stream.IntStream;
 
 /**
  * Follows the steps of one procedure, to find the shape of a full stop: the product is stopped and started again later,
@@ -74,10 +75,13 @@ final class StopProcedure {
                 nodeByNode |= count - singled <= LEAD || words.within(i + 1, i + 2 * REACH, SINGLING);
                 whole |= namesARelease(words, i);
                 whole |= words.within(i + 1, i + REACH, WHOLE) && !words.has(Set.of("on"));
-            } else if (down && !denied && (step(words, i, START, "on") || words.is(i, RESTART))) {
+            } else if (down && !denied && (step(words, i, START, "on") || words.is(i, RESTART) || bringsUp(words, i))) {
                 started = true;
                 last = count;
-                whole |= words.within(i, i + 2 * REACH, WHOLE);
+                whole |= words.within(i, i + 2 * REACH, WHOLE)
+                        || words.word(i + 1).equals("everything");
+            } else if (down && words.word(i).equals("both")) {
+                whole |= words.word(i - 1).equals("on") || words.is(i + 1, NODE);
             } else if (down && WHOLE.contains(words.word(i))) {
                 whole |= words.within(i + 1, i + 3, NODE) || words.word(i).equals("everywhere");
             }
@@ -89,12 +93,18 @@ final class StopProcedure {
                 || (SWITCHING.contains(words.word(at)) && words.word(at + 1).equals(particle));
     }
 
+    private static boolean bringsUp(Words words, int at) {
+        return words.word(at).equals("bring") && words.within(at + 1, at + REACH + 1, Set.of("up", "back", "online"));
+    }
+
     private boolean namesTheProduct(Words words, int at) {
         boolean old = words.within(at + 1, at + REACH, OLD) && words.within(at + 1, at + REACH + 1, VERSION);
         return old
                 || words.within(at + 1, at + REACH, names)
                 || words.within(at + 1, at + REACH, Set.of("service", "services", "application", "servers", "nodes"))
-                || words.within(at + 1, at + REACH + 2, Set.of("daemons"));
+                || words.within(at + 1, at + REACH + 2, Set.of("daemons", "processes"))
+                || IntStream.range(at + 1, at + REACH)
+                        .anyMatch(i -> words.is(i, ROLE) && words.word(i).endsWith("s"));
     }
 
     /** A release of the product is stopped, not a node. */

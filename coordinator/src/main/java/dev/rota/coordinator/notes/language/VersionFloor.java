@@ -9,6 +9,7 @@ import static dev.rota.coordinator.notes.phrase.WordClass.MIXED;
 import static dev.rota.coordinator.notes.phrase.WordClass.NEED;
 import static dev.rota.coordinator.notes.phrase.WordClass.NODE;
 import static dev.rota.coordinator.notes.phrase.WordClass.OUTAGE;
+import static dev.rota.coordinator.notes.phrase.WordClass.OUTSIDER;
 import static dev.rota.coordinator.notes.phrase.WordClass.ROLE;
 import static dev.rota.coordinator.notes.phrase.WordClass.STOP;
 import static dev.rota.coordinator.notes.phrase.WordClass.UPDATE;
@@ -96,7 +97,7 @@ record VersionFloor(List<ReleaseRange> oldest, boolean soft, boolean binding) {
         boolean bounded = mention.range().openAbove() && !mention.to() && !mention.topic();
         boolean able = words.has(ABLE) && !objects(words, at);
         boolean upgrading = words.has(Set.of("supported", "supports", "possible")) || words.has(Set.of("directly"));
-        return able && (soft ? source || bounded : source && upgrading);
+        return able && !words.within(at - 3, at, EXCEPTING) && (soft ? source || bounded : source && upgrading);
     }
 
     /** The release is demanded of the cluster before the upgrade. */
@@ -129,6 +130,7 @@ record VersionFloor(List<ReleaseRange> oldest, boolean soft, boolean binding) {
                 || words.within(at - REACH, at + 5, Set.of("minimum", "oldest"))
                 || (mention.from() && words.has(Set.of("only")))
                 || (first && words.word(at - 2).equals("first"))
+                || (gradual && words.within(at - 2, at, NEED) && !words.within(at + 1, at + 3, OUTSIDER))
                 || (running && (beforehand || gradual));
     }
 
@@ -148,7 +150,7 @@ record VersionFloor(List<ReleaseRange> oldest, boolean soft, boolean binding) {
         for (int i = from; i < to; i++) {
             boolean relief = words.within(i - 2, i + 2, OUTAGE)
                     && words.within(i - 2, i + 1, Set.of("no", "zero", "without", "avoid"));
-            if (words.is(i, DENIAL, FAILURE, STOP, OUTAGE)
+            if ((words.is(i, DENIAL, FAILURE, STOP, OUTAGE) || words.word(i).equals("removed"))
                     && !relief
                     && !words.word(i - 1).equals("without")) {
                 return true;

@@ -20,9 +20,11 @@ final class PermissionPhrases {
                         "support|supports|supported|allow|allows|perform|performing|possible|do|use|through|across|during ..5 "
                                 + ROLLING + " upgrad*|updat*|restart*",
                         "upgrad*|updat*|restart* ..5 node by node",
+                        "no ..1 issues|problems ..4 rolling upgrad*|updat*",
                         NODES + " ..4 upgrad*|updat*|restart* ..3 one by one",
                         "upgrad*|updat*|restart* ..4 " + NODES + " ..4 one by one",
                         "upgrad*|updat*|restart* ..8 one at a time",
+                        "upgrade|upgraded ..4 one " + NODES + " at a time",
                         "mixed ..2 version|versions|cluster|clusters ..6 " + CAN,
                         "with|by|as|via|using ..1 rolling upgrade|upgrades|update|updates",
                         NODES + " ..10 can|may ..3 work|run|coexist|operate ..2 together|side|alongside",
@@ -37,6 +39,7 @@ final class PermissionPhrases {
                         "no ..2 planned|expected? downtime",
                         "upgraded|updated|upgrade|applied ..4 without ..3 downtime|interruption|outage",
                         "safe for zero downtime",
+                        "rolling upgrad* ..1 not require|need|cause|involve ..2 downtime|interruption|outage",
                         "interruption|downtime|outage ..3 not ..2 required|needed|necessary|expected"));
         book.add(
                 "old-nodes-live-on",

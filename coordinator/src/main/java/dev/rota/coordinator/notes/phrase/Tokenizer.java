@@ -38,6 +38,8 @@ public final class Tokenizer {
             char c = text.charAt(at);
             if (c == '`') {
                 code();
+            } else if (text.startsWith("<<", at)) {
+                crossReference();
             } else if (c == '<') {
                 skipTag();
             } else if (c == ']' && at + 1 < end && text.charAt(at + 1) == '(') {
@@ -108,6 +110,13 @@ public final class Tokenizer {
         return digit && to - from < 20;
     }
 
+    /** AsciiDoc's {@code <<target,text>>} keeps its text. */
+    private void crossReference() {
+        int close = find(">>", at);
+        int label = close < 0 ? -1 : find(",", at);
+        at = close < 0 ? at + 2 : label >= 0 && label < close ? label + 1 : close + 2;
+    }
+
     private void skipTag() {
         char next = at + 1 < end ? text.charAt(at + 1) : ' ';
         boolean tag = Character.isLetter(next) || next == '/' || next == '!';
@@ -140,6 +149,12 @@ public final class Tokenizer {
                 visible(text.substring(start, last)).toLowerCase(Locale.ROOT).replace('\u2019', '\'');
         if ((word.equals("http") || word.equals("https")) && text.startsWith("://", at)) {
             while (at < end && text.charAt(at) > ' ' && text.charAt(at) != ')') {
+                at++;
+            }
+            return;
+        }
+        if (word.equals("xref") && text.startsWith(":", at)) {
+            while (at < end && text.charAt(at) > ' ' && text.charAt(at) != '[') {
                 at++;
             }
             return;

@@ -38,6 +38,7 @@ public final class ReleaseOutline {
     record Label(Heading heading, Place place) {}
 
     private final Document document;
+    private final Codenames codenames;
     private final Map<String, Optional<Heading>> parsed = new TreeMap<>();
     private final List<List<Label>> above = new ArrayList<>();
     private final List<Label> labels;
@@ -65,6 +66,7 @@ public final class ReleaseOutline {
     /** Finds the labels of a note. */
     public ReleaseOutline(Document document) {
         this.document = document;
+        this.codenames = new Codenames(document.blocks());
         this.title = findTitle(document.blocks());
         this.titleWords = Stream.of(document.title(), title.orElse(""))
                 .flatMap(text -> words(text).stream())
@@ -311,7 +313,8 @@ public final class ReleaseOutline {
     }
 
     /** The name of other software may be the product's own if it has a date or is in the title. */
-    private Optional<Heading> parse(String text) {
+    private Optional<Heading> parse(String written) {
+        String text = codenames.resolve(written);
         return text.chars().noneMatch(Character::isDigit)
                 ? Optional.empty()
                 : parsed.computeIfAbsent(text, HeadingParser::parse)
