@@ -7,6 +7,7 @@ import dev.rota.cli.view.layout.Text;
 import dev.rota.cli.view.layout.TextWidth;
 import dev.rota.cli.view.layout.Tone;
 import dev.rota.cli.view.layout.Units;
+import dev.rota.summary.PlanSummary;
 import dev.rota.wire.operator.v1.AlreadyBroken;
 import dev.rota.wire.operator.v1.Availability;
 import dev.rota.wire.operator.v1.BatchAvailability;
@@ -65,7 +66,7 @@ public final class MonitoringView {
     }
 
     private static String when(Plan plan, MetricGate gate) {
-        if (PlanView.hops(plan).stream().noneMatch(hop -> hop.getMode().equals("soft"))) {
+        if (PlanSummary.hops(plan).stream().noneMatch(hop -> hop.getMode().equals("soft"))) {
             return "all nodes serve again";
         }
         if (!gate.getAfter().equals("canaries")) {
