@@ -31,8 +31,10 @@ class MetricGatesIT {
     @Test
     void aHealthyReleaseThatFailsRequestsIsRolledBackAtTheCanary(@TempDir Path directory)
             throws IOException, InterruptedException, Unavailable {
-        try (Prometheus prometheus =
-                        new Prometheus(Files.createDirectory(directory.resolve("prometheus")), new Ports());
+        // The scene takes its ports from the beginning of the same sequence.
+        Ports ports = new Ports();
+        ports.block(100);
+        try (Prometheus prometheus = new Prometheus(Files.createDirectory(directory.resolve("prometheus")), ports);
                 Scene scene = new Scene(
                         Files.createDirectory(directory.resolve("site")),
                         product -> product.configure(gates(prometheus, product)))) {
