@@ -2,8 +2,11 @@ package dev.rota.coordinator.history;
 
 import dev.rota.contract.Phase;
 import dev.rota.coordinator.domain.StepReport;
+import dev.rota.coordinator.domain.plan.MetricCheckpoint;
 import dev.rota.coordinator.domain.plan.Plan;
 import dev.rota.coordinator.domain.plan.Plan.PlannedStep;
+import dev.rota.coordinator.rollout.metrics.MetricRules;
+import dev.rota.coordinator.rollout.state.GatePurpose;
 import dev.rota.coordinator.rollout.state.NodeState;
 import dev.rota.coordinator.rollout.state.RolloutState;
 import dev.rota.coordinator.rollout.state.StepRecord;
@@ -33,7 +36,8 @@ public final class RemainingTime {
         this.now = now;
         Map<Phase, Map<String, Long>> byTurn = new EnumMap<>(Phase.class);
         for (StepRecord r : rollout.history()) {
-            if (r.outcome() == StepReport.Outcome.DONE && !r.back() && !r.undo() && !inProgress(r)) {
+            boolean observation = r.gate().equals(Optional.of(GatePurpose.METRICS));
+            if (r.outcome() == StepReport.Outcome.DONE && !observation && !r.back() && !r.undo() && !inProgress(r)) {
                 byTurn.computeIfAbsent(r.phase(), phase -> new TreeMap<>())
                         .merge(r.batch() + "/" + r.node(), r.tookMs(), Long::sum);
             }
@@ -59,8 +63,9 @@ public final class RemainingTime {
     }
 
     private Optional<Duration> total() {
-        Duration total = Duration.ZERO;
         List<Plan.Batch> batches = rollout.plan().batches();
+        Duration total = observationLeft()
+                .plus(MetricCheckpoint.observation(rollout.plan(), rollout.batch() + 1, batches.size()));
         for (int index = rollout.batch(); index < batches.size(); index++) {
             boolean current = index == rollout.batch();
             total = total.plus(batches.get(index).lanes().stream()
@@ -70,6 +75,16 @@ public final class RemainingTime {
                     .orElse(Duration.ZERO));
         }
         return unknown ? Optional.empty() : Optional.of(total);
+    }
+
+    /** Of the current batch's metric gates. */
+    private Duration observationLeft() {
+        Optional<NodeState> holder = MetricRules.pending(rollout).map(rollout::node);
+        if (holder.isPresent() && holder.get() instanceof NodeState.Gating g && MetricRules.holds(g)) {
+            Duration left = Duration.between(now, MetricRules.deadline(rollout, g));
+            return left.isNegative() ? Duration.ZERO : left;
+        }
+        return holder.isPresent() ? MetricRules.checkpoint(rollout).observation() : Duration.ZERO;
     }
 
     private Duration rest(Plan.Lane lane) {

@@ -9,6 +9,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.function.Predicate;
+import java.util.stream.IntStream;
 
 /**
  * The metric gates that are due at the end of a batch. In soft mode that is every turn, and in a full stop the batch that returns the
@@ -52,7 +53,10 @@ public record MetricCheckpoint(List<Check> checks) {
                     .max()
                     .orElse(first);
             boolean due = batch == lastCanary
-                    || (batch > lastCanary && nodes(plan, first, batch, skipped).isEmpty());
+                    || (batch > lastCanary
+                            && IntStream.range(first, batch)
+                                    .allMatch(
+                                            i -> nodes(plan, i, i + 1, skipped).isEmpty()));
             turn = nodes(plan, batch, batch + 1, skipped);
             canaries = due ? nodes(plan, first, batch + 1, skipped) : List.of();
         } else {

@@ -18,6 +18,7 @@ import dev.rota.coordinator.fixture.Drive;
 import dev.rota.coordinator.fixture.Plans;
 import dev.rota.coordinator.fixture.Situation;
 import dev.rota.coordinator.fixture.Watched;
+import dev.rota.coordinator.history.RemainingTime;
 import dev.rota.coordinator.plan.layout.PlanSegment;
 import dev.rota.coordinator.rollout.metrics.MetricRules;
 import dev.rota.coordinator.rollout.state.Effect;
@@ -323,6 +324,17 @@ class MetricGateTest {
                 .filteredOn(b -> b.getObserveMs() > 0)
                 .extracting(b -> b.getMetricGatesList() + " " + b.getObserveMs())
                 .containsExactly("[errors, latency] 300000", "[errors] 120000", "[errors] 120000");
+    }
+
+    @Test
+    void theTimeLeftCountsEachObservationOnce() {
+        Drive gated = drive(shop(), Watched.ERRORS).untilObserving("n2").wait(Duration.ofSeconds(20));
+        Drive plain = Drive.of(shop()).untilWorking("n3", Phase.BACKUP);
+
+        assertThat(RemainingTime.of(gated.rollout(), gated.now()))
+                .contains(RemainingTime.of(plain.rollout(), plain.now())
+                        .orElseThrow()
+                        .plusSeconds(100 + 120));
     }
 
     private static Duration needs(Plan plan) {
