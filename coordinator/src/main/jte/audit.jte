@@ -31,7 +31,7 @@
         <tbody>
         @for(var e : Lists.reverse(events.getEventsList()))
           <tr>
-            <th scope="row">${time(e.getAt())}</th>
+            <th scope="row" class="word">${time(e.getAt())}</th>
             <td data-label="Actor"><span>${e.getActor()} <span class="faint">${e.getRole()}<br>${e.getSource()}</span></span></td>
             <td data-label="Action" class="word">${e.getAction()}${e.getCount() > 1 ? " ×" + e.getCount() : ""}</td>
             <td data-label="Outcome">@template.part.badge(state = e.getOutcome())</td>

@@ -28,7 +28,9 @@
   </div>
   <section class="card">
     <h2>Plan an upgrade</h2>
-    @if(releases.isEmpty())
+    @if(!cluster.getActiveRollout().isEmpty())
+      <p>Once ${cluster.getActiveRollout()} has ended, load this page again to plan the next upgrade.</p>
+    @elseif(releases.isEmpty())
       <p>The catalogue has no other release of ${cluster.getRecipe()}. To add one:</p>
       <code class="command">rota releases add ${cluster.getRecipe()} VERSION --file FILE</code>
     @else

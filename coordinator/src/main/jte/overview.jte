@@ -21,11 +21,9 @@
           <li class="card edge ${item.tone()}">
             <h3>@if(item.href().isEmpty())${item.title()}@else<a id="attention-${item.href()}" href="${item.href()}">${item.title()}</a>@endif</h3>
             @if(!item.text().isEmpty())
-              <p>${item.text()}</p>
+              <p class="lines">${readable(item.text())}</p>
             @endif
-            @if(!item.advice().isEmpty())
-              <code class="command">${item.advice()}</code>
-            @endif
+            <code class="command">${item.command()}</code>
           </li>
         @endfor
       </ul>

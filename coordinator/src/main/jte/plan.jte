@@ -23,7 +23,7 @@
     <section class="card edge ${why.getState().equals("applied") ? "idle" : why.getCode().isEmpty() ? "good" : "warn"}">
       <h2>${sentence(why.getWaitingFor().substring(why.getWaitingFor().indexOf(':') + 1).strip())}</h2>
       @for(var line : why.getEvidenceList())
-        <p>${line}</p>
+        <p>${sentence(line)}</p>
       @endfor
       @template.part.actions(frame = frame, actions = next.all())
     </section>

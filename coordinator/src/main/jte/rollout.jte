@@ -34,11 +34,11 @@
     @if(waits && (!actions.isEmpty() || !rollout.getState().equals("succeeded")))
       <section class="card edge ${tone(rollout.getState())}">
         @if(rollout.hasHold())
-          <h2>${rollout.getHold().getSentence()}</h2>
+          <h2>${readable(rollout.getHold().getSentence())}</h2>
           <p><code>${rollout.getHold().getCode()}</code> since ${time(rollout.getHold().getSince())}</p>
           @template.part.evidence(lines = rollout.getHold().getEvidenceList())
         @else
-          <h2>${sentence(why.getWaitingFor().replaceFirst("^nothing: ", ""))}</h2>
+          <h2>${sentence(why.getWaitingFor().replaceFirst("^nothing: ", "").replaceFirst("^the ", rollout.hasEndedAt() ? "the " : "waiting for the "))}</h2>
           @template.part.evidence(lines = why.getEvidenceList())
         @endif
         @template.part.actions(frame = frame, actions = actions)
@@ -58,7 +58,7 @@
       </dl>
       <progress aria-label="Steps done" value="${rollout.getStepsDone()}" max="${rollout.getStepsTotal()}"></progress>
       @if(!waits)
-        <p class="${why.getCode().isEmpty() ? "faint" : ""} now">Waiting for ${why.getWaitingFor()}</p>
+        <p class="${why.getCode().isEmpty() ? "faint" : ""} now">Waiting for ${readable(why.getWaitingFor())}</p>
       @endif
     </div>
     @if(nodes.pages() > 1)

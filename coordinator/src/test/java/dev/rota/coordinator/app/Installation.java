@@ -56,6 +56,7 @@ final class Installation implements AutoCloseable {
             """;
 
     private final Path directory;
+    private final String more;
     private final Map<String, CoordinatorApp> running = new ConcurrentSkipListMap<>();
     private final Map<String, Integer> ports = new TreeMap<>();
     private final Map<String, Integer> peerPorts = new TreeMap<>();
@@ -63,15 +64,21 @@ final class Installation implements AutoCloseable {
 
     /** Issues the identities viewer, operator, admin, n1, n2 and peer (the first coordinator), and starts the coordinators. */
     Installation(Path directory, String... names) throws IOException {
+        this(directory, List.of(names), "");
+    }
+
+    /** The same with further lines in each configuration. */
+    Installation(Path directory, List<String> names, String more) throws IOException {
+        this.more = more;
         this.directory = directory;
-        Authority authority = Authority.init(directory.resolve(names[0] + "/ca"), "test", Instant::now);
+        Authority authority = Authority.init(directory.resolve(names.get(0) + "/ca"), "test", Instant::now);
         for (Role role : Role.values()) {
             authority.issueOperator(role.label(), role).writeTo(directory.resolve(role.label()));
         }
         for (String node : List.of("n1", "n2")) {
             authority.issueAgent(node).writeTo(directory.resolve(node));
         }
-        authority.issueCoordinator(names[0], List.of("127.0.0.1")).writeTo(directory.resolve("peer"));
+        authority.issueCoordinator(names.get(0), List.of("127.0.0.1")).writeTo(directory.resolve("peer"));
         Files.writeString(Files.createDirectory(directory.resolve("recipes")).resolve("shop.yaml"), RECIPE);
         for (String name : names) {
             authority.issueCoordinator(name, List.of("127.0.0.1")).writeTo(directory.resolve(name + "/tls"));
@@ -93,6 +100,7 @@ final class Installation implements AutoCloseable {
                 clusters:
                   chat: {recipe: shop, nodes: [{name: n1}, {name: n2}]}
                 """.formatted(name, ports.get(name)));
+        text.append(more);
         if (ports.size() > 1) {
             text.append("coordinators:\n");
             ports.forEach(
@@ -110,6 +118,10 @@ final class Installation implements AutoCloseable {
 
     Set<String> running() {
         return running.keySet();
+    }
+
+    void reload(String name) {
+        Objects.requireNonNull(running.get(name)).reload(directory.resolve(name + ".yaml"));
     }
 
     void stop(String name) {

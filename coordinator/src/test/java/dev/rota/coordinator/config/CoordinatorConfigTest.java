@@ -17,6 +17,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
@@ -53,6 +54,21 @@ class CoordinatorConfigTest {
         assertThat(config.recipes().find("ejabberd")).isPresent();
         assertThat(config.inventory().clusters())
                 .containsExactly(new Cluster("chat", "sample", List.of(new Node("n1", ""))));
+    }
+
+    @Test
+    void theConsoleUsesTheCoordinatorsCertificateUnlessItHasItsOwn() throws IOException {
+        CoordinatorConfig config = load(SHORTEST + "web: {listen: 0.0.0.0:8443}\n");
+
+        assertThat(config.web())
+                .contains(new CoordinatorConfig.Web(
+                        new Listen("0.0.0.0", 8443),
+                        Optional.empty(),
+                        config.tls().certificate(),
+                        config.tls().key()));
+        assertThat(load(SHORTEST).web()).isEmpty();
+        assertThatThrownBy(() -> load(SHORTEST + "web: {listen: 8443, url: 'https://a/rota', cert: c.pem}\n"))
+                .hasMessageContainingAll("expected host:port", "without a path", "key");
     }
 
     @Test

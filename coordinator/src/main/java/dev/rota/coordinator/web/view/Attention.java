@@ -10,14 +10,15 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Something that needs an operator.
  *
  * @param href the page that deals with it; may be empty
- * @param advice a command, or a sentence that names one
+ * @param command shows the same, or deals with it
  */
-public record Attention(String tone, String title, String text, String href, String advice) {
+public record Attention(String tone, String title, String text, String href, String command) {
     private static final int MAX_PROBLEMS = 10;
 
     /** Most urgent first. {@code waits} explains the active rollouts, by cluster. */
@@ -40,11 +41,11 @@ public record Attention(String tone, String title, String text, String href, Str
                         Formats.change(plan.operation(), plan.from(), plan.to()) + ", planned by " + plan.by(),
                         Links.plan(plan.id()),
                         "rota plan approve " + Formats.shortId(plan.id()))));
-        diagnosis.getProblemsList().stream()
-                .limit(MAX_PROBLEMS)
-                .map(Attention::of)
-                .forEach(all::add);
-        int more = diagnosis.getProblemsCount() - MAX_PROBLEMS;
+        List<Problem> problems = diagnosis.getProblemsList().stream()
+                .filter(p -> !isListedHold(p, waits.get(p.getCluster())))
+                .toList();
+        problems.stream().limit(MAX_PROBLEMS).map(Attention::of).forEach(all::add);
+        int more = problems.size() - MAX_PROBLEMS;
         if (more > 0) {
             all.add(new Attention("warn", Formats.count(more, "more problem"), "", "", "rota doctor"));
         }
@@ -52,10 +53,21 @@ public record Attention(String tone, String title, String text, String href, Str
         return all;
     }
 
+    private static boolean isListedHold(Problem p, @Nullable Explanation why) {
+        return why != null
+                && waits(why)
+                && p.getRollout().equals(why.getSubject())
+                && p.getCode().equals(why.getCode());
+    }
+
+    private static boolean waits(Explanation why) {
+        return why.getState().equals("held") || why.getState().equals("paused");
+    }
+
     private static void active(Cluster c, Explanation why, List<Attention> all) {
         String id = c.getActiveRollout();
         String state = why.getState();
-        if (state.equals("held") || state.equals("paused")) {
+        if (waits(why)) {
             all.add(new Attention(
                     Formats.tone(state),
                     id + " is " + state,
@@ -95,8 +107,8 @@ public record Attention(String tone, String title, String text, String href, Str
         return new Attention(
                 "warn",
                 where.isEmpty() ? p.getCode() : where + ": " + p.getCode(),
-                p.getSentence(),
+                p.getSentence() + (p.getAdvice().isEmpty() ? "" : "\n" + p.getAdvice()),
                 p.getRollout().isEmpty() ? "" : Links.rollout(p.getRollout()),
-                p.getAdvice());
+                ("rota doctor " + p.getCluster()).strip());
     }
 }

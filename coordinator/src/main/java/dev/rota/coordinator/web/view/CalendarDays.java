@@ -24,6 +24,9 @@ public final class CalendarDays {
     public static final int MAX_OPENINGS = 1000;
 
     private static final int DAYS = 21;
+    /** Work of a minute must still be visible on a phone. */
+    private static final double MIN_WORK_WIDTH = 0.015;
+
     private static final int MAX_PAGE = 20;
     private static final double SECONDS_PER_DAY = 86_400;
     private static final DateTimeFormatter DAY = DateTimeFormatter.ofPattern("EEE d MMM", Locale.ENGLISH);
@@ -98,8 +101,10 @@ public final class CalendarDays {
                 bar(date, o.getFrom(), o.getTo(), "window", o.getWindow()).ifPresent(bars::add);
             }
         }
-        work().forEach(w ->
-                bar(date, w.getFrom(), w.getTo(), "work", w.getRollout()).ifPresent(bars::add));
+        work().forEach(w -> bar(date, w.getFrom(), w.getTo(), "work", w.getRollout())
+                .map(b ->
+                        new Bar(b.from(), Math.max(b.to(), b.from() + MIN_WORK_WIDTH), b.style(), b.name(), b.title()))
+                .ifPresent(bars::add));
         return new Day(
                 DAY.format(date),
                 bars,

@@ -13,6 +13,7 @@ import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
 import java.util.List;
 import java.util.Locale;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -20,6 +21,8 @@ import java.util.stream.Stream;
 public final class Formats {
     private static final DateTimeFormatter FULL = utc("uuuu-MM-dd HH:mm:ss 'UTC'");
     private static final DateTimeFormatter CLOCK = utc("HH:mm:ss");
+    private static final Pattern INSTANT =
+            Pattern.compile("(?<![\\w/-])(\\d{4}-\\d\\d-\\d\\d)T(\\d\\d:\\d\\d:\\d\\d)(?:\\.\\d+)?Z\\b");
     private static final int SHORT_ID = 12;
 
     private Formats() {}
@@ -42,6 +45,11 @@ public final class Formats {
 
     public static String clock(Timestamp at) {
         return clock(TimeCodec.instant(at));
+    }
+
+    /** Writes the times within a sentence like all others. */
+    public static String readable(String text) {
+        return INSTANT.matcher(text).replaceAll("$1 $2 UTC");
     }
 
     public static String elapsed(long ms) {
@@ -69,7 +77,7 @@ public final class Formats {
 
     /** A message as the start of a paragraph. */
     public static String sentence(String text) {
-        return text.isEmpty() ? "" : text.substring(0, 1).toUpperCase(Locale.ROOT) + text.substring(1);
+        return text.isEmpty() ? "" : text.substring(0, 1).toUpperCase(Locale.ROOT) + readable(text.substring(1));
     }
 
     /** The style of a state, mode or outcome: good, busy, warn, bad or idle. */
@@ -106,7 +114,10 @@ public final class Formats {
         return (a.getFailed() == 0 ? "none" : String.format(Locale.ROOT, "%,d", a.getFailed())) + " of "
                 + count(a.getProbes(), "probe") + " failed"
                 + (a.getOutages() == 0 ? "" : "; unavailable for " + elapsed(a.getUnavailableMs()))
-                + (a.getUnwatchedMs() == 0 ? "" : "; not watched for " + elapsed(a.getUnwatchedMs()));
+                + (a.getUnwatchedMs() == 0 ? "" : "; not watched for " + elapsed(a.getUnwatchedMs()))
+                + (r.hasEndedAt()
+                        ? ""
+                        : "; recorded until " + clock(r.getProbe().getWatchedUntil()));
     }
 
     /** What a window or freeze applies to. */

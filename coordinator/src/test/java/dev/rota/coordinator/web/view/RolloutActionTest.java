@@ -1,0 +1,44 @@
+package dev.rota.coordinator.web.view;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.rota.wire.operator.v1.Explanation;
+import dev.rota.wire.operator.v1.Rollout;
+import dev.rota.wire.operator.v1.RolloutControl;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+class RolloutActionTest {
+    @Test
+    void everyControlHasAButtonAndOnlyHarmlessOnesActAtOnce() {
+        Explanation.Builder why = Explanation.newBuilder();
+        for (RolloutControl control : RolloutControl.values()) {
+            if (control != RolloutControl.UNRECOGNIZED && control.getNumber() > 0) {
+                why.addAnswersBuilder()
+                        .setName(RolloutAction.valueOf(control.name().replace("ROLLOUT_CONTROL_", ""))
+                                .answerName());
+            }
+        }
+
+        List<Action> offered =
+                RolloutAction.offered(Rollout.newBuilder().setId("chat-1").build(), why.build());
+
+        assertThat(offered).allMatch(action -> action.href().startsWith("/rollouts/chat-1/"));
+        assertThat(offered)
+                .filteredOn(action -> action.kind() == Action.Kind.DIRECT)
+                .extracting(Action::label)
+                .containsExactly("Pause", "Resume", "Retry");
+    }
+
+    @Test
+    void theSameFailureAfterARetryIsAnotherHold() {
+        Rollout.Builder rollout = Rollout.newBuilder();
+        assertThat(RolloutAction.holdId(rollout.build())).isEmpty();
+
+        rollout.getHoldBuilder().setCode("STEP_FAILED").getSinceBuilder().setSeconds(1);
+        String first = RolloutAction.holdId(rollout.build());
+        rollout.getHoldBuilder().getSinceBuilder().setSeconds(2);
+
+        assertThat(RolloutAction.holdId(rollout.build())).isNotEmpty().isNotEqualTo(first);
+    }
+}
