@@ -106,16 +106,23 @@ need_jdk || { fail "JDK" "not found"; finish; }
 check "ShellCheck" 0 "$repo/deploy/lib/shellcheck.sh"
 [ "$profile" != e2e ] || skip "$(tagged soak)" "tagged soak: CI and deploy/test.sh --soak run them"
 [ -n "$all" ] || skip "$(tagged extended)" "tagged extended: deploy/test.sh --all runs them"
+# tools "PROGRAM..." PACKAGE...: installs the packages unless all programs are there.
 # shellcheck disable=SC2317 # called through check
-sandbox_tools() {
-  command -v bwrap && PATH=$PATH:/usr/sbin:/sbin command -v ip && return
+tools() {
+  missing=
+  for program in $1; do
+    PATH=$PATH:/usr/sbin:/sbin command -v "$program" || missing=yes
+  done
+  shift
+  [ -n "$missing" ] || return 0
   if [ "$(id -u)" != 0 ] || ! command -v apt-get; then
-    echo "the tests of rehearsals need them: sudo apt-get install bubblewrap iproute2"
+    echo "some tests need them: sudo apt-get install $*"
     return "$unavailable"
   fi
-  apt-get -qq update && DEBIAN_FRONTEND=noninteractive apt-get -qq -y --no-install-recommends install bubblewrap iproute2
+  apt-get -qq update && DEBIAN_FRONTEND=noninteractive apt-get -qq -y --no-install-recommends install "$@"
 }
-check "bubblewrap and iproute2" 0 sandbox_tools
+check "bubblewrap and iproute2, for rehearsals" 0 tools "bwrap ip" bubblewrap iproute2
+check "Chromium, for the console" 0 tools "chromium chromedriver" chromium chromium-driver
 check "test hosts: base image" 0 "$repo/deploy/hosts/hosts.sh" image bookworm
 [ "$profile" = e2e ] || check "build of the last release" 0 "$repo/deploy/lib/released.sh"
 # From clean, because classes that were compiled without static analysis would not be compiled again.

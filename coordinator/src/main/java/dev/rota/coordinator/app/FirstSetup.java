@@ -108,6 +108,9 @@ record FirstSetup(
                 listen: %s
                 # No upgrade starts while passages of its release notes are unreviewed; see 'rota help releases review'.
                 review: required
+                # The web console ('rota console' signs you in), and Prometheus metrics:
+                # web: {listen: "0.0.0.0:8443"}
+                # metrics: {listen: "127.0.0.1:9743"}
                 """.formatted(quoted(name), quoted(data), quoted(listen)), "rw-r-----");
         if (Ownership.isRoot()) {
             Files.getFileAttributeView(config, PosixFileAttributeView.class)
