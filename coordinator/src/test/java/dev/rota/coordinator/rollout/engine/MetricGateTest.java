@@ -35,19 +35,29 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.Function;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Metric gates in the engine: when they open, whom they judge, and what follows from a verdict. */
 class MetricGateTest {
-    private static final Function<MetricQuery, MetricResult> GOOD = query -> value(0.01);
-    private static final Function<MetricQuery, MetricResult> BAD = query -> value(0.2);
-    private static final Function<MetricQuery, MetricResult> DOWN = query -> MetricResult.failed("no connection");
-    private static final Function<MetricQuery, MetricResult> SLOW_CANARIES =
-            query -> value(query.promql().contains("n1|n2") ? 0.9 : 0.01);
     private static final Canaries TWO = new Canaries(2, List.of(), false);
+
+    private static MetricResult good(MetricQuery query) {
+        return value(0.01);
+    }
+
+    private static MetricResult bad(MetricQuery query) {
+        return value(0.2);
+    }
+
+    private static MetricResult down(MetricQuery query) {
+        return MetricResult.failed("no connection");
+    }
+
+    private static MetricResult slowCanaries(MetricQuery query) {
+        return value(query.promql().contains("n1|n2") ? 0.9 : 0.01);
+    }
 
     private static MetricResult value(double value) {
         return MetricResult.of(Map.of("", value));
@@ -120,7 +130,7 @@ class MetricGateTest {
     @Test
     void aBreachHoldsWithValueLimitAndQueryEvenIfRetriesAreLeft() {
         Drive d =
-                drive(shop(), 3, Then.HOLD, Watched.ERRORS).untilObserving("n2").measure("n2", BAD);
+                drive(shop(), 3, Then.HOLD, Watched.ERRORS).untilObserving("n2").measure("n2", MetricGateTest::bad);
 
         assertThat(d.held().code()).isEqualTo("METRICS_FAILED");
         assertThat(d.held().evidence())
@@ -131,16 +141,16 @@ class MetricGateTest {
 
     @Test
     void theLastNodeIsJudgedBeforeTheRolloutSucceeds() {
-        Drive d = drive(shop(), Watched.ERRORS).untilObserving("n3").measure("n3", BAD);
+        Drive d = drive(shop(), Watched.ERRORS).untilObserving("n3").measure("n3", MetricGateTest::bad);
 
         assertThat(d.held().node()).isEqualTo("n3");
     }
 
     @Test
     void aRetryObservesForTheWholeTimeAgain() {
-        Drive d = drive(shop(), Watched.ERRORS).untilObserving("n1").measure("n1", BAD);
+        Drive d = drive(shop(), Watched.ERRORS).untilObserving("n1").measure("n1", MetricGateTest::bad);
 
-        d.control(Control.RETRY).measure("n1", GOOD);
+        d.control(Control.RETRY).measure("n1", MetricGateTest::good);
 
         assertThat(verdicts(d.rollout()))
                 .extracting(v -> v.attempt() + " " + v.outcome().label() + " " + v.tookMs())
@@ -149,7 +159,7 @@ class MetricGateTest {
 
     @Test
     void aSkipAcceptsOneFailureAndIsOnRecord() {
-        Drive d = drive(shop(), Watched.ERRORS).untilObserving("n1").measure("n1", BAD);
+        Drive d = drive(shop(), Watched.ERRORS).untilObserving("n1").measure("n1", MetricGateTest::bad);
 
         RolloutState r = end(d.control(Control.SKIP));
 
@@ -162,15 +172,15 @@ class MetricGateTest {
     void missingDataIsToleratedBrieflyThenRetriedAndThenAFailure() {
         Drive d = drive(shop(), 1, Then.HOLD, Watched.ERRORS).untilObserving("n1");
 
-        d.measure("n1", DOWN).wait(Duration.ofSeconds(29)).measure("n1", DOWN);
+        d.measure("n1", MetricGateTest::down).wait(Duration.ofSeconds(29)).measure("n1", MetricGateTest::down);
         assertThat(d.rollout().node("n1")).isInstanceOf(NodeState.Gating.class);
-        d.wait(Duration.ofSeconds(1)).measure("n1", DOWN);
+        d.wait(Duration.ofSeconds(1)).measure("n1", MetricGateTest::down);
         assertThat(d.rollout().node("n1")).isInstanceOf(NodeState.Retrying.class);
         d.wait(Duration.ofSeconds(1))
                 .tick()
-                .measure("n1", DOWN)
+                .measure("n1", MetricGateTest::down)
                 .wait(Engine.PERMIT_RETRY)
-                .measure("n1", DOWN);
+                .measure("n1", MetricGateTest::down);
 
         assertThat(d.held().sentence())
                 .isEqualTo("n1 failed a metric gate: errors cannot be evaluated: the query failed: no connection");
@@ -190,7 +200,7 @@ class MetricGateTest {
     @CsvSource({"ROLLBACK_NODE, n2", "ROLLBACK_ALL, n1 n2"})
     void thePolicyRollsBackAndTheRollbackIsNotGated(Then then, String nodes) {
         RolloutState r =
-                end(drive(shop(), 0, then, Watched.ERRORS).untilObserving("n2").measure("n2", BAD));
+                end(drive(shop(), 0, then, Watched.ERRORS).untilObserving("n2").measure("n2", MetricGateTest::bad));
 
         assertThat(r.status().label()).isEqualTo("rolled-back");
         assertThat(r.rollbacks().keySet()).containsExactly(nodes.split(" ", -1));
@@ -202,7 +212,7 @@ class MetricGateTest {
     void canariesAreJudgedOnceAndRolledBackTogether() {
         Drive d = drive(shop().canaries(TWO), 0, Then.ROLLBACK_NODE, Watched.LATENCY);
 
-        RolloutState r = end(d.untilObserving("n2").measure("n2", SLOW_CANARIES));
+        RolloutState r = end(d.untilObserving("n2").measure("n2", MetricGateTest::slowCanaries));
 
         assertThat(queries(r, "query.latency")).containsExactly("latency{instance=~\"(n1|n2)\"}");
         assertThat(queries(r, "baseline.latency")).containsExactly("latency{instance=~\"(n3)\"}");
@@ -228,7 +238,7 @@ class MetricGateTest {
     void thePauseAfterTheCanariesFollowsTheirGate() {
         Drive d = drive(shop().canaries(new Canaries(1, List.of(), true)), Watched.LATENCY);
 
-        d.untilObserving("n1").measure("n1", GOOD);
+        d.untilObserving("n1").measure("n1", MetricGateTest::good);
 
         assertThat(CanaryPause.of(d.rollout())).isPresent();
     }
@@ -287,7 +297,7 @@ class MetricGateTest {
         Drive d = drive(shop().mode(Mode.FULL_STOP), 0, Then.ROLLBACK_ALL, Watched.ERRORS, Watched.LATENCY);
         d.until(r -> r.nodes().values().stream().anyMatch(MetricRules::holds));
 
-        d.measure(MetricRules.pending(d.rollout()).orElseThrow(), BAD);
+        d.measure(MetricRules.pending(d.rollout()).orElseThrow(), MetricGateTest::bad);
 
         assertThat(d.rollout().facts().outOfService()).isEmpty();
         assertThat(verdicts(d.rollout()))
@@ -311,7 +321,8 @@ class MetricGateTest {
         Drive d = drive(shop(), Watched.ERRORS).untilObserving("n1").control(Control.PAUSE);
         assertThat(d.rollout().status().label()).isEqualTo("pausing");
 
-        assertThat(d.measure("n1", GOOD).rollout().status().label()).isEqualTo("paused");
+        assertThat(d.measure("n1", MetricGateTest::good).rollout().status().label())
+                .isEqualTo("paused");
     }
 
     @Test
