@@ -83,6 +83,16 @@
       @endif
     </section>
   @endif
+  @if(plan.getOversight().getMetricGatesCount() > 0)
+    <section class="card">
+      <h2>Metric gates</h2>
+      <p class="faint">Evaluated by ${plan.getOversight().getPrometheus()}</p>
+      @for(var gate : plan.getOversight().getMetricGatesList())
+        <p>${PlanSummary.metricGate(plan, gate)}</p>
+        <pre>${gate.getQuery().strip()}</pre>
+      @endfor
+    </section>
+  @endif
   @if(plan.getManualCount() + plan.getSqlCount() > 0)
     <section class="card">
       <h2>Manual steps and SQL</h2>

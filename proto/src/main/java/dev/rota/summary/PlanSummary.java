@@ -5,6 +5,7 @@ import dev.rota.wire.operator.v1.Batch;
 import dev.rota.wire.operator.v1.Citation;
 import dev.rota.wire.operator.v1.FailurePolicy;
 import dev.rota.wire.operator.v1.Hop;
+import dev.rota.wire.operator.v1.MetricGate;
 import dev.rota.wire.operator.v1.Plan;
 import dev.rota.wire.operator.v1.Undo;
 import java.util.ArrayList;
@@ -135,5 +136,23 @@ public final class PlanSummary {
     /** Such as {@code notes.md:8-9}. */
     public static String place(Citation c) {
         return c.getFile() + ":" + c.getFirstLine() + (c.getLastLine() > c.getFirstLine() ? "-" + c.getLastLine() : "");
+    }
+
+    /** A metric gate's limits, and when it is evaluated. */
+    public static String metricGate(Plan plan, MetricGate gate) {
+        return gate.getName() + ": " + gate.getLimits() + "; evaluated " + Durations.setting(gate.getObserveMs())
+                + " after " + occasion(plan, gate);
+    }
+
+    private static String occasion(Plan plan, MetricGate gate) {
+        if (hops(plan).stream().noneMatch(hop -> hop.getMode().equals("soft"))) {
+            return "all nodes serve again";
+        }
+        if (!gate.getAfter().equals("canaries")) {
+            return "each turn";
+        }
+        return plan.getOrderList().stream().anyMatch(place -> place.getWhy().equals("canary"))
+                ? "the canaries"
+                : "the first turn, because the plan has no canaries";
     }
 }

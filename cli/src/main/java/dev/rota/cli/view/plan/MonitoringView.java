@@ -52,8 +52,7 @@ public final class MonitoringView {
         }
         text.heading("Metric gates (" + TextWidth.printable(o.getPrometheus()) + ")");
         for (MetricGate gate : o.getMetricGatesList()) {
-            text.item(gate.getName() + ": " + gate.getLimits() + "; evaluated " + Units.setting(gate.getObserveMs())
-                    + " after " + when(plan, gate));
+            text.item(PlanSummary.metricGate(plan, gate));
             if (complete) {
                 gate.getQuery().lines().forEach(line -> text.line("    | " + TextWidth.printable(line)));
             }
@@ -63,18 +62,6 @@ public final class MonitoringView {
                     2,
                     "The baseline is the same query over the nodes that were not changed yet. Once none is left, it is the value at the start of the rollout.");
         }
-    }
-
-    private static String when(Plan plan, MetricGate gate) {
-        if (PlanSummary.hops(plan).stream().noneMatch(hop -> hop.getMode().equals("soft"))) {
-            return "all nodes serve again";
-        }
-        if (!gate.getAfter().equals("canaries")) {
-            return "each turn";
-        }
-        return plan.getOrderList().stream().anyMatch(place -> place.getWhy().equals("canary"))
-                ? "the canaries"
-                : "the first turn, because the plan has no canaries";
     }
 
     private static String probe(Probe p) {

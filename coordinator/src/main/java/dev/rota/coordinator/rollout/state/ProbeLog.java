@@ -73,10 +73,13 @@ public record ProbeLog(
                 span.ok() ? before : new ProbePeriod(ProbePeriod.Kind.UNAVAILABLE, first, last).appendTo(before));
     }
 
-    /** Nobody probes while a rollout waits for the calendar; that it did is over now. */
+    /** Nobody probes while a rollout waits for the calendar; that it did is over now. The wait is a period, but no part of the totals. */
     public ProbeLog resumed(Instant now) {
-        return new ProbeLog(
-                now.isAfter(watchedUntil) ? now : watchedUntil, down, said, excused, total, batches, spent, periods);
+        if (!now.isAfter(watchedUntil)) {
+            return this;
+        }
+        List<ProbePeriod> all = new ProbePeriod(ProbePeriod.Kind.UNWATCHED, watchedUntil, now).appendTo(periods);
+        return new ProbeLog(now, down, said, excused, total, batches, spent, all);
     }
 
     /** What would exceed the budget; empty while nothing does. */

@@ -67,6 +67,7 @@ class ProbeLogTest {
         assertThat(log.periods())
                 .containsExactly(
                         new ProbePeriod(Kind.UNAVAILABLE, T0.plusSeconds(2), T0.plusSeconds(3)),
+                        new ProbePeriod(Kind.UNWATCHED, T0.plusSeconds(3), T0.plusSeconds(60)),
                         new ProbePeriod(Kind.UNAVAILABLE, T0.plusSeconds(60), log.watchedUntil()));
         assertThat(log.total().down()).isEqualTo(Duration.ofSeconds(2));
     }
