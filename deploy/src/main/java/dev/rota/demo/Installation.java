@@ -271,7 +271,8 @@ public final class Installation {
         return site.repository().resolve("deploy/bin").resolve(name).toString();
     }
 
-    private void issue(String kind, String name, String... more) throws IOException, InterruptedException {
+    /** Issues a certificate into the directory {@code rota/NAME} of the site. */
+    public void issue(String kind, String name, String... more) throws IOException, InterruptedException {
         List<String> words = new ArrayList<>(
                 List.of("issue", kind, name, "--out", directory.resolve(name).toString(), "--data", data().toString()));
         words.addAll(List.of(more));

@@ -1,0 +1,302 @@
+package dev.rota.e2e;
+
+import static dev.rota.e2e.ConsoleScene.ADMIN;
+import static dev.rota.e2e.ConsoleScene.CITED;
+import static dev.rota.e2e.ConsoleScene.FAULT;
+import static dev.rota.e2e.ConsoleScene.INJECTED;
+import static dev.rota.e2e.ConsoleScene.MARKUP;
+import static dev.rota.e2e.ConsoleScene.OPERATOR;
+import static dev.rota.e2e.ConsoleScene.VIEWER;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.abort;
+
+import dev.rota.browser.Browser;
+import dev.rota.browser.Chromium;
+import dev.rota.demo.Coordinators;
+import dev.rota.demo.Json;
+import dev.rota.demo.Unavailable;
+import java.io.IOException;
+import java.net.URI;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Two headless browsers take an upgrade of the sample from its plan through a hold and a failover. */
+@Tag("e2e")
+@SuppressWarnings("NullAway.Init") // set by the test, which may be skipped before
+class ConsoleIT {
+    private static final String CHANGING_BUTTONS = "main form:not(.filter) button";
+
+    private ConsoleScene scene;
+    private Browser admin;
+    /** A second profile, used by one other person after another. */
+    private Browser other;
+
+    @Test
+    void anUpgradeIsCarriedOutInTheBrowser(@TempDir Path directory) throws Exception {
+        Chromium chromium;
+        try {
+            chromium = Chromium.find();
+        } catch (Unavailable e) {
+            chromium = abort(String.valueOf(e.getMessage()));
+        }
+        try (ConsoleScene cluster = new ConsoleScene(directory);
+                Browser first = chromium.start(directory.resolve("first"));
+                Browser second = chromium.start(directory.resolve("second"))) {
+            scene = cluster;
+            admin = first;
+            other = second;
+            scene.start();
+            aLinkWorksOnce();
+            String plan = createPlan();
+            readAndReviewTheNote(plan);
+            approveAsAnotherOperator(plan);
+            aViewerCannotPlanOrApply(plan);
+            applyAndWatchUntilHeld();
+            theReportIsSelfContained(directory.resolve("report.html"));
+            aViewerCannotAnswer();
+            revokingSignsOut();
+            retryByKeyboard();
+            followTheNewLeader();
+            theRecordsAreText();
+            aViolationWouldBeNoticed();
+        }
+    }
+
+    private void aLinkWorksOnce() throws IOException, InterruptedException {
+        String link = scene.link(ADMIN);
+        admin.open(link);
+        assertThat(admin.text("#user")).isEqualTo("demo (admin)");
+        assertThat(admin.url()).doesNotContain("token");
+        assertThat(admin.text("#clusters")).contains("shop", "1.0");
+        assertSound(admin);
+
+        other.open(link);
+        assertThat(other.text("#signed-out")).contains("already used");
+        for (String path : List.of("/", "/clusters/shop", "/calendar", "/history", "/audit")) {
+            other.open(at(path));
+            assertSignedOut(other, "not signed in");
+        }
+    }
+
+    /** Returns the plan's address. */
+    private String createPlan() {
+        admin.follow("#cluster-shop");
+        admin.type("[name=to]", "1.1");
+        assertThat(admin.text("form .command")).isEqualTo("rota plan shop --to 1.1");
+        admin.type("[name=on-failure]", "hold");
+        admin.click("form summary");
+        admin.type("[name=stable]", "1s");
+        assertThat(admin.text("form .command")).isEqualTo("rota plan shop --to 1.1 --on-failure hold --stable 1s");
+        assertSound(admin);
+        admin.follow("#create-plan");
+        assertThat(admin.text("h1")).as(admin.text("main")).isEqualTo("Plan for shop soft");
+        return admin.url();
+    }
+
+    private void readAndReviewTheNote(String plan) {
+        assertThat(admin.texts("#decision mark")).as(admin.text("main")).contains(CITED);
+        assertText(admin, "#decision .note");
+        admin.follow("#decision figcaption a");
+        assertThat(admin.texts("mark")).containsExactly(CITED);
+        assertText(admin, ".note");
+
+        admin.open(plan);
+        assertThat(admin.text("#review .badge")).isEqualTo("not reviewed");
+        admin.follow("[id='review-1.1']");
+        assertText(admin, "mark");
+        admin.click("[value=accept]");
+        assertThat(admin.text("form .command"))
+                .startsWith("rota releases review sample 1.1")
+                .endsWith("--accept");
+        admin.follow("#record");
+        assertThat(admin.text("#review .badge")).isEqualTo("reviewed");
+    }
+
+    private void approveAsAnotherOperator(String plan) throws IOException, InterruptedException {
+        assertThat(admin.count("#do-apply")).isZero();
+        admin.follow("#do-approve");
+        assertThat(admin.text("h1")).as("approval by the plan's author").isIn("Refused", "Not permitted");
+        assertSound(admin);
+        admin.open(plan);
+
+        other.open(scene.link(OPERATOR));
+        assertThat(other.text("#attention")).contains("A plan for shop needs approval");
+        other.follow("#attention a[href^='/plans/']");
+        other.follow("#do-approve");
+        admin.awaitText("#summary", OPERATOR + " at ");
+    }
+
+    private void aViewerCannotPlanOrApply(String plan) throws IOException, InterruptedException {
+        other.open(scene.link(VIEWER));
+        assertThat(other.text("#user")).isEqualTo("vera (viewer)");
+        List.of(at("/clusters/shop"), plan, plan + "/apply").forEach(this::assertReadOnly);
+    }
+
+    private void applyAndWatchUntilHeld() throws IOException, InterruptedException {
+        scene.product().fault("n2", FAULT, true);
+        // The alert keeps the first node in service until the page has been seen without its turn.
+        Files.writeString(scene.product().alert(), "");
+        admin.follow("#do-apply");
+        assertThat(admin.text("h1")).isEqualTo("Apply this plan to shop?");
+        assertThat(scene.rota().rota("rollouts", "show", "shop").exit()).isEqualTo(Scene.NOT_FOUND);
+        assertSound(admin);
+        admin.follow("#confirm");
+
+        Object loaded = admin.document();
+        assertThat(admin.texts("#timeline [data-node] .name")).containsExactly("n1", "n2", "n3");
+        assertThat(admin.count("#timeline .bar.change")).isZero();
+        Files.delete(scene.product().alert());
+        admin.awaitText("#state", "held");
+        assertThat(admin.text("[data-node=n1] .state")).isEqualTo("done");
+        assertThat(admin.count("[data-node=n1] .bar.change")).isPositive();
+        assertThat(admin.count("[data-node=n2] .bar.failed")).isPositive();
+        assertThat(admin.count(".probe .bar.up")).isPositive();
+        assertThat(admin.document()).as("the page was not reloaded").isEqualTo(loaded);
+        admin.awaitText("#log", MARKUP);
+        assertText(admin, "#hold pre");
+    }
+
+    private void theReportIsSelfContained(Path file) throws IOException, InterruptedException {
+        scene.run("rollouts", "report", "shop", "--html", file.toString());
+        other.open(file.toUri().toString());
+        assertThat(other.count("[data-node=n2] .bar.failed")).isPositive();
+        assertThat(other.count("script, link, [src], [href]")).isZero();
+        assertThat(other.script("return performance.getEntriesByType('resource').length"))
+                .isEqualTo(0L);
+        // Its policy forbids every request, so an attempt would also be in the browser's log.
+        assertText(other, "pre");
+    }
+
+    private void aViewerCannotAnswer() throws IOException, InterruptedException {
+        assertReadOnly(admin.url() + "/abort");
+        assertReadOnly(admin.url());
+        // The form carries the viewer's own CSRF token; only its button is disabled.
+        other.script("document.getElementById('do-retry').form.submit()");
+        other.awaitText("h1", "Not permitted");
+        assertThat(other.text("#refusal")).contains("role");
+
+        other.open(at("/audit?denied=on&actor=" + VIEWER));
+        other.awaitText("#events tbody", "denied");
+        assertThat(other.texts("#events tbody tr")).singleElement().asString().contains(VIEWER, "(console)", "retry");
+        assertThat(Json.text(scene.rota().rollout(), "state")).isEqualTo("held");
+    }
+
+    private void revokingSignsOut() throws IOException, InterruptedException {
+        other.open(admin.url());
+        assertThat(other.text("#state")).isEqualTo("held");
+        scene.run("identities", "revoke", VIEWER, "--reason", "left");
+        other.awaitText("#signed-out", "revoked");
+        assertSignedOut(other, "revoked");
+    }
+
+    private void retryByKeyboard() throws IOException {
+        scene.product().fault("n2", FAULT, false);
+        // The alert keeps the rollout from ending before the failover.
+        Files.writeString(scene.product().alert(), "");
+        assertThat(admin.text("#hold li:has(#do-retry) .command")).startsWith("rota rollouts retry ");
+        admin.tabTo("#do-retry");
+        String updated = admin.text("#updated");
+        admin.until("the page is refreshed", () -> !admin.text("#updated").equals(updated));
+        admin.enter();
+        admin.awaitText("[data-node=n2] .state", "done");
+        assertThat(admin.text("#state")).isNotIn("held", "succeeded");
+    }
+
+    private void followTheNewLeader() throws IOException, InterruptedException {
+        Coordinators coordinators = scene.rota().coordinators();
+        URI before = URI.create(admin.url());
+        String leader = leader();
+        assertThat(admin.text("#updated")).endsWith("coordinator " + leader);
+        assertThat(admin.text("#stale")).isEmpty();
+        // Without this follower there is no majority, so the page stays stale until it has been looked at.
+        String follower = coordinators.names().stream()
+                .filter(name -> !name.equals(leader))
+                .findFirst()
+                .orElseThrow();
+        coordinators.freeze(follower);
+        try {
+            coordinators.kill(leader);
+            admin.awaitText("#stale", "Not live");
+            assertThat(admin.count("main form:not([inert])")).isZero();
+            assertSound(admin);
+        } finally {
+            coordinators.thaw(follower);
+        }
+
+        admin.until(
+                "another console shows the rollout",
+                () -> !URI.create(admin.url()).getHost().equals(before.getHost()) && admin.count("#state") == 1);
+        assertThat(URI.create(admin.url()).getPath()).isEqualTo(before.getPath());
+        assertThat(admin.text("#user")).isEqualTo("demo (admin)");
+        Files.delete(scene.product().alert());
+        admin.awaitText("#state", "succeeded");
+        assertThat(admin.text("#stale")).isEmpty();
+        assertThat(admin.text("#updated")).endsWith("coordinator " + leader());
+        assertThat(scene.product().verify("1.1")).isEmpty();
+        admin.follow("#node-n2");
+        assertThat(admin.text("#steps")).contains("verify #2");
+        assertSound(admin);
+    }
+
+    private void theRecordsAreText() throws IOException, InterruptedException {
+        scene.run("freezes", "add", "--for", "1h", "--reason", MARKUP);
+        admin.follow("nav [href='/']");
+        assertText(admin, "#attention");
+        admin.follow("nav [href='/calendar']");
+        assertText(admin, "#calendar");
+        admin.follow("nav [href='/audit']");
+        assertText(admin, "#events");
+        admin.follow("nav [href='/history']");
+        assertThat(admin.text("#rollouts")).contains("succeeded");
+        assertSound(admin);
+    }
+
+    /** Shows that the browser enforces the policy, and that {@link #assertSound} reads the log in which it says so. */
+    private void aViolationWouldBeNoticed() {
+        admin.script("document.body.insertAdjacentHTML('beforeend', '<p style=\"color: red\"></p>')");
+        admin.until("the violation is logged", () -> admin.errors().toString().contains("Content Security Policy"));
+    }
+
+    private String leader() throws IOException, InterruptedException {
+        return Json.text(Json.parse(scene.run("coordinators", "list", "--output", "json")), "leaderName");
+    }
+
+    /** The address of a path on the console that the admin sees. */
+    private String at(String path) {
+        return URI.create(admin.url()).resolve(path).toString();
+    }
+
+    private void assertReadOnly(String page) {
+        other.open(page);
+        assertThat(other.count(CHANGING_BUTTONS + ":disabled")).as(page).isPositive();
+        assertThat(other.count(CHANGING_BUTTONS + ":enabled")).as(page).isZero();
+        assertSound(other);
+    }
+
+    private static void assertSignedOut(Browser browser, String reason) {
+        assertThat(browser.text("#signed-out")).contains(reason);
+        assertThat(browser.script("return document.documentElement.outerHTML").toString())
+                .doesNotContain("shop", "sample", "127.0.0.");
+        assertSound(browser);
+    }
+
+    private static void assertText(Browser browser, String selector) {
+        assertThat(browser.text(selector)).as(browser.text("main")).contains(MARKUP);
+        assertSound(browser);
+    }
+
+    /** What holds for every page. */
+    private static void assertSound(Browser browser) {
+        assertThat(browser.count(INJECTED))
+                .as("injected into %s", browser.url())
+                .isZero();
+        assertThat(browser.overflow(Browser.PHONE))
+                .as("overflow of %s", browser.url())
+                .isZero();
+        assertThat(browser.errors()).as("log at %s", browser.url()).isEmpty();
+    }
+}
