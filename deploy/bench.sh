@@ -6,7 +6,7 @@
 #   `rota status` against `java -version`, an agent's memory, and the first no-op rollout of 10 real agents against Ansible, which must be
 #   installed; takes about a minute and exits with 3 if a target is missed. --package measures an unpacked package instead of deploy/bin.
 #   "steps" is another name for it.
-# deploy/bench.sh [commits|notes|windows|agents|scale|failover|all] [DIRECTORY]
+# deploy/bench.sh [commits|notes|windows|agents|scale|console|failover|all] [DIRECTORY]
 #   commits    commits to the journal, compared with plain synced writes
 #   notes      reading release notes, compared with plain decoding
 #   windows    computing when maintenance windows open, compared with plain time conversion
@@ -14,6 +14,9 @@
 #              minutes, 3 GB of memory and 10,500 open files (ulimit -Hn)
 #   scale      upgrades one cluster of 100 simulated nodes and one of 1,000 at --max-unavailable 10%, and compares time and coordinator
 #              memory per node; fails if a rollout fails or takes out too many nodes
+#   console    loads the console's pages with 1,000 simulated nodes in Chromium, compared with the same bytes served statically, and times
+#              rollouts with no browser, a watching one and stalled ones; takes about four minutes.
+#              BENCH_JAVA_OPTS=-Dbench.console.screenshots=DIR saves a picture of each page
 #   failover   how long three coordinators take to elect a new leader
 #   all        all of the above; the default
 # deploy/bench.sh backup [--size MB] [--scale N] [--files N] [DIRECTORY]
@@ -28,7 +31,7 @@ case ${1:-} in
     sed -n '2,/^set/s/^#\( \|$\)//p' "$0"
     exit 0
     ;;
-  targets | backup | commits | notes | windows | agents | steps | scale | failover | all)
+  targets | backup | commits | notes | windows | agents | steps | scale | console | failover | all)
     which=$1
     shift
     ;;
@@ -53,7 +56,7 @@ work=$(mktemp -d "$directory/run.XXXXXX")
 "${JAVA_HOME:+$JAVA_HOME/bin/}java" -Xms2g -Xmx2g -Xmn1400m -XX:MetaspaceSize=128m -XX:+UseSerialGC -XX:MaxInlineLevel=5 -XX:FreqInlineSize=60 -XX:InlineSmallCode=800 \
   -Djava.util.logging.config.file=/dev/null \
   -Dio.grpc.netty.shaded.io.netty.leakDetection.level=disabled ${BENCH_JAVA_OPTS:-} \
-  -cp "$repo/deploy/target/test-classes:$repo/deploy/target/classes:$repo/agent/target/classes:$repo/coordinator/target/classes:$repo/proto/target/classes:$repo/coordinator/target/lib/*:$repo/deploy/target/lib/*" \
+  -cp "$repo/deploy/target/test-classes:$repo/deploy/target/classes:$repo/agent/target/classes:$repo/coordinator/target/classes:$repo/proto/target/classes:$repo/coordinator/target/lib/*:$repo/deploy/target/lib/*:$repo/deploy/target/test-lib/*" \
   dev.rota.bench.Bench "$which" "$work" "$repo" &
 bench=$!
 # Bench ends what it has started; nothing is removed under its feet.

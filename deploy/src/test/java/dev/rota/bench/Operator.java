@@ -8,19 +8,21 @@ import dev.rota.demo.Until;
 import dev.rota.wire.operator.v1.AddReleaseRequest;
 import dev.rota.wire.operator.v1.ApplyPlanRequest;
 import dev.rota.wire.operator.v1.CoordinatorList;
+import dev.rota.wire.operator.v1.CreateConsoleLinkRequest;
 import dev.rota.wire.operator.v1.CreatePlanRequest;
 import dev.rota.wire.operator.v1.GetRolloutRequest;
 import dev.rota.wire.operator.v1.ListCoordinatorsRequest;
 import dev.rota.wire.operator.v1.OperatorGrpc;
-import dev.rota.wire.operator.v1.Plan;
 import dev.rota.wire.operator.v1.Release;
 import dev.rota.wire.operator.v1.ReleaseHeader;
 import dev.rota.wire.operator.v1.Rollout;
+import dev.rota.wire.operator.v1.WebConsoleGrpc;
 import io.grpc.ManagedChannel;
 import io.grpc.StatusRuntimeException;
 import io.grpc.netty.shaded.io.grpc.netty.NettyChannelBuilder;
 import io.grpc.stub.StreamObserver;
 import java.io.IOException;
+import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -30,6 +32,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.zip.GZIPInputStream;
 
 /** What an operator asks of one coordinator. */
 final class Operator implements AutoCloseable {
@@ -94,13 +97,27 @@ final class Operator implements AutoCloseable {
 
     /** Plans and applies a soft upgrade with the request's options, and fails unless it succeeds in time. */
     Rollout upgrade(CreatePlanRequest.Builder request, Duration timeout) throws IOException, InterruptedException {
-        Plan plan = stub().createPlan(
-                        request.setRequestId(requestId()).setMode("soft").build());
-        String id = stub().applyPlan(ApplyPlanRequest.newBuilder()
+        return awaitSuccess(apply(plan(request)), timeout);
+    }
+
+    /** Plans a soft upgrade, and returns the plan's id. */
+    String plan(CreatePlanRequest.Builder request) {
+        return stub().createPlan(
+                        request.setRequestId(requestId()).setMode("soft").build())
+                .getId();
+    }
+
+    /** Returns the rollout's id. */
+    String apply(String plan) {
+        return stub().applyPlan(ApplyPlanRequest.newBuilder()
                         .setRequestId(requestId())
-                        .setPlanId(plan.getId())
+                        .setPlanId(plan)
                         .build())
                 .getId();
+    }
+
+    /** Fails unless the rollout succeeds in time. */
+    Rollout awaitSuccess(String id, Duration timeout) throws IOException, InterruptedException {
         Until.holds("rollout " + id + " ends", timeout, () -> {
             // Each look costs the coordinators a round; few of them, so that they are not what is measured.
             TimeUnit.MILLISECONDS.sleep(LOOK_EVERY_MS);
@@ -112,6 +129,32 @@ final class Operator implements AutoCloseable {
                     + rollout.getHold().getSentence());
         }
         return rollout;
+    }
+
+    /** A link that signs a browser in to the console. */
+    String consoleLink() {
+        String token = requestId();
+        return console()
+                        .createConsoleLink(CreateConsoleLinkRequest.newBuilder()
+                                .setRequestId(requestId())
+                                .setTokenSha256(Digest.sha256(token))
+                                .build())
+                        .getUrl()
+                + token;
+    }
+
+    /** The page that {@code rota rollouts report --html} writes. */
+    byte[] report(String id) throws IOException {
+        ByteString gzip = console()
+                .getHtmlReport(GetRolloutRequest.newBuilder().setRollout(id).build())
+                .getHtmlGzip();
+        try (InputStream in = new GZIPInputStream(gzip.newInput())) {
+            return in.readAllBytes();
+        }
+    }
+
+    private WebConsoleGrpc.WebConsoleBlockingStub console() {
+        return WebConsoleGrpc.newBlockingStub(channel).withDeadlineAfter(ANSWER_WITHIN);
     }
 
     private Rollout rollout(String id) {
