@@ -1,6 +1,7 @@
 package dev.rota.coordinator.app;
 
 import dev.rota.net.PemFiles;
+import java.io.IOException;
 import java.net.URI;
 import java.net.URLEncoder;
 import java.net.http.HttpClient;
@@ -47,16 +48,16 @@ final class ConsoleClient {
         cookie = value;
     }
 
-    HttpResponse<String> get(String target) throws Exception {
+    HttpResponse<String> get(String target) throws IOException, InterruptedException {
         return send(request(target));
     }
 
     /** The form is names and values. */
-    HttpResponse<String> post(String target, String... form) throws Exception {
+    HttpResponse<String> post(String target, String... form) throws IOException, InterruptedException {
         return postFrom(origin, target, form);
     }
 
-    HttpResponse<String> postFrom(String page, String target, String... form) throws Exception {
+    HttpResponse<String> postFrom(String page, String target, String... form) throws IOException, InterruptedException {
         List<String> pairs = new ArrayList<>();
         for (int i = 0; i < form.length; i += 2) {
             pairs.add(form[i] + "=" + URLEncoder.encode(form[i + 1], StandardCharsets.UTF_8));
@@ -68,7 +69,7 @@ final class ConsoleClient {
     }
 
     /** The value of a form field on a page. */
-    String field(String target, String name) throws Exception {
+    String field(String target, String name) throws IOException, InterruptedException {
         return org.jsoup.Jsoup.parse(get(target).body())
                 .expectFirst("input[name=" + name + "]")
                 .val();
@@ -78,7 +79,7 @@ final class ConsoleClient {
         return HttpRequest.newBuilder(URI.create(origin).resolve(target)).timeout(Installation.PATIENCE);
     }
 
-    HttpResponse<String> send(HttpRequest.Builder request) throws Exception {
+    HttpResponse<String> send(HttpRequest.Builder request) throws IOException, InterruptedException {
         if (!cookie.isEmpty()) {
             request.header("Cookie", cookie);
         }

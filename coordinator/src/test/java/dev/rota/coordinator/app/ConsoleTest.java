@@ -37,6 +37,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The console of whole coordinators, over HTTPS. ConsoleIT covers what needs a browser. */
+@SuppressWarnings("NullAway.Init") // each test starts its own installation
 final class ConsoleTest {
     private static final String WEB = "web: {listen: \"127.0.0.1:0\"}\n";
     private static final List<String> PAGES = List.of("/", "/clusters/chat", "/calendar", "/history", "/audit");

@@ -22,6 +22,7 @@ import dev.rota.coordinator.runtime.Shop;
 import dev.rota.coordinator.runtime.loop.ClusterConfig.Settings;
 import dev.rota.wire.agent.v1.StepOutcome;
 import java.io.IOException;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -71,7 +72,7 @@ class MetricsTest {
     }
 
     @Test
-    void aHoldAgesAndEndsWithItsAnswer() throws Exception {
+    void aHoldAgesAndEndsWithItsAnswer() throws IOException, InterruptedException {
         String rollout = holdAtStart();
         shop.at(Shop.NOON.plusSeconds(90));
 
@@ -97,7 +98,7 @@ class MetricsTest {
     }
 
     @Test
-    void mixedVersionsAgeUntilTheyAreAnAlarm() throws Exception {
+    void mixedVersionsAgeUntilTheyAreAnAlarm() throws IOException, InterruptedException {
         holdWithMixedVersionsForTwoDays();
 
         assertThat(samples())
@@ -107,7 +108,7 @@ class MetricsTest {
     }
 
     @Test
-    void aDisconnectedAgentIsStillConfigured() throws Exception {
+    void aDisconnectedAgentIsStillConfigured() throws IOException, InterruptedException {
         shop.disconnect("n2");
 
         assertThat(samples())
@@ -116,7 +117,7 @@ class MetricsTest {
     }
 
     @Test
-    void aFollowerIsReadyAndKeepsItsCountersButReportsNoClusterGauges() throws Exception {
+    void aFollowerIsReadyAndKeepsItsCountersButReportsNoClusterGauges() throws IOException, InterruptedException {
         holdAtStart();
         shop.journal().lose("c2");
         shop.journal().receive(new Entry.CoordinatorDeclared("", "c2", "c2.example.org:7443"));
@@ -133,7 +134,7 @@ class MetricsTest {
     }
 
     @Test
-    void aMemberWithoutALeaderIsHealthyButNotReady() throws Exception {
+    void aMemberWithoutALeaderIsHealthyButNotReady() throws IOException, InterruptedException {
         shop.journal().lose("");
 
         assertThat(request("GET", "/healthz").statusCode()).isEqualTo(200);
@@ -142,7 +143,7 @@ class MetricsTest {
     }
 
     @Test
-    void aFailedCommitHasNoLatency() throws Exception {
+    void aFailedCommitHasNoLatency() throws IOException, InterruptedException {
         await().until(() -> coordinator.state().inventory().nodeCount() == 3);
         shop.settle();
         double before = samples().getOrDefault("rota_commit_duration_seconds_count", Double.NaN);
@@ -160,7 +161,7 @@ class MetricsTest {
     }
 
     @Test
-    void theSeriesOfARemovedClusterEnd() throws Exception {
+    void theSeriesOfARemovedClusterEnd() throws IOException, InterruptedException {
         awaitState(apply(), "succeeded");
         assertThat(scrape()).contains("rota_step_duration_seconds_count{cluster=\"chat\"");
         Settings old = coordinator.config().settings();
@@ -176,7 +177,7 @@ class MetricsTest {
     }
 
     @Test
-    void onlyCertificatesInUseCount() throws Exception {
+    void onlyCertificatesInUseCount() throws IOException, InterruptedException {
         Principal revoked = new Principal(Principal.Kind.AGENT, "n3");
         Access access = Access.NONE
                 .with(certificate(Principal.Kind.AGENT, "n1", 50))
@@ -204,7 +205,7 @@ class MetricsTest {
     }
 
     @Test
-    void aScrapeDoesNotNeedTheEventLoopOrTheJournal() throws Exception {
+    void aScrapeDoesNotNeedTheEventLoopOrTheJournal() throws IOException, InterruptedException {
         holdAtStart();
         CompletableFuture<Boolean> entered = new CompletableFuture<>();
         CompletableFuture<Boolean> release = new CompletableFuture<>();
@@ -221,7 +222,7 @@ class MetricsTest {
     }
 
     @Test
-    void onlyGetAndHeadOfThreePathsAreFound() throws Exception {
+    void onlyGetAndHeadOfThreePathsAreFound() throws IOException, InterruptedException {
         for (String path : List.of("/metrics", "/healthz", "/readyz")) {
             assertThat(request("GET", path + "?x=1").statusCode()).isEqualTo(200);
             assertThat(request("HEAD", path).statusCode()).isEqualTo(200);
@@ -243,7 +244,7 @@ class MetricsTest {
     }
 
     @Test
-    void theReferenceListsExactlyWhatIsExported() throws Exception {
+    void theReferenceListsExactlyWhatIsExported() throws IOException, InterruptedException {
         holdWithMixedVersionsForTwoDays();
         String text = scrape();
 
@@ -262,7 +263,7 @@ class MetricsTest {
     }
 
     @Test
-    void theRulesAndTheDashboardNameOnlyExportedMetrics() throws Exception {
+    void theRulesAndTheDashboardNameOnlyExportedMetrics() throws IOException, InterruptedException {
         holdWithMixedVersionsForTwoDays();
         Set<String> exported = matches("(?m)^(rota_\\w+)", scrape()).collect(toSet());
 
@@ -357,7 +358,9 @@ class MetricsTest {
 
     private HttpListener listen(int port) throws IOException {
         return MetricsWiring.listen(
-                new InetSocketAddress("127.0.0.1", port), () -> Map.of("ca", CA_EXPIRY), coordinator);
+                new InetSocketAddress(InetAddress.getLoopbackAddress(), port),
+                () -> Map.of("ca", CA_EXPIRY),
+                coordinator);
     }
 
     private Map<String, Double> samples() throws IOException, InterruptedException {

@@ -77,6 +77,7 @@ final class HealthGate {
             case LEAVE -> h.leave();
             case JOIN -> h.join();
             case STOP -> h.quorum();
+            case METRICS -> throw new IllegalArgumentException("a metric gate does not observe nodes");
             case FINALIZE -> h.problems.addAll(FinalizeRules.problems(state, e.view()));
             case VERIFY -> {
                 h.verify();

@@ -67,7 +67,7 @@ public final class Formats {
     }
 
     public static String count(long number, String noun) {
-        return String.format(Locale.ROOT, "%,d %s%s", number, noun, number == 1 ? "" : "s");
+        return number + " " + noun + (number == 1 ? "" : "s");
     }
 
     /** Such as {@code upgrade 1.0 → 1.1}. */
@@ -111,7 +111,7 @@ public final class Formats {
         if (a.getProbes() == 0) {
             return r.hasProbe() ? "not measured yet" : "not measured: the cluster has no probe";
         }
-        return (a.getFailed() == 0 ? "none" : String.format(Locale.ROOT, "%,d", a.getFailed())) + " of "
+        return (a.getFailed() == 0 ? "none" : Long.toString(a.getFailed())) + " of "
                 + count(a.getProbes(), "probe") + " failed"
                 + (a.getOutages() == 0 ? "" : "; unavailable for " + elapsed(a.getUnavailableMs()))
                 + (a.getUnwatchedMs() == 0 ? "" : "; not watched for " + elapsed(a.getUnwatchedMs()))

@@ -44,10 +44,11 @@ public final class PlanDecision {
                 .filter(cited -> cited.getFirstLine() > 0);
     }
 
-    /** Such as {@code n1, n2: drain, stop, install}. */
+    /** The phases of a batch, after its nodes unless the title names them. */
     public static String work(Batch batch) {
         List<String> nodes = batch.getLanesList().stream().map(Lane::getNode).toList();
-        return NameLists.text(nodes) + ": "
+        String names = NameLists.text(nodes);
+        return (batch.getTitle().endsWith(names) ? "" : names + ": ")
                 + batch.getLanesList().stream()
                         .flatMap(lane -> lane.getPhasesList().stream())
                         .distinct()
