@@ -1,5 +1,5 @@
 #!/bin/sh
-# Makes the README's picture from a real rollout of the sample on loopback; takes about two minutes.
+# Makes the README's picture from a real rollout of the sample on loopback; takes about a minute.
 #
 # deploy/screenshot.sh [FILE]
 #   FILE: the PNG to write (default: deploy/doc/images/rollout.png)

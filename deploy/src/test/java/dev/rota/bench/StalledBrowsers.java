@@ -17,7 +17,7 @@ import javax.net.ssl.TrustManagerFactory;
 /** Signed-in connections to the console that request a page several times and read nothing. */
 final class StalledBrowsers implements AutoCloseable {
     private static final int RECEIVE_BUFFER = 4096;
-    /** Linux buffers up to 4 MB for a connection on loopback, so a single response would never block the server's write. */
+    /** Linux buffers up to 4 MB for a connection on loopback, so a single response may not block the server's write. */
     private static final int REQUESTS = 4;
 
     private static final int TIMEOUT_MS = 120_000;

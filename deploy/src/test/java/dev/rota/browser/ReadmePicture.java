@@ -43,7 +43,7 @@ public final class ReadmePicture {
             String link = Json.text(
                     Json.parse(rota.rota("console", "--output", "json").orThrow("rota console")), "url");
             browser.open(link);
-            // With the default gates of half a minute, the steps would be too narrow for their names.
+            // With the default gates of half a minute, the steps would be too narrow to see.
             String plan = Json.text(rota.plan("1.1", "--stable", "1s", "--gate-every", "200ms"), "id");
             rota.rota("apply", plan).orThrow("rota apply");
             browser.open(URI.create(link).resolve("/rollouts/shop").toString());
