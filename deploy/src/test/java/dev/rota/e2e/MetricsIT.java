@@ -75,7 +75,7 @@ class MetricsIT {
     }
 
     @Test
-    void prometheusFollowsARolloutAcrossAFailover() throws Exception {
+    void prometheusFollowsARolloutAcrossAFailover() throws IOException, InterruptedException, Unavailable {
         try (Prometheus server = new Prometheus(site.directory(), site.ports())) {
             prometheus = server;
             prometheus
