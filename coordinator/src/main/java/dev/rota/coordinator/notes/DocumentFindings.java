@@ -91,6 +91,7 @@ final class DocumentFindings {
             if (HopStatements.endsProcedure(block)) {
                 endOfProcedure();
             }
+            statements.lookAhead(block, i + 1 < blocks.size() ? Optional.of(blocks.get(i + 1)) : Optional.empty());
             if (block.kind() != BlockKind.TABLE_ROW) {
                 tableHeader = Optional.empty();
             } else if (tableHeader.isEmpty()) {

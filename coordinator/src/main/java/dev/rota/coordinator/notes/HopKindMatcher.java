@@ -1,6 +1,7 @@
 package dev.rota.coordinator.notes;
 
 import dev.rota.coordinator.notes.language.VersionHop;
+import dev.rota.coordinator.notes.phrase.Tokenizer;
 import dev.rota.coordinator.notes.phrase.WordClass;
 import dev.rota.coordinator.notes.phrase.Words;
 import java.util.List;
@@ -13,6 +14,7 @@ final class HopKindMatcher {
             Set.of("dot", "patch", "point", "maintenance", "bugfix", "fix", "security");
     private static final Set<String> EXCLUDING = Set.of("only", "except", "unlike", "other", "non", "unless", "beyond");
     private static final Set<String> SKIPPING = Set.of("skip", "skips", "skipping", "skipped", "jump", "jumping");
+    private static final int MAX_HEADING = 200;
 
     private HopKindMatcher() {}
 
@@ -28,6 +30,16 @@ final class HopKindMatcher {
             return Optional.empty();
         }
         return Optional.of(patches == patch);
+    }
+
+    /** Whether a heading announces the procedure for major releases alone, and the hop is to a patch release. */
+    static boolean isForLargerHops(String heading, VersionHop hop) {
+        Words words = Words.of(Tokenizer.of(heading.length() > MAX_HEADING ? "" : heading));
+        return words.has(WordClass.UPGRADE)
+                && names(words, Set.of("major"))
+                && !words.has(PATCH)
+                && !aboutSkipping(words)
+                && named(words, hop).equals(Optional.of(false));
     }
 
     /** Whether the sentence says what holds for all other kinds of hop: "only between patch releases". */

@@ -112,7 +112,11 @@ final class VerdictBuilder {
         boolean otherKind = HopKindMatcher.named(words, hop).equals(Optional.of(HopKindMatcher.excludes(words)));
         boolean setting = statement.sentence().text().toLowerCase(Locale.ROOT).contains("take effect")
                 && !words.has(WordClass.UPGRADE);
-        if (otherKind || setting) {
+        boolean otherGuide = relation == Relation.GENERAL
+                && statement.releases().isEmpty()
+                && !words.has(Set.of("patch", "minor"))
+                && finding.headings().stream().anyMatch(heading -> HopKindMatcher.isForLargerHops(heading, hop));
+        if (otherKind || otherGuide || setting) {
             passed.add(new Reason("the statement is not about this upgrade", false, Optional.of(finding)));
             return false;
         }

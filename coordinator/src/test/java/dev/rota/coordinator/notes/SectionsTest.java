@@ -31,6 +31,14 @@ class SectionsTest {
                 arguments(
                         "a.txt",
                         "Advice\n------\n\nKEEP\n\n2.4.0\n=====\n\nKEEP\n\n1.0.0\n=====\n\nNotes\n-----\n  - DROP\n"),
+                arguments("a.md", "## [Unreleased]\n### Changed\nDROP\n## 2.4.0\nKEEP\n## 2.2.0\nDROP\n"),
+                arguments("a.md", "## Unreleased\nKEEP\n## 2.3.1\nKEEP\n## 2.2.0\nDROP\n"),
+                arguments(
+                        "UPGRADE",
+                        "* Upgrading to Quillbus 2.4.0:\n    Text.\n    - KEEP\n\n* Upgrading to Quillbus 1.0.0:\n    - DROP\n"),
+                arguments(
+                        "a.xml",
+                        "<chapter><sect1><title>Release 2.4.0</title><para>KEEP</para></sect1><sect1><title>Release 1.0.0</title><sect2><title>Notes</title><para>DROP</para></sect2></sect1></chapter>"),
                 arguments("NEWS", "Version 2.4.0\n  KEEP\nVersion 1.0.0\n  DROP\n"),
                 arguments("NEWS", "# Copyright\n# Licence\n\n2.4.0:\n    - KEEP\n\n1.0.0:\n    - DROP\n"),
                 arguments(

@@ -58,6 +58,16 @@ class WordingTest {
     }
 
     @Test
+    void theProcedureForMajorReleasesDoesNotStopAPatchRelease() {
+        String note = "# Upgrading\n\n## Upgrading to a major release\n\nStop all nodes.\n";
+
+        assertThat(read("2.3.0", "3.0.0", note).verdict().forbidsSoft()).isTrue();
+        assertThat(read("2.3.0", "2.4.0", note).verdict().forbidsSoft()).isTrue();
+        assertThat(read("2.3.0", "2.3.1", note).verdict().forbidsSoft()).isFalse();
+        assertThat(read("2.3.0", "2.3.1", note).review()).isNotEmpty();
+    }
+
+    @Test
     void noMixtureOfWordsAndMarkupMakesTheReaderFail() throws IOException {
         List<String> words = new ArrayList<>(List.of(Files.readString(Path.of("src/test/resources/notes/wordings.tsv"))
                 .split("\\s+", -1)));

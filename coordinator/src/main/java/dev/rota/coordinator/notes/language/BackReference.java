@@ -62,7 +62,10 @@ final class BackReference {
         }
         boolean exception = words.has(Set.of("exception")) && !words.has(DENIAL);
         return (RollingUpgradeWording.isNamed(before.tokens()) && (exception || unable(tokens)))
-                || MixedVersionWording.isDeniedOf(words, before);
+                || MixedVersionWording.isDeniedOf(words, before)
+                || (words.word(0).equals("it")
+                        && MixedVersionWording.isThisRelease(before, 0)
+                        && MixedVersionWording.breaksWithThePast(words));
     }
 
     /** A short item under "The following is not supported:". */

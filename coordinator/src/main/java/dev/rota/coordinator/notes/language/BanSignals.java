@@ -148,7 +148,10 @@ final class BanSignals {
             "no compatibility|interoperability between",
             "not ..6 interoperable|interoperate",
             "protocol version|versions ..4 bumped|raised|incremented|increased",
+            "release|version changes|bumps|raises|increments ..3 protocol version",
             "compatibility|interoperability ..5 only ..5 same ..1 version|release",
+            "breaking protocol change*",
+            "only ..1 join|form|consist|contain ..8 same|one|single version|release",
             "hard fork");
     private static final PhraseBook RELOADED = PhraseBook.of(
             "dump*|export* ..12 load*|reload*|import*|reimport*|restor*",
@@ -175,6 +178,9 @@ final class BanSignals {
             "not ..4 upgrad* ..6 while ..3 running|live|online|serving",
             "not ..3 upgrad* ..1 live|running " + THING,
             "cluster|service|system ..2 not accept|serve ..1 requests|traffic|writes",
+            "upgrad* ..2 not ..2 done|performed|made while ..2 " + THING + " ..1 running|live|online|serving",
+            "existing clusters|installations|deployments ..1 not be upgraded to",
+            "not read|open|load ..1 data|database|databases ..4 older|earlier|previous version*|release*",
             "no way ..1 upgrade from");
     private static final Set<String> NEWS_OF = Set.of("now", "longer", "previously", "was", "were");
 

@@ -1,5 +1,6 @@
 package dev.rota.coordinator.notes.language;
 
+import static dev.rota.coordinator.notes.phrase.WordClass.CHANGE;
 import static dev.rota.coordinator.notes.phrase.WordClass.CLUSTER;
 import static dev.rota.coordinator.notes.phrase.WordClass.COMPATIBILITY;
 import static dev.rota.coordinator.notes.phrase.WordClass.DENIAL;
@@ -18,14 +19,18 @@ import static dev.rota.coordinator.notes.phrase.WordClass.OUTSIDER;
 import static dev.rota.coordinator.notes.phrase.WordClass.RESTART;
 import static dev.rota.coordinator.notes.phrase.WordClass.ROLE;
 import static dev.rota.coordinator.notes.phrase.WordClass.SETTING;
+import static dev.rota.coordinator.notes.phrase.WordClass.START;
 import static dev.rota.coordinator.notes.phrase.WordClass.STOP;
+import static dev.rota.coordinator.notes.phrase.WordClass.TOGETHER;
 import static dev.rota.coordinator.notes.phrase.WordClass.UPDATE;
 import static dev.rota.coordinator.notes.phrase.WordClass.UPGRADE;
 import static dev.rota.coordinator.notes.phrase.WordClass.VERSION;
 
 import dev.rota.coordinator.notes.phrase.PhraseBook;
 import dev.rota.coordinator.notes.phrase.PhraseBook.Hit;
+import dev.rota.coordinator.notes.phrase.Tokenizer;
 import dev.rota.coordinator.notes.phrase.Words;
+import dev.rota.coordinator.notes.text.Block;
 import dev.rota.coordinator.notes.text.Sentence;
 import java.util.List;
 import java.util.Set;
@@ -75,6 +80,15 @@ final class BanSubject {
             "in|for|during a|an|the offline|downtime|cold upgrade",
             "if ..2 offline ..2 method|procedure ..1 selected|chosen|used");
     private static final PhraseBook FIXED_SETTING = PhraseBook.of("not be changed|modified|enabled|disabled|resized");
+    private static final String MEMBERS = NODE.pattern() + "|" + ROLE.pattern();
+    private static final PhraseBook IN_ORDER = PhraseBook.of(
+            "upgrade|update ..3 " + MEMBERS + " before upgrading|updating? the|your ..1 " + MEMBERS,
+            MEMBERS + " ..3 upgraded|updated before the|your? " + MEMBERS);
+    private static final PhraseBook OTHER_WAY =
+            PhraseBook.of("alternatively", "to|for|should ..3 avoid|no|zero ..1 " + OUTAGE.pattern());
+    private static final PhraseBook WAIT = PhraseBook.of("do not go|move|proceed|continue ..5 until|before");
+    private static final PhraseBook MAY_CAUSE_OUTAGE = PhraseBook.of("may|might|can cause ..2 " + OUTAGE.pattern());
+    private static final List<String> OFFERS = List.of("Alternatively", "To ", "For ", "Should ");
     private static final int SUBJECT = 6;
 
     private BanSubject() {}
@@ -115,6 +129,9 @@ final class BanSubject {
         boolean doubted = gradual && !RollingUpgradeWording.isPresupposed(words.tokens());
         if (limitsTheMixture(words)
                 || anotherOccasion(words)
+                || prescribesAnOrder(words)
+                || (gradual && !fails && guidesTheOperator(words))
+                || (!meeting && hasAnotherCause(words))
                 || words.within(0, 2, Set.of("optional", "optionally"))
                 || (words.within(0, 1, Set.of("check", "monitor", "watch"))
                         && !words.has(Set.of("whether", "if"))
@@ -129,6 +146,32 @@ final class BanSubject {
         return words.has(TRANSIENT) || words.match(OLD_BUG) || withheldWhileMixed(words)
                 ? Certainty.CAVEAT
                 : Certainty.POSSIBLE;
+    }
+
+    /** "Upgrade the followers before the leader, or they fail": the order is the remedy, and it mixes releases. */
+    private static boolean prescribesAnOrder(Words words) {
+        return !words.has(STOP, START, RESTART, OUTAGE, TOGETHER)
+                && IN_ORDER.in(words.tokens()).stream()
+                        .anyMatch(hit -> !words.within(0, hit.to(), DENIAL) && !words.is(hit.to(), EXCHANGE));
+    }
+
+    /** "Do not add nodes during a rolling upgrade", "do not continue until it is healthy": both presuppose one. */
+    private static boolean guidesTheOperator(Words words) {
+        boolean meanwhile = words.word(0).equals("do")
+                && words.word(1).equals("not")
+                && RollingUpgradeWording.isPresupposed(words.tokens());
+        long denials = IntStream.range(0, words.size())
+                .filter(i -> words.is(i, DENIAL))
+                .count();
+        return denials == 1 && !words.has(VERSION, OLD, STOP) && (meanwhile || words.match(WAIT));
+    }
+
+    /** "A full disk may cause an outage." */
+    private static boolean hasAnotherCause(Words words) {
+        return words.match(MAY_CAUSE_OUTAGE)
+                && !words.has(UPGRADE, UPDATE, RESTART, STOP, VERSION, FORMAT, CHANGE, OLD, NEW)
+                && !words.has(Set.of("this", "it", "that", "these", "which", "so"))
+                && words.tokens().stream().noneMatch(t -> t.word().indexOf('.') > 0);
     }
 
     /** What needs the stop is a downgrade, an optional change, a single server or a later release. */
@@ -196,6 +239,20 @@ final class BanSubject {
         boolean framed = words.within(0, 1, Set.of("in", "for", "during", "if")) && words.match(ONE_OF_THE_WAYS);
         boolean choice = framed || words.has(ALTERNATIVE) || also || (words.has(CHOOSING) && words.has(Set.of("if")));
         return choice && !words.has(DENIAL) && !words.has(Set.of("only", "must"));
+    }
+
+    /** Whether a block opens with a gradual upgrade for whoever wants it: "To avoid downtime, you can ...". */
+    static boolean offersRolling(Block block) {
+        if (OFFERS.stream().noneMatch(block.text()::startsWith)) {
+            return false;
+        }
+        Words words = Words.of(
+                Sentence.of(block).stream().findFirst().map(Tokenizer::of).orElse(List.of()));
+        return OTHER_WAY.in(words.tokens()).stream().anyMatch(hit -> hit.from() == 0)
+                && words.has(Set.of("can", "could", "may"))
+                && !words.has(Set.of("not", "never", "if", "provided", "future"))
+                && !words.has(LIMIT, FAILURE, VERSION)
+                && RollingUpgradeWording.isNamed(words.tokens());
     }
 
     /** "In a mixed cluster, X is not available", where X is neither the nodes nor the service. */

@@ -1,9 +1,11 @@
 package dev.rota.coordinator.notes.language;
 
+import static dev.rota.coordinator.notes.phrase.WordClass.ALL;
 import static dev.rota.coordinator.notes.phrase.WordClass.CLUSTER;
 import static dev.rota.coordinator.notes.phrase.WordClass.DENIAL;
 import static dev.rota.coordinator.notes.phrase.WordClass.NODE;
 import static dev.rota.coordinator.notes.phrase.WordClass.OUTAGE;
+import static dev.rota.coordinator.notes.phrase.WordClass.OUTSIDER;
 import static dev.rota.coordinator.notes.phrase.WordClass.PLATFORM;
 import static dev.rota.coordinator.notes.phrase.WordClass.RESTART;
 import static dev.rota.coordinator.notes.phrase.WordClass.ROLE;
@@ -87,7 +89,8 @@ final class FullStopWording {
         }
         boolean obliged = words.match(OBLIGED) || words.is(0, UPGRADE, STOP);
         boolean together = moves && words.match(AT_ONCE);
-        boolean whole = words.match(WHOLE) || (together && words.has(NODE, ROLE) && !words.has(Set.of("or")));
+        boolean members = words.has(NODE, ROLE) || (words.followed(ALL, 8, UPGRADE) && !words.has(OUTSIDER, PLATFORM));
+        boolean whole = words.match(WHOLE) || (together && members && !words.has(Set.of("or")));
         return obliged && whole && (together || words.match(TAKEN_DOWN)) && !words.match(PARTIAL);
     }
 

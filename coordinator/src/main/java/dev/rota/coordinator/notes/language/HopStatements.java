@@ -75,6 +75,8 @@ public final class HopStatements {
     /** The block that offers a full stop as one of several ways. */
     private Optional<Block> choice = Optional.empty();
 
+    private boolean rollingFollows;
+
     /**
      * For one note.
      *
@@ -93,6 +95,13 @@ public final class HopStatements {
     /** Whether a block ends the procedure that the steps before it make up. */
     public static boolean endsProcedure(Block block) {
         return block.kind() == BlockKind.HEADING && !StopProcedure.continuesAt(Words.of(Tokenizer.of(block.text())));
+    }
+
+    /** Looks at the block after the one that is about to be read: it may offer a way without a stop. */
+    public void lookAhead(Block block, Optional<Block> next) {
+        rollingFollows = next.filter(b -> b.unit() == block.unit() && b.kind() != BlockKind.CODE)
+                .filter(BanSubject::offersRolling)
+                .isPresent();
     }
 
     /** The ban that the steps since the last call amount to. */
@@ -199,6 +208,9 @@ public final class HopStatements {
         }
         boolean older = sinceFloor < FORGOTTEN && statement.releases().isEmpty() && aboutOlderSources(words);
         if (older || BanSubject.listsBothWays(words) || (section == SectionKind.WAY_BACK && !words.has(UPGRADE))) {
+            return statement.atMost(Certainty.DISMISSED);
+        }
+        if (isStep(statement, words) && !words.has(NEED) && rollingFollows) {
             return statement.atMost(Certainty.DISMISSED);
         }
         boolean offered = otherProcedure

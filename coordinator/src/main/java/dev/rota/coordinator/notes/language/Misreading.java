@@ -24,6 +24,7 @@ final class Misreading {
     private static final PhraseBook ON_ONE_NODE = PhraseBook.of("on this|that|the|your node|server|host|machine");
     private static final PhraseBook WITH_CLIENTS = PhraseBook.of("with ..3 client|clients|plugin|plugins");
     private static final PhraseBook AFFIRMED = PhraseBook.of("upgrad* is|are supported|possible and");
+    private static final Set<String> SPARING = Set.of("removes", "eliminates", "removing", "eliminating");
     private static final int REACH = 6;
 
     private Misreading() {}
@@ -36,6 +37,8 @@ final class Misreading {
             case "mixed-versions" -> otherActors(words, hit) || aboutClients(words, hit) || aboutTheResult(words, hit);
             case "offline-only" ->
                 otherActors(words, hit) || Set.of("tool", "tools", "utility").contains(words.word(hit.to()));
+            // "Doing X after the upgrade is disruptive" is about X.
+            case "disruptive" -> words.within(hit.from() - 2, hit.from(), Set.of("after", "before"));
             default -> otherActors(words, hit);
         };
     }
@@ -68,7 +71,9 @@ final class Misreading {
                 && !words.has(DENIAL)
                 && !words.has(Set.of("instead", "rather", "unlike", "but"))
                 && RollingUpgradeWording.isNamed(words.tokens());
-        return intransitive || inTurn || (!words.has(CLUSTER) && words.match(ON_ONE_NODE));
+        boolean spared = words.within(hit.from() - 4, hit.from() - 2, SPARING)
+                && words.word(hit.from() - 2).equals("need");
+        return intransitive || inTurn || spared || (!words.has(CLUSTER) && words.match(ON_ONE_NODE));
     }
 
     private static boolean aboutClients(Words words, Hit hit) {

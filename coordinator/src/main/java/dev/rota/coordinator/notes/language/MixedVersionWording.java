@@ -8,6 +8,7 @@ import static dev.rota.coordinator.notes.phrase.WordClass.EXCHANGE;
 import static dev.rota.coordinator.notes.phrase.WordClass.FAILURE;
 import static dev.rota.coordinator.notes.phrase.WordClass.FORMAT;
 import static dev.rota.coordinator.notes.phrase.WordClass.MIXED;
+import static dev.rota.coordinator.notes.phrase.WordClass.NEED;
 import static dev.rota.coordinator.notes.phrase.WordClass.NEW;
 import static dev.rota.coordinator.notes.phrase.WordClass.NODE;
 import static dev.rota.coordinator.notes.phrase.WordClass.OLD;
@@ -17,6 +18,7 @@ import static dev.rota.coordinator.notes.phrase.WordClass.ROLE;
 import static dev.rota.coordinator.notes.phrase.WordClass.SETTING;
 import static dev.rota.coordinator.notes.phrase.WordClass.STOP;
 import static dev.rota.coordinator.notes.phrase.WordClass.TOGETHER;
+import static dev.rota.coordinator.notes.phrase.WordClass.UPDATE;
 import static dev.rota.coordinator.notes.phrase.WordClass.UPGRADE;
 import static dev.rota.coordinator.notes.phrase.WordClass.VERSION;
 
@@ -29,6 +31,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /** Detects wording about two releases that meet, and whether it says that they clash. */
 final class MixedVersionWording {
@@ -82,6 +85,14 @@ final class MixedVersionWording {
             "protocol|wire|communication ..4 nodes|peers|members");
     private static final PhraseBook NEW_SCHEMA = PhraseBook.of("with|against ..1 new|migrated schema|database");
     private static final PhraseBook STOPS_WORKING = PhraseBook.of("stop|stops working|functioning|serving");
+    private static final PhraseBook BREAK_WITH_THE_PAST = PhraseBook.of(
+            "not|longer ..2 compatible with|to ..2 " + OLD.pattern(),
+            "is ..1 incompatible with|to ..2 " + OLD.pattern());
+    private static final String ALL_UPGRADED =
+            "all|every|both ..2 " + NODE.pattern() + "|" + ROLE.pattern() + " ..4 upgraded|updated";
+    private static final PhraseBook ALL_OR_NO_CONTACT = PhraseBook.of(
+            ALL_UPGRADED + " ..10 to|can communicate|talk|interoperate|form",
+            ALL_UPGRADED + " ..3 before the cluster is|becomes operational|usable|available");
     private static final int REACH = 5;
     private static final int UNIFORM = 8;
 
@@ -105,12 +116,17 @@ final class MixedVersionWording {
                 || mentions.stream().anyMatch(mention -> mention.range().openBelow());
         boolean meeting = together(words) || words.has(RUNNING);
         boolean shared = aged && words.match(NEW_SCHEMA);
-        boolean mixed =
-                (group && (aged || sides > 1)) || shared || pair || ((sides > 1 || (aged && sides > 0)) && meeting);
+        boolean mixed = (group && ((aged && ageIsOfNodes(words)) || sides > 1))
+                || shared
+                || pair
+                || ((sides > 1 || (aged && sides > 0)) && meeting && (sides > 1 || ageIsOfNodes(words)));
+        boolean bothSides = pair || sides > 1 || (words.has(OLD) && words.has(NEW));
         boolean exchanged = (sides > 1 || aged || (sides > 0 && group)) && deniedBefore(words, EXCHANGE);
-        if ((mixed && clash(words))
+        if ((mixed && (denies(words) || (bothSides && fails(words))))
+                || words.match(ALL_OR_NO_CONTACT)
                 || (exchanged && (sides > 1 || group || words.has(FORMAT)))
-                || incompatible(words, sides > 0 || aged, mentions)) {
+                || incompatible(words, sides > 0 || aged, mentions)
+                || (isThisRelease(words, 0) && breaksWithThePast(words))) {
             return Optional.of(Certainty.POSSIBLE);
         }
         if (words.match(BETWEEN_NODES) && !words.has(DENIAL)) {
@@ -123,9 +139,32 @@ final class MixedVersionWording {
             }
         }
         boolean restricted = words.has(DENIAL) || words.has(RESTRICTING);
-        return mixed && restricted && (meeting || words.has(EXCHANGE) || (pair && words.has(DENIAL)))
-                ? Optional.of(Certainty.CAVEAT)
-                : Optional.empty();
+        boolean limited = restricted && (meeting || words.has(EXCHANGE) || (pair && words.has(DENIAL)));
+        // Guides to a rolling upgrade often tell what can go wrong, so a failure of one side is only a caveat.
+        if (!limited && !fails(words) && !denies(words)) {
+            return Optional.empty();
+        }
+        if (mixed) {
+            return Optional.of(Certainty.CAVEAT);
+        }
+        return aged && (group || sides > 0) ? Optional.of(Certainty.DISMISSED) : Optional.empty();
+    }
+
+    /**
+     * Whether what is old or new are nodes that meet others. "In earlier releases" and "a 2.3 cluster" are no mixture,
+     * unless the sentence is about an upgrade or about the other release too.
+     */
+    private static boolean ageIsOfNodes(Words words) {
+        return words.has(UPGRADE, UPDATE, TOGETHER, MIXED, COMPATIBILITY)
+                || (words.has(OLD) && words.has(NEW))
+                || words.followed(OLD, 4, NODE, ROLE, CLUSTER, FORMAT)
+                || words.followed(NEW, 4, NODE, ROLE, CLUSTER, FORMAT)
+                || Stream.of(NODE, ROLE, CLUSTER).anyMatch(noun -> words.followed(noun, REACH, OLD, NEW, VERSION))
+                || IntStream.range(0, words.size())
+                        .anyMatch(i -> isThisRelease(words, i)
+                                || words.word(i).equals("still")
+                                || (words.word(i).equals("one") && words.is(i + 1, VERSION))
+                                || (words.word(i).indexOf('.') > 0 && words.is(i + 1, NODE, ROLE)));
     }
 
     /** Whatever a product calls its nodes: "a 2.3 relay ... a 2.4 relay", "relays on 2.3 ... relays on 2.4". */
@@ -141,9 +180,9 @@ final class MixedVersionWording {
         return false;
     }
 
-    /** Something fails, or what is denied is that nodes run or exchange anything. */
-    static boolean clash(Words words) {
-        if (words.has(BARRING) || fails(words) || (words.has(DENIAL) && together(words))) {
+    /** What is denied is that nodes run or exchange anything. */
+    private static boolean denies(Words words) {
+        if (words.has(BARRING) || (words.has(DENIAL) && together(words))) {
             return true;
         }
         for (int i = 0; i < words.size(); i++) {
@@ -163,6 +202,7 @@ final class MixedVersionWording {
         for (int i = 0; i < words.size(); i++) {
             if (words.is(i, FAILURE)
                     && !words.within(i - 3, i, Set.of("no", "not", "without", "never", "longer"))
+                    && !RollingUpgradeWording.namesAPrecaution(words.tokens(), i)
                     && !words.is(i + 1, VERSION)) {
                 return true;
             }
@@ -201,7 +241,13 @@ final class MixedVersionWording {
         return false;
     }
 
-    private static boolean isThisRelease(Words words, int at) {
+    /** "... is not compatible with earlier X", where X is no other software: its subject decides whether it is a ban. */
+    static boolean breaksWithThePast(Words words) {
+        return BREAK_WITH_THE_PAST.in(words.tokens()).stream()
+                .anyMatch(hit -> !words.within(hit.to(), hit.to() + 4, PLATFORM, OUTSIDER, SETTING));
+    }
+
+    static boolean isThisRelease(Words words, int at) {
         return words.word(at).equals("this") && words.is(at + 1, VERSION);
     }
 
@@ -222,7 +268,7 @@ final class MixedVersionWording {
 
     /** Whether a clause supposes that releases are mixed, as every rolling upgrade does. */
     static boolean isMeant(Words words) {
-        return pair(words) || (aged(words) && words.has(NODE, ROLE));
+        return pair(words) || (aged(words) && words.has(NODE, ROLE) && ageIsOfNodes(words));
     }
 
     static boolean together(Words words) {
@@ -258,6 +304,7 @@ final class MixedVersionWording {
 
     /** "Old nodes", "the previous version", "only one version", "4.1 nodes", "still running". */
     private static boolean aged(Words words) {
+        boolean past = words.has(Set.of("was", "were")) && !words.has(UPGRADE, DENIAL, NEED, COMPATIBILITY);
         for (int i = 0; i < words.size(); i++) {
             String word = words.word(i);
             String next = words.word(i + 1);
@@ -267,7 +314,7 @@ final class MixedVersionWording {
                     && word.indexOf('.') > 0
                     && ReleaseRange.of(word).isPresent();
             // "A new node" is as often one that was just added.
-            boolean history = Set.of("in", "unlike").contains(words.word(i - 1)) && i == 1;
+            boolean history = Set.of("in", "unlike").contains(words.word(i - 1)) && (i == 1 || past);
             boolean age = (words.is(i, OLD) && !history)
                     || (words.is(i, NEW) && (!word.equals("new") || words.is(i + 1, VERSION)));
             int reach = word.endsWith("ed") ? 2 : 4;

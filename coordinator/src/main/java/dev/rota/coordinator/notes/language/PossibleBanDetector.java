@@ -45,6 +45,9 @@ final class PossibleBanDetector {
     /** A condition that every rolling upgrade meets, such as "while old and new nodes run side by side". */
     static boolean supposed(List<Token> all, Clause clause) {
         Words words = Words.of(all.subList(clause.from(), clause.to()));
-        return MixedVersionWording.isMeant(words) || (words.has(NODE, ROLE) && words.has(JOINING));
+        boolean release = words.tokens().stream()
+                .anyMatch(t ->
+                        t.word().indexOf('.') > 0 && ReleaseRange.of(t.word()).isPresent());
+        return MixedVersionWording.isMeant(words) || ((release || words.has(NODE, ROLE)) && words.has(JOINING));
     }
 }

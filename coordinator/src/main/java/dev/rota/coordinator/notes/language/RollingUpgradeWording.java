@@ -1,5 +1,6 @@
 package dev.rota.coordinator.notes.language;
 
+import static dev.rota.coordinator.notes.phrase.WordClass.DOWNGRADE;
 import static dev.rota.coordinator.notes.phrase.WordClass.NODE;
 import static dev.rota.coordinator.notes.phrase.WordClass.RESTART;
 import static dev.rota.coordinator.notes.phrase.WordClass.ROLE;
@@ -47,8 +48,6 @@ public final class RollingUpgradeWording {
             "trouble",
             "risk",
             "risky",
-            "caveat",
-            "caveats",
             "caution",
             "errors",
             "depends",
@@ -85,6 +84,8 @@ public final class RollingUpgradeWording {
             "involve",
             "incur");
 
+    private static final Set<String> OBLIGATORY = Set.of("required", "necessary", "needed", "mandatory");
+
     private static final int REACH = 3;
 
     private RollingUpgradeWording() {}
@@ -99,12 +100,18 @@ public final class RollingUpgradeWording {
         if (!isNamed(all) || relieved(all)) {
             return Optional.empty();
         }
-        if ((isTroubled(outside) && Words.of(all).has(UPGRADE, UPDATE, RESTART))
-                || all.stream().anyMatch(t -> t.is("whether"))) {
+        Words words = Words.of(all);
+        // Every guide to a rolling upgrade has warnings. Those that single out no release yield to a permission.
+        boolean specific = words.has(VERSION)
+                || words.has(Set.of("this", "major", "minor"))
+                || all.stream().anyMatch(t -> t.word().chars().anyMatch(Character::isDigit));
+        if (words.has(Set.of("whether"))) {
             return Optional.of(Certainty.POSSIBLE);
         }
+        if (isTroubled(outside) && words.has(UPGRADE, UPDATE, RESTART)) {
+            return Optional.of(specific ? Certainty.POSSIBLE : Certainty.CAVEAT);
+        }
         // "Only one at a time" and "not more than one at a time" describe a rolling upgrade.
-        Words words = Words.of(all);
         boolean pace = words.has(Set.of("one")) && !words.has(KINDS);
         boolean denied = false;
         for (int i = 0; i < outside.size(); i++) {
@@ -112,8 +119,28 @@ public final class RollingUpgradeWording {
         }
         boolean subject = words.has(UPGRADE, UPDATE, RESTART, NODE, ROLE, VERSION) || words.has(Set.of("rolled"));
         return denied && subject
-                ? Optional.of(isPresupposed(all) ? Certainty.CAVEAT : Certainty.POSSIBLE)
+                ? Optional.of(
+                        isPresupposed(all) || !(specific || deniedInItsClause(all))
+                                ? Certainty.CAVEAT
+                                : Certainty.POSSIBLE)
                 : Optional.empty();
+    }
+
+    /** Whether no comma parts the name of a gradual upgrade from a denial. */
+    private static boolean deniedInItsClause(List<Token> tokens) {
+        boolean named = false;
+        boolean denied = false;
+        for (int i = 0; i < tokens.size() && !(named && denied); i++) {
+            boolean goesOn = !tokens.get(i).comma() && !tokens.get(i).stop();
+            named = (named && goesOn) || startsAt(tokens, i);
+            denied = (denied && goesOn) || denied(tokens, i);
+        }
+        return named && denied;
+    }
+
+    /** "Fail-safe", "fail over". */
+    static boolean namesAPrecaution(List<Token> tokens, int at) {
+        return tokens.get(at).is("fail") && Set.of("safe", "over").contains(word(tokens, at + 1));
     }
 
     /** "During a rolling upgrade, do not ...": the denial is about something else. */
@@ -139,8 +166,20 @@ public final class RollingUpgradeWording {
 
     private static boolean denied(List<Token> tokens, int at) {
         boolean past = at > 0 && tokens.get(at - 1).is("did");
-        boolean relief = word(tokens, at + 1).equals("downtime");
-        return DENIALS.contains(tokens.get(at).word()) && !past && !relief && !HARM.contains(word(tokens, at + 1));
+        boolean relief = word(tokens, at + 1).equals("downtime")
+                || (tokens.get(at).is("not")
+                        && (OBLIGATORY.contains(word(tokens, at + 1)) || OBLIGATORY.contains(word(tokens, at + 2))));
+        return DENIALS.contains(tokens.get(at).word())
+                && !past
+                && !relief
+                && !HARM.contains(word(tokens, at + 1))
+                && !deniesTheWayBack(tokens, at);
+    }
+
+    /** "After that, a rollback is impossible", "you cannot downgrade". */
+    private static boolean deniesTheWayBack(List<Token> tokens, int at) {
+        Words near = Words.of(tokens.subList(Math.max(0, at - 2), Math.min(tokens.size(), at + REACH)));
+        return near.has(DOWNGRADE) && !near.has(UPGRADE, UPDATE) && !near.has(Set.of("and", "or", "nor"));
     }
 
     /** Whether trouble is told of. */
@@ -155,7 +194,7 @@ public final class RollingUpgradeWording {
 
     /** Trouble that is not denied. */
     private static boolean troubled(List<Token> tokens, int at) {
-        return TROUBLE.contains(tokens.get(at).word()) && !relieved(tokens, at);
+        return TROUBLE.contains(tokens.get(at).word()) && !relieved(tokens, at) && !namesAPrecaution(tokens, at);
     }
 
     /** All that is denied is trouble: "we know of no problems". */

@@ -204,12 +204,14 @@ public final class SentenceReader {
         }
         Optional<Certainty> doubt =
                 denial ? Optional.of(Certainty.POSSIBLE) : PossibleBanDetector.in(words, clauses, names);
-        if (doubt.isEmpty() && (!dismissed || words.match(ALL_BUT_ONE))) {
+        boolean none = doubt.orElse(Certainty.DISMISSED) == Certainty.DISMISSED;
+        if (none && signalled.isPresent() && (!dismissed || words.match(ALL_BUT_ONE))) {
             doubt = signalled;
         }
         // Beside a permission, a denial is mostly part of it: "no need to stop", "without errors".
         boolean permitted = said.stream().anyMatch(WEIGHTY::contains);
-        if (doubt.isPresent() && (!permitted || words.has(CONTRAST))) {
+        boolean outweighed = awaited && doubt.equals(Optional.of(Certainty.DISMISSED));
+        if (doubt.isPresent() && !outweighed && (!permitted || words.has(CONTRAST))) {
             Certainty certainty = doubt.get().atMost(BanSubject.ofSuspicion(words, place));
             boolean routine = certainty == Certainty.CAVEAT && place == SectionKind.CHANGELOG;
             found.add(suspicion(sentence, tokens, clauses, releases).atMost(routine ? Certainty.DISMISSED : certainty));

@@ -1,5 +1,6 @@
 package dev.rota.coordinator.notes.language;
 
+import dev.rota.coordinator.notes.phrase.PhraseBook;
 import dev.rota.coordinator.notes.phrase.StatementKind;
 import dev.rota.coordinator.notes.phrase.Tokenizer;
 import dev.rota.coordinator.notes.phrase.Words;
@@ -31,6 +32,8 @@ public record Statement(
     public static final String RECIPE_BAN = "recipe-ban";
 
     private static final int MAX_PAIRS = 8;
+    private static final PhraseBook EXAMPLE =
+            PhraseBook.of("major|minor version*|release*|upgrad* ..8 e|e.g|eg|example|such");
 
     /** Copies the lists. */
     public Statement {
@@ -77,7 +80,7 @@ public record Statement(
 
     /** Whether the sentence is about a hop, by the releases it names; one that names none is. */
     public boolean isAbout(VersionHop hop) {
-        if (releases.isEmpty()) {
+        if (releases.isEmpty() || (forbids() && exemplifies(hop))) {
             return true;
         }
         if (releases.get(0).topic()) {
@@ -95,6 +98,22 @@ public record Statement(
             return releases.stream().anyMatch(r -> (r.from() || r.range().openBelow()) && hop.leaves(r.range()));
         }
         return !staysInside(hop) && releases.stream().anyMatch(r -> names(hop, r));
+    }
+
+    /** "Different minor versions (e.g. 1.2 and 1.3)": the releases only illustrate a kind of step, and the hop is one. */
+    private boolean exemplifies(VersionHop hop) {
+        if (releases.size() != 2 || !Words.of(Tokenizer.of(sentence)).match(EXAMPLE)) {
+            return false;
+        }
+        List<Integer> first = releases.get(0).range().low().parts();
+        List<Integer> second = releases.get(1).range().low().parts();
+        for (int i = 0; i < Math.min(first.size(), second.size()); i++) {
+            int distance = Math.abs(first.get(i) - second.get(i));
+            if (distance > 0) {
+                return distance == 1 && !hop.from().sameSeries(hop.to(), i + 1);
+            }
+        }
+        return false;
     }
 
     /** The sentence sets one series against another, and the hop stays inside one of them. */

@@ -25,6 +25,7 @@ final class StopProcedure {
     private static final Set<String> REPEATING = Set.of("repeat", "repeated", "repeating");
     private static final Set<String> SINGLING = Set.of("each", "next", "one", "first", "single", "remaining", "other");
     private static final Set<String> WHOLE = Set.of("all", "every", "everywhere");
+    private static final Set<String> PROCEDURES = Set.of("process", "procedure");
     private static final int REACH = 4;
 
     /** How many sentences before the stop a single node may be named. */
@@ -67,6 +68,7 @@ final class StopProcedure {
             if (SINGLING.contains(words.word(i)) && words.within(i + 1, i + 3, NODE)) {
                 whole |= down && words.word(i).equals("each");
                 nodeByNode |= started && count - last <= 1;
+                nodeByNode |= !stopped && words.word(i - 1).equals("for") && words.within(0, i, PROCEDURES);
                 singled = count;
             }
             if (!stopped && !denied && step(words, i, STOP, "off") && namesTheProduct(words, i)) {

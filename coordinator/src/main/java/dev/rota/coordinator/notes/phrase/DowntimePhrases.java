@@ -112,7 +112,7 @@ final class DowntimePhrases {
                         "schedule|plan|arrange ..3 maintenance window",
                         "full|complete maintenance window",
                         "expect|anticipate ..4 " + OUTAGE,
-                        "expect|anticipate ..6 down|unavailable|offline|unreachable",
+                        "expect|anticipate ..6 down|unavailable|offline|unreachable|interrupted",
                         "upgraded|updated|performed|done with downtime|outage|interruption",
                         SERVICE + " ..3 may|might|could be unavailable|down|offline|unreachable|unusable|interrupted",
                         SERVICE + " ..1 unusable",

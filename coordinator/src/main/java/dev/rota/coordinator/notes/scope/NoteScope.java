@@ -7,6 +7,7 @@ import dev.rota.coordinator.notes.scope.Heading.Certainty;
 import dev.rota.coordinator.notes.scope.Heading.Form;
 import dev.rota.coordinator.notes.scope.ReleaseOutline.Label;
 import dev.rota.coordinator.notes.scope.ReleaseOutline.Place;
+import dev.rota.coordinator.notes.text.Block;
 import dev.rota.coordinator.notes.text.BlockKind;
 import dev.rota.coordinator.notes.text.Document;
 import java.util.List;
@@ -17,6 +18,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /**
  * Relates the parts of a note to a hop. Any label can bring text into the hop, but only one that certainly names
@@ -25,6 +27,9 @@ import java.util.stream.IntStream;
 public final class NoteScope {
     /** So many releases under one name, or in one style, make a history of releases. */
     private static final int HISTORY = 3;
+
+    private static final Set<String> UNRELEASED = Set.of("unreleased", "changes", "main", "master");
+    private static final int MAX_UNRELEASED = 40;
 
     /** What the labels above a block say about it. */
     public enum Match {
@@ -48,6 +53,9 @@ public final class NoteScope {
     private final long releases;
     /** Whether a label certainly names a release on the way. */
     private final boolean ownSection;
+
+    /** Whether the hop's target has a section, so that unreleased changes come after it. */
+    private final boolean targetReleased;
 
     private final Optional<Heading> name;
 
@@ -77,6 +85,10 @@ public final class NoteScope {
                 .count();
         this.ownSection = labels.stream()
                 .anyMatch(label -> !label.heading().open() && label.heading().isFor(hop) && certain(label));
+        this.targetReleased = labels.stream()
+                .anyMatch(label -> !label.heading().open()
+                        && label.heading().to().low().compareTo(hop.to()) == 0
+                        && certain(label));
         String path = document.source().path();
         this.name = FileNameVersions.ofFile(path)
                 .or(() -> Heading.of(document.title()))
@@ -104,7 +116,20 @@ public final class NoteScope {
                 other = Optional.of(heading);
             }
         }
-        return match;
+        return match == Match.NONE
+                        && targetReleased
+                        && isUnreleased(document.blocks().get(block))
+                ? Match.OTHER
+                : match;
+    }
+
+    /** Whether a block is under a heading for the changes that no release has yet. */
+    private static boolean isUnreleased(Block block) {
+        return Stream.concat(block.headings().stream(), Stream.of(block.title()))
+                .filter(title -> title.length() <= MAX_UNRELEASED)
+                .map(ReleaseOutline::words)
+                .anyMatch(words -> words.contains("unreleased")
+                        && words.stream().allMatch(word -> word.isEmpty() || UNRELEASED.contains(word)));
     }
 
     /** Whether a label for the hop takes its text out of the section of another release. */

@@ -230,7 +230,8 @@ public final class ReleaseOutline {
             line = Optional.empty();
             inItem = false;
         }
-        if (block.kind() != BlockKind.PARAGRAPH && !(item && document.format() != Format.HTML)) {
+        if (block.kind() != BlockKind.PARAGRAPH
+                && !(item && document.format() != Format.HTML && document.format() != Format.DOCBOOK)) {
             return;
         }
         if (IntStream.range(1, block.pieces().size()).anyMatch(i -> isBareRelease(lineOf(block, i)))) {
@@ -239,6 +240,7 @@ public final class ReleaseOutline {
         }
         String text = lineOf(block, 0);
         boolean alone = block.pieces().size() == 1
+                || (item && text.endsWith(":"))
                 || (!item && (column(block.pieces().get(1)) > column(first) || startsSentence(lineOf(block, 1))));
         Optional<Heading> heading = alone ? releaseLine(text, item) : Optional.empty();
         if (heading.isPresent() && (!item || line.isEmpty())) {
@@ -299,13 +301,15 @@ public final class ReleaseOutline {
                 || words(text).size() > MAX_LINE_WORDS) {
             return Optional.empty();
         }
+        // An item is more often a change, such as "Upgrade to X 2.0", than the title of the text nested in it.
+        boolean titled = !item || (text.startsWith("Upgrading to ") && text.endsWith(":"));
         return parse(text)
                 .filter(h -> h.certainty() == Certainty.CERTAIN
-                        || (!h.name().isEmpty() && h.certainty() != Certainty.MENTIONED && !item)
+                        || (!h.name().isEmpty() && h.certainty() != Certainty.MENTIONED && titled)
                         || (h.certainty() == Certainty.NUMBERED && text.startsWith("**")))
                 .filter(h -> h.dated() || text.startsWith("**") || HeadingParser.isBare(text))
                 .filter(h -> h.form() != Heading.Form.SOURCE)
-                .filter(h -> !item || h.form() == Heading.Form.RELEASE);
+                .filter(h -> titled || h.form() == Heading.Form.RELEASE);
     }
 
     private int column(LineSpan piece) {

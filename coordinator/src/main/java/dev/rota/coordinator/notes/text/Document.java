@@ -45,6 +45,7 @@ public record Document(
         RESTRUCTURED_TEXT("reStructuredText"),
         ASCIIDOC("AsciiDoc"),
         HTML("HTML"),
+        DOCBOOK("DocBook"),
         PLAIN("plain text");
 
         private final String label;

@@ -24,6 +24,7 @@ public final class DocumentReader {
         switch (format) {
             case MARKDOWN, MDX -> MarkdownReader.read(out, source, first, format == Format.MDX);
             case HTML -> new HtmlReader(out, source).readPage(source.start(first));
+            case DOCBOOK -> new HtmlReader(out, source, true).readPage(source.start(first));
             case ASCIIDOC -> AsciiDocReader.read(out, lines(source, first));
             case RESTRUCTURED_TEXT, PLAIN -> LineReader.read(out, lines(source, first), format == Format.PLAIN);
         }
@@ -45,6 +46,7 @@ public final class DocumentReader {
             case "rst", "rest" -> Format.RESTRUCTURED_TEXT;
             case "adoc", "asciidoc" -> Format.ASCIIDOC;
             case "html", "htm", "xhtml" -> Format.HTML;
+            case "xml" -> source.text().contains("</para>") ? Format.DOCBOOK : sniff(source, first);
             default -> sniff(source, first);
         };
     }

@@ -30,9 +30,16 @@ final class HtmlReader {
 
     private final Outline out;
     private final SourceText source;
+    private final boolean docBook;
     private int tagsLeft = MAX_TAGS;
 
     HtmlReader(Outline out, SourceText source) {
+        this(out, source, false);
+    }
+
+    /** DocBook is read as the HTML that its elements correspond to. */
+    HtmlReader(Outline out, SourceText source, boolean docBook) {
+        this.docBook = docBook;
         this.out = out;
         this.source = source;
     }
@@ -58,7 +65,10 @@ final class HtmlReader {
 
     private void parse(int offset, String html, boolean template) {
         Walk walk = new Walk(offset, offset + html.length(), template);
-        Parser.htmlParser().setTrackPosition(true).parseInput(html, "").filter(walk);
+        (docBook ? Parser.xmlParser() : Parser.htmlParser())
+                .setTrackPosition(true)
+                .parseInput(html, "")
+                .filter(walk);
         walk.flush();
     }
 
@@ -75,6 +85,7 @@ final class HtmlReader {
         private int literals;
         private int preformatted;
         private int heading;
+        private int sections;
         private String language = "";
 
         Walk(int offset, int limit, boolean template) {
@@ -118,7 +129,8 @@ final class HtmlReader {
         }
 
         private void enter(Element element) {
-            String name = element.normalName();
+            String name = name(element);
+            sections += docBook && DocBook.isSection(element) ? 1 : 0;
             if (isBoundary(name)) {
                 flush();
             }
@@ -153,8 +165,13 @@ final class HtmlReader {
             }
         }
 
+        private String name(Element element) {
+            return docBook ? DocBook.htmlName(element, sections) : element.normalName();
+        }
+
         private void leave(Element element) {
-            String name = element.normalName();
+            String name = name(element);
+            sections -= docBook && DocBook.isSection(element) ? 1 : 0;
             if (quoted(element) && literals == 1) {
                 replace(element.endSourceRange(), "`", false);
             }
@@ -244,6 +261,10 @@ final class HtmlReader {
                     boolean comparison = decoded.equals("<") || decoded.equals(">");
                     out.show(comparison ? word - shown.length() : at, shown);
                     at = word - 1;
+                } else if (docBook && entity.length() > 2 && entity.lastIndexOf('&') == 0) {
+                    // The document defines it, mostly as the name of a program.
+                    out.hide(at, at + 1);
+                    out.hide(at + entity.length() - 1, at + entity.length());
                 }
             }
         }

@@ -198,6 +198,27 @@ class FormatsTest {
         }
     }
 
+    @Test
+    void docBookHasBlocksUnderHeadings() {
+        Document document = read("a.xml", """
+                <chapter><title>One</title>
+                <section><title>Two</title>
+                <listitem><para>Stop &demod; <emphasis>now</emphasis></para></listitem>
+                <warning><title>Care</title></warning>
+                </section>
+                <screen>demo stop</screen>
+                </chapter>
+                """);
+
+        assertThat(shown(document).subList(0, 4))
+                .containsExactly(
+                        "HEADING 1-1 [] One",
+                        "HEADING 2-2 [One] Two",
+                        "LIST_ITEM 3-3 [One, Two] Stop demod now",
+                        "ADMONITION 4-4 [One, Two] Care");
+        assertThat(document.blocks().get(4).kind()).isEqualTo(BlockKind.CODE);
+    }
+
     private static Document read(String name, String text) {
         return DocumentReader.read(SourceText.of(name, text));
     }
