@@ -2,11 +2,13 @@ package dev.rota.coordinator.web;
 
 import dev.rota.coordinator.runtime.loop.Refusal;
 import dev.rota.coordinator.security.Identity;
+import dev.rota.coordinator.service.console.SessionService;
 import dev.rota.coordinator.web.view.RolloutAction;
 import java.nio.charset.StandardCharsets;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import org.eclipse.jetty.http.HttpFields;
@@ -28,6 +30,9 @@ public final class ConsoleHandler extends Handler.Abstract {
     private static final int MAX_FIELDS = 50;
     private static final int MAX_FORM_BYTES = 32 << 10;
 
+    private static final Set<String> DOWNLOADS = Set.of("GET /rollouts/*/log", "GET /rollouts/*/report");
+
+    private final ResponseLimits limits = new ResponseLimits();
     private final ConsoleServices services;
     private final SignInRoutes signIn;
     private final Map<String, Reply> assets = Map.of(
@@ -83,8 +88,10 @@ public final class ConsoleHandler extends Handler.Abstract {
 
     @Override
     public boolean handle(Request request, Response response, Callback callback) {
-        Consumer<Fields> respond =
-                fields -> send(reply(new Exchange(request, fields, services.trail())), response, callback);
+        Consumer<Fields> respond = fields -> {
+            Exchange exchange = new Exchange(request, fields, services.trail());
+            send(reply(exchange), response, Callback.from(exchange::sent, callback));
+        };
         if (request.getMethod().equals("POST")) {
             // Asynchronous, so that a client that delays its form occupies no thread.
             FormFields.onFields(
@@ -125,6 +132,23 @@ public final class ConsoleHandler extends Handler.Abstract {
 
     private Reply signedIn(Exchange exchange, String route) throws Refusal {
         Visit visit = new Visit(exchange, authenticate(exchange), services);
+        String pattern = route.replaceFirst("^(\\w+ /[^/]+/)[^/]+", "$1*");
+        // A POST has a short response, and an abort must get through however many pages are open.
+        if (!exchange.method().equals("POST")) {
+            Optional<Runnable> release = limits.admit(visit.operator().name(), DOWNLOADS.contains(pattern));
+            if (release.isEmpty()) {
+                return outside(HttpStatus.TOO_MANY_REQUESTS_429, "too many pages or downloads are in progress");
+            }
+            exchange.whenSent(release.get());
+        }
+        Reply reply = serve(visit, exchange, pattern);
+        // Not in the HTML, which people save and attach to tickets.
+        return pattern.equals("GET /session")
+                ? reply.with("Rota-Session-Key", SessionService.key(exchange.cookie()))
+                : reply;
+    }
+
+    private Reply serve(Visit visit, Exchange exchange, String route) {
         try {
             if (exchange.method().equals("POST")) {
                 visit.requireCsrfToken();
@@ -132,7 +156,7 @@ public final class ConsoleHandler extends Handler.Abstract {
             if (route.equals("POST /sign-out")) {
                 return signIn.signOut(visit, exchange);
             }
-            Route found = routes.get(route.replaceFirst("^(\\w+ /[^/]+/)[^/]+", "$1*"));
+            Route found = routes.get(route);
             if (found == null) {
                 throw new Refusal(Refusal.Kind.NOT_FOUND, "there is no such page");
             }

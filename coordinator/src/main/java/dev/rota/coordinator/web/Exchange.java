@@ -25,12 +25,22 @@ final class Exchange {
     private final Request request;
     private final Fields fields;
     private final AuditTrail trail;
+    private Runnable whenSent = () -> {};
 
     /** {@code fields} are the form of a POST, and the query of any other request. */
     Exchange(Request request, Fields fields, AuditTrail trail) {
         this.request = request;
         this.fields = fields;
         this.trail = trail;
+    }
+
+    /** Sets what runs once the response is sent or has failed. */
+    void whenSent(Runnable task) {
+        whenSent = task;
+    }
+
+    void sent() {
+        whenSent.run();
     }
 
     String method() {

@@ -6,7 +6,6 @@ import dev.rota.coordinator.runtime.loop.CoordinatorMembers;
 import dev.rota.coordinator.runtime.loop.Refusal;
 import dev.rota.coordinator.security.Identity;
 import dev.rota.coordinator.security.Role;
-import dev.rota.coordinator.service.console.SessionService;
 import dev.rota.coordinator.service.request.Requests;
 import dev.rota.coordinator.web.view.Frame;
 import java.nio.charset.StandardCharsets;
@@ -98,7 +97,6 @@ final class Visit {
                         operator.role().label(),
                         operator.role().includes(Role.OPERATOR),
                         csrfToken(),
-                        SessionService.key(exchange.cookie()),
                         members.own(),
                         others,
                         exchange.method().equals("POST") ? "/" : exchange.target(),
