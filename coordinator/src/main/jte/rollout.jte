@@ -23,6 +23,8 @@
 @param LogTail log
 !{String path = Links.rollout(rollout.getId());}
 !{boolean waits = rollout.hasHold() || !rollout.getState().equals("running");}
+<%-- Below a tall timeline, Pause and Abort would be off the screen. --%>
+!{boolean tall = all.size() > 8;}
 @template.part.layout(frame = frame, title = rollout.getId() + " " + rollout.getState(), refreshMs = rollout.hasEndedAt() ? 10000 : 1000, content = @`
   <h1 id="heading" data-live>${rollout.getId()} <span id="state" class="badge ${tone(rollout.getState())}">${rollout.getState()}</span></h1>
   <p class="subtitle"><a href="${Links.cluster(rollout.getCluster())}">${rollout.getCluster()}</a> ·
@@ -39,8 +41,12 @@
           @template.part.evidence(lines = rollout.getHold().getEvidenceList())
         @else
           <h2>${sentence(why.getWaitingFor().replaceFirst("^nothing: ", "").replaceFirst("^the ", rollout.hasEndedAt() ? "the " : "waiting for the "))}</h2>
-          @template.part.evidence(lines = why.getEvidenceList())
+          @template.part.evidence(lines = why.getEvidenceList().stream().map(line -> readable(line)).toList())
         @endif
+        @template.part.actions(frame = frame, actions = actions)
+      </section>
+    @elseif(!waits && tall)
+      <section class="card">
         @template.part.actions(frame = frame, actions = actions)
       </section>
     @endif
@@ -84,7 +90,7 @@
     </dl>
   </section>
   <div id="controls" data-live>
-    @if(!waits)
+    @if(!waits && !tall)
       <section class="card">
         @template.part.actions(frame = frame, actions = actions)
       </section>
@@ -109,7 +115,7 @@
         <div class="faint">No step has written output.</div>
       @endfor
     </div>
-    <p><a href="${Links.with(path + "/log", "node", node)}">Download all of it</a>@if(!node.isEmpty()) · <a href="${path}">Show all nodes</a>@endif</p>
+    <p><a href="${Links.with(path + "/log", "node", node)}">Download</a>@if(!node.isEmpty()) · <a href="${path}">Show all nodes</a>@endif</p>
     <code class="command">rota logs ${rollout.getId()}${node.isEmpty() ? "" : " --node " + node}</code>
   </section>
 `)

@@ -1,6 +1,5 @@
 @import java.util.List
-@import static dev.rota.coordinator.web.view.Formats.*
 @param List<String> lines
 @if(!lines.isEmpty())
-  <pre>${readable(String.join("\n", lines))}</pre>
+  <pre>${String.join("\n", lines)}</pre>
 @endif

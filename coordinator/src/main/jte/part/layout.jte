@@ -36,7 +36,6 @@
     ${frame.otherConsoles().isEmpty() ? "Reconnecting." : "Looking for the leader."}</p>
   @for(var other : frame.otherConsoles().entrySet())
     <form method="post" action="${other.getValue()}/resume" data-console="${other.getValue()}">
-      <input type="hidden" name="key" value="${frame.sessionKey()}">
       <input type="hidden" name="path" value="${frame.target()}">
       <button>Continue on ${other.getKey()}</button>
     </form>

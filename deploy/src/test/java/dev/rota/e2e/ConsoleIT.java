@@ -59,6 +59,7 @@ class ConsoleIT {
             theReportIsSelfContained(directory.resolve("report.html"));
             aViewerCannotAnswer();
             revokingSignsOut();
+            anAnswerToAnotherHoldIsRefused();
             retryByKeyboard();
             followTheNewLeader();
             theRecordsAreText();
@@ -191,6 +192,18 @@ class ConsoleIT {
         scene.run("identities", "revoke", VIEWER, "--reason", "left");
         other.awaitText("#signed-out", "revoked");
         assertSignedOut(other, "revoked");
+    }
+
+    private void anAnswerToAnotherHoldIsRefused() throws IOException, InterruptedException {
+        String rollout = admin.url();
+        admin.follow("#do-abort");
+        admin.script("document.querySelector('[name=seen]').value = 'earlier'");
+
+        admin.follow("#confirm");
+
+        assertThat(admin.text("#refusal")).contains("has changed since");
+        assertThat(Json.text(scene.rota().rollout(), "state")).isEqualTo("held");
+        admin.open(rollout);
     }
 
     private void retryByKeyboard() throws IOException {

@@ -32,6 +32,8 @@ import java.util.function.BiFunction;
 
 /** Shows a rollout, and carries out the answers to it. */
 final class RolloutPages {
+    private static final int MAX_LOG_CHARS = 4 << 20;
+
     private final ConsoleServices services;
     private final OperatorApi api;
 
@@ -71,10 +73,14 @@ final class RolloutPages {
 
     Reply log(Visit visit) throws Refusal {
         StringBuilder text = new StringBuilder();
-        readLog(
-                visit,
-                chunk -> LogTail.lines(chunk)
-                        .forEach(line -> text.append(line.plain()).append('\n')));
+        readLog(visit, chunk -> {
+            if (text.length() < MAX_LOG_CHARS) {
+                LogTail.lines(chunk).forEach(line -> text.append(line.plain()).append('\n'));
+            }
+        });
+        if (text.length() >= MAX_LOG_CHARS) {
+            text.append("(cut here; 'rota logs' prints all of it)\n");
+        }
         return Reply.download(visit.segment(1) + ".log", "text/plain", text.toString());
     }
 

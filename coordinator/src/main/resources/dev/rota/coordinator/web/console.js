@@ -1,9 +1,10 @@
-// Keeps a page current by fetching it again, marks it when that fails, and follows the leader. Every page also works without this script.
+// Keeps a page current by fetching it again, marks it when that fails, and follows the leader. Without it, pages work but do not change.
 "use strict";
 
 const TIMEOUT_MS = 5000;
 const HEARTBEAT_MS = 5000;
 const RETRY_MS = 1000;
+const PRESS_MS = 400;
 // A page that is expensive to render is requested less often.
 const REST_FACTOR = 5;
 
@@ -14,7 +15,8 @@ let timer = 0;
 let due = Date.now();
 let fetching = false;
 let leaving = false;
-let pressed = false;
+let pressedAt = 0;
+let sessionKey = "";
 
 function markStale(stale) {
   const since = document.getElementById("stale-since");
@@ -29,15 +31,24 @@ function replace(region, fresh) {
   const focusable = () => [...region.querySelectorAll("a, button, summary")];
   const position = focusable().indexOf(focused);
   const open = new Map([...region.querySelectorAll("details[id]")].map((details) => [details.id, details.open]));
-  const atEnd = region.scrollTop + region.clientHeight >= region.scrollHeight - 8;
   rendered.set(region.id, fresh.innerHTML);
   Object.assign(region.dataset, fresh.dataset);
   region.replaceChildren(...fresh.childNodes);
   for (const details of region.querySelectorAll("details[id]")) details.open = open.get(details.id) ?? details.open;
-  if (atEnd && "tail" in region.dataset) region.scrollTop = region.scrollHeight;
+  if ("tail" in region.dataset) region.scrollTop = region.scrollHeight;
   // Buttons have ids, so the focus never moves to a different action.
   const same = focused?.id ? document.getElementById(focused.id) : focusable()[position];
   if (same && same.textContent === focused.textContent) same.focus({ preventScroll: true });
+}
+
+// A log stands still while someone reads or selects its earlier lines.
+function beingRead(region) {
+  const selected = !getSelection().isCollapsed && region.contains(getSelection().anchorNode);
+  return "tail" in region.dataset && (selected || region.scrollTop + region.clientHeight < region.scrollHeight - 8);
+}
+
+function showEnds() {
+  for (const log of document.querySelectorAll("[data-tail]:not(.paused)")) log.scrollTop = log.scrollHeight;
 }
 
 function update(html) {
@@ -45,12 +56,22 @@ function update(html) {
   document.title = page.title;
   for (const fresh of page.querySelectorAll("[data-live]")) {
     const region = document.getElementById(fresh.id);
-    if (region && rendered.get(fresh.id) !== fresh.innerHTML) replace(region, fresh);
+    if (region && rendered.get(fresh.id) !== fresh.innerHTML) {
+      const paused = beingRead(region);
+      region.classList.toggle("paused", paused);
+      if (!paused) replace(region, fresh);
+    }
   }
 }
 
 function request(url) {
   return fetch(url, { signal: AbortSignal.timeout(TIMEOUT_MS) });
+}
+
+// Another coordinator continues the session with this key. It stays out of the document, so that a saved page holds no credential.
+async function fetchSessionKey() {
+  if (sessionKey || !document.querySelector("form[data-console]")) return;
+  sessionKey = (await request("/session").catch(() => null))?.headers.get("Rota-Session-Key") ?? sessionKey;
 }
 
 // Fails for a console whose certificate the browser does not trust; its button remains.
@@ -71,6 +92,7 @@ async function poll() {
   if (started > due + TIMEOUT_MS) markStale(true);
   let pause = RETRY_MS;
   try {
+    await fetchSessionKey();
     const response = await request(refreshMs > 0 ? location.href : "/session");
     if (response.status === 401 || response.status === 404 || (response.ok && unavailable)) {
       location.replace(document.querySelector("#refusal") && !unavailable ? "/" : location.pathname + location.search);
@@ -79,7 +101,8 @@ async function poll() {
     if (!response.ok) throw new Error(response.statusText);
     const html = await response.text();
     // Replacing a link between press and release would swallow the click.
-    if (refreshMs > 0 && !pressed) update(html);
+    if (Date.now() - pressedAt < PRESS_MS) await new Promise((resume) => setTimeout(resume, PRESS_MS));
+    if (refreshMs > 0) update(html);
     markStale(false);
     pause = Math.max(refreshMs || HEARTBEAT_MS, Math.min(HEARTBEAT_MS, (Date.now() - started) * REST_FACTOR));
   } catch {
@@ -117,7 +140,6 @@ for (const form of document.querySelectorAll("form[data-command]")) {
   form.addEventListener("change", show);
   addEventListener("pageshow", show);
 }
-for (const log of document.querySelectorAll("[data-tail]")) log.scrollTop = log.scrollHeight;
 document.querySelector("[data-back]")?.addEventListener("click", () => history.back());
 document.addEventListener("submit", (event) => {
   // A second click would repeat the request.
@@ -125,7 +147,12 @@ document.addEventListener("submit", (event) => {
   else if (event.target.method === "post" && !event.target.dataset.console) event.target.classList.add("busy");
 });
 addEventListener("pageshow", (event) => event.persisted && location.reload());
-addEventListener("pointerdown", (event) => (pressed = event.button === 0 && event.target.closest("a, button, summary") !== null));
-for (const type of ["pointerup", "pointercancel"]) addEventListener(type, () => (pressed = false));
+addEventListener("pointerdown", () => (pressedAt = Date.now()));
+addEventListener("resize", showEnds);
+for (const form of document.querySelectorAll("form[data-console]")) {
+  form.addEventListener("formdata", (event) => event.formData.set("key", sessionKey));
+}
 document.addEventListener("visibilitychange", poll);
 schedule(unavailable ? 0 : refreshMs || HEARTBEAT_MS);
+showEnds();
+fetchSessionKey();

@@ -207,7 +207,9 @@ final class ConsoleTest {
         String old = site.leader();
         ConsoleClient before = signIn("operator");
         await().atMost(Installation.PATIENCE).until(() -> before.get("/").body().split("/resume", -1).length == 3);
-        String key = before.field("/", "key");
+        String key =
+                before.get("/session").headers().firstValue("Rota-Session-Key").orElseThrow();
+        assertThat(before.get("/").body()).doesNotContain(key);
         OperatorGrpc.OperatorBlockingStub admin = OperatorGrpc.newBlockingStub(site.channel(old, "admin"));
         admin.stepDown(StepDownRequest.newBuilder()
                 .setRequestId("s")
@@ -272,6 +274,17 @@ final class ConsoleTest {
         assertThatThrownBy(
                         () -> WebCertificate.load(directory.resolve("web/cert.pem"), directory.resolve("web/key.pem")))
                 .hasMessageContaining("key.pem: is not the key of certificate");
+    }
+
+    @Test
+    void aFinishedResponseNoLongerCountsAgainstTheLimits() throws Exception {
+        site = new Installation(directory, List.of("c1"), WEB);
+        ConsoleClient viewer = signIn("viewer");
+
+        for (int i = 0; i < 15; i++) {
+            assertThat(viewer.get("/history").statusCode()).isEqualTo(200);
+            assertThat(viewer.get("/rollouts/none/report").statusCode()).isEqualTo(404);
+        }
     }
 
     @Test

@@ -33,7 +33,7 @@ import java.util.function.Predicate;
 /**
  * Creates sign-in links and the sessions that they start. The journal has only digests of their secrets. Thread-safe.
  *
- * <p>A cookie is {@code KEY.SECRET}. Browsers keep cookies per host, so a page carries its session's key to a new leader, which issues
+ * <p>A cookie is {@code KEY.SECRET}. Browsers keep cookies per host, so a page's script carries the key to a new leader, which issues
  * one cookie for it. See decision 065.
  */
 public final class SessionService {

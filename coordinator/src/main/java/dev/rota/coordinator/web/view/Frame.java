@@ -7,7 +7,6 @@ import java.util.Map;
  * What surrounds every page of a signed-in operator.
  *
  * @param mayOperate whether buttons are enabled; the services decide what is permitted
- * @param sessionKey continues the session on another coordinator
  * @param otherConsoles the origins of the other coordinators' consoles, by name
  * @param target the page's own path and query
  */
@@ -16,7 +15,7 @@ public record Frame(
         String role,
         boolean mayOperate,
         String csrf,
-        String sessionKey,
+
         String coordinator,
         Map<String, String> otherConsoles,
         String target,
