@@ -70,7 +70,7 @@ class CorpusTest {
         wrong.forEach(line -> System.out.println("  wrong: " + line));
 
         assertThat(falseSoft).isEmpty();
-        assertThat(wrong).hasSizeLessThanOrEqualTo(truth.size() / 20);
+        assertThat(wrong).isEmpty();
     }
 
     @Test

@@ -67,6 +67,9 @@ final class BanSubject {
     private static final PhraseBook WHILE_MIXED =
             PhraseBook.of("do not run|start|use|add|remove|change|create ..2 while|during ..5 mixed");
     private static final PhraseBook WITHDRAWN = PhraseBook.of("no longer support*|possible|compatible|work|works");
+
+    private static final PhraseBook MIXTURE_WITHDRAWN = PhraseBook.of(
+            "no longer allow*|permit*|accept*|tolerat*|support* ..2 mixed|mixing|different ..2 version|versions|releases");
     private static final PhraseBook COMPLETED = PhraseBook.of(
             "after|once ..1 all|every ..5 upgraded|updated",
             "after|once ..5 finaliz*|finalis*",
@@ -121,8 +124,16 @@ final class BanSubject {
         return withheldWhileMixed(words) ? Certainty.CAVEAT : Certainty.SURE;
     }
 
+    /** "No longer allows mixed versions" is a ban even in a changelog, where "no longer" usually reports a fix. */
+    static boolean withdrawsMixing(Words words) {
+        return words.has(NODE, CLUSTER) && !words.has(OUTSIDER) && words.match(MIXTURE_WITHDRAWN);
+    }
+
     /** What is left of a suspicion. */
     static Certainty ofSuspicion(Words words, SectionKind section) {
+        if (withdrawsMixing(words)) {
+            return Certainty.POSSIBLE;
+        }
         boolean gradual = RollingUpgradeWording.isNamed(words.tokens());
         boolean fails = MixedVersionWording.fails(words) && !words.has(Set.of("unavailable"));
         boolean meeting = gradual || MixedVersionWording.pair(words) || words.followed(OLD, 1, NODE, ROLE);

@@ -245,9 +245,10 @@ public final class HopStatements {
     private boolean barsThePath(Words words, List<Mention> mentions) {
         List<Mention> targets = mentions.stream().filter(Mention::to).toList();
         boolean detour = targets.stream()
-                .anyMatch(m -> words.word(m.token() + 1).equals("first")
-                        && hop.reaches(m.range())
-                        && !m.range().contains(hop.to()));
+                        .anyMatch(m -> words.word(m.token() + 1).equals("first")
+                                && hop.reaches(m.range())
+                                && !m.range().contains(hop.to()))
+                && mentions.stream().noneMatch(m -> m.range().low().compareTo(hop.end()) > 0);
         return mentions.stream().anyMatch(m -> (m.from() || m.range().openBelow()) && hop.leaves(m.range()))
                 && (targets.isEmpty()
                         || words.has(Set.of("this"))

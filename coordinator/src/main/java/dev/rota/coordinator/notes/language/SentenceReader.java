@@ -156,8 +156,9 @@ public final class SentenceReader {
             return question(sentence, tokens);
         }
         List<Hit> hits = book.in(tokens);
-        boolean denial = before.filter(previous -> BackReference.denies(sentence, words, previous))
-                .isPresent();
+        boolean denial = BanSubject.withdrawsMixing(words)
+                || before.filter(previous -> BackReference.denies(sentence, words, previous))
+                        .isPresent();
         SectionKind place = place(sentence, words, section);
         Optional<Certainty> signalled =
                 sentence.block().kind() == BlockKind.HEADING ? Optional.empty() : BanSignals.in(words, names, place);
