@@ -9,7 +9,7 @@
 @template.part.layout(frame = frame, title = title, unavailable = unavailable && !posted, content = @`
   <h1>${title}</h1>
   <section class="card edge bad" id="refusal">
-    <p class="lines">${sentence(refusal.getMessage())}</p>
+    <p class="lines">${refusal.code().equals("NOT_LEADER") ? "This coordinator is not the leader." : readable(refusal.getMessage())}</p>
     @if(!refusal.code().isEmpty())
       <p><code>${refusal.code()}</code></p>
     @endif

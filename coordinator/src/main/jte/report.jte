@@ -45,14 +45,7 @@
       @template.part.fact(name = "Artifact SHA-256", value = plan.getArtifactSha256())
     </dl>
   </section>
-  @if(plan.getOversight().getMetricGatesCount() > 0)
-    <section class="card">
-      <h2>Metric gates</h2>
-      @for(var gate : plan.getOversight().getMetricGatesList())
-        <p>${PlanSummary.metricGate(plan, gate)}</p>
-      @endfor
-    </section>
-  @endif
+  @template.part.metrics(rollout = rollout, plan = plan)
   <section class="card">
     <h2>Timeline</h2>
     @for(var timeline : timelines)

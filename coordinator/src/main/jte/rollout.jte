@@ -89,6 +89,9 @@
       @template.part.rolloutFacts(rollout = rollout)
     </dl>
   </section>
+  <div id="metrics" data-live>
+    @template.part.metrics(rollout = rollout, plan = context.plan())
+  </div>
   <div id="controls" data-live>
     @if(!waits && !tall)
       <section class="card">

@@ -33,7 +33,7 @@
     @if(!unavailable)
       This page shows the state of <span id="stale-since">${time(frame.now())}</span>.
     @endif
-    ${frame.otherConsoles().isEmpty() ? "Reconnecting." : "Looking for the leader."}</p>
+    ${frame.otherConsoles().isEmpty() ? "Reconnecting." : "Looking for the leader. If nothing happens, choose any coordinator; it will pass you on."}</p>
   @for(var other : frame.otherConsoles().entrySet())
     <form method="post" action="${other.getValue()}/resume" data-console="${other.getValue()}">
       <input type="hidden" name="path" value="${frame.target()}">

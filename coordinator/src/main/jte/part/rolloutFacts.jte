@@ -1,6 +1,8 @@
+@import dev.rota.coordinator.web.view.Incidents
 @import dev.rota.wire.operator.v1.Rollout
 @import static dev.rota.coordinator.web.view.Formats.*
 @param Rollout rollout
+@template.part.fact(name = "Failures", value = Incidents.failures(rollout))
 @template.part.fact(name = "Availability", value = availability(rollout))
 @template.part.fact(name = "Rollback", value = rollout.getGoingBack())
 @if(rollout.hasRollback())

@@ -11,7 +11,7 @@
     <div class="row" data-node="${node.getNode()}">
       <span class="name">@if(links)<a id="node-${node.getNode()}" href="${Links.node(rollout.getId(), node.getNode())}">${node.getNode()}</a>@else${node.getNode()}@endif</span>
       @template.part.track(bars = timeline.bars(node), label = "Steps of " + node.getNode())
-      <span class="state">@template.part.badge(state = node.getState())@if(node.getOutOfService())<span class="badge warn" title="out of service">out</span>@endif</span>
+      <span class="state">@template.part.badge(state = rollout.hasEndedAt() && node.getState().equals("waiting") ? "not reached" : node.getState())@if(node.getOutOfService())<span class="badge warn" title="out of service">out</span>@endif</span>
     </div>
   @endfor
   @if(rollout.hasProbe())

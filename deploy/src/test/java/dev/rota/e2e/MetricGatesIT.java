@@ -66,6 +66,11 @@ class MetricGatesIT {
             assertThat(Json.text(Json.object(scene.rota().rollout(), "rollback"), "why"))
                     .as(bad.output())
                     .containsPattern("n1 failed a metric gate: errors is outside its limits: 0\\.[12]\\d*, max 0.05");
+            Path report = directory.resolve("report.html");
+            scene.rota()
+                    .rota("rollouts", "report", scene.cluster(), "--html", report.toString())
+                    .orThrow("rota rollouts report");
+            assertThat(report).content().contains("n1: metrics gate failed", ", max 0.05</td>");
             before.keySet().removeIf(operation -> operation.startsWith("n1 "));
             assertThat(scene.counted()).containsAllEntriesOf(before);
         }

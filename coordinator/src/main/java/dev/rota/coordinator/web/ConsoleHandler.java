@@ -1,5 +1,6 @@
 package dev.rota.coordinator.web;
 
+import dev.rota.contract.RefusalCode;
 import dev.rota.coordinator.runtime.loop.Refusal;
 import dev.rota.coordinator.security.Identity;
 import dev.rota.coordinator.service.console.SessionService;
@@ -123,7 +124,11 @@ public final class ConsoleHandler extends Handler.Abstract {
             };
         } catch (Refusal e) {
             boolean denied = e.kind() == Refusal.Kind.DENIED;
-            return outside(denied ? HttpStatus.UNAUTHORIZED_401 : status(e), String.valueOf(e.getMessage()));
+            // The leader's name and address are not for strangers.
+            String message = RefusalCode.NOT_LEADER.matches(e.code())
+                    ? "this coordinator is not the leader"
+                    : String.valueOf(e.getMessage());
+            return outside(denied ? HttpStatus.UNAUTHORIZED_401 : status(e), message);
         } catch (RuntimeException e) {
             LOG.error("the console failed to serve {}", route, e);
             return outside(HttpStatus.INTERNAL_SERVER_ERROR_500, "internal error in the coordinator; see its log");

@@ -49,7 +49,8 @@ final class PlanPages {
         String stable = visit.field("stable");
         if (!stable.isEmpty()) {
             Duration time = dev.rota.contract.yaml.Units.duration(stable)
-                    .orElseThrow(() -> Requests.usage("expected a time such as 30s or 2m, found '" + stable + "'"));
+                    .orElseThrow(() ->
+                            Requests.usage("'Healthy for' must be a time such as 30s or 2m, found '" + stable + "'"));
             q.setGateStableMs((int) Math.min(time.toMillis(), Integer.MAX_VALUE));
         }
         return Reply.redirect(Links.plan(

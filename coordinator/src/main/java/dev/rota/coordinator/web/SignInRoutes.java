@@ -5,6 +5,7 @@ import dev.rota.coordinator.runtime.loop.CoordinatorMembers;
 import dev.rota.coordinator.runtime.loop.Refusal;
 import dev.rota.coordinator.service.console.SessionService;
 import dev.rota.coordinator.web.view.Links;
+import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import org.eclipse.jetty.http.HttpStatus;
@@ -47,6 +48,9 @@ final class SignInRoutes {
             throw exchange.denied(
                     sessions.holder(key), "ResumeSession", "the request does not come from a coordinator's console");
         }
+        if (!members.leads() && sessions.holder(key).isPresent()) {
+            return passOn(key, exchange.field("path"));
+        }
         Optional<String> cookie = exchange.audited(
                 sessions.holder(key),
                 "ResumeSession",
@@ -55,6 +59,14 @@ final class SignInRoutes {
         String path = exchange.field("path");
         Reply reply = Reply.redirect(LOCAL_PATH.matcher(path).matches() ? path : "/");
         return cookie.map(issued -> withCookie(reply, issued)).orElse(reply);
+    }
+
+    /** A redirect would reach the leader without the Origin header. */
+    private Reply passOn(String key, String path) {
+        String leader = members.leaderName();
+        String origin = leader.equals(members.own()) ? "" : members.consoles().getOrDefault(leader, "");
+        return Reply.page(
+                Templates.render("handover", Map.of("origin", origin, "leader", leader, "key", key, "path", path)));
     }
 
     /** Tells a load balancer, or the page of another coordinator, whether this one leads. */

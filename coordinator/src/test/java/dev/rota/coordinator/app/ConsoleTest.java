@@ -230,6 +230,8 @@ final class ConsoleTest {
             assertThat(stale.body()).contains(after.origin() + "/resume").doesNotContain("<table", "Nothing needs");
         }
         assertThat(before.get("/leader").statusCode()).isEqualTo(503);
+        assertThat(before.post("/resume", "key", key).body()).contains("action=\"" + after.origin() + "/resume\"", key);
+        assertThat(before.post("/resume", "key", "guess").body()).doesNotContain("127.0.0.1", site.leader());
         assertThat(after.postFrom("https://elsewhere.example", "/resume", "key", key)
                         .statusCode())
                 .isEqualTo(401);

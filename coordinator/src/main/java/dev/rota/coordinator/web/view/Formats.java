@@ -100,7 +100,7 @@ public final class Formats {
                     "unknown",
                     "stopped",
                     ConsoleQueries.Summary.UNAPPROVED -> "warn";
-            case "waiting", "left out", "planned", "applied" -> "idle";
+            case "waiting", "not reached", "left out", "planned", "applied" -> "idle";
             default -> "busy";
         };
     }
