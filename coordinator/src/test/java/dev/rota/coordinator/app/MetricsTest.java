@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import dev.rota.coordinator.config.CoordinatorConfig;
 import dev.rota.coordinator.domain.access.Access;
 import dev.rota.coordinator.domain.access.KnownCertificate;
 import dev.rota.coordinator.domain.access.Principal;
@@ -22,8 +23,6 @@ import dev.rota.coordinator.runtime.Shop;
 import dev.rota.coordinator.runtime.loop.ClusterConfig.Settings;
 import dev.rota.wire.agent.v1.StepOutcome;
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.InetSocketAddress;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
@@ -358,9 +357,7 @@ class MetricsTest {
 
     private HttpListener listen(int port) throws IOException {
         return MetricsWiring.listen(
-                new InetSocketAddress(InetAddress.getLoopbackAddress(), port),
-                () -> Map.of("ca", CA_EXPIRY),
-                coordinator);
+                new CoordinatorConfig.Listen("127.0.0.1", port).address(), () -> Map.of("ca", CA_EXPIRY), coordinator);
     }
 
     private Map<String, Double> samples() throws IOException, InterruptedException {
