@@ -56,6 +56,9 @@ final class CallFailures {
         String rotaCode = rotaCode(Status.trailersFromThrowable(thrown));
         ExitCode exitCode = ExitCode.ofStatus(status.getCode().name(), rotaCode);
         String sentence = sentence(status);
+        if (status.getCode() == Status.Code.UNIMPLEMENTED && sentence.startsWith("Method not found")) {
+            sentence += "; the coordinator runs an older release of Rota, so upgrade it first";
+        }
         return PASSING.contains(status.getCode())
                 ? CommandFailure.passing(exitCode, sentence, rotaCode, thrown)
                 : CommandFailure.refused(exitCode, sentence, rotaCode, thrown);

@@ -42,6 +42,11 @@ class FailureTest {
     }
 
     @Test
+    void aMethodThatAnOlderCoordinatorLacksAdvisesItsUpgrade() {
+        assertThat(rota.line("console").err()).contains("Method not found", "older release of Rota");
+    }
+
+    @Test
     void outsideTheWindowHasItsOwnExitCode() {
         rota.operator.failing(
                 Status.FAILED_PRECONDITION.withDescription("the window opens on Sunday"), "OUTSIDE_WINDOW");
