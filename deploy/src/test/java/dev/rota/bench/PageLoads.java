@@ -4,6 +4,7 @@ import com.sun.net.httpserver.HttpServer;
 import dev.rota.browser.Browser;
 import java.io.IOException;
 import java.io.OutputStream;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -48,7 +49,7 @@ record PageLoads(Browser browser) {
 
     /** Loads a copy of a page, and of the assets of the site that the browser shows, from memory and without TLS. */
     List<Long> ofCopy(byte[] page) throws IOException {
-        HttpServer server = HttpServer.create(new InetSocketAddress("127.0.0.1", 0), 0);
+        HttpServer server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
         serve(server, "/", "text/html", page);
         ASSETS.forEach((path, type) -> serve(server, path, type, source(path)));
         server.start();
