@@ -36,7 +36,8 @@ class ConsoleIT {
     private Browser other;
 
     @Test
-    void anUpgradeIsCarriedOutInTheBrowser(@TempDir Path directory) throws Exception {
+    void anUpgradeIsCarriedOutInTheBrowser(@TempDir Path directory)
+            throws IOException, InterruptedException, Unavailable {
         Chromium chromium;
         try {
             chromium = Chromium.find();
