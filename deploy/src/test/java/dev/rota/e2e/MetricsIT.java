@@ -33,7 +33,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Debian's Prometheus scrapes three coordinators through a rollout with a hold, a failover and the loss of the majority. */
-@Tag("e2e")
+@Tag("soak")
 class MetricsIT {
     private static final Path MONITORING = Path.of(System.getProperty("rota.repository"), "deploy/monitoring");
     private static final Path RULES = MONITORING.resolve("rota.rules.yml");
