@@ -17,6 +17,10 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Tag("soak")
 class EjabberdChecksIT {
     private static final String VERIFY = "rota-agent try ejabberd --phase verify --yes --config /etc/rota/agent.yaml";
+    private static final String LIMIT_STANZAS =
+            "sed -i 's/max_stanza_size: .*/max_stanza_size: 1/' /etc/ejabberd/ejabberd.yml && systemctl restart ejabberd";
+    private static final String SUSPEND_SESSIONS =
+            "HOME=~ejabberd /usr/lib/erlang/bin/erl_call -sname ejabberd@n1 -a 'sys suspend [ejabberd_c2s_sup]'";
 
     @ParameterizedTest
     @ValueSource(strings = {PackagedCluster.EJABBERD_23_01, PackagedCluster.EJABBERD_26_07})
@@ -26,13 +30,8 @@ class EjabberdChecksIT {
             cluster.start(Map.of());
             cluster.sh("n1", VERIFY);
 
-            // The listener stays open, but drops clients: in 23.01 for the size limit, in 26.07 for the missing
-            // supervisor.
-            cluster.sh("n1", """
-                    sed -i 's/max_stanza_size: .*/max_stanza_size: 1/' /etc/ejabberd/ejabberd.yml
-                    systemctl restart ejabberd
-                    HOME=~ejabberd /usr/lib/erlang/bin/erl_call -sname ejabberd@n1 -a 'supervisor terminate_child [ejabberd_sup, ejabberd_c2s_sup]'
-                    """);
+            // The listener stays open, but serves no client. 26.07 offers its features despite the size limit.
+            cluster.sh("n1", image.equals(PackagedCluster.EJABBERD_23_01) ? LIMIT_STANZAS : SUSPEND_SESSIONS);
             Outcome rejected = cluster.hosts().run("n1", VERIFY);
             assertThat(rejected.output()).contains("cannot open an XMPP stream on port 5222");
             assertThat(rejected.exit()).isOne();
