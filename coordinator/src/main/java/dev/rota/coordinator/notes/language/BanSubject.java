@@ -252,7 +252,7 @@ final class BanSubject {
         return choice && !words.has(DENIAL) && !words.has(Set.of("only", "must"));
     }
 
-    /** Whether a block opens with a gradual upgrade for whoever wants it: "To avoid downtime, you can ...". */
+    /** Whether a block opens with an optional rolling upgrade: "To avoid downtime, you can ...". */
     static boolean offersRolling(Block block) {
         if (OFFERS.stream().noneMatch(block.text()::startsWith)) {
             return false;

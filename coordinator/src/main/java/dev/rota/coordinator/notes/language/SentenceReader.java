@@ -358,7 +358,7 @@ public final class SentenceReader {
         return false;
     }
 
-    /** "Fixed a bug where ...": it is told what was wrong, and not what follows from the fix. */
+    /** "Fixed a bug where ..." describes the fault, not a consequence of the fix. */
     private static boolean repair(List<Token> tokens) {
         boolean first = tokens.get(0).word().startsWith("fix")
                 || tokens.get(0).word().startsWith("resolve")
