@@ -6,7 +6,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.LongAdder;
 
-/** Counts for all sessions together. */
+/** Counts for all sessions together. Messages are counted under a lock, so that the figures add up at any moment. */
 final class Tally {
     final LongAdder logins = new LongAdder();
     final LongAdder resumed = new LongAdder();
@@ -25,22 +25,22 @@ final class Tally {
         reconnectMaxMs.accumulateAndGet(after.toMillis(), Math::max);
     }
 
-    void sent(String id) {
+    synchronized void sent(String id) {
         underway.add(id);
         sent.increment();
     }
 
-    void received(String id) {
+    synchronized void received(String id) {
         delivered.add(id);
         (underway.remove(id) ? received : duplicates).increment();
     }
 
     /** Messages that have been sent and have not arrived yet. */
-    int underway() {
+    synchronized int underway() {
         return underway.size();
     }
 
-    XmppFigures figures(int sessions) {
+    synchronized XmppFigures figures(int sessions) {
         return new XmppFigures(
                 sessions,
                 logins.sum(),
