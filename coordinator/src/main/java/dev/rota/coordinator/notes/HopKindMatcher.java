@@ -1,6 +1,7 @@
 package dev.rota.coordinator.notes;
 
 import dev.rota.coordinator.notes.language.VersionHop;
+import dev.rota.coordinator.notes.phrase.PhraseBook;
 import dev.rota.coordinator.notes.phrase.Tokenizer;
 import dev.rota.coordinator.notes.phrase.WordClass;
 import dev.rota.coordinator.notes.phrase.Words;
@@ -13,7 +14,13 @@ final class HopKindMatcher {
     private static final Set<String> PATCH =
             Set.of("dot", "patch", "point", "maintenance", "bugfix", "fix", "security");
     private static final Set<String> EXCLUDING = Set.of("only", "except", "unlike", "other", "non", "unless", "beyond");
-    private static final Set<String> SKIPPING = Set.of("skip", "skips", "skipping", "skipped", "jump", "jumping");
+    private static final Set<String> SKIPPING =
+            Set.of("skip", "skips", "skipping", "skipped", "jump", "jumps", "jumping");
+    private static final PhraseBook NEIGHBOURS = PhraseBook.of(
+            "adjacent|consecutive|successive|subsequent ..1 major|minor",
+            "major|minor adjacent|consecutive",
+            "one major|minor version|release at",
+            "the next major|minor");
     private static final int MAX_HEADING = 200;
 
     private HopKindMatcher() {}
@@ -23,8 +30,9 @@ final class HopKindMatcher {
         boolean patch = hop.from().sameSeries(hop.to(), 2) && hop.to().parts().size() > 2;
         boolean patches = names(words, PATCH);
         boolean majors = names(words, Set.of("major"));
-        if (aboutSkipping(words)) {
-            return Optional.of(skips(hop, majors && !words.has(Set.of("minor"))));
+        if (aboutSkipping(words) || words.match(NEIGHBOURS)) {
+            boolean majorsOnly = words.has(Set.of("major")) && !words.has(Set.of("minor"));
+            return Optional.of(skips(hop, majorsOnly) == aboutSkipping(words));
         }
         if (patches == majors || words.has(Set.of("minor")) || words.has(Set.of("this", "latest", "but", "whereas"))) {
             return Optional.empty();
@@ -44,7 +52,7 @@ final class HopKindMatcher {
 
     /** Whether the sentence says what holds for all other kinds of hop: "only between patch releases". */
     static boolean excludes(Words words) {
-        return words.has(EXCLUDING) && !aboutSkipping(words);
+        return (words.has(EXCLUDING) || words.match(NEIGHBOURS)) && !aboutSkipping(words);
     }
 
     /** "Skipping a minor version", "more than one major release". */
@@ -75,5 +83,10 @@ final class HopKindMatcher {
             }
         }
         return false;
+    }
+
+    /** "Between consecutive minor versions", "one major release at a time". */
+    static boolean aboutNeighbours(Words words) {
+        return words.match(NEIGHBOURS) && !aboutSkipping(words);
     }
 }

@@ -192,7 +192,7 @@ final class VerdictBuilder {
                 .toList();
         Words words = Words.of(Tokenizer.of(statement.sentence()));
         Optional<Boolean> kind = HopKindMatcher.named(words, hop);
-        boolean limited = words.has(Set.of("only"));
+        boolean limited = words.has(Set.of("only")) || HopKindMatcher.aboutNeighbours(words);
         if (limited && statement.says() == StatementKind.ALLOWS && kind.equals(Optional.of(false))) {
             unclear.add(new Reason(
                     "the note allows a soft upgrade only for another kind of release", true, Optional.of(finding)));

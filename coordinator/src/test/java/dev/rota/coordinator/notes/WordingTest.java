@@ -179,6 +179,28 @@ class WordingTest {
         }
     }
 
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            1.9.0 | 2.9.0 | 3.0.0 | Rolling upgrades are only supported between adjacent major versions.
+            2.2.0 | 2.3.0 | 2.4.0 | A rolling upgrade is possible only between consecutive minor releases.
+            2.2.0 | 2.3.0 | 2.4.0 | Rolling upgrades are supported one minor version at a time.
+            2.2.0 | 2.3.0 | 2.4.0 | Upgrades that jump two or more minor versions are not supported.
+            """)
+    void comparesTheDistanceOfAHop(String tooOld, String newEnough, String to, String sentence) {
+        assertThat(read(tooOld, to, sentence).verdict().forbidsSoft()).isTrue();
+        assertThat(read(newEnough, to, sentence).verdict().forbidsSoft()).isFalse();
+    }
+
+    @Test
+    void linesThatStartWithATicketAreSeparateEntries() {
+        String text = "Release 2.4.0\n  DEMO-101 Old nodes log too much\n  DEMO-102 The shell can not connect\n";
+        VersionHop hop = new VersionHop(Version.parse("2.3.0"), Version.parse("2.4.0"));
+        assertThat(READER.read(List.of(SourceText.of("CHANGES.txt", text)), hop, Assumptions.none())
+                        .verdict()
+                        .forbidsSoft())
+                .isFalse();
+    }
+
     @Test
     void aCodenameStandsForTheSeriesThatTheNoteTiesItTo() {
         String note =

@@ -124,6 +124,7 @@ final class BanSignals {
     private static final PhraseBook REASSURED = PhraseBook.of(
             "not|no ..3 need*|necessary|requir*|have|affect*|impact*|problem*|issue*|harm",
             "not|no ..1 break*",
+            "not experience|notice|see ..1 " + OUTAGE.pattern(),
             "without|minimal|minimize*|minimise*|reduc*|avoid*|less|shorter|shortens|cuts ..3 " + OUTAGE.pattern()
                     + "|stopping|shutting|taking|loss|losing|errors",
             "fall|falls|falling back",
@@ -249,7 +250,7 @@ final class BanSignals {
             return occasion || words.has(UPDATE) || words.has(Set.of("image"));
         }
         if (words.has(DENIAL)) {
-            return occasion && words.match(DENIED_CONTINUITY);
+            return occasion && words.match(DENIED_CONTINUITY) && !RollingUpgradeWording.isPresupposed(words.tokens());
         }
         boolean gradual = RollingUpgradeWording.isNamed(words.tokens());
         if (gradual || words.match(ONE_OF_MANY)) {
@@ -296,7 +297,7 @@ final class BanSignals {
     }
 
     /** What the cluster holds does not survive the upgrade. */
-    private static boolean losesData(Words words) {
+    static boolean losesData(Words words) {
         boolean obliged = words.match(OBLIGED) || words.has(DENIAL) || words.has(Set.of("only"));
         return !words.has(SETTING, OUTSIDER, DOWNGRADE)
                 && !words.has(Set.of("case", "wrong", "precaution"))

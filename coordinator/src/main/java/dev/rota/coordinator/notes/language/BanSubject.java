@@ -56,16 +56,18 @@ final class BanSubject {
             "enabl", "disabl", "activat", "rotat", "restor", "recover", "uninstall", "renam", "reset", "decommission");
     private static final Set<String> COPIES = Set.of("backup", "backups", "snapshot", "snapshots");
     private static final PhraseBook SINGLE = PhraseBook.of(
-            "standalone ..1 servers|install*|deploy*|setups", "single node|server install*|deploy*|setup*");
+            "standalone ..1 servers|install*|deploy*|setups", "single node|server install*|deploy*|setup*|cluster*");
     private static final PhraseBook RECOVERY = PhraseBook.of(
             "if the upgrade|migration fails ..12 restore|revert|downgrade|back",
-            "if ..3 lose|lost|loses ..12 recover*|restor*");
+            "if ..3 lose|lost|loses ..12 recover*|restor*",
+            "event|case of ..3 failure|corruption|disaster");
     private static final PhraseBook EITHER_WAY = PhraseBook.of(
             "upgrad*|restart|update|shutdown or", "two|both ..1 ways|methods|options|approaches|strategies");
     private static final PhraseBook FOR_A_FEATURE = PhraseBook.of("for this|it to work", "to use this|the ..1 feature");
     private static final PhraseBook FUTURE = PhraseBook.of("in ..1 future|next ..1 version*|release* ..12 will|may");
     private static final PhraseBook WHILE_MIXED =
             PhraseBook.of("do not run|start|use|add|remove|change|create ..2 while|during ..5 mixed");
+    private static final PhraseBook BUG_TITLE = PhraseBook.of("does|should not");
     private static final PhraseBook WITHDRAWN = PhraseBook.of("no longer support*|possible|compatible|work|works");
 
     private static final PhraseBook MIXTURE_WITHDRAWN = PhraseBook.of(
@@ -79,6 +81,15 @@ final class BanSubject {
             "denial of service",
             "for best|optimal ..3 performance",
             "upgrading|restarting|stopping more than one ..2 at");
+    private static final PhraseBook SHORT_MIXTURE = PhraseBook.of(
+            "mixed ..4 only temporarily|briefly",
+            "beyond the duration",
+            "significant length of time",
+            "during ..1 peak hours");
+    private static final PhraseBook LAST =
+            PhraseBook.of("upgrade ..4 last because|since|as", "be upgraded last because|since|as");
+    private static final PhraseBook OLD_RESTORE =
+            PhraseBook.of("dump*|backup*|export* ..8 not ..2 restor*|import* ..3 old*|earlier|previous");
     private static final PhraseBook ONE_OF_THE_WAYS = PhraseBook.of(
             "in|for|during a|an|the offline|downtime|cold upgrade",
             "if ..2 offline ..2 method|procedure ..1 selected|chosen|used");
@@ -118,7 +129,11 @@ final class BanSubject {
         boolean repaired = section == SectionKind.CHANGELOG
                 && words.has(Set.of("could", "would", "previously"))
                 && !words.has(DENIAL, NEED, COMPATIBILITY, STOP);
-        if (routine || repaired || anotherOccasion(words) || (limitsTheMixture(words) && words.has(MIXED))) {
+        if (routine
+                || repaired
+                || anotherOccasion(words)
+                || (limitsTheMixture(words) && (words.has(MIXED) || words.match(SHORT_MIXTURE)))
+                || words.match(LAST)) {
             return Certainty.DISMISSED;
         }
         return withheldWhileMixed(words) ? Certainty.CAVEAT : Certainty.SURE;
@@ -141,6 +156,7 @@ final class BanSubject {
         if (limitsTheMixture(words)
                 || anotherOccasion(words)
                 || prescribesAnOrder(words)
+                || words.match(LAST)
                 || (gradual && !fails && guidesTheOperator(words))
                 || (!meeting && hasAnotherCause(words))
                 || words.within(0, 2, Set.of("optional", "optionally"))
@@ -194,7 +210,7 @@ final class BanSubject {
         boolean optional = OPTIONAL.stream().anyMatch(word::startsWith) || setting;
         boolean purpose = verb == 1 || word.endsWith("ing");
         boolean alone = words.match(SINGLE)
-                && !words.has(CLUSTER)
+                && (!words.has(CLUSTER) || (words.within(0, 2, Set.of("single")) && words.within(0, 4, CLUSTER)))
                 && !words.has(Set.of("or", "and", "even", "too", "else", "but", "other", "others"));
         boolean later = words.match(FUTURE) && !words.has(Set.of("this", "now"));
         boolean forRelease = IntStream.range(1, words.size())
@@ -208,6 +224,7 @@ final class BanSubject {
                 || alone
                 || later
                 || words.match(RECOVERY)
+                || words.match(OLD_RESTORE)
                 || (!words.has(DENIAL, COMPATIBILITY) && words.match(BY_THE_WAY))
                 || isAfterwards(words)
                 || isHistory(words);
@@ -233,7 +250,10 @@ final class BanSubject {
 
     /** In a changelog, a failure is one that was repaired, unless it is said to lie ahead. */
     private static boolean describesABug(Words words) {
-        boolean ahead = words.has(DENIAL, COMPATIBILITY) && (!words.has(PAST) || words.match(WITHDRAWN));
+        boolean title = words.match(BUG_TITLE)
+                && !words.has(UPGRADE, COMPATIBILITY, VERSION)
+                && words.tokens().stream().noneMatch(t -> t.word().indexOf('.') > 0);
+        boolean ahead = words.has(DENIAL, COMPATIBILITY) && !title && (!words.has(PAST) || words.match(WITHDRAWN));
         boolean improved = words.has(Set.of("now")) && !words.has(UPGRADE, VERSION, COMPATIBILITY, FORMAT);
         return improved || (!ahead && !words.has(NEED) && !words.has(Set.of("will")));
     }
@@ -296,10 +316,13 @@ final class BanSubject {
                 return true;
             }
         }
-        return false;
+        return words.match(SHORT_MIXTURE);
     }
 
     private static boolean aboutGoingBack(Words words) {
+        if (words.is(0, UPGRADE) && words.within(1, SUBJECT, TOGETHER)) {
+            return false;
+        }
         for (int i = 0; i < words.size(); i++) {
             if (words.word(i).equals("back") && words.within(i - 2, i, Set.of("roll", "rolled", "rolling", "go"))) {
                 return true;

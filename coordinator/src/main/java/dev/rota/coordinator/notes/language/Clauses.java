@@ -106,7 +106,11 @@ final class Clauses {
         for (int i = from + 1; i < tokens.size(); i++) {
             Token token = tokens.get(i);
             if (token.is("then") && i > from + 2) {
-                return i;
+                // "When upgrading, you must stop it, then install": this "then" joins two steps.
+                boolean steps = tokens.get(from).is("when")
+                        && comma > 0
+                        && SUBJECTS.contains(tokens.get(comma).word());
+                return steps ? comma : i;
             }
             if (token.stop()) {
                 return comma > 0 ? comma : i;

@@ -70,7 +70,12 @@ final class FullStopWording {
             "upgrad* ..6 in|during|within a maintenance window",
             "upgrade|update type|mode|method|strategy offline|cold|disruptive");
 
-    private static final PhraseBook ACCIDENT = PhraseBook.of("node|network|power|zone outage|outages");
+    private static final String OUTAGES = OUTAGE.pattern();
+    private static final PhraseBook ACCIDENT = PhraseBook.of(
+            "node|network|power|zone outage|outages",
+            "during the|an " + OUTAGES,
+            "event|case|cause|risk of ..4 " + OUTAGES,
+            "increases the risk");
 
     private FullStopWording() {}
 

@@ -41,7 +41,14 @@ public final class HopStatements {
             "not possible|supported ..2 upgrad*|update ..3 from|directly",
             "upgrad*|updating ..2 from ..10 is|are not ..1 supported|possible|allowed");
     private static final PhraseBook FULL_STOP = PhraseBook.of(
-            "offline|cold|downtime upgrad*|update", "full ..1 restart|stop|shutdown", "with downtime", "non rolling");
+            "offline|cold|downtime upgrad*|update",
+            "full ..1 restart|stop|shutdown",
+            "with downtime",
+            "non rolling",
+            "cluster restart|shutdown|stop",
+            "restart upgrade",
+            "stop the world",
+            "all at once");
 
     private static final PhraseBook CONTINUATION = PhraseBook.of(
             "it|this|that will|would|requires|required|needs|needed|means|meant",
@@ -285,7 +292,11 @@ public final class HopStatements {
             }
         }
         boolean gradual = floor.soft() && RollingUpgradeWording.isNamed(words.tokens());
-        if (gradual && kept.stream().noneMatch(s -> s.forbids() || s.permits()) && !words.has(Set.of("if", "unless"))) {
+        if (gradual
+                && kept.stream()
+                        .noneMatch(s ->
+                                s.forbids() || (s.permits() && s.conditions().isEmpty()))
+                && !words.has(Set.of("if", "unless"))) {
             kept.add(new Statement(
                     StatementKind.ALLOWS,
                     FLOOR,

@@ -2,11 +2,17 @@ package dev.rota.coordinator.notes.language;
 
 import static dev.rota.coordinator.notes.phrase.WordClass.CLUSTER;
 import static dev.rota.coordinator.notes.phrase.WordClass.DENIAL;
+import static dev.rota.coordinator.notes.phrase.WordClass.FORMAT;
+import static dev.rota.coordinator.notes.phrase.WordClass.MIXED;
+import static dev.rota.coordinator.notes.phrase.WordClass.NEED;
 import static dev.rota.coordinator.notes.phrase.WordClass.NODE;
 import static dev.rota.coordinator.notes.phrase.WordClass.OLD;
 import static dev.rota.coordinator.notes.phrase.WordClass.OUTAGE;
 import static dev.rota.coordinator.notes.phrase.WordClass.OUTSIDER;
+import static dev.rota.coordinator.notes.phrase.WordClass.RESTART;
 import static dev.rota.coordinator.notes.phrase.WordClass.ROLE;
+import static dev.rota.coordinator.notes.phrase.WordClass.START;
+import static dev.rota.coordinator.notes.phrase.WordClass.STOP;
 import static dev.rota.coordinator.notes.phrase.WordClass.UPDATE;
 import static dev.rota.coordinator.notes.phrase.WordClass.UPGRADE;
 import static dev.rota.coordinator.notes.phrase.WordClass.VERSION;
@@ -25,6 +31,7 @@ final class Misreading {
     private static final PhraseBook WITH_CLIENTS = PhraseBook.of("with ..3 client|clients|plugin|plugins");
     private static final PhraseBook AFFIRMED = PhraseBook.of("upgrad* is|are supported|possible and");
     private static final Set<String> SPARING = Set.of("removes", "eliminates", "removing", "eliminating");
+    private static final Set<String> CONJUNCTIONS = Set.of("after", "while", "once", "when", "because");
     private static final int REACH = 6;
 
     private Misreading() {}
@@ -34,7 +41,11 @@ final class Misreading {
             case Statement.RECIPE_BAN -> false;
             case "rolling-not-possible" -> deniesSomethingElse(words, hit);
             case "stop-all" -> otherActors(words, hit) || stopsSomethingElse(words, hit);
-            case "mixed-versions" -> otherActors(words, hit) || aboutClients(words, hit) || aboutTheResult(words, hit);
+            case "mixed-versions" ->
+                otherActors(words, hit)
+                        || aboutClients(words, hit)
+                        || aboutTheResult(words, hit)
+                        || namesChanges(words, hit);
             case "offline-only" ->
                 otherActors(words, hit) || Set.of("tool", "tools", "utility").contains(words.word(hit.to()));
             // "Doing X after the upgrade is disruptive" is about X.
@@ -73,7 +84,23 @@ final class Misreading {
                 && RollingUpgradeWording.isNamed(words.tokens());
         boolean spared = words.within(hit.from() - 4, hit.from() - 2, SPARING)
                 && words.word(hit.from() - 2).equals("need");
-        return intransitive || inTurn || spared || (!words.has(CLUSTER) && words.match(ON_ONE_NODE));
+        // "Stop the collector while you upgrade the whole cluster", "each server is stopped and restarted".
+        boolean apart = words.is(hit.from(), STOP)
+                && (words.within(hit.from() + 1, hit.to(), CONJUNCTIONS)
+                        || (words.word(hit.from() + 1).equals("and")
+                                && !words.is(hit.from() + 2, UPGRADE, UPDATE, RESTART, START)));
+        boolean singly = words.within(hit.from(), hit.to(), Set.of("each"))
+                && !words.has(DENIAL, NEED)
+                && (words.word(hit.to()).equals("individually") || words.within(hit.to(), hit.to() + 2, RESTART));
+        boolean noun = words.word(hit.from() - 1).equals("change")
+                || words.word(hit.to()).equals("mode");
+        return intransitive
+                || inTurn
+                || spared
+                || apart
+                || singly
+                || noun
+                || (!words.has(CLUSTER) && words.match(ON_ONE_NODE));
     }
 
     private static boolean aboutClients(Words words, Hit hit) {
@@ -87,5 +114,12 @@ final class Misreading {
         return words.word(0).equals("after")
                 && words.within(0, 3, UPGRADE)
                 && words.word(hit.to() - 2).equals("same");
+    }
+
+    /** "Incompatible changes to the broker" do not say what the broker is incompatible with. */
+    private static boolean namesChanges(Words words, Hit hit) {
+        return words.word(hit.from()).equals("incompatible")
+                && words.word(hit.from() + 1).startsWith("change")
+                && !words.has(FORMAT, OLD, MIXED);
     }
 }

@@ -7,6 +7,7 @@ import static dev.rota.coordinator.notes.phrase.WordClass.DENIAL;
 import static dev.rota.coordinator.notes.phrase.WordClass.EXCHANGE;
 import static dev.rota.coordinator.notes.phrase.WordClass.FAILURE;
 import static dev.rota.coordinator.notes.phrase.WordClass.FORMAT;
+import static dev.rota.coordinator.notes.phrase.WordClass.LIMIT;
 import static dev.rota.coordinator.notes.phrase.WordClass.MIXED;
 import static dev.rota.coordinator.notes.phrase.WordClass.NEED;
 import static dev.rota.coordinator.notes.phrase.WordClass.NEW;
@@ -93,6 +94,7 @@ final class MixedVersionWording {
     private static final PhraseBook ALL_OR_NO_CONTACT = PhraseBook.of(
             ALL_UPGRADED + " ..10 to|can communicate|talk|interoperate|form",
             ALL_UPGRADED + " ..3 before the cluster is|becomes operational|usable|available");
+    private static final PhraseBook NO_BREAK = PhraseBook.of("no|not ..2 breaking|incompatible change|changes");
     private static final int REACH = 5;
     private static final int UNIFORM = 8;
 
@@ -100,6 +102,14 @@ final class MixedVersionWording {
 
     /** How likely it is that words forbid running two releases together; empty if they are not about that. */
     static Optional<Certainty> denial(Words words, Set<String> names) {
+        if (words.match(NO_BREAK)
+                && IntStream.range(0, words.size())
+                                .filter(i -> words.is(i, DENIAL))
+                                .count()
+                        == 1
+                && !words.has(LIMIT)) {
+            return Optional.empty();
+        }
         List<Mention> mentions = VersionMentions.in(words.tokens(), names);
         if (IntStream.range(0, words.size()).anyMatch(i -> isThisRelease(words, i) && uniform(words, i))
                 || mentions.stream().anyMatch(mention -> uniform(words, mention.token()))) {
@@ -225,6 +235,10 @@ final class MixedVersionWording {
             boolean dropped = words.within(i, i + UNIFORM, Set.of("dropped", "removed")) && words.has(CLUSTER);
             if (word.startsWith("incompatib") ? !denied : word.startsWith("compatib") && (denied || dropped)) {
                 int at = i;
+                if (words.word(i + 1).startsWith("change")
+                        && words.within(0, i, Set.of("review", "check", "read", "see"))) {
+                    continue;
+                }
                 boolean release = words.within(i - 3, i, VERSION)
                         || mentions.stream().anyMatch(m -> m.token() < at && m.token() >= at - 4);
                 boolean between = words.has(CLUSTER)

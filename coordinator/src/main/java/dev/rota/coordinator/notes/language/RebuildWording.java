@@ -41,6 +41,9 @@ final class RebuildWording {
         boolean offered = words.has(Set.of("can", "may", "could", "test", "testing")) && !needed;
         return !offered
                 && !words.followed(DENIAL, 3, NEED)
-                && ((needed && words.match(REBUILDING)) || (words.match(NEW_CLUSTER) && words.match(COPYING)));
+                && ((needed && words.match(REBUILDING))
+                        || (words.match(NEW_CLUSTER)
+                                && words.match(COPYING)
+                                && !words.has(Set.of("restores", "loads", "imports"))));
     }
 }

@@ -82,6 +82,9 @@ public final class RollingUpgradeWording {
             "disrupt",
             "impact",
             "involve",
+            "notice",
+            "experience",
+            "imply",
             "incur");
 
     private static final Set<String> OBLIGATORY = Set.of("required", "necessary", "needed", "mandatory");
@@ -147,7 +150,8 @@ public final class RollingUpgradeWording {
     static boolean isPresupposed(List<Token> tokens) {
         Words words = Words.of(tokens);
         for (int i = 0; i < tokens.size(); i++) {
-            if (startsAt(tokens, i) && !words.within(i - 4, i, Set.of("during", "after", "while", "throughout"))) {
+            if (startsAt(tokens, i)
+                    && !words.within(i - 4, i, Set.of("during", "after", "following", "while", "throughout"))) {
                 return false;
             }
         }
@@ -251,6 +255,7 @@ public final class RollingUpgradeWording {
             case "individually", "independently", "separately", "gradually" ->
                 upgrades(tokens) || word(tokens, at - 1).equals("out");
             case "downtime" -> next.equals("free");
+            case "without" -> next.equals("downtime") && upgrades(tokens);
             case "zero", "no" -> next.equals("downtime") && UPGRADES.stream().anyMatch(third::startsWith);
             default -> false;
         };

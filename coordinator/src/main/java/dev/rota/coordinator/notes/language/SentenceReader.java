@@ -86,7 +86,7 @@ public final class SentenceReader {
             "solves",
             "solved");
     private static final Set<String> FAULTS =
-            Set.of("issue", "issues", "bug", "bugs", "problem", "problems", "error", "regression");
+            Set.of("issue", "issues", "bug", "bugs", "problem", "problems", "error", "regression", "panic", "crash");
     private static final Set<String> CONSEQUENCE =
             Set.of("therefore", "however", "consequently", "unfortunately", "hence", "means", "must");
     private static final Set<String> WITHHELD = Set.of("unavailable", "except");
@@ -307,7 +307,9 @@ public final class SentenceReader {
             return Optional.empty();
         }
         if (hit.entry().rule().equals("rolling-possible")
-                && (RollingUpgradeWording.isTroubled(tokens) || ruledOut(tokens, hit))) {
+                && (RollingUpgradeWording.isTroubled(tokens)
+                        || ruledOut(tokens, hit)
+                        || within(tokens, hit.from() - 1, hit.to(), Set.of("non", "instead")))) {
             return Optional.empty();
         }
         if (says == StatementKind.ALLOWS
@@ -360,9 +362,10 @@ public final class SentenceReader {
 
     /** "Fixed a bug where ..." describes the fault, not a consequence of the fix. */
     private static boolean repair(List<Token> tokens) {
-        boolean first = tokens.get(0).word().startsWith("fix")
-                || tokens.get(0).word().startsWith("resolve")
-                || tokens.get(0).is("bugfix");
+        // The name of a component may come first: "(master) fixed ...", "api: fix ...".
+        int start = tokens.size() > 1 && (tokens.get(1).comma() || tokens.get(1).stop()) ? 1 : 0;
+        boolean first = tokens.subList(0, start + 1).stream()
+                .anyMatch(t -> t.word().startsWith("fix") || t.word().startsWith("resolve") || t.is("bugfix"));
         boolean fixed = within(tokens, 0, 8, MENDING) && within(tokens, 0, 8, FAULTS);
         for (int i = 0; i < tokens.size() && !fixed; i++) {
             boolean active = MENDING.contains(tokens.get(i).word())

@@ -128,7 +128,7 @@ record VersionFloor(List<ReleaseRange> oldest, boolean soft, boolean binding) {
         }
         return mention.range().openAbove()
                 || words.within(at - REACH, at + 5, Set.of("minimum", "oldest"))
-                || (mention.from() && words.has(Set.of("only")))
+                || (mention.from() && words.has(Set.of("only")) && !words.has(Set.of("way")))
                 || (first && words.word(at - 2).equals("first"))
                 || (gradual && words.within(at - 2, at, NEED) && !words.within(at + 1, at + 3, OUTSIDER))
                 || (running && (beforehand || gradual));

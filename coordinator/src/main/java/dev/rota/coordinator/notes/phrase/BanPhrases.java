@@ -43,6 +43,7 @@ final class BanPhrases {
                         "not|never|nor ..5 " + ROLLING + " " + UPGRADE,
                         "not|never ..6 zero downtime",
                         "no zero downtime",
+                        "only way ..14 without ..1 downtime",
                         OLD + " " + NODES + " ..2 lose|crash|fail|break|hang ..6 new|newer|upgraded|updated " + NODES,
                         "not|never ..3 upgrad*|updat*|start|begin|proceed|install ..4 while|when ..2 any|some|another|other ..2 "
                                 + NODES + " ..3 running|up|online|active",
@@ -79,6 +80,8 @@ final class BanPhrases {
                         "uninterrupted ..2 service|operation ..3 not",
                         "availability ..2 not ..1 maintained|kept|preserved|guaranteed",
                         "prevents|precludes|forbids|excludes|rules|breaks ..3 " + ROLLING + " " + UPGRADE,
+                        "will|would prevent|preclude|break ..5 " + ROLLING + " " + UPGRADE,
+                        "breaking " + ROLLING + " " + UPGRADE,
                         ROLLING + "|standard|usual ..1 " + UPGRADE + " ..6 can|must|should|do|does|will not",
                         "impossible ..6 " + ROLLING + " " + UPGRADE,
                         "can not ..2 be? upgraded ..3 live|online|rolling"));
