@@ -309,7 +309,8 @@ final class DocumentFindings {
         if (relation == Relation.GENERAL && statement.forbids() && statement.arrived(hop)) {
             return false;
         }
-        boolean about = statement.isAbout(hop) || (relation == Relation.HOP && statement.looksBack(hop));
+        boolean about = statement.isAbout(hop)
+                || (relation == Relation.HOP && (statement.looksBack(hop) || statement.forbidsThisRelease()));
         boolean named = statement.releases().stream().anyMatch(r -> hop.reaches(r.range()));
         boolean remark = REMARKS.contains(statement.says());
         return relation == Relation.PARTLY ? named : about || remark;

@@ -34,7 +34,18 @@ final class FullStopWording {
             "plan",
             "expected");
     private static final Set<String> SPARING = Set.of(
-            "no", "not", "without", "never", "zero", "avoid", "minimize", "minimise", "minimal", "reduce", "reduces");
+            "no",
+            "not",
+            "without",
+            "never",
+            "zero",
+            "avoid",
+            "prevent",
+            "minimize",
+            "minimise",
+            "minimal",
+            "reduce",
+            "reduces");
     private static final PhraseBook OBLIGED =
             PhraseBook.of("must|need|needs|required|necessary|mandatory|should|recommend*|plan|only", "have|has to");
     private static final PhraseBook WHOLE = PhraseBook.of(

@@ -34,6 +34,8 @@ public final class HopStatements {
 
     private static final Set<String> BELOW_THE_FLOOR = Set.of("otherwise", "else", "below");
 
+    private static final PhraseBook OLDER_SOURCE = PhraseBook.of("from|for|on ..4 " + OLD.pattern());
+
     private static final PhraseBook NO_PATH = PhraseBook.of(
             "can|must|do not ..2 upgrad*|update*|migrate*|jump|go ..4 from|directly",
             "from ..8 requir*|need*|must ..4 intermediate|first",
@@ -272,8 +274,7 @@ public final class HopStatements {
     /** "Otherwise", "from any earlier version". */
     private static boolean aboutOlderSources(Words words) {
         boolean older = words.followed(OLD, 2, VERSION) || words.followed(VERSION, 1, OLD);
-        return words.has(BELOW_THE_FLOOR)
-                || (older && (words.has(Set.of("from", "for", "on")) || words.within(0, 2, OLD)));
+        return words.has(BELOW_THE_FLOOR) || (older && (words.match(OLDER_SOURCE) || words.within(0, 2, OLD)));
     }
 
     /** What the sentence forbids is for older releases, and what it permits no longer depends on the release. */

@@ -58,7 +58,11 @@ final class Misreading {
     private static boolean deniesSomethingElse(Words words, Hit hit) {
         List<Token> matched = words.tokens().subList(hit.from(), hit.to());
         boolean purpose = matched.get(0).is("avoid") && matched.stream().skip(1).anyMatch(Token::comma);
-        return purpose || Words.of(matched).match(AFFIRMED) || RollingUpgradeWording.isPresupposed(words.tokens());
+        boolean unhindered = matched.get(0).is("not") && matched.get(1).is("prevent");
+        return purpose
+                || unhindered
+                || Words.of(matched).match(AFFIRMED)
+                || RollingUpgradeWording.isPresupposed(words.tokens());
     }
 
     /** Workers and the like, and a "new node", are members of a release only where the sentence is about releases. */

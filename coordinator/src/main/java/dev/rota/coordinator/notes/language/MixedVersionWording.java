@@ -247,6 +247,9 @@ final class MixedVersionWording {
                 return otherRelease
                         ? words.has(FORMAT, NODE, ROLE, CLUSTER)
                                 || (release && words.word(i + 1).equals("with"))
+                                || (mentions.size() > 1
+                                        && mentions.get(0).token() == i + 2
+                                        && words.word(i + 1).equals("between"))
                         : between
                                 && (words.has(FORMAT, NODE, ROLE)
                                         || words.within(i - 1, i, Set.of("backward", "backwards")));

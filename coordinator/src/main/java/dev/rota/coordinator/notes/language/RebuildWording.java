@@ -24,6 +24,7 @@ final class RebuildWording {
             "upgrad* ..8 require|requires|need|needs ..4 " + FRESH,
             "need|must|have ..6 " + FRESH + " ..3 move|migrate|copy|switch|reindex",
             "require|requires|need|needs|must|only ..8 blue green",
+            "must|need|have ..2 deploy|do ..6 new|fresh cluster",
             "require|requires|need|needs|must ..4 dump|export ..2 restore|reload|import|reimport");
     private static final PhraseBook NO_PATH = PhraseBook.of(
             "no|not ..3 in place upgrad*|updat*",

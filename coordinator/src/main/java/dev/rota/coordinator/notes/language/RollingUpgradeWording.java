@@ -82,6 +82,7 @@ public final class RollingUpgradeWording {
             "disrupt",
             "impact",
             "involve",
+            "prevent",
             "notice",
             "experience",
             "imply",

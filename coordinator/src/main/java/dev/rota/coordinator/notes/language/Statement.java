@@ -32,6 +32,7 @@ public record Statement(
     public static final String RECIPE_BAN = "recipe-ban";
 
     private static final int MAX_PAIRS = 8;
+    private static final PhraseBook THIS_RELEASE = PhraseBook.of("by|in|for|with|to this version|release");
     private static final PhraseBook EXAMPLE =
             PhraseBook.of("major|minor version*|release*|upgrad* ..8 e|e.g|eg|example|such");
 
@@ -159,6 +160,15 @@ public record Statement(
                                 || r.from()
                                 || !r.range().single()
                                 || r.range().high().compareTo(hop.from()) > 0);
+    }
+
+    /** Whether it is a ban for "this version" whose numbers name no source or target, and so belong to something else. */
+    public boolean forbidsThisRelease() {
+        return forbids()
+                && Words.of(Tokenizer.of(sentence)).match(THIS_RELEASE)
+                && releases.stream()
+                        .noneMatch(r ->
+                                r.from() || r.to() || r.topic() || !r.range().single());
     }
 
     /** The same, said with less certainty. */

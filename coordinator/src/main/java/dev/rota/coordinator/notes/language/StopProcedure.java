@@ -40,6 +40,7 @@ final class StopProcedure {
     private boolean started;
     private boolean whole;
     private boolean nodeByNode;
+    private boolean allOfTheProduct;
 
     StopProcedure(Set<String> names) {
         this.names = names;
@@ -76,7 +77,9 @@ final class StopProcedure {
                 stop = ban.get();
                 nodeByNode |= count - singled <= LEAD || words.within(i + 1, i + 2 * REACH, SINGLING);
                 whole |= namesARelease(words, i);
-                whole |= words.within(i + 1, i + REACH, WHOLE) && !words.has(Set.of("on"));
+                boolean all = words.within(i + 1, i + REACH, WHOLE) && !words.has(Set.of("on"));
+                whole |= all;
+                allOfTheProduct = all && !nodeByNode && words.within(i + 1, i + 2 * REACH, Set.of("services"));
             } else if (down && !denied && (step(words, i, START, "on") || words.is(i, RESTART) || bringsUp(words, i))) {
                 started = true;
                 last = count;
@@ -104,7 +107,7 @@ final class StopProcedure {
         return old
                 || words.within(at + 1, at + REACH, names)
                 || words.within(at + 1, at + REACH, Set.of("service", "services", "application", "servers", "nodes"))
-                || words.within(at + 1, at + REACH + 2, Set.of("daemons", "processes"))
+                || words.within(at + 1, at + REACH + 2, Set.of("daemons", "processes", "services"))
                 || IntStream.range(at + 1, at + REACH)
                         .anyMatch(i -> words.is(i, ROLE) && words.word(i).endsWith("s"));
     }
@@ -119,6 +122,10 @@ final class StopProcedure {
 
     /** The ban that the steps amount to. If they may be meant for one node, it is left to the review list. */
     Optional<Statement> ban() {
-        return stop.filter(ban -> started && !nodeByNode).map(ban -> whole ? ban : ban.atMost(Certainty.DISMISSED));
+        if (started && !nodeByNode) {
+            return stop.map(ban -> whole ? ban : ban.atMost(Certainty.DISMISSED));
+        }
+        // The start may be in a later section, or on "each machine".
+        return stop.filter(ban -> allOfTheProduct).map(ban -> ban.atMost(Certainty.CAVEAT));
     }
 }

@@ -118,6 +118,7 @@ final class BanPhrases {
                         "same version|release ..4 on|across ..2 " + ALL + " ..2 " + GROUP
                                 + " ..2 required|mandatory|necessary",
                         "no other ..4 " + NODES + " ..4 run|runs|running",
+                        "distributed|clustered deployment*|mode|setup* ..1 not ..1 compatible",
                         "no|other|other ..4 " + NODES + " can run ..4 cluster",
                         "incompatible ..10 " + GROUP,
                         "not ..2 compatible ..10 " + GROUP,

@@ -113,7 +113,7 @@ final class DowntimePhrases {
                         "full|complete maintenance window",
                         "expect|anticipate ..4 " + OUTAGE,
                         "expect|anticipate ..6 down|unavailable|offline|unreachable|interrupted",
-                        "upgraded|updated|performed|done with downtime|outage|interruption",
+                        "upgraded|updated|performed|done with full|complete|some? downtime|outage|interruption",
                         SERVICE + " ..3 may|might|could be unavailable|down|offline|unreachable|unusable|interrupted",
                         SERVICE + " ..1 unusable",
                         "during|throughout ..3 " + DURING + " ..6 not ..1 available|reachable|accessible|usable",
