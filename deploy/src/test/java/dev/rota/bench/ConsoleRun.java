@@ -57,7 +57,15 @@ final class ConsoleRun {
         pages.add(new Page("overview", origin + "/", loads.once(operator.consoleLink()), new ArrayList<>()));
         pages.add(first("cluster", "/clusters/" + LargeCluster.NAME));
         pages.add(first("plan", "/plans/" + plan));
-        screenshots(Map.of("cluster", "/clusters/" + LargeCluster.NAME, "plan", "/plans/" + plan));
+        screenshots(Map.of(
+                "cluster",
+                "/clusters/" + LargeCluster.NAME,
+                "plan",
+                "/plans/" + plan,
+                "apply",
+                "/plans/" + plan + "/apply",
+                "review",
+                "/reviews/" + LargeCluster.PRODUCT + "?to=1.1&plan=" + plan));
         browser.open("about:blank");
         String rollout = operator.apply(plan);
         Until.holds("the first node is upgraded", TIMEOUT, () -> cluster.nodes().upgraded() > 0);
@@ -70,7 +78,15 @@ final class ConsoleRun {
                 }
             }
             if (round == 1) {
-                screenshots(Map.of("rollout-running", "/rollouts/" + rollout, "overview", "/"));
+                screenshots(Map.of(
+                        "rollout-running",
+                        "/rollouts/" + rollout,
+                        "overview",
+                        "/",
+                        "calendar",
+                        "/calendar",
+                        "abort",
+                        "/rollouts/" + rollout + "/abort"));
             }
         }
         var unused = operator.awaitSuccess(rollout, TIMEOUT);

@@ -254,6 +254,26 @@ class ConsoleIT {
         admin.follow("#node-n2");
         assertThat(admin.text("#steps")).contains("verify #2");
         assertSound(admin);
+        aFollowerPassesTheSessionOn(leader);
+    }
+
+    /** Where certificates are not trusted, the page cannot find the leader, and the operator picks any coordinator. */
+    private void aFollowerPassesTheSessionOn(String killed) throws IOException, InterruptedException {
+        String leader = leader();
+        String follower = scene.rota().coordinators().names().stream()
+                .filter(name -> !name.equals(killed) && !name.equals(leader))
+                .findFirst()
+                .orElseThrow();
+        URI before = URI.create(admin.url());
+        admin.until("the page has its session key", () -> !"".equals(admin.script("return sessionKey")));
+        var unused = admin.script(
+                "[...document.querySelectorAll('#stale button')].find((b) => b.textContent === arguments[0]).click()",
+                "Continue on " + follower);
+        admin.awaitText("#continue", "Continue on " + leader);
+        assertSound(admin);
+        admin.follow("#continue");
+        assertThat(admin.text("#user")).isEqualTo("demo (admin)");
+        assertThat(URI.create(admin.url())).hasHost(before.getHost()).hasPath(before.getPath());
     }
 
     private void theRecordsAreText() throws IOException, InterruptedException {
