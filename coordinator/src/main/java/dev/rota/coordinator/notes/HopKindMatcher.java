@@ -30,9 +30,9 @@ final class HopKindMatcher {
         boolean patch = hop.from().sameSeries(hop.to(), 2) && hop.to().parts().size() > 2;
         boolean patches = names(words, PATCH);
         boolean majors = names(words, Set.of("major"));
-        if (aboutSkipping(words) || words.match(NEIGHBOURS)) {
-            boolean majorsOnly = words.has(Set.of("major")) && !words.has(Set.of("minor"));
-            return Optional.of(skips(hop, majorsOnly) == aboutSkipping(words));
+        // A ban for the next release holds for later ones too, unless it says what alone is possible.
+        if (aboutSkipping(words) || (aboutNeighbours(words) && words.has(Set.of("only")))) {
+            return Optional.of(skips(words, hop) == aboutSkipping(words));
         }
         if (patches == majors || words.has(Set.of("minor")) || words.has(Set.of("this", "latest", "but", "whereas"))) {
             return Optional.empty();
@@ -52,7 +52,7 @@ final class HopKindMatcher {
 
     /** Whether the sentence says what holds for all other kinds of hop: "only between patch releases". */
     static boolean excludes(Words words) {
-        return (words.has(EXCLUDING) || words.match(NEIGHBOURS)) && !aboutSkipping(words);
+        return words.has(EXCLUDING) && !aboutSkipping(words);
     }
 
     /** "Skipping a minor version", "more than one major release". */
@@ -66,7 +66,9 @@ final class HopKindMatcher {
         return false;
     }
 
-    private static boolean skips(VersionHop hop, boolean majorsOnly) {
+    /** Whether a hop skips a release of the kind that a sentence names. */
+    static boolean skips(Words words, VersionHop hop) {
+        boolean majorsOnly = words.has(Set.of("major")) && !words.has(Set.of("minor"));
         List<Integer> from = hop.from().parts();
         List<Integer> to = hop.to().parts();
         int majors = to.get(0) - from.get(0);

@@ -191,8 +191,10 @@ final class VerdictBuilder {
                 .filter(c -> !c.unless() || c.words().stream().noneMatch(NOTED::contains))
                 .toList();
         Words words = Words.of(Tokenizer.of(statement.sentence()));
-        Optional<Boolean> kind = HopKindMatcher.named(words, hop);
-        boolean limited = words.has(Set.of("only")) || HopKindMatcher.aboutNeighbours(words);
+        boolean neighbours = HopKindMatcher.aboutNeighbours(words);
+        Optional<Boolean> kind =
+                neighbours ? Optional.of(!HopKindMatcher.skips(words, hop)) : HopKindMatcher.named(words, hop);
+        boolean limited = neighbours || words.has(Set.of("only"));
         if (limited && statement.says() == StatementKind.ALLOWS && kind.equals(Optional.of(false))) {
             unclear.add(new Reason(
                     "the note allows a soft upgrade only for another kind of release", true, Optional.of(finding)));

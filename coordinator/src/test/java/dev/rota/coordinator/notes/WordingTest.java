@@ -192,16 +192,6 @@ class WordingTest {
     }
 
     @Test
-    void linesThatStartWithATicketAreSeparateEntries() {
-        String text = "Release 2.4.0\n  DEMO-101 Old nodes log too much\n  DEMO-102 The shell can not connect\n";
-        VersionHop hop = new VersionHop(Version.parse("2.3.0"), Version.parse("2.4.0"));
-        assertThat(READER.read(List.of(SourceText.of("CHANGES.txt", text)), hop, Assumptions.none())
-                        .verdict()
-                        .forbidsSoft())
-                .isFalse();
-    }
-
-    @Test
     void aCodenameStandsForTheSeriesThatTheNoteTiesItTo() {
         String note =
                 "# 3.0.0\n\n## Upgrading from Heron\n\nHeron v2.3.z is old. Stop all nodes.\n\n## Upgrading from Ibis\n\nInstall the packages over 2.4 (Ibis).\n";

@@ -297,7 +297,7 @@ final class BanSignals {
     }
 
     /** What the cluster holds does not survive the upgrade. */
-    static boolean losesData(Words words) {
+    private static boolean losesData(Words words) {
         boolean obliged = words.match(OBLIGED) || words.has(DENIAL) || words.has(Set.of("only"));
         return !words.has(SETTING, OUTSIDER, DOWNGRADE)
                 && !words.has(Set.of("case", "wrong", "precaution"))

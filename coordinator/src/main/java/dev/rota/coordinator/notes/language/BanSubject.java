@@ -59,8 +59,8 @@ final class BanSubject {
             "standalone ..1 servers|install*|deploy*|setups", "single node|server install*|deploy*|setup*|cluster*");
     private static final PhraseBook RECOVERY = PhraseBook.of(
             "if the upgrade|migration fails ..12 restore|revert|downgrade|back",
-            "if ..3 lose|lost|loses ..12 recover*|restor*",
-            "event|case of ..3 failure|corruption|disaster");
+            "if ..3 lose|lost|loses ..12 recover*|restor*");
+    private static final PhraseBook EMERGENCY = PhraseBook.of("event|case of ..3 failure|corruption|disaster");
     private static final PhraseBook EITHER_WAY = PhraseBook.of(
             "upgrad*|restart|update|shutdown or", "two|both ..1 ways|methods|options|approaches|strategies");
     private static final PhraseBook FOR_A_FEATURE = PhraseBook.of("for this|it to work", "to use this|the ..1 feature");
@@ -83,9 +83,9 @@ final class BanSubject {
             "upgrading|restarting|stopping more than one ..2 at");
     private static final PhraseBook SHORT_MIXTURE = PhraseBook.of(
             "mixed ..4 only temporarily|briefly",
-            "beyond the duration",
-            "significant length of time",
-            "during ..1 peak hours");
+            "mixed|different ..9 beyond the duration",
+            "mix|mixed ..9 significant length of time",
+            "not recommended ..7 during ..1 peak hours");
     private static final PhraseBook LAST =
             PhraseBook.of("upgrade ..4 last because|since|as", "be upgraded last because|since|as");
     private static final PhraseBook OLD_RESTORE =
@@ -224,6 +224,7 @@ final class BanSubject {
                 || alone
                 || later
                 || words.match(RECOVERY)
+                || (words.within(0, 4, Set.of("event", "case")) && words.match(EMERGENCY))
                 || words.match(OLD_RESTORE)
                 || (!words.has(DENIAL, COMPATIBILITY) && words.match(BY_THE_WAY))
                 || isAfterwards(words)

@@ -34,18 +34,8 @@ final class FullStopWording {
             "plan",
             "expected");
     private static final Set<String> SPARING = Set.of(
-            "no",
-            "not",
-            "without",
-            "never",
-            "zero",
-            "avoid",
-            "prevent",
-            "minimize",
-            "minimise",
-            "minimal",
-            "reduce",
-            "reduces");
+            "no", "not", "without", "never", "zero", "avoid", "minimize", "minimise", "minimal", "reduce", "reduces");
+
     private static final PhraseBook OBLIGED =
             PhraseBook.of("must|need|needs|required|necessary|mandatory|should|recommend*|plan|only", "have|has to");
     private static final PhraseBook WHOLE = PhraseBook.of(
@@ -85,7 +75,8 @@ final class FullStopWording {
     private static final PhraseBook ACCIDENT = PhraseBook.of(
             "node|network|power|zone outage|outages",
             "during the|an " + OUTAGES,
-            "event|case|cause|risk of ..4 " + OUTAGES,
+            "event|case|cause of ..4 " + OUTAGES,
+            "prevent ..9 " + OUTAGES,
             "increases the risk");
 
     private FullStopWording() {}

@@ -11,7 +11,6 @@ import static dev.rota.coordinator.notes.phrase.WordClass.OUTAGE;
 import static dev.rota.coordinator.notes.phrase.WordClass.OUTSIDER;
 import static dev.rota.coordinator.notes.phrase.WordClass.RESTART;
 import static dev.rota.coordinator.notes.phrase.WordClass.ROLE;
-import static dev.rota.coordinator.notes.phrase.WordClass.START;
 import static dev.rota.coordinator.notes.phrase.WordClass.STOP;
 import static dev.rota.coordinator.notes.phrase.WordClass.UPDATE;
 import static dev.rota.coordinator.notes.phrase.WordClass.UPGRADE;
@@ -92,7 +91,7 @@ final class Misreading {
         boolean apart = words.is(hit.from(), STOP)
                 && (words.within(hit.from() + 1, hit.to(), CONJUNCTIONS)
                         || (words.word(hit.from() + 1).equals("and")
-                                && !words.is(hit.from() + 2, UPGRADE, UPDATE, RESTART, START)));
+                                && words.word(hit.from() + 2).equals("the")));
         boolean singly = words.within(hit.from(), hit.to(), Set.of("each"))
                 && !words.has(DENIAL, NEED)
                 && (words.word(hit.to()).equals("individually") || words.within(hit.to(), hit.to() + 2, RESTART));
@@ -124,6 +123,7 @@ final class Misreading {
     private static boolean namesChanges(Words words, Hit hit) {
         return words.word(hit.from()).equals("incompatible")
                 && words.word(hit.from() + 1).startsWith("change")
-                && !words.has(FORMAT, OLD, MIXED);
+                && !words.has(FORMAT, OLD, MIXED)
+                && !words.has(Set.of("between"));
     }
 }

@@ -85,8 +85,10 @@ public final class SentenceReader {
             "addressed",
             "solves",
             "solved");
+    private static final Set<String> ALERTS =
+            Set.of("note", "important", "warning", "caution", "attention", "breaking");
     private static final Set<String> FAULTS =
-            Set.of("issue", "issues", "bug", "bugs", "problem", "problems", "error", "regression", "panic", "crash");
+            Set.of("issue", "issues", "bug", "bugs", "problem", "problems", "error", "regression");
     private static final Set<String> CONSEQUENCE =
             Set.of("therefore", "however", "consequently", "unfortunately", "hence", "means", "must");
     private static final Set<String> WITHHELD = Set.of("unavailable", "except");
@@ -363,7 +365,9 @@ public final class SentenceReader {
     /** "Fixed a bug where ..." describes the fault, not a consequence of the fix. */
     private static boolean repair(List<Token> tokens) {
         // The name of a component may come first: "(master) fixed ...", "api: fix ...".
-        int start = tokens.size() > 1 && (tokens.get(1).comma() || tokens.get(1).stop()) ? 1 : 0;
+        boolean labelled =
+                tokens.size() > 1 && (tokens.get(1).comma() || tokens.get(1).stop());
+        int start = labelled && !within(tokens, 0, 1, ALERTS) ? 1 : 0;
         boolean first = tokens.subList(0, start + 1).stream()
                 .anyMatch(t -> t.word().startsWith("fix") || t.word().startsWith("resolve") || t.is("bugfix"));
         boolean fixed = within(tokens, 0, 8, MENDING) && within(tokens, 0, 8, FAULTS);
@@ -437,7 +441,9 @@ public final class SentenceReader {
         if (bothWays(tokens, hit)) {
             return Optional.of(StatementKind.ALLOWS);
         }
-        boolean excepted = within(tokens, hit.to(), hit.to() + BEFORE, EXCEPTIONS)
+        // "Stop all nodes but one" has an exception; "schedule downtime, but not at noon" has none.
+        boolean aside = hit.entry().rule().equals("downtime") && within(tokens, hit.to(), hit.to() + 1, Set.of("but"));
+        boolean excepted = (!aside && within(tokens, hit.to(), hit.to() + BEFORE, EXCEPTIONS))
                 || within(tokens, hit.from(), hit.to(), EXCEPTIONS);
         boolean offered = within(tokens, hit.from() - BEFORE, hit.from(), OFFERING)
                 || OFFERING.contains(tokens.get(0).word());

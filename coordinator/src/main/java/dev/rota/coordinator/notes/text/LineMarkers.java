@@ -1,13 +1,11 @@
 package dev.rota.coordinator.notes.text;
 
 import java.util.Optional;
-import java.util.regex.Pattern;
 
 /** Recognizes markup at the start of a line. */
 final class LineMarkers {
     private static final String PUNCTUATION = "=-~^\"'`#*+:._<>";
     private static final int MAX_HEADING = 200;
-    private static final Pattern TICKET = Pattern.compile("[A-Z]{3,16}-[0-9]{2,6}[ :]+[A-Z\\[]");
 
     private LineMarkers() {}
 
@@ -127,12 +125,5 @@ final class LineMarkers {
 
     private static boolean isDigit(char c) {
         return c >= '0' && c <= '9';
-    }
-
-    /** {@code DEMO-412 ...}: an entry of a changelog that has no bullets. */
-    static boolean startsWithTicket(String source, LineSpan line) {
-        return TICKET.matcher(source)
-                .region(line.strip(source).start(), line.end())
-                .lookingAt();
     }
 }

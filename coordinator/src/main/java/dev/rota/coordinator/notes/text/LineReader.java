@@ -93,7 +93,7 @@ final class LineReader {
             return;
         }
         hideReferenceRoles(line);
-        if (marker > 0 || (levels.plain && LineMarkers.startsWithTicket(source, line))) {
+        if (marker > 0) {
             flush();
             paragraphKind = BlockKind.LIST_ITEM;
             paragraphIndent = indent;
