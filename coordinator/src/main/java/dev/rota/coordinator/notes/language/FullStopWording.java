@@ -72,7 +72,7 @@ final class FullStopWording {
             "upgrade|update type|mode|method|strategy offline|cold|disruptive");
 
     private static final String OUTAGES = OUTAGE.pattern();
-    private static final PhraseBook ACCIDENT = PhraseBook.of(
+    private static final PhraseBook UNANNOUNCED = PhraseBook.of(
             "node|network|power|zone outage|outages",
             "during the|an " + OUTAGES,
             "event|case|cause of ..4 " + OUTAGES,
@@ -85,8 +85,8 @@ final class FullStopWording {
         if (words.has(SPARING) || words.has(DENIAL)) {
             return false;
         }
-        // An outage of a node or of the network is an accident.
-        if (words.has(OUTAGE) && words.has(COMING) && !words.match(ACCIDENT)) {
+        // An accident, or an outage that is only referred to, announces none for the upgrade.
+        if (words.has(OUTAGE) && words.has(COMING) && !words.match(UNANNOUNCED)) {
             return true;
         }
         boolean moves = words.has(UPGRADE, UPDATE, RESTART) || words.has(Set.of("switch", "switched"));
