@@ -30,7 +30,7 @@ public final class Recipes {
             "appcircle", "ejabberd", "etcd", "mattermost", "nextcloud", "rabbitmq", ROTA, "sample", "seafile", SYSTEM);
 
     /** Resource directories with the built-in recipes of earlier releases, newest first. Their files never change. */
-    private static final List<String> RELEASED = List.of("released/1/");
+    private static final List<String> RELEASED = List.of("released/2/", "released/1/");
 
     private static final String RESOURCES = "/dev/rota/recipes/";
     private static final String SUFFIX = ".yaml";

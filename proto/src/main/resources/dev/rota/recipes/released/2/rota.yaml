@@ -1,0 +1,135 @@
+# Upgrades Rota itself from its package. Every agent has this recipe besides its product's, and 'rota self-upgrade' uses it. It is also
+# the recipe for hosts that run only a coordinator. See deploy/doc/how-to/upgrade-rota.md.
+format: 1
+recipe: rota
+about: Rota's own package; also the recipe for hosts that run only a coordinator.
+version:
+  series: 1
+  detect:
+    run: [sh, "${script.host}", version]
+    capture: '^rota (?<version>\S+)'
+path: {rule: direct}
+members: none
+health:
+  - {run: [sh, "${script.host}", health]}
+installed: /usr/lib/rota
+gate: {stable: 5s, retry: 2m, every: 1s}
+modules:
+  noun: program
+  list:
+    run: [sh, "${script.host}", describe]
+    each: '^(?<name>package|coordinator) installed=(?<installed>\S+) (?<detail>.+)$'
+phases:
+  stage:
+    within: 15m
+    estimate: 20s
+    do:
+      - title: fetch the package
+        package: {do: stage, name: rota, to: /var/cache/rota/staged}
+      - title: try the new version
+        run: [sh, "${script.host}", try, /var/cache/rota/staged, "${node.member}"]
+      - title: remove the trial copy
+        remove: {paths: [/var/cache/rota/staged]}
+  install:
+    within: 10m
+    estimate: 20s
+    do:
+      # This action keeps the package's own script from restarting the units.
+      - title: install the package
+        package: {do: install, name: rota}
+      - title: remove older packages
+        package: {do: clean, name: rota, keep: 2}
+      # In a self-upgrade, node.member is the host's coordinator, or empty.
+      - title: restart the coordinator
+        when: {node.member: '.+'}
+        run: [systemctl, restart, rota-coordinator.service]
+      # The command outlives the agent. The new agent collects its result and finishes the step.
+      - title: restart the agent
+        run: [systemctl, restart, rota-agent.service]
+scripts:
+  host: |
+    # shellcheck shell=sh
+    # host.sh version | health | describe | try TREE COORDINATOR: inspects and tests Rota's own installation.
+    set -eu
+    PATH=$PATH:/usr/sbin:/sbin
+    home=/usr/lib/rota
+
+    fail() {
+      echo "error: $*"
+      exit 1
+    }
+
+    # Prints VERSION FORMAT ARCHITECTURE. A pre-release has a tilde in a package's version.
+    package() {
+      # shellcheck disable=SC2016 # dpkg expands the fields
+      if found=$(dpkg-query -W -f '${db:Status-Status} ${Version} deb ${Architecture}' rota 2> /dev/null) &&
+        [ "${found%% *}" != not-installed ] && [ "${found%% *}" != config-files ]; then
+        found=${found#* }
+      elif ! found=$(rpm -q --qf '%{VERSION} rpm %{ARCH}\n' rota 2> /dev/null); then
+        fail "Rota is not installed as a .deb or .rpm package"
+      fi
+      echo "$found" | tail -n 1 | tr '~' -
+    }
+
+    property() { systemctl show --property "$2" --value "$1.service" 2> /dev/null; }
+
+    runs_from_package() {
+      case $(readlink "/proc/$(property "$1" MainPID)/exe") in
+        "$home"/*) return 0 ;;
+        *) return 1 ;;
+      esac
+    }
+
+    # The configuration file of a unit's running program.
+    configuration() {
+      tr '\0' '\n' < "/proc/$(property "$1" MainPID)/cmdline" | sed -n '/^--config$/{n;p;}; s/^--config=//p'
+    }
+
+    describe() {
+      installed=$(package) || fail "${installed#error: }"
+      [ "$(id -u)" = 0 ] || fail "the agent does not run as root"
+      grep -q '/rota-agent\.service$' /proc/self/cgroup || fail "the agent does not run in rota-agent.service"
+      runs_from_package rota-agent || fail "rota-agent.service does not run the agent of the package"
+      [ "$(property rota-agent KillMode)" = process ] ||
+        fail "without KillMode=process in rota-agent.service, restarting the agent could kill the product"
+      echo "package installed=$installed"
+      if runs_from_package rota-coordinator; then
+        file=$(configuration rota-coordinator)
+        name=$(sed -n "s/^name:[[:space:]]*[\"']\{0,1\}\([A-Za-z0-9._-]*\).*/\1/p" "$file")
+        [ -n "$name" ] || fail "cannot tell which coordinator runs here: $file has no line 'name: NAME'"
+        echo "coordinator installed=${installed%% *} $name"
+      fi
+    }
+
+    # try TREE UNIT: the new program must start, and accept the configuration if the installed one does.
+    # The installed one may not, as when a secret comes from the unit's environment.
+    try() {
+      user=$(property "$2" User)
+      file=$(configuration "$2")
+      set -- "$1$home/bin/$2" "$home/bin/$2"
+      if output=$(runuser -u "${user:-root}" -- "$1" check --config "$file" 2>&1); then return 0; fi
+      runuser -u "${user:-root}" -- "$1" --version || fail "the new ${1##*/} does not start on this host"
+      if runuser -u "${user:-root}" -- "$2" check --config "$file" > /dev/null 2>&1; then
+        echo "$output"
+        fail "the new ${1##*/} does not accept $file"
+      fi
+      echo "warning: $file cannot be checked outside its unit"
+    }
+
+    case $1 in
+      version)
+        installed=$(package) || fail "${installed#error: }"
+        echo "rota ${installed%% *}"
+        ;;
+      health)
+        if systemctl --quiet is-enabled rota-coordinator.service 2> /dev/null; then
+          systemctl --quiet is-active rota-coordinator.service || fail "rota-coordinator.service is not running"
+        fi
+        ;;
+      describe) describe ;;
+      try)
+        cd /
+        try "$2" rota-agent
+        [ -z "$3" ] || try "$2" rota-coordinator
+        ;;
+    esac
