@@ -25,6 +25,18 @@
 # DIRECTORY: the work directory (default: below deploy/target, on the same disk as the sources).
 set -eu
 repo=$(cd "$(dirname "$0")/.." && pwd -P)
+position=0 option=''
+for argument; do
+  position=$((position + 1))
+  case $argument in
+    --*) option=$argument ;;
+    *[![:space:]]*) option='' ;;
+    *)
+      echo "bench: ${option:-argument $position} must not be empty" >&2
+      exit 2
+      ;;
+  esac
+done
 which=all
 case ${1:-} in
   -h | --help)

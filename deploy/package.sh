@@ -70,6 +70,7 @@ while [ $# -gt 0 ]; do
             ;;
         -*) refuse "unknown option $1" ;;
         *)
+            [[ $1 = *[![:space:]]* ]] || refuse "DIR must not be empty"
             [ -z "$out" ] || refuse "name only one directory"
             out=$1
             ;;
