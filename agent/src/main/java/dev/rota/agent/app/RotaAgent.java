@@ -4,6 +4,7 @@ import dev.rota.contract.yaml.ConfigException;
 import dev.rota.enrollment.EnrollmentException;
 import dev.rota.input.CommandLines;
 import dev.rota.input.UserPaths;
+import dev.rota.internal.EmptyValues;
 import java.io.IOException;
 import java.io.OutputStreamWriter;
 import java.io.PrintStream;
@@ -69,7 +70,8 @@ public final class RotaAgent implements Runnable {
         }
         CommandLine program =
                 new CommandLine(new RotaAgent()).setOut(out).setErr(err).setExecutionExceptionHandler(new Faults());
-        return CommandLines.execute(program, args);
+        // Recipes give a meaning to empty parameters, such as ejabberd's unit.
+        return CommandLines.execute(EmptyValues.refuse(program, "--parameter", "--set"), args);
     }
 
     @Override

@@ -51,6 +51,7 @@ import dev.rota.cli.command.rollout.WhyCommand;
 import dev.rota.cli.command.script.RunCommand;
 import dev.rota.cli.exit.ExitCode;
 import dev.rota.input.CommandLines;
+import dev.rota.internal.EmptyValues;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -134,7 +135,7 @@ public final class Rota {
                 .exitCodeList(exitCodes());
         layOutHelp(rota);
         TaskHelp.install(rota);
-        return rota;
+        return EmptyValues.refuse(rota);
     }
 
     private static Object subcommand(String name, CommandContext context) {

@@ -9,6 +9,7 @@ import dev.rota.coordinator.app.recovery.RecoverCommand;
 import dev.rota.coordinator.app.recovery.RestoreCommand;
 import dev.rota.coordinator.app.recovery.VerifyBackupCommand;
 import dev.rota.input.CommandLines;
+import dev.rota.internal.EmptyValues;
 import java.io.PrintWriter;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.AccessDeniedException;
@@ -67,7 +68,7 @@ public final class Main implements Runnable {
     static int run(String[] args, PrintWriter out, PrintWriter err) {
         CommandLine program =
                 new CommandLine(new Main()).setOut(out).setErr(err).setExecutionExceptionHandler(new Faults());
-        return CommandLines.execute(program, args);
+        return CommandLines.execute(EmptyValues.refuse(program), args);
     }
 
     boolean verbose() {

@@ -3,7 +3,6 @@ package dev.rota.cli.command.admin;
 import dev.rota.cli.client.OperatorClient;
 import dev.rota.cli.command.base.CommandContext;
 import dev.rota.cli.command.base.RemoteCommand;
-import dev.rota.cli.exit.CommandFailure;
 import dev.rota.cli.exit.ExitCode;
 import dev.rota.cli.view.admin.NodesView;
 import dev.rota.wire.operator.v1.AcceptNodesRequest;
@@ -31,13 +30,6 @@ public final class AcceptCommand extends RemoteCommand {
 
     public AcceptCommand(CommandContext context) {
         super(context);
-    }
-
-    @Override
-    public void validate() {
-        if (reason.isBlank()) {
-            throw CommandFailure.of(ExitCode.USAGE, "--reason is empty");
-        }
     }
 
     @Override

@@ -73,7 +73,7 @@ public final class DoctorCommand extends RemoteCommand {
             throw CommandFailure.of(
                     ExitCode.USAGE, "name the cluster to repair", "list the problems with: rota doctor");
         }
-        if (byHand != null && (byHand.isBlank() || fix || ids.isEmpty())) {
+        if (byHand != null && (fix || ids.isEmpty())) {
             throw CommandFailure.of(
                     ExitCode.USAGE,
                     "--by-hand requires problem ids and a description of the repair, and cannot be used with --fix");

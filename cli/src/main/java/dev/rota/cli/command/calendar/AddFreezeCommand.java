@@ -108,13 +108,6 @@ public final class AddFreezeCommand extends RemoteCommand {
     }
 
     @Override
-    public void validate() {
-        if (reason.isBlank()) {
-            throw CommandFailure.of(ExitCode.USAGE, "--reason is empty");
-        }
-    }
-
-    @Override
     protected ExitCode run(OperatorClient client) {
         ZoneId clocks = zone == null ? context().session().clock().getZone() : zone;
         Instant now = now(client);

@@ -51,13 +51,6 @@ public final class HoldCommand extends RemoteCommand {
     }
 
     @Override
-    public void validate() {
-        if (change != null && change.reason != null && change.reason.isBlank()) {
-            throw CommandFailure.of(ExitCode.USAGE, "--all needs a non-empty reason");
-        }
-    }
-
-    @Override
     protected ExitCode run(OperatorClient client) {
         Calendar calendar = change == null
                 ? client.calendar(GetCalendarRequest.getDefaultInstance())

@@ -50,10 +50,6 @@ final class RecurrenceOptions {
                 description = "An RFC 5545 recurrence rule, such as FREQ=WEEKLY;INTERVAL=2;BYDAY=SU.")
         String rule = "";
 
-        boolean nothing() {
-            return !daily && weekly.isEmpty() && monthly.isEmpty() && rule.isBlank();
-        }
-
         boolean is(LocalDate day) {
             boolean ofWeek = weekly.isEmpty() || weekly.contains(day.getDayOfWeek());
             boolean ofMonth = monthly.isEmpty() || monthly.stream().anyMatch(m -> m.is(day));
@@ -80,9 +76,6 @@ final class RecurrenceOptions {
 
     /** What is wrong with the options; empty if nothing is. */
     String problem() {
-        if (how != null && how.nothing()) {
-            return "--rule is empty; omit it for a window that does not recur";
-        }
         if (!common()) {
             return every != 1 || until != null
                     ? "--every and --until require --daily, --weekly or --monthly; in a --rule, use INTERVAL and UNTIL"

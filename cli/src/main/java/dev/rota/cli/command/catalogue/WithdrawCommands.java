@@ -3,7 +3,6 @@ package dev.rota.cli.command.catalogue;
 import dev.rota.cli.client.OperatorClient;
 import dev.rota.cli.command.base.CommandContext;
 import dev.rota.cli.command.base.RemoteCommand;
-import dev.rota.cli.exit.CommandFailure;
 import dev.rota.cli.exit.ExitCode;
 import dev.rota.cli.view.catalogue.ReleasesView;
 import dev.rota.wire.operator.v1.RemoveReleaseRequest;
@@ -33,13 +32,6 @@ public final class WithdrawCommands {
 
         public Withdraw(CommandContext context) {
             super(context);
-        }
-
-        @Override
-        public void validate() {
-            if (reason.isBlank()) {
-                throw CommandFailure.of(ExitCode.USAGE, "--reason is empty");
-            }
         }
 
         @Override

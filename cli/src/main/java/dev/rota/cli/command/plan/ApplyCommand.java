@@ -45,6 +45,7 @@ public final class ApplyCommand extends RemoteCommand {
     @Option(
             names = {"--in-window", "--at-close"},
             arity = "0..1",
+            fallbackValue = "any",
             hidden = true,
             description = "Planning options; rejected here.")
     @Nullable String binding;

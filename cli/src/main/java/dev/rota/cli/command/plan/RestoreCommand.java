@@ -60,10 +60,6 @@ public final class RestoreCommand extends RemoteCommand {
 
     @Override
     public void validate() {
-        if (node.isBlank()) {
-            throw CommandFailure.of(
-                    ExitCode.USAGE, "missing node: rota nodes restore NODE", "see rota help nodes restore");
-        }
         if (!binding.problem().isEmpty()) {
             throw CommandFailure.of(ExitCode.USAGE, binding.problem(), "see rota help nodes restore");
         }

@@ -34,17 +34,9 @@ final class SelectionOptions {
         return problem.isEmpty() ? problem("--exclude", exclude) : problem;
     }
 
-    /** An empty list, as from an unset shell variable, must not select all nodes. */
     private static String problem(String option, @Nullable List<String> given) {
-        if (given == null) {
-            return "";
-        }
-        List<String> names = names(given);
-        if (names.isEmpty() || names.contains("")) {
-            return option + " needs node names, such as n1,n2";
-        }
         Set<String> seen = new HashSet<>();
-        for (String name : names) {
+        for (String name : names(given)) {
             if (!seen.add(name)) {
                 return option + " names " + name + " twice";
             }

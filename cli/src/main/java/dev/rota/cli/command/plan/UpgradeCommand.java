@@ -81,7 +81,7 @@ public final class UpgradeCommand extends RemoteCommand {
 
     @Override
     public void validate() throws IOException {
-        String problem = to.isBlank() ? "--to needs a version" : upgrade.problem();
+        String problem = upgrade.problem();
         if (!problem.isEmpty()) {
             throw CommandFailure.of(ExitCode.USAGE, problem, "see rota help upgrade");
         }

@@ -82,19 +82,13 @@ final class UpgradeOptions {
                         turns.problem(),
                         failure.problem(),
                         mixed.problem(),
-                        blankReason("--again", again),
                         oversight.failedProbes != null && oversight.failedProbes < 0
                                 ? "--failed-probes must be at least 0"
                                 : "",
-                        binding.problem(),
-                        blankReason("--override-notes", overrideNotes))
+                        binding.problem())
                 .filter(problem -> !problem.isEmpty())
                 .findFirst()
                 .orElse("");
-    }
-
-    private static String blankReason(String option, @Nullable String reason) {
-        return reason != null && reason.isBlank() ? option + " needs a non-empty reason" : "";
     }
 
     /** The plan request, without a request id. */

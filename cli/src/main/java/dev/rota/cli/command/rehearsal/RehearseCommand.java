@@ -189,13 +189,6 @@ public final class RehearseCommand extends RemoteCommand {
         }
 
         @Override
-        public void validate() {
-            if (reason.isBlank()) {
-                throw CommandFailure.of(ExitCode.USAGE, "--reason needs a non-empty reason");
-            }
-        }
-
-        @Override
         protected ExitCode run(OperatorClient client) {
             return context()
                     .show(

@@ -195,14 +195,6 @@ public final class ControlCommands {
         }
 
         @Override
-        public void validate() {
-            if (reason.isBlank()) {
-                throw CommandFailure.of(
-                        ExitCode.USAGE, "--reason must not be empty", "see rota help rollouts adopt-recipe");
-            }
-        }
-
-        @Override
         protected ExitCode run(OperatorClient client) {
             AdoptRecipeRequest request = AdoptRecipeRequest.newBuilder()
                     .setRequestId(context().requestId())

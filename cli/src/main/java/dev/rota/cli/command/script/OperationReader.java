@@ -12,6 +12,7 @@ import dev.rota.cli.exit.CommandFailure;
 import dev.rota.contract.OperationKind;
 import dev.rota.contract.yaml.YamlMap;
 import dev.rota.contract.yaml.YamlNode;
+import dev.rota.internal.EmptyValues;
 import dev.rota.wire.operator.v1.CreatePlanRequest;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -26,6 +27,7 @@ import java.util.stream.Stream;
 import picocli.CommandLine;
 import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.ParseResult;
 
 /** Parses an operation in a script. Its keys are the long options of the matching command, whose parser is reused. */
 final class OperationReader {
@@ -89,8 +91,11 @@ final class OperationReader {
             }
         }
         arguments.addAll(List.of("--", cluster));
-        List<Exception> errors =
-                command.parseArgs(arguments.toArray(String[]::new)).errors();
+        ParseResult parsed = command.parseArgs(arguments.toArray(String[]::new));
+        List<Exception> errors = new ArrayList<>(parsed.errors());
+        if (!cluster.isEmpty()) {
+            errors.addAll(EmptyValues.errors(parsed));
+        }
         errors.forEach(e -> problem(map, String.valueOf(e.getMessage()), e));
         CreatePlanRequest.Builder request = ((PlanRequestSource) command.getCommand()).request();
         if (errors.isEmpty() && !cluster.isEmpty()) {
@@ -143,10 +148,10 @@ final class OperationReader {
                     .toList();
         }
         List<YamlNode> values = value.isList() && option.isMultiValue() ? value.list() : List.of(value);
-        if (values.isEmpty() && name.equals("--nodes")) {
-            value.problem("nodes needs at least one name; omit it to work on all nodes");
+        if (values.isEmpty()) {
+            value.problem(name.substring(2) + " needs at least one name; omit it for the default");
         }
-        return values.stream().map(v -> name + "=" + v.word()).toList();
+        return values.stream().map(v -> name + "=" + v.string()).toList();
     }
 
     private static void validate(RemoteCommand command, YamlMap map) {

@@ -66,9 +66,9 @@ final class SelectionTest {
     @CsvSource(
             delimiter = '|',
             value = {
-                "restart chat --nodes= | --nodes needs node names",
-                "restart chat --nodes=, | --nodes needs node names",
-                "reload chat --exclude n1,,n2 | --exclude needs node names",
+                "restart chat --nodes= | --nodes must not be empty",
+                "restart chat --nodes=, | --nodes has an empty item",
+                "reload chat --exclude n1,,n2 | --exclude has an empty item",
                 "patch chat --nodes n1 --nodes n1 | --nodes names n1 twice",
                 "plan chat --rollback-of chat-7 --nodes n1 | cannot be used with --rollback-of",
                 "plan chat --rollback-of chat-7 --defer-finalize | cannot be used with --rollback-of",

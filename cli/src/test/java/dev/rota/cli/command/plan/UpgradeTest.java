@@ -139,7 +139,7 @@ class UpgradeTest {
             delimiter = '|',
             value = {
                 "upgrade chat | --to",
-                "upgrade chat --to= | --to needs a version",
+                "upgrade chat --to= | --to must not be empty",
                 "upgrade chat --to 2 --output json | --output json needs --yes",
                 "upgrade chat --to 2 --retries 99 | --retries must be",
                 "upgrade chat --to 2 --file missing.tar | does not exist",
