@@ -36,6 +36,7 @@ final class Scene implements JobListener, AutoCloseable {
     ArtifactSource source = (sha256, offset, limit, sink) -> {
         throw new ArtifactSource.UnavailableException("there is none");
     };
+    Clock clock = Clock.systemUTC();
     private Optional<JobManager> jobs = Optional.empty();
 
     /** A recipe that is there already, with these values for its parameters. */
@@ -116,7 +117,7 @@ final class Scene implements JobListener, AutoCloseable {
                 source,
                 1024 * 1024,
                 0,
-                Clock.systemUTC());
+                clock);
         JobManager opened = new JobManager(contexts, new TermStore(data), 10, this);
         jobs = Optional.of(opened);
         return opened;

@@ -14,8 +14,10 @@ import java.time.Clock;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
-/** Backups that the agent of d9bb2f7 made of one tree, with and without a UTF-8 locale. */
+/** Backups that released agents made of one tree. That of d9bb2f7 made one with and one without a UTF-8 locale. */
 class ReleasedBackupsTest {
     private static final Path FIXTURES = VendorArchivesTest.FIXTURES;
 
@@ -27,10 +29,13 @@ class ReleasedBackupsTest {
                 .verify(FIXTURES, Digests.of(FIXTURES.resolve(name)), new Progress(Clock.systemUTC(), sample -> {}));
     }
 
-    @Test
-    void aRecipeThatNamesZstdRestoresTheGzipBackup() throws ActionFailure, IOException, InterruptedException {
-        assertThat(verify("d9bb2f7-intact.tar.gz")).containsEntry("backup.files", "3");
-        new Bench(dir).perform(new Work.Restore(FIXTURES + "/d9bb2f7-intact.tar.zst", "${root}"));
+    /** A recipe that names zstd also restores a gzip backup. */
+    @ParameterizedTest
+    @CsvSource({"d9bb2f7, gz", "d5ecf2a9, zst"})
+    void isVerifiedAndRestored(String release, String compression)
+            throws ActionFailure, IOException, InterruptedException {
+        assertThat(verify(release + "-intact.tar." + compression)).containsEntry("backup.files", "3");
+        new Bench(dir).perform(new Work.Restore(FIXTURES + "/" + release + "-intact.tar.zst", "${root}"));
         assertThat(Shell.run(dir, "cd data; cat link nnn* 'back\\slash'; stat -c %a M\303\274ller.txt; readlink slash"))
                 .isEqualTo("hello\nlong\nb\n640\nempty/\n");
     }
