@@ -13,16 +13,19 @@ import java.util.spi.ToolProvider;
 import java.util.zip.GZIPInputStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
-/** Code and recipes written against release d9bb2f7 keep working. Never regenerate the files read here. */
+/** Code and recipes written against a release keep working. Never regenerate the files read here. */
 class ReleasedContractTest {
-    private static final Path RELEASED = Path.of("src/test/resources/released/d9bb2f7");
+    private static final Path RELEASED = Path.of("src/test/resources/released");
 
     /** The file lists each public class, followed by its members as {@code javap -protected} printed them. */
-    @Test
-    void everyPublicSignatureStillExists() throws IOException {
+    @ParameterizedTest
+    @ValueSource(strings = {"d9bb2f7", "d5ecf2a9"})
+    void everyPublicSignatureStillExists(String release) throws IOException {
         List<String> classes =
-                List.of(Files.readString(RELEASED.resolve("contract.txt")).split("\n(?=\\S)"));
+                List.of(Files.readString(RELEASED.resolve(release + "/contract.txt")).split("\n(?=\\S)"));
 
         assertThat(classes).hasSizeGreaterThan(50).allSatisfy(released -> {
             String name = released.lines().findFirst().orElseThrow();
@@ -36,7 +39,7 @@ class ReleasedContractTest {
 
     @Test
     void aCopyOfTheReleasedEjabberdRecipeLoadsWithTheSameDigest(@TempDir Path directory) throws IOException {
-        try (InputStream in = new GZIPInputStream(Files.newInputStream(RELEASED.resolve("ejabberd.yaml.gz")))) {
+        try (InputStream in = new GZIPInputStream(Files.newInputStream(RELEASED.resolve("d9bb2f7/ejabberd.yaml.gz")))) {
             Files.copy(in, directory.resolve("ejabberd.yaml"));
         }
 

@@ -8,9 +8,13 @@ import com.google.protobuf.DescriptorProtos.FieldDescriptorProto;
 import com.google.protobuf.DescriptorProtos.FileDescriptorProto;
 import com.google.protobuf.Descriptors.FileDescriptor;
 import java.io.IOException;
+import java.nio.file.FileSystem;
+import java.nio.file.FileSystems;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /** {@code -Dgolden.rewrite=true} stores descriptors that have more than the stored ones, never such as break a rule. */
@@ -38,6 +42,25 @@ class CompatibilityTest {
                     .as("%s; what was added is stored with -Dgolden.rewrite=true", stored)
                     .isEqualTo(Files.readString(stored));
             assertThat(GoldenDescriptors.read(stored)).isEqualTo(file.toProto());
+        }
+    }
+
+    /** The archive holds the golden descriptors of that commit, and is never rewritten. */
+    @Test
+    void theContractsOfTheLastReleaseStillHold() throws IOException {
+        List<FileDescriptor> current = WireFiles.all();
+        try (FileSystem zip =
+                        FileSystems.newFileSystem(Path.of("src/test/resources/released/d5ecf2a9/descriptors.zip"));
+                Stream<Path> files = Files.list(zip.getPath("/"))) {
+            assertThat(files).hasSize(19).allSatisfy(stored -> {
+                FileDescriptorProto released = GoldenDescriptors.read(stored);
+                assertThat(current)
+                        .filteredOn(file -> file.getName().equals(released.getName()))
+                        .as(released.getName())
+                        .singleElement()
+                        .satisfies(file -> assertThat(Compatibility.broken(released, file.toProto()))
+                                .isEmpty());
+            });
         }
     }
 

@@ -4,10 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rota.cli.Golden;
 import dev.rota.cli.exit.ExitCode;
+import java.io.IOException;
 import java.io.StringWriter;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -37,6 +40,25 @@ class HelpGoldenTest {
                     .as("examples of %s", name)
                     .isNotEmpty();
         }
+    }
+
+    /** Each line has a command, a colon and its options; {@code =} marks one that takes a value. Never regenerate the file. */
+    @Test
+    void everyReleasedCommandAndOptionStillExists() throws IOException {
+        List<String> released = Files.readAllLines(Path.of("src/test/resources/released/d5ecf2a9/commands.txt"));
+        CommandLine root = root();
+
+        assertThat(released).hasSizeGreaterThan(80).allSatisfy(line -> {
+            String[] parts = line.split(": ", 2);
+            CommandLine command = root;
+            for (String word : Stream.of(parts[0].split(" ", -1)).skip(1).toList()) {
+                assertThat(command.getSubcommands()).containsKey(word);
+                command = Objects.requireNonNull(command.getSubcommands().get(word));
+            }
+            assertThat(command.getCommandSpec().optionsMap().entrySet())
+                    .map(option -> option.getKey() + (option.getValue().arity().max() > 0 ? "=" : ""))
+                    .contains(parts[1].split(" ", -1));
+        });
     }
 
     @Test
