@@ -259,6 +259,12 @@ class MetricsTest {
                 .toList();
 
         assertThat(documented).containsExactlyInAnyOrderElementsOf(exported);
+        assertThat(Files.readAllLines(Path.of("src/test/resources/released/d5ecf2a9/metrics.txt")))
+                .as("released metrics")
+                .isNotEmpty()
+                .map(line -> line.split(" ", -1))
+                .map(words -> row(words[0], words[1], Stream.of(words).skip(2)))
+                .isSubsetOf(exported);
     }
 
     @Test

@@ -27,9 +27,6 @@ import org.junit.jupiter.api.TestFactory;
 
 /** Committed history gives the same state, whichever version replays it. */
 class ReplayTest {
-    private static final Path RECORDINGS =
-            Path.of(System.getProperty("replay.recordings", "src/test/resources/released/d9bb2f7/simulated.zip"));
-
     /** An upgrade in which stopping a node times out and is retried. */
     private static Drive retriedUpgrade() {
         Drive d = Drive.of(Situation.of("shop", "23.01", "23.04", "n1", "n2", "n3"))
@@ -54,8 +51,17 @@ class ReplayTest {
 
     @TestFactory
     List<DynamicTest> releasedHistoriesGiveTheReleasedState() throws IOException {
+        return histories(System.getProperty("replay.recordings", "src/test/resources/released/d9bb2f7/simulated.zip"));
+    }
+
+    @TestFactory
+    List<DynamicTest> historiesOfFormats6And7GiveTheReleasedState() throws IOException {
+        return histories("src/test/resources/released/d5ecf2a9/simulated.zip");
+    }
+
+    private static List<DynamicTest> histories(String archive) throws IOException {
         List<DynamicTest> tests = new ArrayList<>();
-        try (ZipInputStream zip = new ZipInputStream(Files.newInputStream(RECORDINGS))) {
+        try (ZipInputStream zip = new ZipInputStream(Files.newInputStream(Path.of(archive)))) {
             for (ZipEntry entry = zip.getNextEntry(); entry != null; entry = zip.getNextEntry()) {
                 List<byte[]> parts = lengthPrefixed(zip.readAllBytes());
                 tests.add(DynamicTest.dynamicTest(
