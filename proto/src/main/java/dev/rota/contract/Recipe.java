@@ -284,6 +284,7 @@ public record Recipe(
     /** The same for a cluster that is configured with a quorum. */
     public Recipe withQuorum() {
         return copy(
+                hazards,
                 parameters,
                 phases,
                 new Availability(
@@ -310,14 +311,19 @@ public record Recipe(
 
     /** The same with other phases. */
     public Recipe with(Map<Phase, PhaseSpec> others) {
-        return copy(parameters, others, availability);
+        return copy(hazards, parameters, others, availability);
+    }
+
+    /** The same, with the same digest, and these hazards after its own. */
+    Recipe withHazards(List<Hazard> more) {
+        return copy(Stream.concat(hazards.stream(), more.stream()).distinct().toList(), parameters, phases, availability);
     }
 
     /** The same, with the same digest, in which these parameters are secret too. */
     public Recipe withSecrets(Collection<String> names) {
         Map<String, Parameter> marked = new LinkedHashMap<>(parameters);
         marked.replaceAll((key, p) -> names.contains(key) ? new Parameter(key, p.defaultValue(), p.about(), true) : p);
-        return copy(Collections.unmodifiableMap(marked), phases, availability);
+        return copy(hazards, Collections.unmodifiableMap(marked), phases, availability);
     }
 
     /** The names of the secret parameters. */
@@ -328,7 +334,8 @@ public record Recipe(
                 .toList();
     }
 
-    private Recipe copy(Map<String, Parameter> declared, Map<Phase, PhaseSpec> others, Availability needs) {
+    private Recipe copy(
+            List<Hazard> known, Map<String, Parameter> declared, Map<Phase, PhaseSpec> others, Availability needs) {
         return new Recipe(
                 name,
                 digest,
@@ -341,7 +348,7 @@ public record Recipe(
                 path,
                 procedure,
                 notes,
-                hazards,
+                known,
                 manual,
                 fullStop,
                 downgradeAllowed,

@@ -89,7 +89,8 @@ public final class Recipes {
 
     /**
      * The recipe of that name, then the different revisions that earlier releases of Rota shipped, newest first. An operator's recipe has
-     * no earlier revisions, even if it replaces a built-in one.
+     * no earlier revisions, even if it replaces a built-in one. Earlier revisions also get the newest one's hazards, which are facts about
+     * the product and concern only the planner.
      */
     public List<Recipe> revisions(String name) {
         return find(name)
@@ -105,7 +106,7 @@ public final class Recipes {
         for (String release : RELEASED) {
             if (Recipes.class.getResource(RESOURCES + release + current.name() + SUFFIX) != null) {
                 Recipe earlier = builtIn(release, current.name());
-                byDigest.putIfAbsent(earlier.digest(), earlier);
+                byDigest.putIfAbsent(earlier.digest(), earlier.withHazards(current.hazards()));
             }
         }
         return List.copyOf(byDigest.values());

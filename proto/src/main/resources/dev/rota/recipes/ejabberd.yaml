@@ -29,6 +29,9 @@ hazards:
   - {release: "17.11", when: {storage: mnesia}, why: changes the record of push sessions in Mnesia}
   - {release: "24.02", when: {storage: mnesia}, why: changes the record of archived messages in Mnesia}
   - {release: "26.03", when: {storage: mnesia}, why: changes the record of rosters in Mnesia}
+  # These keep the record and convert its rows. With SQL, 23.10 converts a room when it next stores it.
+  - {release: "23.10", why: "renames the room option allow_private_messages, so older releases allow private messages in every room"}
+  - {release: "25.03", when: {storage: mnesia}, why: "changes the keys of accounts in Mnesia, so older releases refuse logins and do not start"}
   # The first new node alters the shared SQL schema, and old nodes can no longer write. That is avoided only if automatic updates are off
   # and Rota runs the statements, with those that old nodes cannot survive after the last node.
   - {release: "24.02", when: {storage: sql, auto_schema: "yes"}, why: "adds archive.origin_id without a default, so old nodes cannot archive messages"}

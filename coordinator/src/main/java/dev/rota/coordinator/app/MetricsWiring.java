@@ -90,7 +90,8 @@ final class MetricsWiring {
     }
 
     private static StatusViews statusViews(Coordinator c) {
-        LiveRolloutViews rollouts = new LiveRolloutViews(c.stateReader(), c.agents(), c.recipeAdoption(), c.clock());
+        LiveRolloutViews rollouts =
+                new LiveRolloutViews(c.stateReader(), c.agents(), c.recipeAdoption(), c.revisions(), c.clock());
         return new StatusViews(
                 c.stateReader(),
                 c.config(),

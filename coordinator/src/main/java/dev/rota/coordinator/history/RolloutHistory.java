@@ -49,8 +49,13 @@ public final class RolloutHistory {
         this.state = state;
     }
 
-    /** Of a rollout, for a plan that takes it back. */
+    /** Of a rollout, going by its plan alone. */
     public static RolloutSummary of(CoordinatorState all, RolloutState state) {
+        return of(all, state, MissedHazards.NONE);
+    }
+
+    /** Of a rollout, for a plan that takes it back. */
+    public static RolloutSummary of(CoordinatorState all, RolloutState state, MissedHazards missed) {
         RollbackChain succession = new RollbackChain(all, state);
         Set<String> takenBack = succession.hopsRolledBack();
         Optional<String> later = succession.later().stream()
@@ -69,7 +74,7 @@ public final class RolloutHistory {
                         : Optional.of(state.status().label()),
                 later,
                 new RolloutHistory(state)
-                        .hops().stream()
+                        .hops(missed).stream()
                                 .takeWhile(done -> !takenBack.contains(done.id()))
                                 .map(done -> withLaterFinalization(done, succession.later()))
                                 .toList(),
@@ -103,7 +108,7 @@ public final class RolloutHistory {
         Set<Phase> phases = EnumSet.of(Phase.FINALIZE);
         phases.addAll(done.phases());
         return new RolloutSummary.Done(
-                done.id(), done.hop(), phases, done.started(), done.backups(), done.byHand(), done.changed());
+                done.id(), done.hop(), phases, done.started(), done.backups(), done.byHand(), done.changed(), done.converted());
     }
 
     /** Whether it has begun to migrate or restore in the hop it has got to. */
@@ -240,7 +245,7 @@ public final class RolloutHistory {
                 continue;
             }
             boolean halfChanged = new RollbackChain(all, r).halfChangedBy().isPresent();
-            for (RolloutSummary.Done done : new RolloutHistory(r).hops()) {
+            for (RolloutSummary.Done done : new RolloutHistory(r).hops(MissedHazards.NONE)) {
                 RollbackSource.Backup backup = done.backups().get(node);
                 if (backup != null && !(halfChanged && done.hop().firstBatch() == 0)) {
                     saved.add(
@@ -259,6 +264,11 @@ public final class RolloutHistory {
 
     /** How the rollout could be taken back from where it is now, to where it began. */
     public static Reversibility fromHere(RolloutState state) {
+        return fromHere(state, MissedHazards.NONE);
+    }
+
+    /** The same, with hazards that its plan did not know. */
+    public static Reversibility fromHere(RolloutState state, MissedHazards missed) {
         if (state.plan().reload().isPresent() && state.plan().rollbackOf().isEmpty()) {
             return loaded(state).isEmpty()
                             || ReloadRollbackPlanner.obstacle(state.plan()).isEmpty()
@@ -271,7 +281,7 @@ public final class RolloutHistory {
         }
         return state.plan().operation().keepsReleaseAndData()
                 ? Reversibility.REVERSIBLE
-                : RolloutSummary.verdict(state.plan(), new RolloutHistory(state).hops())
+                : RolloutSummary.verdict(state.plan(), new RolloutHistory(state).hops(missed))
                         .reversibility();
     }
 
@@ -283,21 +293,21 @@ public final class RolloutHistory {
     }
 
     /** What a plan to roll it back would find, given later rollouts and the catalogue. */
-    public static Outlook outlook(CoordinatorState all, RolloutState state) {
+    public static Outlook outlook(CoordinatorState all, RolloutState state, MissedHazards missed) {
         if (!state.status().ended()
                 || state.plan().upgradesRota()
                 || state.plan().operation().keepsReleaseAndData()
                 || state.plan().operation() instanceof Operation.Restore) {
-            return new Outlook(fromHere(state), sentence(state));
+            return new Outlook(fromHere(state, missed), sentence(state, missed));
         }
         Optional<String> rolledBackBy = new RollbackChain(all, state).rolledBackBy();
         if (rolledBackBy.isPresent()) {
-            return new Outlook(fromHere(state), "done by rollout " + rolledBackBy.get());
+            return new Outlook(fromHere(state, missed), "done by rollout " + rolledBackBy.get());
         }
-        RolloutSummary past = of(all, state);
+        RolloutSummary past = of(all, state, missed);
         if (past.later().isPresent() && !past.finalized()) {
             return new Outlook(
-                    fromHere(state), "not possible now: rollout " + past.later().get() + " ran after it");
+                    fromHere(state, missed), "not possible now: rollout " + past.later().get() + " ran after it");
         }
         if (past.halfChangedBy().isPresent()) {
             return Outlook.impossible("not possible: it started with data that "
@@ -339,13 +349,18 @@ public final class RolloutHistory {
 
     /** The sentence of the {@link #outlook}. */
     public static String sentence(CoordinatorState all, RolloutState state) {
-        return outlook(all, state).sentence();
+        return outlook(all, state, MissedHazards.NONE).sentence();
     }
 
     /** Whether it can be rolled back, judging by the rollout alone. */
     public static String sentence(RolloutState state) {
+        return sentence(state, MissedHazards.NONE);
+    }
+
+    /** The same, with hazards that its plan did not know. */
+    public static String sentence(RolloutState state, MissedHazards missed) {
         return switch (state.plan().operation().kind()) {
-            case UPGRADE, ROLLBACK, RESTORE -> releaseAndData(state);
+            case UPGRADE, ROLLBACK, RESTORE -> releaseAndData(state, missed);
             case RELOAD -> reload(state);
             case PATCH -> "not possible: updated packages are not downgraded; the product's release is unchanged";
             case RESTART, REPAIR -> "not needed: the rollout installs nothing";
@@ -354,7 +369,7 @@ public final class RolloutHistory {
         };
     }
 
-    private static String releaseAndData(RolloutState state) {
+    private static String releaseAndData(RolloutState state, MissedHazards missed) {
         if (state.plan().operation() instanceof Operation.Restore restore) {
             String node = restore.node();
             return switch (fromHere(state)) {
@@ -365,7 +380,7 @@ public final class RolloutHistory {
                 case IRREVERSIBLE -> "not possible: the previous data was not backed up";
             };
         }
-        List<RolloutSummary.Done> hops = new RolloutHistory(state).hops();
+        List<RolloutSummary.Done> hops = new RolloutHistory(state).hops(missed);
         return describe(state, hops, RolloutSummary.verdict(state.plan(), hops));
     }
 
@@ -404,7 +419,7 @@ public final class RolloutHistory {
                         + " reloads the previous modules; each node keeps them in reloads/" + id);
     }
 
-    private List<RolloutSummary.Done> hops() {
+    private List<RolloutSummary.Done> hops(MissedHazards missed) {
         List<RolloutSummary.Done> all = new ArrayList<>();
         int number = 0;
         for (PlannedHop hop : state.plan().hops()) {
@@ -417,7 +432,8 @@ public final class RolloutHistory {
                         started(hop),
                         backups(hop),
                         byHand(hop),
-                        changed(hop)));
+                        changed(hop),
+                        missed.converts(state.plan(), hop)));
             }
         }
         return all;

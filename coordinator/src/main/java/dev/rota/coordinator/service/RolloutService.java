@@ -161,7 +161,7 @@ public final class RolloutService {
     }
 
     private Rollout view(RolloutState s) {
-        RolloutHistory.Outlook outlook = RolloutHistory.outlook(state.get(), s);
+        RolloutHistory.Outlook outlook = views.outlook(s);
         Rollout r = views.rollout(s).toBuilder()
                 .setGoingBack(outlook.sentence())
                 .setReversibility(outlook.reversibility().label())

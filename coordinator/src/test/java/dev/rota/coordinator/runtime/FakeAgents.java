@@ -41,6 +41,7 @@ public final class FakeAgents implements AgentLinks {
 
     private final Set<String> connected = ConcurrentHashMap.newKeySet();
     private Function<RunStep, StepOutcome> outcome = s -> StepOutcome.STEP_OUTCOME_DONE;
+    private String artifactVersion = "2.0";
     private Observation survey = Observation.getDefaultInstance();
     private volatile Coordinator coordinator;
 
@@ -61,6 +62,11 @@ public final class FakeAgents implements AgentLinks {
     /** From now on the agents add these fields when they are asked for a survey. */
     synchronized void survey(Observation fields) {
         survey = fields;
+    }
+
+    /** The release that the artifact contains, instead of 2.0. */
+    synchronized void artifactVersion(String version) {
+        artifactVersion = version;
     }
 
     public void connectAll(Coordinator to) {
@@ -183,9 +189,10 @@ public final class FakeAgents implements AgentLinks {
                 .setRequestId(request)
                 .setMember(node)
                 .setRunningVersion(versions.getOrDefault(node, ""))
-                .setArtifactSha256("2.0".equals(versions.get(node)) ? artifact : "")
+                .setArtifactSha256(artifactVersion.equals(versions.get(node)) ? artifact : "")
                 .setHealthy(true)
                 .setMembersKnown(true)
+                .setReplicasKnown(true)
                 .addAllMembers(in ? members : Set.of(node))
                 .build();
     }

@@ -23,10 +23,7 @@ public final class SchemaHazards {
     static Reason find(PlanInputs in, Hop hop, HopNotes notes, SqlSchedule sql) {
         SortedMap<String, String> facts = new TreeMap<>(notes.assumed());
         facts.put(FactValues.APPLY_SQL, sql.complete() ? "yes" : "no");
-        Optional<Hazard> hazard = in.recipe().hazards().stream()
-                .filter(h -> between(h.release(), hop))
-                .filter(h -> mayHold(h.when(), facts))
-                .findFirst();
+        Optional<Hazard> hazard = first(in.recipe().hazards(), hop.from(), hop.to(), facts);
         return hazard.map(h -> new Reason(
                         Code.SCHEMA_HAZARD,
                         h.release() + " " + h.why() + condition(h, facts)
@@ -42,10 +39,22 @@ public final class SchemaHazards {
                                 false)));
     }
 
+    /** The first hazard between two releases that the facts do not rule out. */
+    public static Optional<Hazard> first(
+            List<Hazard> hazards, Version from, Version to, SortedMap<String, String> facts) {
+        return hazards.stream()
+                .filter(h -> between(h.release(), from, to) && mayHold(h.when(), facts))
+                .findFirst();
+    }
+
     /** Whether the hop leads past that release, or to it. */
     public static boolean between(Version release, Hop hop) {
-        Version older = hop.from().compareTo(hop.to()) < 0 ? hop.from() : hop.to();
-        Version newer = older.equals(hop.from()) ? hop.to() : hop.from();
+        return between(release, hop.from(), hop.to());
+    }
+
+    private static boolean between(Version release, Version from, Version to) {
+        Version older = from.compareTo(to) < 0 ? from : to;
+        Version newer = older.equals(from) ? to : from;
         return release.compareTo(older) > 0 && release.compareTo(newer) <= 0;
     }
 

@@ -221,7 +221,8 @@ public final class RollbackPlanner {
                 last.started(),
                 first.backups(),
                 byHand,
-                first.changed());
+                first.changed(),
+                first.converted());
     }
 
     private Optional<Refused> noCanaries() {

@@ -71,6 +71,7 @@ public record RolloutSummary(
      * @param backups verified backups that were taken, by node
      * @param byHand manual steps that a person confirmed once nodes had been changed
      * @param changed see {@link HopProgress#changed}
+     * @param converted a hazard that the plan did not allow for has changed the data irreversibly
      */
     public record Done(
             String id,
@@ -79,7 +80,8 @@ public record RolloutSummary(
             List<String> started,
             SortedMap<String, RollbackSource.Backup> backups,
             List<ManualStep> byHand,
-            Set<String> changed) {
+            Set<String> changed,
+            boolean converted) {
         /** Of a hop that changed the nodes it started, and was not finalized. */
         public Done(
                 String id,
@@ -95,7 +97,8 @@ public record RolloutSummary(
                     started,
                     backups,
                     byHand,
-                    Set.copyOf(started));
+                    Set.copyOf(started),
+                    false);
         }
 
         /** The input of {@link RollbackFeasibility#decide}. */
@@ -118,7 +121,8 @@ public record RolloutSummary(
     /** The backups of a hop are not needed if the hop before it restores older ones. */
     private static Verdict verdict(
             List<Done> hops, Done done, Scope scope, Function<PlannedHop, RollbackFeasibility> rules) {
-        Verdict own = rules.apply(done.hop()).decide(done.progress(), scope);
+        RollbackFeasibility planned = rules.apply(done.hop());
+        Verdict own = (done.converted() ? planned.asOneWay() : planned).decide(done.progress(), scope);
         int index = hops.indexOf(done);
         if (own.code() == RefusalCode.NO_BACKUP && index > 0) {
             Verdict earlier = verdict(hops, hops.get(index - 1), scope, rules);

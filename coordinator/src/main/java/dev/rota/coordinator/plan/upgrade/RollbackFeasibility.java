@@ -98,6 +98,11 @@ public record RollbackFeasibility(
         return new RollbackFeasibility(from, to, mode, open, planned, oneWay, runsSql, holders, upgradedBefore);
     }
 
+    /** The same for a hop that changed the data irreversibly, whatever its plan says. */
+    public RollbackFeasibility asOneWay() {
+        return new RollbackFeasibility(from, to, mode, path, planned, true, runsSql, holders, upgradedBefore);
+    }
+
     /** The same, given every node that may have run the new release. This matters where data is compatible only while versions are mixed. */
     public RollbackFeasibility given(Collection<String> changed) {
         if (!path.whileMixed()) {
@@ -140,7 +145,7 @@ public record RollbackFeasibility(
                                     ? "there is no verified backup to restore"
                                     : "the recipe does not define how to restore the backup (rollback: restore)"));
         }
-        if (scope != Scope.NODE && !rejoins() && !upgradedBefore.isEmpty()) {
+        if (scope != Scope.NODE && (oneWay || !rejoins()) && !upgradedBefore.isEmpty()) {
             return Verdict.impossible(
                     RefusalCode.NO_BACKUP,
                     String.join(", ", upgradedBefore) + " already ran " + to

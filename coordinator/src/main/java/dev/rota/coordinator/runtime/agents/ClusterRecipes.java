@@ -6,6 +6,7 @@ import dev.rota.coordinator.domain.inventory.Inventory.Cluster;
 import dev.rota.coordinator.domain.plan.Patch;
 import dev.rota.coordinator.domain.plan.Plan;
 import dev.rota.coordinator.explain.RecipeStatus;
+import dev.rota.coordinator.history.MissedHazards;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
@@ -69,6 +70,11 @@ public final class ClusterRecipes {
     /** The revision that a plan was made with, if this coordinator has it. */
     public Optional<Recipe> of(Plan plan) {
         return recipes.get().find(plan.product(), plan.recipeDigest());
+    }
+
+    /** The hazards of the newest revision of a plan's recipe. */
+    public MissedHazards hazards(Plan plan) {
+        return new MissedHazards(recipes.get().find(plan.product()));
     }
 
     /** The revision that undoes what a plan left behind: its own, as long as all agents have it. */

@@ -6,11 +6,13 @@ import dev.rota.coordinator.domain.inventory.NodeObservation;
 import dev.rota.coordinator.domain.plan.Operation;
 import dev.rota.coordinator.domain.plan.Plan;
 import dev.rota.coordinator.domain.plan.PlannedHop;
+import dev.rota.coordinator.history.MissedHazards;
 import dev.rota.coordinator.history.RolloutHistory;
 import dev.rota.coordinator.plan.ClusterSurvey;
 import dev.rota.coordinator.plan.PlanBasis;
 import dev.rota.coordinator.plan.rollback.RolloutSummary;
 import dev.rota.coordinator.port.check.ClusterChecks;
+import dev.rota.coordinator.rollout.state.RolloutState;
 import dev.rota.coordinator.runtime.loop.ClusterConfig;
 import dev.rota.coordinator.runtime.loop.StateReader;
 import java.util.List;
@@ -52,10 +54,29 @@ public final class PlanStaleness {
                 .filter(o -> o.version().isEmpty())
                 .forEach(o -> now.putAll(PlanBasis.stopped(List.of(o.node()))));
         return taken(plan)
+                .or(() -> missedHazard(plan))
                 .or(() -> plan.basis().entrySet().stream()
                         .filter(e -> !e.getValue().equals(now.get(e.getKey())))
                         .map(e -> e.getKey() + " changed since planning")
                         .findFirst());
+    }
+
+    /** A hazard that was not known when a soft upgrade was planned, or a rollback of one that keeps the data. */
+    private Optional<String> missedHazard(Plan plan) {
+        MissedHazards missed = new MissedHazards(config.recipes().find(plan.product()));
+        Plan upgrade = plan.rollbackOf()
+                .flatMap(state.get()::rollout)
+                .map(RolloutState::plan)
+                .orElse(plan);
+        return upgrade.hops().stream()
+                .filter(hop -> plan.rollbackOf().isEmpty()
+                        || plan.hops().stream()
+                                .anyMatch(back -> back.to().equals(hop.from())
+                                        && back.rollbackOf()
+                                                .filter(source -> !source.restores())
+                                                .isPresent()))
+                .flatMap(hop -> missed.of(upgrade, hop).stream())
+                .findFirst();
     }
 
     /** The rollout it takes back is still the last thing that was done. */

@@ -15,6 +15,7 @@ import dev.rota.coordinator.domain.plan.NodeSelection;
 import dev.rota.coordinator.domain.plan.Reload;
 import dev.rota.coordinator.domain.rehearsal.Rehearsals;
 import dev.rota.coordinator.history.MeasuredDurations;
+import dev.rota.coordinator.history.MissedHazards;
 import dev.rota.coordinator.history.RolloutHistory;
 import dev.rota.coordinator.ledger.CoordinatorState;
 import dev.rota.coordinator.plan.DataLossPolicy;
@@ -114,8 +115,10 @@ public final class PlannerFactory {
     }
 
     /** Clients get "not found" when the release to return to was never added, and a plain refusal when it was withdrawn. */
-    private static Planner rollbackPlanner(CoordinatorState state, String id, DataLossPolicy loss) throws Refusal {
-        RolloutSummary past = RolloutHistory.of(state, RolloutLookup.find(state, id));
+    private static Planner rollbackPlanner(CoordinatorState state, Recipe recipe, String id, DataLossPolicy loss)
+            throws Refusal {
+        RolloutSummary past =
+                RolloutHistory.of(state, RolloutLookup.find(state, id), new MissedHazards(Optional.of(recipe)));
         boolean unknown =
                 state.release(past.plan().product(), past.plan().from()).isEmpty();
         return (in, request) -> {
@@ -161,7 +164,7 @@ public final class PlannerFactory {
             }
             return past.plan().operation() instanceof Reload reload
                     ? reloadRollback(past.id(), reload)
-                    : ready(rollback, now -> rollbackPlanner(now, past.id(), rollback.loss()));
+                    : ready(rollback, now -> rollbackPlanner(now, recipe, past.id(), rollback.loss()));
         }
 
         private CompletableFuture<Prepared> reloadRollback(String id, Reload reload) throws Refusal {

@@ -1,5 +1,6 @@
 package dev.rota.coordinator.runtime.planning;
 
+import dev.rota.contract.Phase;
 import dev.rota.contract.RefusalCode;
 import dev.rota.coordinator.codec.domain.ReloadCodec;
 import dev.rota.coordinator.codec.domain.StepCodec;
@@ -8,6 +9,7 @@ import dev.rota.coordinator.domain.monitoring.BaselineProblem;
 import dev.rota.coordinator.domain.plan.Plan;
 import dev.rota.coordinator.domain.plan.Reload;
 import dev.rota.coordinator.explain.RecipeStatus;
+import dev.rota.coordinator.history.MissedHazards;
 import dev.rota.coordinator.ledger.Entry;
 import dev.rota.coordinator.plan.PlanBasis;
 import dev.rota.coordinator.port.Clock;
@@ -142,6 +144,7 @@ public final class RolloutCommands {
         return proposer.submit(() -> repeated(requestId), () -> {
             String id = state.rollout(rolloutRef).id();
             requireRecipe(state.rollout(id), event.apply(clock.now()));
+            requireUnconvertedData(state.rollout(id), event.apply(clock.now()));
             prober.flush(id);
             proposer.propose(
                     new Entry.RolloutChanged(requestId, id, state.rollout(id).revision(), event.apply(clock.now())));
@@ -161,6 +164,27 @@ public final class RolloutCommands {
                     "recipe " + rollout.plan().product() + " has changed since rollout " + rollout.id()
                             + " was planned; an admin can continue with 'rota rollouts adopt-recipe " + rollout.id()
                             + " --reason TEXT'");
+        }
+    }
+
+    /** Refuses to return nodes to a release that cannot use the cluster's data any more. The engine knows only the plan. */
+    private void requireUnconvertedData(RolloutState rollout, Event event) throws Refusal {
+        Plan plan = rollout.plan();
+        boolean rollsBack = event instanceof Event.Controlled c
+                && (c.control() == Event.Control.ROLLBACK || c.control() == Event.Control.ROLLBACK_ALL);
+        if (!rollsBack
+                || rollout.status().ended()
+                || plan.members().stream().noneMatch(m -> rollout.begun(m.node(), Phase.START))) {
+            return;
+        }
+        Optional<String> hazard = new MissedHazards(config.recipes().find(plan.product())).of(plan, rollout.hop());
+        if (hazard.isPresent()) {
+            throw new Refusal(
+                    Refusal.Kind.REFUSED,
+                    RefusalCode.NO_WAY_BACK,
+                    hazard.get() + "; to restore the backup, run 'rota rollouts abort " + rollout.id()
+                            + "', then 'rota plan " + plan.cluster() + " --rollback-of " + rollout.id()
+                            + " --mode full-stop'");
         }
     }
 

@@ -3,11 +3,14 @@ package dev.rota.coordinator.service.view;
 import dev.rota.contract.StepCode;
 import dev.rota.coordinator.explain.RecipeStatus;
 import dev.rota.coordinator.explain.WaitExplanation;
+import dev.rota.coordinator.history.MissedHazards;
+import dev.rota.coordinator.history.RolloutHistory;
 import dev.rota.coordinator.ledger.Finalization;
 import dev.rota.coordinator.port.Clock;
 import dev.rota.coordinator.rollout.state.RolloutState;
 import dev.rota.coordinator.rollout.state.RolloutStatus;
 import dev.rota.coordinator.runtime.agents.AgentRegistry;
+import dev.rota.coordinator.runtime.agents.ClusterRecipes;
 import dev.rota.coordinator.runtime.dispatch.RestoreCheck;
 import dev.rota.coordinator.runtime.loop.StateReader;
 import dev.rota.coordinator.runtime.planning.RecipeAdoption;
@@ -22,19 +25,25 @@ public final class LiveRolloutViews {
     private final StateReader state;
     private final AgentRegistry agents;
     private final RecipeAdoption recipes;
+    private final ClusterRecipes revisions;
     private final Clock clock;
 
-    public LiveRolloutViews(StateReader state, AgentRegistry agents, RecipeAdoption recipes, Clock clock) {
+    public LiveRolloutViews(
+            StateReader state, AgentRegistry agents, RecipeAdoption recipes, ClusterRecipes revisions, Clock clock) {
         this.state = state;
         this.agents = agents;
         this.recipes = recipes;
+        this.revisions = revisions;
         this.clock = clock;
     }
 
     /** The rollout, with only those answers to a hold that can work now. */
     public Rollout rollout(RolloutState s) {
         Finalization finalization = Finalization.of(state.get(), s);
+        MissedHazards missed = revisions.hazards(s.plan());
         Rollout.Builder b = RolloutViews.rollout(s, clock.now(), agents).toBuilder()
+                .setReversibility(RolloutHistory.fromHere(s, missed).label())
+                .setGoingBack(RolloutHistory.sentence(s, missed))
                 .setFinalization(
                         finalization == Finalization.NONE
                                 ? ""
@@ -48,6 +57,11 @@ public final class LiveRolloutViews {
                     .addAllAnswers(RolloutViews.answers(why.answers()));
         }
         return b.build();
+    }
+
+    /** What a plan to roll it back would find. */
+    public RolloutHistory.Outlook outlook(RolloutState s) {
+        return RolloutHistory.outlook(state.get(), s, revisions.hazards(s.plan()));
     }
 
     WaitExplanation why(RolloutState s) {

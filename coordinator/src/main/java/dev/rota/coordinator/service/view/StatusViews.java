@@ -173,7 +173,7 @@ public final class StatusViews {
         state.get().active(c.name()).ifPresent(r -> {
             b.setActiveRollout(r.id())
                     .setActiveRolloutState(r.status().label())
-                    .setGoingBack(RolloutHistory.sentence(r))
+                    .setGoingBack(RolloutHistory.sentence(r, revisions.hazards(r.plan())))
                     .addAllAlarms(alarms(r));
             ScheduleViews.barred(r).ifPresent(b::setBarred);
         });

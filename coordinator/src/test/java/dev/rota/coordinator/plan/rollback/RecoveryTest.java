@@ -16,6 +16,7 @@ import dev.rota.coordinator.domain.plan.Reversibility;
 import dev.rota.coordinator.domain.plan.RollbackSource;
 import dev.rota.coordinator.fixture.Drive;
 import dev.rota.coordinator.fixture.Situation;
+import dev.rota.coordinator.history.MissedHazards;
 import dev.rota.coordinator.history.RolloutHistory;
 import dev.rota.coordinator.plan.DataLossPolicy;
 import dev.rota.coordinator.plan.PlanBuilder;
@@ -123,7 +124,7 @@ class RecoveryTest {
     }
 
     private static void assertAgreement(String traits, Drive d, String point) {
-        RolloutHistory.Outlook said = RolloutHistory.outlook(d.state(), d.rollout());
+        RolloutHistory.Outlook said = RolloutHistory.outlook(d.state(), d.rollout(), MissedHazards.NONE);
         Situation s = now(traits, d);
         if (said.sentence().contains("--mode full-stop")) {
             s.mode(Mode.FULL_STOP);

@@ -6,8 +6,11 @@ import dev.rota.coordinator.domain.Mode;
 import dev.rota.coordinator.domain.plan.Plan;
 import dev.rota.coordinator.domain.plan.Reason;
 import dev.rota.coordinator.domain.plan.Reason.Code;
+import dev.rota.coordinator.domain.plan.Reversibility;
 import dev.rota.coordinator.fixture.Situation;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** What a recipe knows about a release that no note says, and notes that are missing. */
 class SchemaHazardTest {
@@ -47,6 +50,33 @@ class SchemaHazardTest {
                     .isEqualTo(Mode.SOFT);
         }
         assertThat(noted("23.01", "23.04").plan().mode()).isEqualTo(Mode.SOFT);
+    }
+
+    /** 23.10 converts the options of rooms in any storage, and 25.03 the keys of accounts. An empty storage is unknown. */
+    @ParameterizedTest
+    @CsvSource({
+        "23.04, 23.10, mnesia", "23.04, 23.10, postgresql", "23.04, 23.10, ''",
+        "24.12, 25.03, mnesia", "24.12, 25.03, postgresql", "24.12, 25.03, ''"
+    })
+    void convertedRowsNeedAFullStopAndTheBackup(String from, String to, String storage) {
+        Situation situation = storage.isEmpty() ? noted(from, to) : noted(from, to).assume("storage", storage);
+        Plan plan = situation.plan();
+        assertThat(decisive(plan).code()).isEqualTo(Code.SCHEMA_HAZARD);
+        assertThat(RollbackFeasibility.afterEachBatch(plan)).endsWith(Reversibility.WITH_RESTORE);
+        assertThat(situation.mode(Mode.SOFT).refused().code()).isEqualTo("SOFT_FORBIDDEN");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"23.01, 23.10", "24.12, 25.04"})
+    void aHopOverConvertedRowsNeedsTheBackupEvenIfItsReleaseClaimsToFollow(String from, String to) {
+        Plan plan = noted(from, to)
+                .assume("storage", "mnesia")
+                .follows(to, from)
+                .soft(to, true, "tried")
+                .overrideNotes("read")
+                .plan();
+        assertThat(decisive(plan).code()).isEqualTo(Code.SCHEMA_HAZARD);
+        assertThat(RollbackFeasibility.afterEachBatch(plan)).endsWith(Reversibility.WITH_RESTORE);
     }
 
     @Test
