@@ -30,7 +30,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("extended")
 class RabbitIT {
     private static final Path REPOSITORY = Path.of(System.getProperty("rota.repository", ".."));
-    private static final String NEXT_SERIES = "4.1.3";
+    static final String NEXT_SERIES = "4.1.3";
 
     private final Path directory;
 

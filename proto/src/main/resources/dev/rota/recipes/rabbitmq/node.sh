@@ -18,9 +18,11 @@ none() {
   [ -z "$found" ] || fail "$what: $(echo "$found" | paste -sd ' ' -)"
 }
 
+# RabbitMQ 4.3 removed partitions/0 together with Mnesia. Catching undef instead would also hide a missing module.
 problems() {
   ask "[maintenance_mode || $in_maintenance] ++ [resource_alarm || rabbit_alarm:get_local_alarms() =/= []]
-    ++ [virtual_host_down || rabbit_vhost_sup_sup:check() =/= []] ++ [network_partition || rabbit_node_monitor:partitions() =/= []]"
+    ++ [virtual_host_down || rabbit_vhost_sup_sup:check() =/= []]
+    ++ [network_partition || lists:member({partitions, 0}, rabbit_node_monitor:module_info(exports)), rabbit_node_monitor:partitions() =/= []]"
 }
 
 survey() {

@@ -1,0 +1,107 @@
+package dev.rota.e2e;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.abort;
+
+import dev.rota.contract.Recipe;
+import dev.rota.contract.Recipes;
+import dev.rota.demo.Ports;
+import dev.rota.demo.Processes;
+import dev.rota.demo.Site;
+import dev.rota.demo.Unavailable;
+import dev.rota.demo.standin.CondaEnvironment;
+import dev.rota.demo.standin.Tools;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** The recipe's health query, evaluated by a real Erlang on stand-ins for RabbitMQ's modules. */
+@Tag("extended")
+class RabbitHealthIT {
+    private static final Path REPOSITORY = Path.of(System.getProperty("rota.repository", ".."));
+    private static final String RABBITMQCTL = """
+            for expression; do :; done
+            exec "$0" -noshell -eval "io:format(\\"~p~n\\", [begin ${expression%.} end]), halt()."
+            """;
+
+    private final Recipe recipe = Recipes.load(null).find("rabbitmq").orElseThrow();
+    private final Path directory;
+
+    RabbitHealthIT(@TempDir Path directory) {
+        this.directory = directory;
+    }
+
+    /** RabbitMQ 4.3 has no {@code partitions/0}, like the first row. */
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            other() -> ok                 | 0 | ''
+            partitions() -> []            | 0 | ''
+            partitions() -> [rabbit2]     | 1 | network_partition
+            partitions() -> exit(noproc)  | 1 | does not answer
+            partitions() -> missing:f()   | 1 | does not answer
+            """)
+    void onlyTheAbsenceOfThePartitionQueryIsNoProblem(String monitor, int exit, String output)
+            throws IOException, InterruptedException {
+        Processes processes = new Processes(directory);
+        CondaEnvironment erlang = new CondaEnvironment(
+                new Site(REPOSITORY, directory, 1, new Ports(), processes), "rabbitmq-server", RabbitIT.NEXT_SERIES);
+        try {
+            erlang.prepare();
+        } catch (Unavailable e) {
+            abort(String.valueOf(e.getMessage()));
+        }
+        Path bin = erlang.prefix().resolve("bin");
+        List<String> compile = new ArrayList<>(List.of(bin.resolve("erlc").toString()));
+        compile.add(module("rabbit", "is_running() -> true"));
+        compile.add(module("rabbit_maintenance", "is_being_drained_local_read(_) -> false"));
+        compile.add(module("rabbit_alarm", "get_local_alarms() -> []"));
+        compile.add(module("rabbit_vhost_sup_sup", "check() -> []"));
+        compile.add(module("rabbit_node_monitor", monitor));
+        processes
+                .run(compile, Map.of(), directory, Duration.ofMinutes(1), line -> {})
+                .orThrow("erlc");
+        Tools.program(
+                directory,
+                "rabbitmqctl",
+                List.of("sh", "-c", RABBITMQCTL, bin.resolve("erl").toString()));
+
+        Processes.Outcome health = processes.run(
+                List.of("sh", script("node"), "health"),
+                Map.of(
+                        "ERL_FLAGS", "-pa " + directory,
+                        "ERL_CRASH_DUMP_BYTES", "0",
+                        "ROTA_COMMON", script("common"),
+                        "ROTA_SERVER", script("server"),
+                        "ROTA_STATE", directory.toString(),
+                        "ROTA_SBIN", directory.toString(),
+                        "ROTA_ERL_CALL", "",
+                        "ROTA_USER", ""),
+                directory,
+                Duration.ofMinutes(1),
+                line -> {});
+
+        assertThat(health.exit()).as(health.output()).isEqualTo(exit);
+        assertThat(health.output()).contains(output);
+    }
+
+    private String module(String name, String function) throws IOException {
+        return write(name + ".erl", "-module(" + name + ").\n-compile(export_all).\n" + function + ".\n");
+    }
+
+    private String script(String name) throws IOException {
+        return write(name, Objects.requireNonNull(recipe.scripts().get(name)));
+    }
+
+    private String write(String name, String text) throws IOException {
+        return Files.writeString(directory.resolve(name), text).toString();
+    }
+}
