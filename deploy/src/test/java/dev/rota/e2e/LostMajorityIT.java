@@ -2,7 +2,6 @@ package dev.rota.e2e;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
-import static org.junit.jupiter.api.Assumptions.assumeFalse;
 
 import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
@@ -16,9 +15,7 @@ import dev.rota.demo.Unavailable;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
@@ -29,7 +26,6 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("e2e")
 @Tag("soak")
 class LostMajorityIT {
-    private static final int UNAVAILABLE = 77;
     private static final List<String> LOST = List.of("c1", "c2");
 
     private final Path current = Path.of(System.getProperty("rota.repository")).toAbsolutePath();
@@ -49,14 +45,7 @@ class LostMajorityIT {
     @Test
     @Tag("extended")
     void aReturningMajorityOfTheReleasedVersionIsFenced() throws IOException, InterruptedException, Unavailable {
-        try (Processes processes = new Processes(directory)) {
-            List<String> build =
-                    List.of(current.resolve("deploy/lib/released.sh").toString());
-            Processes.Outcome built = processes.run(build, Map.of(), directory, Duration.ofMinutes(15), line -> {});
-            assumeFalse(built.exit() == UNAVAILABLE, built.output());
-            follow(Path.of(
-                    built.orThrow("released.sh").lines().reduce((a, b) -> b).orElseThrow()));
-        }
+        follow(RotaPackages.released("d9bb2f7"));
     }
 
     /** Agents and coordinators start with version {@code before}, and the lost coordinators return with it. */

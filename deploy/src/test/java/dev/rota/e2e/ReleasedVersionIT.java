@@ -1,11 +1,10 @@
 package dev.rota.e2e;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
-import static org.junit.jupiter.api.Assumptions.assumeFalse;
 
 import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
+import dev.rota.coordinator.codec.FeatureLevel;
 import dev.rota.demo.Installation;
 import dev.rota.demo.Json;
 import dev.rota.demo.Network;
@@ -21,16 +20,17 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
+import org.awaitility.Awaitility;
+import org.awaitility.core.ConditionFactory;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
-/** Upgrades Rota itself, process by process, from a build of release d9bb2f7 that has a rollout held. */
+/** Upgrades Rota itself, process by process, from a build of each release that has a rollout held. */
 @Tag("e2e")
 @Tag("soak")
 class ReleasedVersionIT {
-    private static final int UNAVAILABLE = 77;
-
     private final Path current = Path.of(System.getProperty("rota.repository")).toAbsolutePath();
 
     @TempDir
@@ -40,9 +40,10 @@ class ReleasedVersionIT {
     @TempDir
     private Path installed;
 
-    @Test
-    void everyMixOfVersionsWorks() throws IOException, InterruptedException, Unavailable {
-        Path released = released();
+    @ParameterizedTest
+    @CsvSource({"d9bb2f7, 5", "d5ecf2a9, 7"})
+    void everyMixOfVersionsWorks(String commit, int featureLevel) throws IOException, InterruptedException, Unavailable {
+        Path released = RotaPackages.released(commit);
         linkRepository();
         for (String program : List.of("rota", "rota-agent", "rota-coordinator")) {
             install(released, program);
@@ -68,15 +69,14 @@ class ReleasedVersionIT {
             assertThat(stage.product().verify("1.1")).isEmpty();
             String restart = plan(rota, "restart", "shop");
             JsonObject finished = rota.rollout();
-            assertThat(Json.number(coordinators(rota), "featureLevel")).isEqualTo(5);
+            assertThat(Json.number(coordinators(rota), "featureLevel")).isEqualTo(featureLevel);
 
             // The released coordinator has read everything that the new ones wrote.
             lead(rota, Set.of("c3"));
             assertSameRollout(rota.rollout(), finished);
             restart(rota, "c3");
-            await("feature level 7")
-                    .atMost(Scene.LONG)
-                    .until(() -> Json.number(coordinators(rota), "featureLevel") == 7);
+            await("the current feature level")
+                    .until(() -> Json.number(coordinators(rota), "featureLevel") == FeatureLevel.SUPPORTED);
             rota.awaitServing();
             assertSameRollout(rota.rollout(), finished);
             rota.rota("apply", restart, "--wait").orThrow("restart");
@@ -85,6 +85,11 @@ class ReleasedVersionIT {
             apply(rota, Scene.DONE, "plan", "shop", "--rollback-of", Json.text(held, "id"));
             assertThat(stage.product().verify("1.0")).isEmpty();
         }
+    }
+
+    /** Each poll starts a JVM. */
+    private static ConditionFactory await(String what) {
+        return Awaitility.await(what).atMost(Scene.LONG).pollDelay(Duration.ZERO).pollInterval(Duration.ofSeconds(1));
     }
 
     private static void assertSameRollout(JsonObject actual, JsonObject expected) {
@@ -108,7 +113,7 @@ class ReleasedVersionIT {
     private void restart(Installation rota, String coordinator) throws IOException, InterruptedException {
         rota.coordinators().kill(coordinator);
         rota.coordinators().start(coordinator);
-        await(coordinator + " catches up").atMost(Scene.LONG).until(() -> caughtUp(coordinators(rota)));
+        await(coordinator + " catches up").until(() -> caughtUp(coordinators(rota)));
     }
 
     private static boolean caughtUp(JsonObject list) {
@@ -123,7 +128,6 @@ class ReleasedVersionIT {
         rota.stopAgent(node);
         rota.startAgent(node);
         await("the agents connect")
-                .atMost(Scene.LONG)
                 .until(() -> Json.list(
                                 Json.parse(rota.rota("nodes", "shop", "--output", "json")
                                         .orThrow("nodes")),
@@ -134,7 +138,7 @@ class ReleasedVersionIT {
     }
 
     private void lead(Installation rota, Set<String> wanted) {
-        await("one of " + wanted + " leads").atMost(Scene.LONG).until(() -> {
+        await("one of " + wanted + " leads").until(() -> {
             JsonObject list = coordinators(rota);
             boolean leads = wanted.contains(Json.text(list, "leaderName"));
             if (caughtUp(list) && !leads) {
@@ -154,13 +158,6 @@ class ReleasedVersionIT {
                 "--output",
                 "json");
         return outcome.exit() == 0 ? Json.parse(outcome.output()) : new JsonObject();
-    }
-
-    private Path released() throws IOException, InterruptedException {
-        Processes.Outcome built =
-                run(Map.of(), current.resolve("deploy/lib/released.sh").toString());
-        assumeFalse(built.exit() == UNAVAILABLE, built.output());
-        return Path.of(built.orThrow("released.sh").lines().reduce((a, b) -> b).orElseThrow());
     }
 
     private Processes.Outcome run(Map<String, String> environment, String... command)

@@ -1,19 +1,24 @@
 package dev.rota.e2e;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assumptions.abort;
 
+import com.google.gson.JsonElement;
+import com.google.gson.JsonObject;
+import dev.rota.demo.Json;
 import dev.rota.demo.Ports;
 import dev.rota.demo.Processes;
 import dev.rota.demo.Site;
 import dev.rota.demo.SystemdHosts;
 import dev.rota.demo.Unavailable;
-import dev.rota.demo.Until;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutionException;
@@ -35,7 +40,9 @@ import org.junit.jupiter.api.io.TempDir;
  * daemon that a step started would be.
  */
 class SelfUpgradeIT {
-    private static final String NEW = "1.0.1";
+    /** Later than this tree. {@link SystemPackagesIT} uses the same packages. */
+    private static final String NEXT = "99.0.1";
+
     private static final String RECIPE = """
             format: 1
             recipe: shop
@@ -46,8 +53,10 @@ class SelfUpgradeIT {
             installed: /opt/shop
             phases:
               stage: {do: [{fetch: artifact}]}
+              stop: {do: [{run: ["true"]}]}
               start: {do: [{wait: true, until: [{tcp: "127.0.0.1:8080"}]}]}
             """;
+    private static final String RESTART = "restart web --stable 0s --gate-wait 0s --gate-every 200ms --apply";
     private static final String PRODUCT = """
             setsid perl -MIO::Socket::INET -e '
               $server = IO::Socket::INET->new(LocalPort => 8080, Listen => 9, ReuseAddr => 1) or die;
@@ -70,16 +79,16 @@ class SelfUpgradeIT {
             rpm --install base/RPMS/*/*.rpm "$1"
             """;
 
-    /** Packages of a version 9.0 whose agent exits at once. */
+    /** Packages of a version 999.0 whose agent exits at once. */
     private static final String BROKEN_PACKAGES = """
             cd /root
             install -D /bin/false broken/usr/lib/rota/bin/rota-agent
-            printf '%s\\n' 'Name: rota' 'Version: 9.0' 'Release: 1' 'Summary: broken' 'License: MIT' 'AutoReqProv: no' \\
+            printf '%s\\n' 'Name: rota' 'Version: 999.0' 'Release: 1' 'Summary: broken' 'License: MIT' 'AutoReqProv: no' \\
               %description broken %install 'cp -a /root/broken/usr %{buildroot}' %files /usr/lib/rota > broken.spec
             rpmbuild --quiet -bb -D '_topdir /root/top' -D '__os_install_post %nil' broken.spec
             cp top/RPMS/*/rota-9*.rpm /shared/broken.rpm
             mkdir broken/DEBIAN
-            printf '%s\\n' 'Package: rota' 'Version: 9.0' "Architecture: $(dpkg --print-architecture)" \\
+            printf '%s\\n' 'Package: rota' 'Version: 999.0' "Architecture: $(dpkg --print-architecture)" \\
               'Maintainer: test <test@localhost>' 'Description: broken' > broken/DEBIAN/control
             dpkg-deb --build broken /shared/broken.deb
             """;
@@ -89,7 +98,6 @@ class SelfUpgradeIT {
     private final List<String> coordinators = new ArrayList<>();
     private @Nullable SystemdHosts hosts;
     private String operatorHost = "";
-    private String newPackage = "";
 
     SelfUpgradeIT(@TempDir(cleanup = CleanupMode.ON_SUCCESS) Path directory) {
         this.directory = directory;
@@ -106,10 +114,13 @@ class SelfUpgradeIT {
     @Tag("soak")
     void upgradesThreeCoordinatorsAndTheAgentsWhileTheProductServes()
             throws IOException, InterruptedException, ExecutionException {
-        install(List.of("h1", "h2", "h3"), List.of("h3", "n1"));
+        install(RotaPackages.releasedDeb("d5ecf2a9"), List.of("h1", "h2", "h3"), List.of("h3", "n1"));
+        Path deb = RotaPackages.deb();
+        String version = RotaPackages.version(deb);
+        Map<String, JsonObject> stored = storeState();
 
-        String plan = rota("self-upgrade --package " + newPackage).orThrow("self-upgrade");
-        List<String> order = Pattern.compile("(?m)^ +\\d +(\\w+) +(coordinator c-\\1, )?agent +1\\.0\\.0 +1\\.0\\.1$")
+        String plan = rota("self-upgrade --package " + RotaPackages.share(hosts(), deb)).orThrow("self-upgrade");
+        List<String> order = Pattern.compile("(?m)^ +\\d +(\\w+) +(coordinator c-\\1, )?agent +1\\.0\\.0 +" + Pattern.quote(version) + "$")
                 .matcher(plan)
                 .results()
                 .map(row -> row.group(1))
@@ -131,9 +142,17 @@ class SelfUpgradeIT {
         rota("rollouts retry self-upgrade").orThrow("retry");
         rota("rollouts watch self-upgrade").orThrow("watch");
 
-        assertUpgraded(order, List.of("h3", "n1"));
+        assertUpgraded(version, order, List.of("h3", "n1"));
         assertThat(hosts().sh(order.get(2), "journalctl -u rota-coordinator"))
-                .contains("stepping down, because rollout self-upgrade-1");
+                .contains("stepping down, because rollout self-upgrade-2");
+        for (Map.Entry<String, JsonObject> before : stored.entrySet()) {
+            assertKept(before.getKey(), before.getValue(), json(before.getKey()));
+        }
+        assertThat(Json.list(json("nodes web"), "nodes"))
+                .map(JsonElement::getAsJsonObject)
+                .map(node -> Json.text(node, "name") + "/" + Json.text(node, "zone"))
+                .containsExactly("h3/", "n1/b");
+        rota(RESTART).orThrow("restart");
     }
 
     @Test
@@ -142,8 +161,9 @@ class SelfUpgradeIT {
             throws IOException, InterruptedException, ExecutionException {
         rpmHosts.add("h1");
         List<String> all = List.of("h1", "n1");
-        install(List.of("h1"), all);
-        String rpm = RotaPackages.share(hosts(), RotaPackages.rpm(NEW));
+        install(RotaPackages.deb(), List.of("h1"), all);
+        String newPackage = RotaPackages.share(hosts(), RotaPackages.deb(NEXT));
+        String rpm = RotaPackages.share(hosts(), RotaPackages.rpm(NEXT));
 
         Processes.Outcome refused = rota("self-upgrade --package " + newPackage);
         assertThat(refused.exit()).as(refused.output()).isEqualTo(3);
@@ -151,21 +171,50 @@ class SelfUpgradeIT {
         String output = rota("self-upgrade --apply --package " + newPackage + " --package " + rpm)
                 .orThrow("self-upgrade");
         assertThat(output).contains("with one coordinator");
-        assertUpgraded(all, all);
+        assertUpgraded(NEXT, all, all);
 
         hosts().sh("h1", BROKEN_PACKAGES);
         Processes.Outcome held = rota("self-upgrade --apply --package /shared/broken.deb --package /shared/broken.rpm");
         assertThat(held.exit()).as(held.output()).isEqualTo(7);
         assertThat(held.output()).contains("the new rota-agent does not start on this host");
         rota("rollouts abort self-upgrade").orThrow("abort");
-        assertUpgraded(all, all);
+        assertUpgraded(NEXT, all, all);
     }
 
-    private void assertUpgraded(List<String> all, List<String> products)
+    /** Fills the journal, and returns what some commands then answer. */
+    private Map<String, JsonObject> storeState() throws IOException, InterruptedException {
+        rota("releases add shop 3.1 --file /etc/os-release --full-stop --reason 'new tables'").orThrow("release");
+        rota("windows add move --start 2099-01-04T02:00 --duration 4h --zone Europe/Berlin").orThrow("window");
+        rota(RESTART).orThrow("restart");
+        Map<String, JsonObject> answers = new HashMap<>();
+        for (String command : List.of("releases show shop 3.1", "windows show move", "rollouts show web-1", "audit --limit 500")) {
+            answers.put(command, json(command));
+        }
+        assertThat(answers.toString()).contains("new tables", "2099-01-04", "succeeded", "add-node");
+        return answers;
+    }
+
+    /** A later answer may have more fields and longer lists. */
+    private static void assertKept(String path, JsonElement before, @Nullable JsonElement after) {
+        JsonElement now = Objects.requireNonNull(after, path + " is missing");
+        if (before instanceof JsonObject object) {
+            object.asMap().forEach((name, value) -> assertKept(path + "." + name, value, now.getAsJsonObject().get(name)));
+        } else if (before.isJsonArray()) {
+            List<JsonElement> items = before.getAsJsonArray().asList();
+            assertThat(now.getAsJsonArray()).as(path).hasSizeGreaterThanOrEqualTo(items.size());
+            for (int i = 0; i < items.size(); i++) {
+                assertKept(path + "." + i, items.get(i), now.getAsJsonArray().get(i));
+            }
+        } else {
+            assertThat(now).as(path).isEqualTo(before);
+        }
+    }
+
+    private void assertUpgraded(String version, List<String> all, List<String> products)
             throws IOException, InterruptedException, ExecutionException {
-        assertThat(rota("self-upgrade --to " + NEW).orThrow("self-upgrade")).contains("already run Rota " + NEW);
+        assertThat(rota("self-upgrade --to " + version).orThrow("self-upgrade")).contains("already run Rota " + version);
         for (String host : all) {
-            assertThat(packageVersion(host)).as(host).startsWith(NEW);
+            assertThat(packageVersion(host)).as(host).startsWith(version);
         }
         for (String host : products) {
             assertThat(hosts().sh(host, "sort -u /root/answers"))
@@ -183,8 +232,8 @@ class SelfUpgradeIT {
                                 : "dpkg-query -W -f '${Version}' rota");
     }
 
-    /** Installs and starts Rota 1.0.0. A coordinator's host without the product gets an agent with the recipe {@code rota}. */
-    private void install(List<String> controllers, List<String> products)
+    /** Installs and starts Rota. A coordinator's host without the product gets an agent with the recipe {@code rota}. Node n1 is added at run time. */
+    private void install(Path debFile, List<String> controllers, List<String> products)
             throws IOException, InterruptedException, ExecutionException {
         List<String> all = Stream.concat(controllers.stream(), products.stream())
                 .distinct()
@@ -199,8 +248,7 @@ class SelfUpgradeIT {
         } catch (Unavailable e) {
             abort(String.valueOf(e.getMessage()));
         }
-        newPackage = RotaPackages.share(hosts(), RotaPackages.deb(NEW));
-        String deb = RotaPackages.share(hosts(), RotaPackages.deb());
+        String deb = RotaPackages.share(hosts(), debFile);
         onEach(all, host -> {
             if (rpmHosts.contains(host)) {
                 hosts().sh(host, INSTALL_RPM, RotaPackages.share(hosts(), RotaPackages.rpm()));
@@ -211,7 +259,8 @@ class SelfUpgradeIT {
         issueCertificates(all);
 
         String configuration = coordinatorConfiguration(
-                controllers.stream().filter(host -> !products.contains(host)).toList(), products);
+                controllers.stream().filter(host -> !products.contains(host)).toList(),
+                products.stream().filter(host -> !host.equals("n1")).toList());
         onEach(all, host -> {
             hosts().write(host, "/etc/rota/recipes/shop.yaml", RECIPE);
             if (controllers.contains(host)) {
@@ -222,6 +271,12 @@ class SelfUpgradeIT {
                         systemctl enable --now rota-coordinator
                         """);
             }
+        });
+        poll("every coordinator has started and the feature level is raised", () -> Pattern.compile("feature level ([7-9]|\\d\\d)")
+                .matcher(rota("coordinators list").output())
+                .find());
+        rota("nodes add web n1 --zone b").orThrow("nodes add");
+        onEach(all, host -> {
             hosts().write(host, "/etc/rota/agent.yaml", """
                     node: %s
                     coordinators: [%s]
@@ -235,11 +290,7 @@ class SelfUpgradeIT {
                 hosts().sh(host, PRODUCT);
             }
         });
-        Until.holds(
-                "every coordinator has started and the feature level is raised",
-                Duration.ofMinutes(3),
-                () -> rota("coordinators list").output().contains("feature level 7"));
-        Until.holds("all agents are connected", Duration.ofMinutes(3), () -> {
+        poll("all agents are connected", () -> {
             String status = rota("status").output();
             return Pattern.compile("(?m)^\\w+ +(rota|shop) +(\\d) +\\2 +\\2 ")
                             .matcher(status)
@@ -247,6 +298,11 @@ class SelfUpgradeIT {
                             .count()
                     == (products.containsAll(controllers) ? 1 : 2);
         });
+    }
+
+    /** Each poll starts a JVM. */
+    private static void poll(String what, Callable<Boolean> condition) {
+        await(what).atMost(Duration.ofMinutes(3)).pollInterval(Duration.ofSeconds(2)).until(condition);
     }
 
     private void issueCertificates(List<String> agents) throws IOException, InterruptedException, ExecutionException {
@@ -285,6 +341,10 @@ class SelfUpgradeIT {
         return hosts().run(
                         operatorHost,
                         "ROTA_IDENTITY=/shared/ada ROTA_COORDINATOR=" + addresses("") + " rota " + arguments);
+    }
+
+    private JsonObject json(String arguments) throws IOException, InterruptedException {
+        return Json.parse(rota(arguments + " --output json").orThrow(arguments));
     }
 
     private interface HostTask {

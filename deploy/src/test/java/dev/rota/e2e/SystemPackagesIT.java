@@ -75,7 +75,7 @@ class SystemPackagesIT {
     @Tag("extended")
     void thePackageTakesOverTheLastReleaseInstalledByHand() throws IOException, InterruptedException {
         try (InstalledHost host = InstalledHost.withJava(directory)) {
-            copyLastRelease(host.shared());
+            copyFirstRelease(host.shared());
             host.sh("cp -r /shared/rota /usr/lib/; ln -s /usr/lib/rota/bin/* /usr/local/bin/");
             host.configure();
             host.sh("""
@@ -198,10 +198,10 @@ class SystemPackagesIT {
         assertThat(host.sh("cat /srv/hooks/*.pid")).as("each hook ran once").hasLineCount(2);
     }
 
-    /** Lays out the last release as its manual described. */
-    private void copyLastRelease(Path target) throws IOException, InterruptedException {
+    /** Lays out release d9bb2f7, which had no packages, as its manual described. */
+    private void copyFirstRelease(Path target) throws IOException, InterruptedException {
         String script = """
-                tree=$("$0/deploy/lib/released.sh")
+                tree=$("$0/deploy/lib/released.sh" d9bb2f7)
                 install -D -t rota/bin "$tree"/deploy/bin/*
                 for part in agent cli coordinator; do
                     install -D -m 644 -t rota/lib/$part "$tree/$part"/target/{rota-*,lib/*}.jar
@@ -215,7 +215,7 @@ class SystemPackagesIT {
                     Duration.ofMinutes(15),
                     line -> {});
             assumeFalse(outcome.exit() == 77, outcome.output());
-            outcome.orThrow("copying the last release");
+            outcome.orThrow("copying the first release");
         }
     }
 }
