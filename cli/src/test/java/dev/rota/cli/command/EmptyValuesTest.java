@@ -66,7 +66,6 @@ class EmptyValuesTest {
             restart: {cluster: chat, nodes: ""}                   | nodes
             reload: {cluster: chat, modules: ","}                 | modules
             reload: {cluster: chat, modules: [a, " "]}            | modules
-            reload: {cluster: chat, modules: []}                  | modules
             upgrade: {cluster: chat, to: 2.0, assume: {ldap: ""}} | assume
             """)
     void aScriptWithAnEmptyValueIsOnlyChecked(String step, String key, @TempDir Path directory) throws IOException {

@@ -148,8 +148,8 @@ final class OperationReader {
                     .toList();
         }
         List<YamlNode> values = value.isList() && option.isMultiValue() ? value.list() : List.of(value);
-        if (values.isEmpty()) {
-            value.problem(name.substring(2) + " needs at least one name; omit it for the default");
+        if (values.isEmpty() && name.equals("--nodes")) {
+            value.problem("nodes needs at least one name; omit it to work on all nodes");
         }
         return values.stream().map(v -> name + "=" + v.string()).toList();
     }

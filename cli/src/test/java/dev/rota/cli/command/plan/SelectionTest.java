@@ -120,6 +120,13 @@ final class SelectionTest {
         assertThat(result.err()).contains("some.yaml:3:37: nodes needs at least one name");
     }
 
+    @Test
+    void anEmptyListInAScriptExcludesNothing(@TempDir Path directory) throws IOException {
+        Harness.Result result = run(directory, "restart: {cluster: chat, exclude: []}");
+
+        assertThat(result.exitCode()).as(result.err()).isZero();
+    }
+
     private Harness.Result run(Path directory, String step) throws IOException {
         Path script = Files.writeString(directory.resolve("some.yaml"), "name: some\nsteps:\n  - " + step + "\n");
         return rota.run("run", script.toString());
