@@ -60,13 +60,13 @@ public final class SimDisk implements JournalFiles {
     /** The machine has started again: what was not synced is there in part, in any order, or not at all. */
     public void powerLoss() {
         files.values().forEach(c -> {
-            byte[] left = c.durable;
             List<Write> sectors = new ArrayList<>();
             c.pending.forEach(w -> split(w, sectors));
             Collections.shuffle(sectors, random);
-            for (Write sector : sectors.subList(0, sectors.isEmpty() ? 0 : random.nextInt(sectors.size() + 1))) {
-                left = patched(left, sector);
-            }
+            List<Write> written = sectors.subList(0, sectors.isEmpty() ? 0 : random.nextInt(sectors.size() + 1));
+            int end = written.stream().mapToInt(w -> w.position() + w.bytes().length).max().orElse(0);
+            byte[] left = Arrays.copyOf(c.durable, Math.max(c.durable.length, end));
+            written.forEach(w -> System.arraycopy(w.bytes(), 0, left, w.position(), w.bytes().length));
             c.durable = left;
             c.current = left;
             c.pending.clear();
