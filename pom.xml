@@ -36,7 +36,7 @@
     <jspecify.version>1.0.1</jspecify.version>
     <jte.version>3.2.5</jte.version>
     <junit.version>6.1.3</junit.version>
-    <!-- Only the coordinator's soak tests run long enough to gain from the C2 compiler, and they use all cores in one JVM. -->
+    <!-- deploy/test.sh overrides the last two for the long simulations, which gain from the C2 compiler and use all cores in one JVM. -->
     <test.jit>-XX:TieredStopAtLevel=1</test.jit>
     <coordinator.jit>-XX:TieredStopAtLevel=1</coordinator.jit>
     <coordinator.forks>2</coordinator.forks>
@@ -51,13 +51,8 @@
     <selenium.version>4.55.0</selenium.version>
     <slf4j.version>2.0.20</slf4j.version>
     <snakeyaml.version>3.2</snakeyaml.version>
-    <!--
-      JUnit tags. Untagged tests always run.
-        e2e       starts real programs or downloads packages  (profiles ci and all)
-        soak      many seeds, or very large inputs            (profiles ci and all)
-        extended  further end-to-end scenarios                (profile all)
-    -->
-    <excludedGroups>e2e,soak,extended</excludedGroups>
+    <!-- The JUnit tags to run. Each tag is a suite of deploy/test.sh, and the untagged tests are the quick ones. -->
+    <groups>none()</groups>
   </properties>
   <dependencyManagement>
     <dependencies>
@@ -333,6 +328,34 @@
     </pluginManagement>
     <plugins>
       <plugin>
+        <artifactId>maven-clean-plugin</artifactId>
+        <executions>
+          <execution>
+            <!-- The launchers would put the jars of an earlier version on the class path too. -->
+            <id>outdated-jars</id>
+            <goals>
+              <goal>clean</goal>
+            </goals>
+            <phase>initialize</phase>
+            <configuration>
+              <excludeDefaultDirectories>true</excludeDefaultDirectories>
+              <filesets>
+                <fileset>
+                  <directory>${project.build.directory}</directory>
+                  <includes>
+                    <include>rota-*.jar</include>
+                    <include>lib/rota-*.jar</include>
+                  </includes>
+                  <excludes>
+                    <exclude>**/rota-*-${project.version}*.jar</exclude>
+                  </excludes>
+                </fileset>
+              </filesets>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
+      <plugin>
         <artifactId>maven-compiler-plugin</artifactId>
         <configuration>
           <parameters>true</parameters>
@@ -438,28 +461,6 @@
           </plugin>
         </plugins>
       </build>
-    </profile>
-    <profile>
-      <id>e2e</id>
-      <properties>
-        <excludedGroups>soak,extended</excludedGroups>
-      </properties>
-    </profile>
-    <profile>
-      <id>soak</id>
-      <properties>
-        <excludedGroups>extended</excludedGroups>
-        <coordinator.jit/>
-        <coordinator.forks>1</coordinator.forks>
-      </properties>
-    </profile>
-    <profile>
-      <id>all</id>
-      <properties>
-        <excludedGroups/>
-        <coordinator.jit/>
-        <coordinator.forks>1</coordinator.forks>
-      </properties>
     </profile>
   </profiles>
 </project>

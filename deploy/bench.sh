@@ -51,7 +51,7 @@ esac
 [ "$which" != steps ] || which=targets
 . "$repo/deploy/lib/build.sh"
 need_jdk
-[ "$which ${1:-}" = 'targets --package' ] || build
+[ "$which ${1:-}" = 'targets --package' ] || build_tests
 [ "$which" != targets ] || exec "$repo/deploy/lib/bench-targets.sh" "$@"
 [ "$which" != backup ] || exec "$repo/deploy/lib/bench-backup.sh" "$@"
 directory=${1:-$repo/deploy/target/bench}

@@ -11,10 +11,10 @@ for word in "$@"; do
 done
 . "$repo/deploy/lib/build.sh"
 need_jdk
-build
 
 # The journals alone: all three members killed at once, again and again.
 if [ "${1:-}" = --journals ]; then
+  build_tests
   work=$(mktemp -d "${TMPDIR:-/tmp}/rota-journals.XXXXXX")
   "${JAVA_HOME:+$JAVA_HOME/bin/}java" -Xmx256m -XX:+UseSerialGC -XX:TieredStopAtLevel=1 -Djava.util.logging.config.file=/dev/null \
     -cp "$repo/deploy/target/test-classes:$repo/deploy/target/classes:$repo/coordinator/target/classes:$repo/proto/target/classes:$repo/coordinator/target/lib/*:$repo/deploy/target/lib/*" \
@@ -26,6 +26,7 @@ if [ "${1:-}" = --journals ]; then
   rm -rf "$work"
   exit 0
 fi
+build
 
 # Puts the words of the program before the arguments, so that they can be handed on as they are.
 set -- "${JAVA_HOME:+$JAVA_HOME/bin/}java" -Xmx256m -XX:+UseSerialGC -XX:TieredStopAtLevel=1 -Djava.io.tmpdir="${TMPDIR:-/tmp}" \

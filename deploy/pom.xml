@@ -8,7 +8,15 @@
   </parent>
   <artifactId>rota-deploy</artifactId>
   <name>Rota deploy</name>
+  <properties>
+    <!-- How many integration tests run at once. -->
+    <scenarios>2</scenarios>
+  </properties>
   <dependencies>
+    <dependency>
+      <groupId>info.picocli</groupId>
+      <artifactId>picocli</artifactId>
+    </dependency>
     <dependency>
       <groupId>com.google.code.gson</groupId>
       <artifactId>gson</artifactId>
@@ -38,24 +46,10 @@
     <dependency>
       <groupId>dev.rota</groupId>
       <artifactId>rota-cli</artifactId>
-      <scope>test</scope>
     </dependency>
     <dependency>
       <groupId>dev.rota</groupId>
       <artifactId>rota-coordinator</artifactId>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>dev.rota</groupId>
-      <artifactId>rota-coordinator</artifactId>
-      <version>${project.version}</version>
-      <type>test-jar</type>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>org.seleniumhq.selenium</groupId>
-      <artifactId>selenium-chrome-driver</artifactId>
-      <scope>test</scope>
     </dependency>
     <dependency>
       <groupId>com.tngtech.archunit</groupId>
@@ -69,9 +63,16 @@
         <artifactId>maven-failsafe-plugin</artifactId>
         <configuration>
           <trimStackTrace>false</trimStackTrace>
-          <argLine>-Xmx256m -XX:+UseSerialGC -XX:TieredStopAtLevel=1</argLine>
+          <argLine>-Xmx1g -XX:+UseSerialGC -XX:TieredStopAtLevel=1</argLine>
           <systemPropertyVariables>
             <rota.repository>${project.basedir}/..</rota.repository>
+            <junit.jupiter.extensions.autodetection.enabled>true</junit.jupiter.extensions.autodetection.enabled>
+            <junit.jupiter.execution.parallel.enabled>true</junit.jupiter.execution.parallel.enabled>
+            <junit.jupiter.execution.parallel.mode.default>concurrent</junit.jupiter.execution.parallel.mode.default>
+            <junit.jupiter.execution.parallel.config.executor-service>worker_thread_pool</junit.jupiter.execution.parallel.config.executor-service>
+            <junit.jupiter.execution.parallel.config.strategy>fixed</junit.jupiter.execution.parallel.config.strategy>
+            <junit.jupiter.execution.parallel.config.fixed.parallelism>${scenarios}</junit.jupiter.execution.parallel.config.fixed.parallelism>
+            <junit.jupiter.tempdir.cleanup.mode.default>on_success</junit.jupiter.tempdir.cleanup.mode.default>
           </systemPropertyVariables>
         </configuration>
         <executions>
@@ -98,18 +99,6 @@
               <overWriteSnapshots>true</overWriteSnapshots>
             </configuration>
           </execution>
-          <execution>
-            <!-- bench.sh and screenshot.sh drive a browser outside Maven. -->
-            <id>test-libraries</id>
-            <goals>
-              <goal>copy-dependencies</goal>
-            </goals>
-            <phase>package</phase>
-            <configuration>
-              <excludeGroupIds>dev.rota</excludeGroupIds>
-              <outputDirectory>${project.build.directory}/test-lib</outputDirectory>
-            </configuration>
-          </execution>
         </executions>
       </plugin>
       <plugin>
@@ -126,8 +115,88 @@
               <executable>${project.basedir}/lib/class-data.sh</executable>
             </configuration>
           </execution>
+          <execution>
+            <!-- Tells lib/build.sh that the scripts need not build again. -->
+            <id>built</id>
+            <goals>
+              <goal>exec</goal>
+            </goals>
+            <phase>package</phase>
+            <configuration>
+              <executable>touch</executable>
+              <arguments>
+                <argument>${project.build.directory}/built</argument>
+              </arguments>
+            </configuration>
+          </execution>
         </executions>
       </plugin>
     </plugins>
   </build>
+  <profiles>
+    <profile>
+      <!-- The scripts build with maven.test.skip, which creates no test jar. -->
+      <id>tests</id>
+      <activation>
+        <property>
+          <name>!maven.test.skip</name>
+        </property>
+      </activation>
+      <dependencies>
+        <dependency>
+          <groupId>dev.rota</groupId>
+          <artifactId>rota-coordinator</artifactId>
+          <version>${project.version}</version>
+          <type>test-jar</type>
+          <scope>test</scope>
+        </dependency>
+        <dependency>
+          <groupId>org.seleniumhq.selenium</groupId>
+          <artifactId>selenium-chrome-driver</artifactId>
+          <scope>test</scope>
+        </dependency>
+      </dependencies>
+      <build>
+        <plugins>
+          <plugin>
+            <artifactId>maven-dependency-plugin</artifactId>
+            <executions>
+              <execution>
+                <!-- bench.sh and screenshot.sh drive a browser outside Maven. -->
+                <id>test-libraries</id>
+                <goals>
+                  <goal>copy-dependencies</goal>
+                </goals>
+                <phase>package</phase>
+                <configuration>
+                  <excludeGroupIds>dev.rota</excludeGroupIds>
+                  <outputDirectory>${project.build.directory}/test-lib</outputDirectory>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+          <plugin>
+            <groupId>org.codehaus.mojo</groupId>
+            <artifactId>exec-maven-plugin</artifactId>
+            <executions>
+              <execution>
+                <!-- The same for the scripts that use test classes. -->
+                <id>built-tests</id>
+                <goals>
+                  <goal>exec</goal>
+                </goals>
+                <phase>package</phase>
+                <configuration>
+                  <executable>touch</executable>
+                  <arguments>
+                    <argument>${project.build.directory}/built-tests</argument>
+                  </arguments>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+  </profiles>
 </project>

@@ -15,7 +15,7 @@ esac
 file=${1:-$repo/deploy/doc/images/rollout.png}
 . "$repo/deploy/lib/build.sh"
 need_jdk
-build
+build_tests
 mkdir -p "$(dirname "$file")"
 work=$(mktemp -d)
 "${JAVA_HOME:+$JAVA_HOME/bin/}java" -Xmx256m -XX:+UseSerialGC -XX:TieredStopAtLevel=1 \

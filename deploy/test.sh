@@ -1,111 +1,73 @@
 #!/bin/sh
-# Runs the build with static analysis, unit and end-to-end tests, then the demonstrations, and checks their reports. Prints what ran,
-# what was skipped and why, and the slowest test classes. --soak adds the tests tagged "soak", as CI does. --all also adds those tagged
-# "extended", and every variant of the demonstrations.
+# Builds Rota, runs suites of tests, and prints what was skipped and why. See deploy/doc/contributing/testing.md.
 set -u
-all=
-profile=e2e
-case ${1:-} in
-  "") ;;
-  --soak) profile=soak ;;
-  --all) all=yes profile=all ;;
-  *)
-    echo "usage: deploy/test.sh [--soak|--all]" >&2
-    exit 2
+# Each suite is a JUnit tag, except quick, which has the untagged tests. SuitesTest reads this line.
+suites='quick smoke soak core engine ejabberd chaos web quorum packages'
+
+usage() {
+  cat << END
+usage: deploy/test.sh                  lint, and the suites quick and smoke
+       deploy/test.sh --soak           also the suite soak, as CI does
+       deploy/test.sh --suite NAME...  only these suites, without lint
+       deploy/test.sh --all            lint, and every suite
+Suites: $suites
+END
+}
+
+among() {
+  case " $2 " in
+    *" $1 "*) ;;
+    *) return 1 ;;
+  esac
+}
+
+refuse() {
+  usage >&2
+  echo "test: $1" >&2
+  exit 2
+}
+
+lint=yes
+case $#:${1:-} in
+  0:) chosen='quick smoke' ;;
+  1:--soak) chosen='quick smoke soak' ;;
+  1:--all) chosen=$suites ;;
+  1:-h | 1:--help) usage && exit ;;
+  1:--suite) refuse "--suite needs a name" ;;
+  *:--suite)
+    shift
+    for suite in "$@"; do among "$suite" "$suites" || refuse "there is no suite '$suite'"; done
+    chosen=$* lint=
     ;;
+  *) refuse "invalid arguments: $*" ;;
 esac
+
 repo=$(cd "$(dirname "$0")/.." && pwd -P)
 . "$repo/deploy/lib/build.sh"
 work=$(mktemp -d "${TMPDIR:-/tmp}/rota-test.XXXXXX") || exit 1
 trap 'rm -rf "$work"' EXIT
 trap 'exit 130' INT TERM
-unavailable=77 # what demo.sh answers when this machine cannot have the product
-passed=0
-failed=0
-skipped=0
+unavailable=77
+started=$(date +%s)
+: > "$work/results"
 
-pass() { passed=$((passed + 1)); echo "PASS  $1"; }
-fail() { failed=$((failed + 1)); echo "FAIL  $1: $2"; }
-skip() { skipped=$((skipped + 1)); echo "SKIP  $1: $2"; }
+result() { echo "$*" | tee -a "$work/results"; }
 
-# check NAME EXPECTED-EXIT-CODE COMMAND...: runs it with its output in a file that is shown when it fails.
+# check NAME COMMAND...: shows the command's output only if it fails.
 check() {
   name=$1
-  expected=$2
-  shift 2
-  echo "RUN   $name"
-  begun=$(date +%s)
-  "$@" >"$work/out" 2>&1
-  code=$?
-  took=$(($(date +%s) - begun))
-  if [ "$code" = "$expected" ]; then
-    pass "$name ($took s)"
-    return 0
-  fi
-  if [ "$code" = "$unavailable" ]; then
-    skip "$name" "$(tail -n 1 "$work/out")"
-    return 1
-  fi
-  tail -n 100 "$work/out"
-  fail "$name" "exit code $code, expected $expected"
-  return 1
+  shift
+  "$@" > "$work/out" 2>&1
+  case $? in
+    0) echo "OK    $name" ;;
+    "$unavailable") result "SKIP  $name: $(tail -n 1 "$work/out")" ;;
+    *)
+      tail -n 100 "$work/out"
+      result "FAIL  $name"
+      ;;
+  esac
 }
 
-# The same for what is left out unless all is asked for.
-check_all() {
-  if [ -z "$all" ]; then
-    skip "$1" "slow: deploy/test.sh --all runs it"
-    return 1
-  fi
-  check "$@"
-}
-
-# figure FILE NAME PATTERN: a line of a report.
-figure() {
-  if grep -Eq "^  \"$2\": $3,?\$" "$1" 2>/dev/null; then
-    pass "$(basename "$1" .json): $2"
-  else
-    fail "$(basename "$1" .json): $2" "expected $3, found: $(grep "\"$2\"" "$1" 2>/dev/null || echo nothing)"
-  fi
-}
-
-finish() {
-  echo "$passed passed, $failed failed, $skipped skipped"
-  [ "$failed" = 0 ] || exit 1
-  exit 0
-}
-
-# Lists the tests with a tag.
-tagged() {
-  find "$repo"/*/src/test -name '*.java' -exec awk -v tag="@Tag(\"$1\")" '
-    FNR == 1 { class = FILENAME; gsub(/.*\/|\.java$/, "", class) }
-    index($0, tag) == 1 { print class }
-    index($0, tag) > 1 { print class " (in part)" }' {} + | sort -u | paste -sd , - | sed 's/,/, /g'
-}
-
-# From the JUnit reports of this run: the tests that skipped themselves, and the slowest classes.
-summarize_tests() {
-  find "$repo"/*/target/*-reports -name 'TEST-*.xml' -newer "$work/started" -exec awk '
-    function attribute(key) {
-      return match($0, " " key "=\"[^\"]*") ? substr($0, RSTART + length(key) + 3, RLENGTH - length(key) - 3) : ""
-    }
-    /<testsuite / { class = attribute("name"); print "time", attribute("time"), class }
-    /<skipped/ {
-      reason = attribute("message")
-      if (reason == "") { reason = $0; sub(/.*Exception: /, "", reason) }
-      print "skip", class, reason
-    }' {} + 2>/dev/null | sort -u >"$work/tests"
-  while read -r kind class reason; do
-    [ "$kind" != skip ] || skip "tests of $class" "$reason"
-  done <"$work/tests"
-  echo "      slowest test classes:"
-  grep '^time' "$work/tests" | LC_ALL=C sort -k2,2nr | awk 'NR <= 20 { printf "      %5d s  %s\n", $2, $3 }'
-}
-
-need_jdk || { fail "JDK" "not found"; finish; }
-check "ShellCheck" 0 "$repo/deploy/lib/shellcheck.sh"
-[ "$profile" != e2e ] || skip "$(tagged soak)" "tagged soak: CI and deploy/test.sh --soak run them"
-[ -n "$all" ] || skip "$(tagged extended)" "tagged extended: deploy/test.sh --all runs them"
 # tools "PROGRAM..." PACKAGE...: installs the packages unless all programs are there.
 # shellcheck disable=SC2317 # called through check
 tools() {
@@ -121,170 +83,76 @@ tools() {
   fi
   apt-get -qq update && DEBIAN_FRONTEND=noninteractive apt-get -qq -y --no-install-recommends install "$@"
 }
-check "bubblewrap and iproute2, for rehearsals" 0 tools "bwrap ip" bubblewrap iproute2
-check "Chromium, for the console" 0 tools "chromium chromedriver" chromium chromium-driver
-check "test hosts: base image" 0 "$repo/deploy/hosts/hosts.sh" image bookworm
-[ "$profile" = e2e ] || check "build of the last release" 0 "$repo/deploy/lib/released.sh"
-# From clean, because classes that were compiled without static analysis would not be compiled again.
-# shellcheck disable=SC2317 # called through check
-verify() { (cd "$repo" && maven "-Plint,$profile" clean verify); }
-touch "$work/started"
-if check "mvn -Plint,$profile clean verify" 0 verify; then
-  sed -n 's/.*\(Tests run: [0-9]*, Failures: [0-9]*, Errors: [0-9]*, Skipped: [0-9]*\)$/      \1/p' "$work/out"
-  summarize_tests
-  touch "$repo/deploy/target/built"
-else
-  # Modules are built in parallel, so the failure may precede the end of the log.
-  grep '^\[ERROR\]' "$work/out" | head -n 60
-  summarize_tests
-  finish
-fi
 
-demo=$repo/deploy/demo.sh
-if check_all "demo: sample, soft" 0 "$demo" --report "$work/sample-soft.json"; then
-  figure "$work/sample-soft.json" mode '"soft"'
-  figure "$work/sample-soft.json" failedRequests 0
-  figure "$work/sample-soft.json" lostWrites 0
-fi
-if check_all "demo: sample, full stop" 0 "$demo" --mode full-stop --report "$work/sample-full-stop.json"; then
-  figure "$work/sample-full-stop.json" reason '"OPERATOR_CHOICE"'
-  figure "$work/sample-full-stop.json" lostWrites 0
-fi
-if check_all "demo: sample, path skips releases" 0 "$demo" --to 2.0 --report "$work/sample-skips.json"; then
-  figure "$work/sample-skips.json" mode '"full-stop"'
-  figure "$work/sample-skips.json" reason '"PATH_SKIPS"'
-fi
-check_all "demo: sample, start fails on node 2" 7 "$demo" --fail start@2
-check_all "demo: sample, start fails on node 2, healed" 0 "$demo" --fail start@2 --heal
-
-if check_all "demo: sample, three coordinators" 0 "$demo" --coordinators 3 --report "$work/sample-three.json"; then
-  figure "$work/sample-three.json" failedRequests 0
-  figure "$work/sample-three.json" lostWrites 0
-fi
-if check "crash: coordinators and an agent die or hang" 0 "$repo/deploy/crash.sh" --only leave/leader --only install/all --only start/stopped \
-  --only join/agent --report "$work/crash-three.json"; then
-  figure "$work/crash-three.json" violated 0
-  figure "$work/crash-three.json" lostWrites 0
-  figure "$work/crash-three.json" coordinatorsAsked 3
-fi
-if check_all "crash: a few cells" 0 "$repo/deploy/crash.sh" --quick --report "$work/crash-quick.json"; then
-  figure "$work/crash-quick.json" violated 0
-  figure "$work/crash-quick.json" lostWrites 0
-  figure "$work/crash-quick.json" coordinatorsAsked 3
-fi
-
-check_all "crash: all journals killed ten times" 0 "$repo/deploy/crash.sh" --journals 10
-
-if check "demo: ejabberd, soft to 23.04" 0 "$demo" --product ejabberd --to 23.04 --report "$work/ejabberd-soft.json"; then
-  figure "$work/ejabberd-soft.json" mode '"soft"'
-  figure "$work/ejabberd-soft.json" reason '"PROCEDURE_DEFAULT"'
-  figure "$work/ejabberd-soft.json" manualSteps 1
-  figure "$work/ejabberd-soft.json" failedRequests 0
-fi
-if check_all "demo: ejabberd, full stop to 24.12" 0 "$demo" --product ejabberd --to 24.12 --report "$work/ejabberd-skips.json"; then
-  figure "$work/ejabberd-skips.json" mode '"full-stop"'
-  figure "$work/ejabberd-skips.json" reason '"PATH_SKIPS"'
-fi
-
-# packaged check|check_all NAME OPTION...: a demonstration on systemd hosts, whose report is then in $report.
-packaged() {
-  runner=$1
-  variant=$2
-  shift 2
-  report=$work/packaged-$variant.json
-  "$runner" "demo: packaged ejabberd, $*" 0 "$demo" --product ejabberd --install package "$@" --report "$report" || return
-  figure "$report" lostWrites 0
-  figure "$report" refusedLogins 0
+# Prints one line for each test in the JUnit reports of this run: PASS, FAIL or SKIP, then its seconds, its name and any reason.
+reported() {
+  find "$repo"/*/target/*-reports -name 'TEST-*.xml' -newer "$work/started" -exec awk '
+    function attribute(key) {
+      return match($0, " " key "=\"[^\"]*") ? substr($0, RSTART + length(key) + 3, RLENGTH - length(key) - 3) : ""
+    }
+    function flush() {
+      if (name != "") print outcome, time, name reason
+      name = ""
+    }
+    /^ *<testcase / {
+      flush()
+      name = attribute("classname"); sub(/.*\./, "", name); name = name " " attribute("name")
+      time = attribute("time"); outcome = "PASS"; reason = ""
+    }
+    /^ *<(failure|error)[ >]/ { outcome = "FAIL" }
+    /^ *<skipped/ {
+      outcome = "SKIP"; reason = attribute("message")
+      if (reason == "") { reason = $0; sub(/.*Exception: /, "", reason) }
+      reason = ": " reason
+    }
+    END { flush() }' {} + 2> /dev/null
 }
-if packaged check full-stop --to 24.12 --nodes 2; then
-  figure "$report" mode '"full-stop"'
-fi
-for storage in mnesia postgresql; do
-  if packaged check_all "$storage-rollback" --storage "$storage" --to 24.12 --rollback; then
-    figure "$report" rollbackLostWrites 0
+
+run_maven() {
+  tags=$(echo "$chosen" | sed 's/quick/none()/; s/ /|/g')
+  set -- "-Dgroups=$tags"
+  # From clean, because classes that were compiled without static analysis would not be compiled again.
+  if [ -n "$lint" ]; then
+    set -- "$@" -Plint clean
+  else
+    set -- "$@" -Dspotless.check.skip
+    quick_compiler
   fi
-  if packaged check_all "$storage-soft" --storage "$storage" --to 23.04; then
-    figure "$report" mode '"soft"'
-    figure "$report" failedRequests 0
+  if among core "$chosen"; then set -- "$@" -Dcoordinator.jit= -Dcoordinator.forks=1; fi
+  log=${TMPDIR:-/tmp}/rota-test-$$.log
+  echo "RUN   mvn $* verify (log: $log)"
+  touch "$work/started"
+  if (cd "$repo" && maven "$@" verify) > "$log" 2>&1; then
+    rm "$log"
+  else
+    # Modules are built in parallel, so the failure may precede the end of the log.
+    grep -A 30 -E '^\[ERROR\]|^\[WARNING\].*\.java' "$log" | grep -vE '^\s+at (org|java)\.|^\[INFO\]' | cut -c 1-1000 | head -n 600
+    result "FAIL  Maven; the whole log is $log"
   fi
-done
-if packaged check_all no-balancer --to 23.04 --balancer none --rollback; then
-  figure "$report" mode '"soft"'
-  figure "$report" rollbackLostWrites 0
-fi
-for operation in restart reload; do
-  if packaged check_all "$operation" --from 26.07 --operation "$operation"; then
-    figure "$report" failedRequests 0
+  reported > "$work/tests"
+  echo "      slowest tests:"
+  LC_ALL=C sort -k2,2nr "$work/tests" | awk 'NR <= 20 { seconds = $2; $1 = $2 = ""; printf "      %5d s%s\n", seconds, $0 }'
+  sed 's/ [^ ]* /  /' "$work/tests" | tee -a "$work/results" | grep -v '^PASS'
+}
+
+if need_jdk; then
+  [ -z "$lint" ] || check "ShellCheck" "$repo/deploy/lib/shellcheck.sh"
+  case $chosen in
+    quick | smoke | 'quick smoke') ;;
+    *) check "bubblewrap and iproute2, for rehearsals" tools "bwrap ip" bubblewrap iproute2 ;;
+  esac
+  if among soak "$chosen"; then
+    check "Chromium, for the console" tools "chromium chromedriver" chromium chromium-driver
   fi
-done
-
-if check_all "demo: seafile, maintenance, soft" 0 "$demo" --product seafile --to 9.0.16 --report "$work/seafile-soft.json"; then
-  figure "$work/seafile-soft.json" mode '"soft"'
-  figure "$work/seafile-soft.json" failedRequests 0
-  figure "$work/seafile-soft.json" lostWrites 0
-fi
-if check "demo: seafile, two migrations, full stop" 0 "$demo" --product seafile --report "$work/seafile-chain.json"; then
-  figure "$work/seafile-chain.json" mode '"full-stop"'
-  figure "$work/seafile-chain.json" lostWrites 0
-fi
-if check "demo: nextcloud, two majors, full stop" 0 "$demo" --product nextcloud --report "$work/nextcloud.json"; then
-  figure "$work/nextcloud.json" mode '"full-stop"'
-  figure "$work/nextcloud.json" lostWrites 0
+  run_maven
+else
+  result "FAIL  there is no JDK"
 fi
 
-if check "demo: mattermost, soft" 0 "$demo" --product mattermost --report "$work/mattermost-soft.json"; then
-  figure "$work/mattermost-soft.json" mode '"soft"'
-  figure "$work/mattermost-soft.json" failedRequests 0
-  figure "$work/mattermost-soft.json" lostWrites 0
-fi
-if check "demo: appcircle, full stop" 0 "$demo" --product appcircle --report "$work/appcircle.json"; then
-  figure "$work/appcircle.json" mode '"full-stop"'
-  figure "$work/appcircle.json" lostWrites 0
-fi
-
-if check "demo: etcd, soft" 0 "$demo" --product etcd --report "$work/etcd-soft.json"; then
-  figure "$work/etcd-soft.json" mode '"soft"'
-  figure "$work/etcd-soft.json" fewestMembersUp 2
-  figure "$work/etcd-soft.json" failedRequests 0
-  figure "$work/etcd-soft.json" lostWrites 0
-fi
-if check_all "demo: etcd, full stop" 0 "$demo" --product etcd --mode full-stop --report "$work/etcd-full-stop.json"; then
-  figure "$work/etcd-full-stop.json" mode '"full-stop"'
-  figure "$work/etcd-full-stop.json" lostWrites 0
-fi
-for mode in soft full-stop; do
-  report=$work/rabbitmq-$mode.json
-  if check_all "demo: rabbitmq, $mode" 0 "$demo" --product rabbitmq --to 3.13.7 --mode "$mode" --report "$report"; then
-    figure "$report" lostWrites 0
-    figure "$report" disabledFeatureFlags 0
-  fi
-done
-
-if check_all "demo: sample, modules are reloaded" 0 "$demo" --operation reload --report "$work/sample-reload.json"; then
-  figure "$work/sample-reload.json" failedRequests 0
-fi
-if check "demo: ejabberd, modules are reloaded" 0 "$demo" --product ejabberd --operation reload --report "$work/ejabberd-reload.json"; then
-  figure "$work/ejabberd-reload.json" failedRequests 0
-  figure "$work/ejabberd-reload.json" disconnects 0
-  figure "$work/ejabberd-reload.json" lostMessages 0
-fi
-if check_all "demo: ejabberd, a module that cannot be loaded" 6 "$demo" --product ejabberd --operation reload --fail reload@1 --report "$work/ejabberd-damaged.json"; then
-  figure "$work/ejabberd-damaged.json" state '"rolled-back"'
-  figure "$work/ejabberd-damaged.json" failedRequests 0
-  figure "$work/ejabberd-damaged.json" disconnects 0
-fi
-if check_all "demo: sample, operating systems are patched" 0 "$demo" --operation patch --report "$work/sample-patch.json"; then
-  figure "$work/sample-patch.json" reboots 3
-  figure "$work/sample-patch.json" failedRequests 0
-fi
-if check_all "demo: ejabberd, restarted node by node" 0 "$demo" --product ejabberd --operation restart --report "$work/ejabberd-restart.json"; then
-  figure "$work/ejabberd-restart.json" failedRequests 0
-fi
-
-# Each case ends well only if rota held by the named code, or rolled the node back, and the command it printed then completed the upgrade.
-if check_all "chaos: ejabberd, a few cases" 0 "$repo/deploy/chaos.sh" --quick --report "$work/chaos-quick.json"; then
-  figure "$work/chaos-quick.json" violated 0
-  figure "$work/chaos-quick.json" held 2
-  figure "$work/chaos-quick.json" rolledBack 1
-fi
-finish
+others=
+for suite in $suites; do among "$suite" "$chosen" || others="$others $suite"; done
+[ -z "$others" ] || echo "      suites not run:$others (deploy/test.sh --suite NAME)"
+echo "      suites run: $chosen, in $((($(date +%s) - started + 30) / 60)) minutes"
+count() { grep -c "^$1" "$work/results"; }
+echo "$(count PASS) passed, $(count FAIL) failed, $(count SKIP) skipped"
+[ "$(count FAIL)" = 0 ] && [ "$(count PASS)" != 0 ]

@@ -28,6 +28,11 @@ maven() {
   fi
 }
 
+# Without static analysis, a build ends before the JVM's optimizing compiler pays off.
+quick_compiler() {
+  export MAVEN_OPTS="-XX:TieredStopAtLevel=1 -XX:+UseSerialGC ${MAVEN_OPTS:-}"
+}
+
 # Where downloads and the build of the last release are kept; the same directory as Site.cache().
 cache_directory() {
   if [ "$(id -u)" = 0 ]; then
@@ -38,15 +43,21 @@ cache_directory() {
 }
 
 # Builds the jars unless they are newer than every source.
-build() {
-  stamp=$repo/deploy/target/built
-  if [ -f "$stamp" ] && [ -z "$(find "$repo/pom.xml" "$repo"/*/pom.xml "$repo"/*/src -newer "$stamp" -print 2>/dev/null | head -n 1)" ]; then
+build() { build_if_stale built src/main -Dmaven.test.skip; }
+
+# The same, with the test classes.
+build_tests() { build_if_stale built-tests src -DskipTests; }
+
+# build_if_stale STAMP SOURCES MAVEN-OPTION. Maven writes the stamp.
+build_if_stale() {
+  stamp=$repo/deploy/target/$1 sources=$2 skip=$3
+  if [ -f "$stamp" ] && [ -z "$(find "$repo/pom.xml" "$repo"/*/pom.xml "$repo"/*/$sources -newer "$stamp" -print 2>/dev/null | head -n 1)" ]; then
     return 0
   fi
   echo "$0: building (a first build fetches libraries from Maven Central)" >&2
   # Maven writes "reset colours" for each module, to a file too and whatever it is told, so its few words are cleaned first.
   words=$(mktemp) || return 1
-  (cd "$repo" && maven -q -DskipTests package) >"$words" 2>&1 &
+  (cd "$repo" && quick_compiler && maven -q "$skip" package) >"$words" 2>&1 &
   builder=$!
   trap 'kill "$builder" 2>/dev/null; rm -f "$words"; exit 130' INT TERM
   built=0
@@ -54,6 +65,5 @@ build() {
   trap - INT TERM
   sed "s/$(printf '\033')\\[[0-9;]*m//g; /^\$/d" "$words" >&2
   rm -f "$words"
-  [ "$built" = 0 ] || return 1
-  touch "$stamp"
+  return "$built"
 }

@@ -43,7 +43,7 @@ if [ ! -f "$tree/built" ]; then
   git -C "$repo" archive "$commit" | tar -x -C "$tree"
   # Static analysis takes most of the build time and does not change the classes. Later releases run it only with -Plint.
   [ "$release" != d9bb2f7 ] || sed -i '/<compilerArgs>/,/<\/annotationProcessorPaths>/d' "$tree/pom.xml"
-  export MAVEN_OPTS="-XX:TieredStopAtLevel=1 -XX:+UseSerialGC ${MAVEN_OPTS:-}"
+  quick_compiler
   (cd "$tree" && maven -q -T2 -Dmaven.test.skip -Denforcer.skip -pl agent,cli,coordinator -am package) >"$tree/build.log" 2>&1 || {
     cat "$tree/build.log" >&2
     exit 1

@@ -40,7 +40,7 @@ record Hazard(
 
     /** Something done to the cluster. */
     interface Deed {
-        void to(Rig rig) throws IOException, InterruptedException;
+        void to(ChaosStage rig) throws IOException, InterruptedException;
     }
 
     /** Where a step waits: a phase of a node's turn, at its begin or end. */

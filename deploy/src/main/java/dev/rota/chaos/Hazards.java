@@ -5,7 +5,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /** All hazards there are. */
-final class Hazards {
+public final class Hazards {
     private static final List<String> QUICK = List.of("start-fails-policy", "join-that-wipes", "wrong-cookie");
 
     private Hazards() {}
@@ -14,6 +14,11 @@ final class Hazards {
     static List<Hazard> all() {
         return Stream.concat(StepHazards.all().stream(), ProductHazards.all().stream())
                 .toList();
+    }
+
+    /** The names of all, in order. */
+    public static List<String> names() {
+        return all().stream().map(Hazard::name).toList();
     }
 
     /** A few that stand for the rest. */

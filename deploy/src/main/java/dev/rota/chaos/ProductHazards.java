@@ -1,7 +1,7 @@
 package dev.rota.chaos;
 
-import static dev.rota.crash.Points.BEGIN;
-import static dev.rota.crash.Points.END;
+import static dev.rota.demo.Points.BEGIN;
+import static dev.rota.demo.Points.END;
 
 import dev.rota.demo.ejabberd.Node;
 import dev.rota.demo.ejabberd.Nodes;
@@ -42,7 +42,7 @@ final class ProductHazards {
                         "join-that-wipes",
                         "the node that is to join has accounts of its own, which joining would erase")
                 .at("join", "n1", BEGIN, rig -> {
-                    Rig.wipe(rig.node("n1"));
+                    ChaosStage.wipe(rig.node("n1"));
                     rig.start(rig.node("n1"));
                     for (int i = 0; i < STRAYS; i++) {
                         String account =
@@ -56,7 +56,7 @@ final class ProductHazards {
                 .shows("erase")
                 .remedy("these accounts are not needed: stop n1 and empty its database", rig -> {
                     Nodes.kill(rig.node("n1"));
-                    Rig.wipe(rig.node("n1"));
+                    ChaosStage.wipe(rig.node("n1"));
                 })
                 .build();
     }
@@ -196,7 +196,7 @@ final class ProductHazards {
                 .build();
     }
 
-    private static Path cookie(Rig rig) {
+    private static Path cookie(ChaosStage rig) {
         return rig.node("n2").home().resolve(".erlang.cookie");
     }
 

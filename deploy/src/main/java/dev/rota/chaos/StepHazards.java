@@ -1,7 +1,7 @@
 package dev.rota.chaos;
 
-import static dev.rota.crash.Points.BEGIN;
-import static dev.rota.crash.Points.END;
+import static dev.rota.demo.Points.BEGIN;
+import static dev.rota.demo.Points.END;
 
 import dev.rota.demo.ejabberd.Nodes;
 import java.io.IOException;
@@ -31,21 +31,21 @@ final class StepHazards {
                 artifactChanged());
     }
 
-    private static Path configuration(Rig rig, String node) {
+    private static Path configuration(ChaosStage rig, String node) {
         return rig.node(node).config().resolve("ejabberd.yml");
     }
 
-    private static Path good(Rig rig, String node) {
+    private static Path good(ChaosStage rig, String node) {
         return rig.node(node).config().resolve("ejabberd.yml.good");
     }
 
     /** An unknown option: a running node does not read it, one that starts ends at once and says so in its log. */
-    static void breakConfiguration(Rig rig, String node) throws IOException {
+    static void breakConfiguration(ChaosStage rig, String node) throws IOException {
         Files.copy(configuration(rig, node), good(rig, node), StandardCopyOption.REPLACE_EXISTING);
         Files.writeString(configuration(rig, node), "no_such_option: true\n", StandardOpenOption.APPEND);
     }
 
-    static void mendConfiguration(Rig rig, String node) throws IOException {
+    static void mendConfiguration(ChaosStage rig, String node) throws IOException {
         Files.copy(good(rig, node), configuration(rig, node), StandardCopyOption.REPLACE_EXISTING);
     }
 

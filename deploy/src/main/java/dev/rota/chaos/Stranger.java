@@ -26,7 +26,7 @@ final class Stranger {
             node = Optional.of(nodes.stranger(version));
         }
         Node own = node.get();
-        Rig.wipe(own);
+        ChaosStage.wipe(own);
         nodes.control(own, "start").orThrow("starting " + own.name());
         Until.holds(
                 own.name() + " answers",

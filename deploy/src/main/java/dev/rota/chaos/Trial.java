@@ -4,6 +4,7 @@ import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
 import dev.rota.demo.Following;
 import dev.rota.demo.Json;
+import dev.rota.demo.ServingMonitor;
 import dev.rota.demo.ejabberd.Clients;
 import dev.rota.demo.ejabberd.Node;
 import dev.rota.load.api.ApiFigures;
@@ -24,10 +25,9 @@ final class Trial {
     private static final Duration SETTLED_WITHIN = Duration.ofSeconds(10);
     private static final long LOOK_EVERY_MS = 20;
     private static final String ACCOUNT = "{\"user\":\"o0\",\"host\":\"localhost\"}";
-    private static final String MANUAL_STEP = "MANUAL_STEP";
     private static final String AGAIN = "the cause was removed";
 
-    private final Rig rig;
+    private final ChaosStage rig;
     private final Hazard hazard;
     private final List<String> wrong = new ArrayList<>();
     private final List<String> answer = new ArrayList<>();
@@ -37,7 +37,7 @@ final class Trial {
     private boolean pending;
     private boolean wentBack;
 
-    Trial(Rig rig, Hazard hazard) {
+    Trial(ChaosStage rig, Hazard hazard) {
         this.rig = rig;
         this.hazard = hazard;
         this.pending = hazard.point().isPresent();
@@ -66,8 +66,10 @@ final class Trial {
         Hazard.Expectation expected = hazard.expected();
         boolean finished;
         boolean serving;
-        Watch watch = new Watch(rig.product(), ACCOUNT);
-        try (watch) {
+        AccountProbe probe = new AccountProbe(rig.product(), ACCOUNT);
+        ServingMonitor monitor = new ServingMonitor(probe);
+        try (probe;
+                monitor) {
             hazard.before().to(rig);
             String plan = plan(List.of());
             hazard.planned().to(rig);
@@ -77,11 +79,11 @@ final class Trial {
             apply(plan);
             finished = Json.text(rig.rota().rollout(), "state").equals("succeeded");
         }
-        serving = watch.worst().size() >= expected.serving()
-                && watch.emptyInService().isEmpty();
+        serving = monitor.fewest().size() >= expected.serving()
+                && probe.emptyInService().isEmpty();
         if (!serving) {
-            wrong.add("expected at least " + expected.serving() + " serving nodes, found " + watch.worst()
-                    + (watch.emptyInService().isEmpty() ? "" : "; in service without data: " + watch.emptyInService()));
+            wrong.add("expected at least " + expected.serving() + " serving nodes, found " + monitor.fewest()
+                    + (probe.emptyInService().isEmpty() ? "" : "; in service without data: " + probe.emptyInService()));
         }
         if (!finished) {
             wrong.add("the last rollout is " + Json.text(rig.rota().rollout(), "state"));
@@ -98,8 +100,8 @@ final class Trial {
             wrong.add(api.failedRequests() + " requests failed: " + api.failures());
         }
         Map<String, Long> evidence = new LinkedHashMap<>();
-        evidence.put("looks", watch.looks());
-        evidence.put("fewestServing", (long) watch.worst().size());
+        evidence.put("looks", monitor.samples());
+        evidence.put("fewestServing", (long) monitor.fewest().size());
         evidence.put("requests", api.requests());
         evidence.put("failedRequests", api.failedRequests());
         evidence.put("longestGapMs", api.maxGapMs());
@@ -125,10 +127,11 @@ final class Trial {
     }
 
     private String plan(List<String> more) throws IOException, InterruptedException {
-        List<String> words = new ArrayList<>(List.of("--stable", "0s", "--gate-every", "200ms", "--gate-retry", "10s"));
+        List<String> words = new ArrayList<>(
+                List.of("plan", rig.product().cluster(), "--to", rig.product().defaultTarget(), "--gate-retry", "10s"));
         words.addAll(hazard.words());
         words.addAll(more);
-        return Json.text(rig.rota().plan(rig.product().defaultTarget(), words.toArray(String[]::new)), "id");
+        return Json.text(rig.rota().planWithoutDelays(words), "id");
     }
 
     /** Applies a plan, does the deed at its point, and answers the hold. */
@@ -169,12 +172,10 @@ final class Trial {
 
     private Following goOn() throws IOException, InterruptedException {
         String cluster = rig.product().cluster();
-        JsonObject why =
-                Json.parse(rig.rota().rota("why", cluster, "--output", "json").orThrow("rota why"));
-        if (Json.text(why, "code").equals(MANUAL_STEP)) {
-            rig.rota().rota("rollouts", "confirm", cluster, "--all").orThrow("rota rollouts confirm");
+        if (rig.rota().confirmManualSteps()) {
             return Following.start(rig.rota(), "rollouts", "watch", cluster);
         }
+        JsonObject why = rig.rota().query("why", cluster);
         if (!code.isEmpty()) {
             throw new IOException("held again after the answer, by " + Json.text(why, "code") + ": "
                     + Json.text(why, "waitingFor") + " " + strings(why, "evidence"));

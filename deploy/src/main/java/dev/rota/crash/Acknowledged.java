@@ -16,12 +16,12 @@ import java.util.TreeSet;
 final class Acknowledged {
     private static final int ROUNDS_MAX = 9;
 
-    private final Rig rig;
+    private final CrashStage rig;
     private final Map<String, Promise> rollouts = new LinkedHashMap<>();
 
     private record Promise(List<Cell> cells, String plan) {}
 
-    Acknowledged(Rig rig) {
+    Acknowledged(CrashStage rig) {
         this.rig = rig;
     }
 
@@ -68,8 +68,8 @@ final class Acknowledged {
 
     private Map<String, List<String>> ask(String leader) throws IOException, InterruptedException {
         Map<String, JsonObject> known = new TreeMap<>();
-        String json = rig.rota().rota("rollouts", "list", "--output", "json").orThrow("rota rollouts list");
-        for (JsonElement r : Json.list(Json.parse(json), "rollouts")) {
+        JsonObject list = rig.rota().query("rollouts", "list");
+        for (JsonElement r : Json.list(list, "rollouts")) {
             known.put(Json.text(r.getAsJsonObject(), "id"), r.getAsJsonObject());
         }
         Map<String, List<String>> lost = new TreeMap<>();

@@ -11,9 +11,9 @@ final class Deeds {
     /** Longer than the three seconds after which a silent coordinator counts as gone, and an election. */
     private static final Duration SILENCE = Duration.ofMillis(4500);
 
-    private final Rig rig;
+    private final CrashStage rig;
 
-    Deeds(Rig rig) {
+    Deeds(CrashStage rig) {
         this.rig = rig;
     }
 

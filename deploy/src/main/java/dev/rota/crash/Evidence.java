@@ -3,6 +3,7 @@ package dev.rota.crash;
 import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
 import dev.rota.demo.Json;
+import dev.rota.demo.Points;
 import dev.rota.demo.SampleProduct;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -20,7 +21,7 @@ import java.util.stream.Stream;
 final class Evidence {
     private static final List<String> OPERATIONS = List.of("backup", "leave", "join");
 
-    private final Rig rig;
+    private final CrashStage rig;
     private final JsonObject rollout;
     private final Map<String, Integer> attempts = new TreeMap<>();
     private final List<String> wrong = new ArrayList<>();
@@ -29,7 +30,7 @@ final class Evidence {
     private long operations;
 
     /** Evidence about a rollout, as {@code rota rollouts show --output json} prints it. */
-    Evidence(Rig rig, JsonObject rollout) {
+    Evidence(CrashStage rig, JsonObject rollout) {
         this.rig = rig;
         this.rollout = rollout;
     }

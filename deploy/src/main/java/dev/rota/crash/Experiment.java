@@ -3,6 +3,7 @@ package dev.rota.crash;
 import com.google.gson.JsonObject;
 import dev.rota.demo.Following;
 import dev.rota.demo.Json;
+import dev.rota.demo.ServingMonitor;
 import dev.rota.load.KeyValueLoad;
 import java.io.IOException;
 import java.time.Duration;
@@ -22,7 +23,7 @@ final class Experiment {
     private static final Duration COMMAND_WITHIN = Duration.ofMinutes(3);
     private static final long LOOK_EVERY_MS = 20;
 
-    private final Rig rig;
+    private final CrashStage rig;
     private final Acknowledged acknowledged;
     private final List<Trial> trials = new ArrayList<>();
 
@@ -31,7 +32,7 @@ final class Experiment {
      *
      * @param seed decides what is left open
      */
-    Experiment(Rig rig, Acknowledged acknowledged, List<Cell> cells, long seed) {
+    Experiment(CrashStage rig, Acknowledged acknowledged, List<Cell> cells, long seed) {
         this.rig = rig;
         this.acknowledged = acknowledged;
         List<String> nodes = rig.product().nodes();
@@ -51,12 +52,15 @@ final class Experiment {
         long begin = System.nanoTime();
         String to = target();
         rig.product().startLoad(LOAD);
-        try (ServingMonitor monitor = new ServingMonitor(rig.product())) {
+        try (ServingMonitor monitor = new ServingMonitor(rig.product()::serving)) {
             for (Trial trial : trials) {
                 rig.points().set(trial.cell().phase(), trial.node(), trial.point());
             }
             String plan = Json.text(
-                    rig.rota().plan(to, "--stable", "0s", "--gate-every", "200ms", "--allow-downgrade"), "id");
+                    rig.rota()
+                            .planWithoutDelays(
+                                    List.of("plan", rig.product().cluster(), "--to", to, "--allow-downgrade")),
+                    "id");
             List<String> wrong = new ArrayList<>();
             upgrade(plan, wrong);
             JsonObject rollout = rig.rota().rollout();
@@ -133,7 +137,7 @@ final class Experiment {
     }
 
     private Following goOn(Trial last, int held) throws IOException, InterruptedException {
-        JsonObject hold = Json.object(rig.rota().rollout(), "hold");
+        JsonObject hold = rig.rota().hold();
         String code = Json.text(hold, "code");
         if (held > HOLDS_MAX) {
             throw new IOException("still held after " + HOLDS_MAX + " retries by " + code + " in "

@@ -1,5 +1,6 @@
 package dev.rota.crash;
 
+import dev.rota.demo.Points;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

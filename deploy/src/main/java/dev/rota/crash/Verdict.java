@@ -3,6 +3,7 @@ package dev.rota.crash;
 import com.google.gson.JsonObject;
 import dev.rota.demo.Json;
 import dev.rota.demo.LoadFigures;
+import dev.rota.demo.ServingMonitor;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -17,13 +18,13 @@ final class Verdict {
     private static final Duration SETTLED_WITHIN = Duration.ofSeconds(10);
     private static final long LOOK_EVERY_MS = 50;
 
-    private final Rig rig;
+    private final CrashStage rig;
     private final JsonObject rollout;
     private final ServingMonitor monitor;
     private final Map<String, Long> evidence = new LinkedHashMap<>();
 
     /** About a rollout, as {@code rota rollouts show --output json} prints it. */
-    Verdict(Rig rig, JsonObject rollout, ServingMonitor monitor) {
+    Verdict(CrashStage rig, JsonObject rollout, ServingMonitor monitor) {
         this.rig = rig;
         this.rollout = rollout;
         this.monitor = monitor;
@@ -48,8 +49,9 @@ final class Verdict {
         LoadFigures load = rig.product().stopLoad();
         wrong.addAll(settled(to));
         monitor.close();
-        if (monitor.worst().size() > 1) {
-            wrong.add("out of service at once: " + monitor.worst());
+        int out = rig.product().nodes().size() - monitor.fewest().size();
+        if (out > 1) {
+            wrong.add(out + " nodes were out of service at once, leaving " + monitor.fewest());
         }
         if (load.lostWrites() > 0) {
             wrong.add(load.lostWrites() + " accepted writes are lost");
@@ -63,8 +65,8 @@ final class Verdict {
         evidence.put("steps", steps.steps());
         evidence.put("actionsCounted", steps.runs());
         evidence.put("productOperations", steps.operations());
-        evidence.put("looksAtTheBalancer", monitor.looks());
-        evidence.put("mostNodesOut", (long) monitor.worst().size());
+        evidence.put("looksAtTheBalancer", monitor.samples());
+        evidence.put("mostNodesOut", (long) out);
         evidence.put("requests", load.requests());
         evidence.put("failedRequests", load.failedRequests());
         evidence.put("lostWrites", load.lostWrites());

@@ -93,7 +93,7 @@ public final class Coordinators {
                 "serve",
                 "--config",
                 place.config().toString()));
-        site.processes().start(place.process(), command, Map.of(), site.directory());
+        site.processes().start(place.process(), command, Installation.SHORT_RUN, site.directory());
     }
 
     /** Kills the process of one without a warning; returns when it is gone. */

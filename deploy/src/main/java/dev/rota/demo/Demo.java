@@ -13,6 +13,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Consumer;
 
 /**
  * Brings everything up, upgrades the product under load with the real command line, shows what happens and takes everything down
@@ -21,8 +22,6 @@ import java.util.Optional;
  * this machine, otherwise that of the command that failed.
  */
 public final class Demo implements Operator.Desk {
-    private static final int MISUSE = 2;
-    private static final int UNAVAILABLE = 77;
     private static final int SHORT_ID = 12;
 
     private final Options options;
@@ -42,24 +41,12 @@ public final class Demo implements Operator.Desk {
 
     /** Runs the demonstration. */
     public static void main(String[] args) throws InterruptedException {
-        int exit;
-        try {
-            exit = start(Path.of(args[0]), List.of(args).subList(1, args.length));
-        } catch (Options.Misuse e) {
-            System.err.println("demo: " + e.getMessage() + "\ndemo: deploy/demo.sh --help lists the options");
-            exit = MISUSE;
-        } catch (Unavailable e) {
-            System.err.println("demo: " + e.getMessage());
-            exit = UNAVAILABLE;
-        } catch (IOException | RuntimeException e) {
-            System.err.println("demo: " + e.getMessage());
-            exit = 1;
-        }
-        System.exit(exit);
+        System.exit(Harness.run("demo", args, Demo::start));
     }
 
-    private static int start(Path repository, List<String> words)
-            throws IOException, InterruptedException, Unavailable, Options.Misuse {
+    private static int start(Harness harness, List<String> words)
+            throws IOException, InterruptedException, Unavailable, UsageException {
+        Path repository = harness.repository();
         if (words.size() == 2 && words.get(0).equals("--stop")) {
             WorkDirectory kept = WorkDirectory.of(words.get(1));
             SystemdHosts.remove(repository, kept.path());
@@ -73,56 +60,35 @@ public final class Demo implements Operator.Desk {
         if (options.packaged().isPresent() && !IsolatedJvm.isCurrent()) {
             return IsolatedJvm.run(repository, options.packaged().get().image(), words);
         }
-        return run(repository, options);
+        return run(harness, options);
     }
 
-    private static int run(Path repository, Options options) throws IOException, InterruptedException, Unavailable {
-        WorkDirectory directory = WorkDirectory.create();
+    private static int run(Harness harness, Options options) throws IOException, InterruptedException, Unavailable {
         Optional<Damage> damage = options.damages()
-                ? Optional.of(new Damage(repository, directory.path(), options.product()))
+                ? Optional.of(new Damage(harness.repository(), harness.directory(), options.product()))
                 : Optional.empty();
-        Stage stage = new Stage(
-                repository,
-                directory.path(),
+        Stage stage = harness.use(new Stage(
+                harness.repository(),
+                harness.directory(),
                 site -> options.packaged()
                         .<Product>map(setup -> new PackagedEjabberd(site, setup, options.keep()))
                         .orElseGet(() -> Products.of(options.product(), options.operation(), site)),
                 options.nodes(),
                 damage.map(Damage::recipes),
                 options.coordinators(),
-                Network.LOOPBACK);
-        Thread whenInterrupted = new Thread(
-                () -> {
-                    stage.close();
-                    System.err.println("demo: stopped everything; " + directory.describe());
-                },
-                "stop-everything");
-        Runtime.getRuntime().addShutdownHook(whenInterrupted);
+                Network.LOOPBACK));
         Demo demo = new Demo(options, stage, damage, new Transcript(System.out, options.verbose()));
         int exit = 1;
         try {
             exit = demo.play();
             return exit;
         } catch (Unavailable e) {
-            exit = UNAVAILABLE;
+            exit = Harness.UNAVAILABLE;
             throw e;
         } finally {
-            boolean keep = options.keep() && (exit == 0 || exit == Operator.HELD || exit == Operator.ENDED_BADLY);
-            if (!keep) {
-                stage.close();
+            if (!harness.stopping()) {
+                demo.leave(harness, exit);
             }
-            if (disarm(whenInterrupted)) {
-                demo.leave(directory, exit, keep);
-            }
-        }
-    }
-
-    /** Whether the end is a regular one; otherwise the hook is running and does the rest. */
-    private static boolean disarm(Thread hook) {
-        try {
-            return Runtime.getRuntime().removeShutdownHook(hook);
-        } catch (IllegalStateException shuttingDown) {
-            return false;
         }
     }
 
@@ -132,15 +98,19 @@ public final class Demo implements Operator.Desk {
     }
 
     /** What stays and how to be rid of it: a run that went as it was meant to leaves nothing. */
-    private void leave(WorkDirectory directory, int exit, boolean keep) throws IOException, InterruptedException {
+    private void leave(Harness harness, int exit) throws IOException, InterruptedException {
+        boolean keep = options.keep() && (exit == 0 || exit == Operator.HELD || exit == Operator.ENDED_BADLY);
+        if (keep) {
+            harness.leaveRunning();
+        }
         boolean heldOrRolledBack = exit == Operator.HELD
                 || (exit == Operator.ENDED_BADLY
                         && (options.damages() || !options.onFailure().equals("hold")));
         boolean asMeant = exit == 0
-                || exit == UNAVAILABLE
+                || exit == Harness.UNAVAILABLE
                 || (heldOrRolledBack && options.failure().isPresent());
         if (!asMeant) {
-            out.diagnose(directory.path().resolve("log/demo.log"));
+            out.diagnose(stage.directory().resolve("log/demo.log"));
         }
         if (keep && hasConsole()) {
             JsonObject link =
@@ -153,9 +123,7 @@ public final class Demo implements Operator.Desk {
         } else if (keep) {
             stage.afterRollout(exit == Operator.HELD, upgradable(exit)).forEach(out::story);
         } else if (asMeant) {
-            directory.remove();
-        } else {
-            System.err.println("demo: " + directory.describe());
+            harness.removeFilesAtExit();
         }
     }
 
@@ -214,7 +182,18 @@ public final class Demo implements Operator.Desk {
         }
         notes = product.notes();
         if (notes.isPresent() && !options.setupOnly()) {
-            must("releases", "import", product.name(), notes.get().toString());
+            must(List.of("releases", "import", product.name(), notes.get().toString()));
+            if (product instanceof SampleProduct && options.operation() == Options.Operation.UPGRADE) {
+                must(List.of(
+                        "releases",
+                        "review",
+                        product.name(),
+                        target(),
+                        "--from",
+                        product.installedVersion(),
+                        "--accept"));
+                say("imported the release notes and accepted their review");
+            }
         }
     }
 
@@ -374,10 +353,13 @@ public final class Demo implements Operator.Desk {
         stage.product().heal();
     }
 
-    private void must(String... words) throws IOException, InterruptedException {
-        if (rota(words) != 0) {
-            throw new IllegalStateException("rota " + String.join(" ", words) + " failed");
-        }
+    private void must(List<String> words) throws IOException, InterruptedException {
+        Consumer<String> lines = out.command(words);
+        stage.rota()
+                .embedded(words)
+                .orThrow("rota " + String.join(" ", words))
+                .lines()
+                .forEach(lines);
     }
 
     @Override

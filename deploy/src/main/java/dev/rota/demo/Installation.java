@@ -1,7 +1,6 @@
 package dev.rota.demo;
 
 import com.google.gson.Gson;
-import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -20,10 +19,13 @@ import java.util.stream.Stream;
  * command line to drive them.
  */
 public final class Installation {
+    /** For a JVM that does not run long enough to gain from the optimizing compiler. */
+    static final Map<String, String> SHORT_RUN = Map.of("ROTA_JAVA_OPTS", "-XX:TieredStopAtLevel=1");
+
+    private static final List<String> NO_GATE_DELAYS = List.of("--stable", "0s", "--gate-every", "200ms");
     private static final Duration SETUP_WITHIN = Duration.ofSeconds(60);
     private static final Duration CONNECTED_WITHIN = Duration.ofMinutes(3);
     private static final Duration COMMAND_WITHIN = Duration.ofMinutes(20);
-    private static final Map<String, String> SHORT_RUN = Map.of("ROTA_JAVA_OPTS", "-XX:TieredStopAtLevel=1");
     private static final Gson GSON = new Gson();
 
     private final Site site;
@@ -75,7 +77,7 @@ public final class Installation {
             hosts.get().prepare();
         }
         for (List<String> words : coordinators.setUp()) {
-            setUp("rota-coordinator", words.toArray(String[]::new));
+            setUp(words);
         }
         for (String node : product.nodes()) {
             issue("agent", node);
@@ -129,36 +131,32 @@ public final class Installation {
 
     /** A majority serves before the last coordinator has started, but only with the features of the first release. */
     private void awaitFeatureLevel() throws IOException, InterruptedException {
-        Until.holds("the coordinators have raised the feature level", CONNECTED_WITHIN, () -> {
-            Processes.Outcome outcome = rota("coordinators", "list", "--output", "json");
-            if (outcome.exit() != 0) {
-                return false;
-            }
-            JsonObject list = Json.parse(outcome.output());
-            long level = Json.number(list, "featureLevel");
-            return Json.list(list, "coordinators").asList().stream()
-                    .allMatch(c -> Json.number(c.getAsJsonObject(), "supportedFeatureLevel") <= level);
-        });
+        Until.holds(
+                "the coordinators have raised the feature level",
+                CONNECTED_WITHIN,
+                () -> poll("coordinators", "list")
+                        .filter(list -> Json.objects(list, "coordinators").stream()
+                                .allMatch(c ->
+                                        Json.number(c, "supportedFeatureLevel") <= Json.number(list, "featureLevel")))
+                        .isPresent());
     }
 
     /** Waits until the leading coordinator sees every node serve. */
     public void awaitServing() throws IOException, InterruptedException {
         Until.holds(
-                "every node is connected and serving (logs in " + site.directory() + "/log)", CONNECTED_WITHIN, () -> {
-                    Processes.Outcome outcome = rota("nodes", product.cluster(), "--output", "json");
-                    return outcome.exit() == 0
-                            && serving(outcome.output()) == product.nodes().size();
-                });
+                "every node is connected and serving (logs in " + site.directory() + "/log)",
+                CONNECTED_WITHIN,
+                () -> nodes().stream()
+                                .filter(node -> Json.flag(node, "serving"))
+                                .count()
+                        == product.nodes().size());
     }
 
-    private static long serving(String json) {
-        long serving = 0;
-        for (JsonElement node : Json.list(Json.parse(json), "nodes")) {
-            if (Json.flag(node.getAsJsonObject(), "serving")) {
-                serving++;
-            }
-        }
-        return serving;
+    /** The cluster's nodes as {@code rota nodes} shows them; none if no coordinator answers. */
+    public List<JsonObject> nodes() throws IOException, InterruptedException {
+        return poll("nodes", product.cluster())
+                .map(list -> Json.objects(list, "nodes"))
+                .orElse(List.of());
     }
 
     /** Kills the process of every coordinator without a warning. */
@@ -207,14 +205,23 @@ public final class Installation {
 
     /** Adds one release. */
     public Processes.Outcome addRelease(ReleaseFile release) throws IOException, InterruptedException {
-        return rota(addReleaseWords(release));
+        return embedded(addReleaseWords(release));
     }
 
-    /** What {@code rota} is told to add a release. */
-    String[] addReleaseWords(ReleaseFile release) throws IOException {
+    /** Imports the product's release notes, if it has any. */
+    public void importNotes() throws IOException, InterruptedException {
+        Optional<Path> notes = product.notes();
+        if (notes.isPresent()) {
+            embedded(List.of("releases", "import", product.name(), notes.get().toString()))
+                    .orThrow("rota releases import");
+        }
+    }
+
+    /** The arguments of {@code rota} that add a release. */
+    List<String> addReleaseWords(ReleaseFile release) throws IOException {
         List<String> words = new ArrayList<>(List.of("releases", "add", product.name(), release.version()));
         words.addAll(releaseOptions(release));
-        return words.toArray(String[]::new);
+        return words;
     }
 
     /** The options of {@code rota releases add} for a release. */
@@ -234,10 +241,54 @@ public final class Installation {
         return Json.parse(rota(words.toArray(String[]::new)).orThrow("rota plan"));
     }
 
+    /** Runs a command that makes a plan, without delays in its gates, and returns the plan. */
+    public JsonObject planWithoutDelays(List<String> command) throws IOException, InterruptedException {
+        String[] words = Stream.of(command, NO_GATE_DELAYS, List.of("--output", "json"))
+                .flatMap(List::stream)
+                .toArray(String[]::new);
+        return Json.parse(rota(words).orThrow("rota " + String.join(" ", command)));
+    }
+
     /** The cluster's newest rollout. */
     public JsonObject rollout() throws IOException, InterruptedException {
-        return Json.parse(
-                rota("rollouts", "show", product.cluster(), "--output", "json").orThrow("rota rollouts show"));
+        return query("rollouts", "show", product.cluster());
+    }
+
+    /** The hold of the cluster's newest rollout; empty if it is not held. */
+    public JsonObject hold() throws IOException, InterruptedException {
+        return Json.object(rollout(), "hold");
+    }
+
+    /** Confirms the manual steps if they hold the rollout, and returns whether they did. */
+    public boolean confirmManualSteps() throws IOException, InterruptedException {
+        boolean manual = Json.text(hold(), "code").equals("MANUAL_STEP");
+        if (manual) {
+            rota("rollouts", "confirm", product.cluster(), "--all").orThrow("rota rollouts confirm");
+        }
+        return manual;
+    }
+
+    /** The JSON output of a command that only reads, and must succeed. */
+    public JsonObject query(String... words) throws IOException, InterruptedException {
+        return Json.parse(json(words).orThrow("rota " + String.join(" ", words)));
+    }
+
+    /** Like {@link #query}, but empty if the command fails. */
+    public Optional<JsonObject> poll(String... words) throws IOException, InterruptedException {
+        Processes.Outcome outcome = json(words);
+        return outcome.exit() == 0 ? Optional.of(Json.parse(outcome.output())) : Optional.empty();
+    }
+
+    private Processes.Outcome json(String... words) throws IOException, InterruptedException {
+        return embedded(
+                Stream.concat(Stream.of(words), Stream.of("--output", "json")).toList());
+    }
+
+    /** Runs {@code rota} in this JVM, unless it belongs to another release or must enter another network. */
+    Processes.Outcome embedded(List<String> words) throws IOException, InterruptedException {
+        return network.enterAsOperator().isEmpty() && EmbeddedPrograms.areThoseOf(site.repository())
+                ? EmbeddedPrograms.rota(words, environment(), site.directory())
+                : rota(words.toArray(String[]::new));
     }
 
     /** Runs the operator's command line. */
@@ -276,15 +327,16 @@ public final class Installation {
         List<String> words = new ArrayList<>(
                 List.of("issue", kind, name, "--out", directory.resolve(name).toString(), "--data", data().toString()));
         words.addAll(List.of(more));
-        setUp("rota-coordinator", words.toArray(String[]::new));
+        setUp(words);
     }
 
-    private void setUp(String program, String... words) throws IOException, InterruptedException {
-        List<String> command = new ArrayList<>(List.of(program(program)));
-        command.addAll(List.of(words));
-        site.processes()
-                .run(command, SHORT_RUN, site.directory(), SETUP_WITHIN, line -> {})
-                .orThrow(program + " " + words[0]);
+    private void setUp(List<String> words) throws IOException, InterruptedException {
+        List<String> command = new ArrayList<>(List.of(program("rota-coordinator")));
+        command.addAll(words);
+        Processes.Outcome outcome = EmbeddedPrograms.areThoseOf(site.repository())
+                ? EmbeddedPrograms.coordinator(words)
+                : site.processes().run(command, SHORT_RUN, site.directory(), SETUP_WITHIN, line -> {});
+        outcome.orThrow("rota-coordinator " + words.get(0));
     }
 
     private void startAgent(String node, String... words) throws IOException {

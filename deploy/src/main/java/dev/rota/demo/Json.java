@@ -5,6 +5,7 @@ import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
 import com.google.gson.JsonParseException;
 import com.google.gson.JsonParser;
+import java.util.List;
 import java.util.Optional;
 
 /** Reads what {@code rota --output json} prints; a field that is left out has its empty value. */
@@ -42,6 +43,13 @@ public final class Json {
     /** A field with a list. */
     public static JsonArray list(JsonObject object, String field) {
         return field(object, field).map(JsonElement::getAsJsonArray).orElseGet(JsonArray::new);
+    }
+
+    /** A field with a list of objects. */
+    public static List<JsonObject> objects(JsonObject object, String field) {
+        return list(object, field).asList().stream()
+                .map(JsonElement::getAsJsonObject)
+                .toList();
     }
 
     /** A field with an object. */

@@ -2,10 +2,11 @@ package dev.rota.demo;
 
 import dev.rota.demo.ejabberd.PackagedSetup;
 import java.nio.file.Path;
-import java.util.Iterator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.stream.Collectors;
+import picocli.CommandLine.Option;
 
 /**
  * What {@code deploy/demo.sh} was asked for.
@@ -45,7 +46,6 @@ record Options(
         boolean verbose,
         boolean setupOnly) {
     private static final int NODES = 3;
-    private static final int NODES_MAX = 9;
     private static final List<String> ROLLOUT_OPTIONS = List.of(
             "--operation", "--mode", "--to", "--stable", "--fail", "--heal", "--on-failure", "--report", "--rollback");
 
@@ -75,91 +75,106 @@ record Options(
     /** A phase that is made to fail on a node, counted from 1. */
     record Failure(String phase, int node) {}
 
-    /** Thrown for arguments nobody understands; the message says which. */
-    static final class Misuse extends Exception {
-        private static final long serialVersionUID = 1L;
-
-        Misuse(String message) {
-            super(message);
-        }
-    }
-
-    /** What was understood so far. */
-    private static final class Draft {
+    /** The options as given. {@code usage.txt} describes them. */
+    private static final class Arguments {
+        @Option(names = "--product")
         private String product = "sample";
-        private Optional<Operation> operation = Optional.empty();
+
+        @Option(names = "--operation")
+        private Optional<String> operation = Optional.empty();
+
+        @Option(names = "--mode")
         private Optional<String> mode = Optional.empty();
+
+        @Option(names = "--nodes")
         private Optional<Integer> nodes = Optional.empty();
+
+        @Option(names = "--coordinators")
         private int coordinators = 1;
+
+        @Option(names = "--to")
         private Optional<String> to = Optional.empty();
+
+        @Option(names = "--stable")
         private String stable = "0s";
-        private Optional<Failure> failure = Optional.empty();
+
+        @Option(names = "--fail")
+        private Optional<String> failure = Optional.empty();
+
+        @Option(names = "--heal")
         private boolean heal;
+
+        @Option(names = "--on-failure")
         private String onFailure = "hold";
+
+        @Option(names = "--report")
         private Optional<Path> report = Optional.empty();
+
+        @Option(names = "--keep")
         private boolean keep;
-        private boolean packaged;
+
+        @Option(names = "--install")
+        private String install = "archive";
+
+        @Option(names = "--from")
         private Optional<String> from = Optional.empty();
+
+        @Option(names = "--storage")
         private Optional<String> storage = Optional.empty();
+
+        @Option(names = "--balancer")
         private Optional<String> balancer = Optional.empty();
+
+        @Option(names = "--rollback")
         private boolean rollback;
+
+        @Option(names = "--verbose")
         private boolean verbose;
+
+        @Option(names = "--setup-only")
         private boolean setupOnly;
 
-        private void take(String option, Iterator<String> words) throws Misuse {
-            switch (option) {
-                case "--product" -> product = oneOf(option, words, Products.NAMES);
-                case "--operation" -> {
-                    String word = oneOf(option, words, "upgrade", "reload", "restart", "patch");
-                    operation = Optional.of(Operation.valueOf(word.toUpperCase(Locale.ROOT)));
-                }
-                case "--mode" -> mode = Optional.of(oneOf(option, words, "soft", "full-stop"));
-                case "--nodes" -> nodes = Optional.of(number(option, words));
-                case "--coordinators" -> coordinators = Integer.parseInt(oneOf(option, words, "1", "3"));
-                case "--to" -> to = Optional.of(value(option, words));
-                case "--stable" -> stable = time(option, words);
-                case "--fail" -> failure = Optional.of(Options.failure(words));
-                case "--heal" -> heal = true;
-                case "--on-failure" -> onFailure = oneOf(option, words, "hold", "rollback-node", "rollback-all");
-                case "--report" -> report = Optional.of(Path.of(value(option, words)));
-                case "--keep" -> keep = true;
-                case "--verbose" -> verbose = true;
-                case "--setup-only" -> setupOnly = true;
-                case "--install" ->
-                    packaged = oneOf(option, words, "archive", "package").equals("package");
-                case "--from" -> from = Optional.of(oneOf(option, words, PackagedSetup.VERSIONS));
-                case "--storage" -> storage = Optional.of(oneOf(option, words, "mnesia", "postgresql"));
-                case "--balancer" -> balancer = Optional.of(oneOf(option, words, "haproxy", "none"));
-                case "--rollback" -> rollback = true;
-                case "--stop" -> throw new Misuse("--stop takes the directory of a kept run and no other option");
-                default -> throw new Misuse("unknown option " + option);
-            }
+        private void checkValues() throws UsageException {
+            oneOf("--product", Optional.of(product), Products.NAMES);
+            oneOf("--operation", operation, List.of("upgrade", "reload", "restart", "patch"));
+            oneOf("--mode", mode, List.of("soft", "full-stop"));
+            oneOf("--coordinators", Optional.of(coordinators), List.of(1, 3));
+            oneOf("--on-failure", Optional.of(onFailure), List.of("hold", "rollback-node", "rollback-all"));
+            oneOf("--install", Optional.of(install), List.of("archive", "package"));
+            oneOf("--from", from, PackagedSetup.VERSIONS);
+            oneOf("--storage", storage, List.of("mnesia", "postgresql"));
+            oneOf("--balancer", balancer, List.of("haproxy", "none"));
+            matches("--nodes", nodes, "[1-9]", "a number from 1 to 9");
+            matches("--stable", Optional.of(stable), "[0-9]{1,9}(ms|s|m|h)", "a whole number with ms, s, m or h");
+            matches("--fail", failure, "[^@]*@n?[1-9]", "PHASE@NODE, such as start@2");
         }
 
-        private Optional<PackagedSetup> setup() throws Misuse {
-            if (packaged) {
+        private Optional<PackagedSetup> setup() throws UsageException {
+            if (install.equals("package")) {
                 return Optional.of(new PackagedSetup(
                         from.orElse(PackagedSetup.VERSIONS.get(0)),
                         storage.orElse("mnesia").equals("postgresql"),
                         balancer.orElse("haproxy").equals("haproxy")));
             }
             if (from.isPresent() || storage.isPresent() || balancer.isPresent() || rollback) {
-                throw new Misuse("--from, --storage, --balancer and --rollback need --install package");
+                throw new UsageException("--from, --storage, --balancer and --rollback need --install package");
             }
             return Optional.empty();
         }
 
-        private Options options() throws Misuse {
+        private Options options() throws UsageException {
             return new Options(
                     product,
-                    operation.orElse(
-                            product.equals("rabbitmq") && to.isEmpty() ? Operation.RESTART : Operation.UPGRADE),
+                    operation
+                            .map(word -> Operation.valueOf(word.toUpperCase(Locale.ROOT)))
+                            .orElse(product.equals("rabbitmq") && to.isEmpty() ? Operation.RESTART : Operation.UPGRADE),
                     mode,
                     nodes.orElse(Products.alone(product) ? 1 : NODES),
                     coordinators,
                     to,
                     stable,
-                    failure,
+                    failure.map(text -> text.split("@n?", -1))
+                            .map(parts -> new Failure(parts[0], Integer.parseInt(parts[1]))),
                     heal,
                     onFailure,
                     report,
@@ -171,24 +186,26 @@ record Options(
         }
     }
 
-    static Options parse(List<String> arguments) throws Misuse {
-        Draft draft = new Draft();
-        Iterator<String> words = arguments.iterator();
-        while (words.hasNext()) {
-            draft.take(words.next(), words);
+    static Options parse(List<String> arguments) throws UsageException {
+        if (arguments.contains("--stop")) {
+            throw new UsageException("--stop takes the directory of a kept run and no other option");
         }
-        Optional<String> unused =
-                arguments.stream().filter(ROLLOUT_OPTIONS::contains).findFirst();
+        Arguments draft = Harness.parse(new Arguments(), arguments);
+        draft.checkValues();
+        Optional<String> unused = arguments.stream()
+                .map(word -> word.replaceFirst("=.*", ""))
+                .filter(ROLLOUT_OPTIONS::contains)
+                .findFirst();
         if (draft.setupOnly && unused.isPresent()) {
-            throw new Misuse("--setup-only starts no rollout and cannot be combined with " + unused.get());
+            throw new UsageException("--setup-only starts no rollout and cannot be combined with " + unused.get());
         }
         Options options = draft.options();
         if (options.heal && options.failure.isEmpty()) {
-            throw new Misuse("--heal needs --fail");
+            throw new UsageException("--heal needs --fail");
         }
         if (options.failure.isPresent() && options.failure.get().node() > options.nodes) {
-            throw new Misuse("--fail names node " + options.failure.get().node() + ", but the cluster has only "
-                    + options.nodes);
+            throw new UsageException("--fail names node "
+                    + options.failure.get().node() + ", but the cluster has only " + options.nodes);
         }
         if (options.packaged.isPresent()) {
             options.checkPackaged(options.packaged.get());
@@ -198,32 +215,34 @@ record Options(
         return options;
     }
 
-    private void checkPackaged(PackagedSetup setup) throws Misuse {
+    private void checkPackaged(PackagedSetup setup) throws UsageException {
         if (!product.equals("ejabberd")) {
-            throw new Misuse("--install package needs --product ejabberd");
+            throw new UsageException("--install package needs --product ejabberd");
         }
         if (operation == Operation.PATCH || failure.isPresent()) {
-            throw new Misuse("--install package does not support --operation patch or --fail");
+            throw new UsageException("--install package does not support --operation patch or --fail");
         }
         if (operation == Operation.UPGRADE && !setupOnly && !setup.upgradable()) {
-            throw new Misuse("--from " + setup.version() + " has no newer release: use --operation restart or reload");
+            throw new UsageException(
+                    "--from " + setup.version() + " has no newer release: use --operation restart or reload");
         }
         if (rollback && operation != Operation.UPGRADE) {
-            throw new Misuse("--rollback needs --operation upgrade");
+            throw new UsageException("--rollback needs --operation upgrade");
         }
     }
 
-    private void checkAgainstOperation() throws Misuse {
+    private void checkAgainstOperation() throws UsageException {
         if (operation == Operation.RELOAD && !Products.reloads(product)) {
-            throw new Misuse("--operation reload is not available for " + product);
+            throw new UsageException("--operation reload is not available for " + product);
         }
         if (operation == Operation.PATCH && !Products.patches(product)) {
-            throw new Misuse("--operation patch is not available for " + product);
+            throw new UsageException("--operation patch is not available for " + product);
         }
         if (operation != Operation.UPGRADE
                 && (mode.isPresent() || to.isPresent() || (failure.isPresent() && !damages()))) {
-            throw new Misuse("--mode, --to and --fail need --operation upgrade, except --fail reload@N for a reload"
-                    + " of ejabberd");
+            throw new UsageException(
+                    "--mode, --to and --fail need --operation upgrade, except --fail reload@N for a reload"
+                            + " of ejabberd");
         }
     }
 
@@ -236,12 +255,12 @@ record Options(
     }
 
     /** What the product has no such thing of is refused here and not by a cluster that was started for nothing. */
-    private void checkAgainstProduct() throws Misuse {
+    private void checkAgainstProduct() throws UsageException {
         if (failure.isPresent() && Products.phases(product).isEmpty()) {
-            throw new Misuse("--fail is not available for " + product);
+            throw new UsageException("--fail is not available for " + product);
         }
         if (nodes > 1 && Products.alone(product)) {
-            throw new Misuse("--nodes: " + product + " runs on one host");
+            throw new UsageException("--nodes: " + product + " runs on one host");
         }
         if (to.isPresent()) {
             among("--to", to.get(), Products.targets(product), "can be upgraded to");
@@ -251,54 +270,25 @@ record Options(
         }
     }
 
-    private void among(String option, String value, List<String> legal, String can) throws Misuse {
+    private void among(String option, String value, List<String> legal, String can) throws UsageException {
         if (!legal.contains(value)) {
-            throw new Misuse("%s: the %s cluster %s %s, not %s"
+            throw new UsageException("%s: the %s cluster %s %s, not %s"
                     .formatted(option, product, can, String.join(", ", legal), "'" + value + "'"));
         }
     }
 
-    private static Failure failure(Iterator<String> words) throws Misuse {
-        String text = value("--fail", words);
-        String[] parts = text.split("@", -1);
-        if (parts.length != 2 || !parts[1].matches("n?[1-9]")) {
-            throw new Misuse("--fail must be PHASE@NODE, such as start@2, not '" + text + "'");
+    private static void matches(String option, Optional<?> value, String pattern, String expected)
+            throws UsageException {
+        if (value.isPresent() && !value.get().toString().matches(pattern)) {
+            throw new UsageException(option + " must be " + expected + ", not '" + value.get() + "'");
         }
-        return new Failure(parts[0], Integer.parseInt(parts[1].replace("n", "")));
     }
 
-    private static int number(String option, Iterator<String> words) throws Misuse {
-        String text = value(option, words);
-        if (!text.matches("[1-" + NODES_MAX + "]")) {
-            throw new Misuse(option + " must be a number from 1 to " + NODES_MAX + ", not '" + text + "'");
+    private static <T> void oneOf(String option, Optional<T> value, List<T> allowed) throws UsageException {
+        if (value.isPresent() && !allowed.contains(value.get())) {
+            throw new UsageException(option + " must be one of "
+                    + allowed.stream().map(String::valueOf).collect(Collectors.joining(", ")) + ", not '" + value.get()
+                    + "'");
         }
-        return Integer.parseInt(text);
-    }
-
-    private static String time(String option, Iterator<String> words) throws Misuse {
-        String text = value(option, words);
-        if (!text.matches("[0-9]{1,9}(ms|s|m|h)")) {
-            throw new Misuse(option + " must be a whole number with ms, s, m or h, not '" + text + "'");
-        }
-        return text;
-    }
-
-    private static String oneOf(String option, Iterator<String> words, String... allowed) throws Misuse {
-        return oneOf(option, words, List.of(allowed));
-    }
-
-    private static String oneOf(String option, Iterator<String> words, List<String> allowed) throws Misuse {
-        String text = value(option, words);
-        if (!allowed.contains(text)) {
-            throw new Misuse(option + " must be one of " + String.join(", ", allowed) + ", not '" + text + "'");
-        }
-        return text;
-    }
-
-    private static String value(String option, Iterator<String> words) throws Misuse {
-        if (!words.hasNext()) {
-            throw new Misuse(option + " needs a value");
-        }
-        return words.next();
     }
 }

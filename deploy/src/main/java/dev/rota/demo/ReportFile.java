@@ -13,9 +13,9 @@ final class ReportFile {
     /**
      * Makes sure that the report can be written, before a whole upgrade is made for it; what is in the file stays.
      *
-     * @throws Options.Misuse naming the option, the file and the reason
+     * @throws UsageException naming the option, the file and the reason
      */
-    static void check(Path file) throws Options.Misuse {
+    static void check(Path file) throws UsageException {
         Path directory = file.toAbsolutePath().normalize().getParent();
         if (Files.isDirectory(file)) {
             throw cannot(file, "it is a directory");
@@ -36,7 +36,7 @@ final class ReportFile {
         }
     }
 
-    private static Options.Misuse cannot(Path file, String why) {
-        return new Options.Misuse("--report " + file + " cannot be written: " + why);
+    private static UsageException cannot(Path file, String why) {
+        return new UsageException("--report " + file + " cannot be written: " + why);
     }
 }

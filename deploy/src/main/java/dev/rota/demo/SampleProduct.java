@@ -26,7 +26,7 @@ public final class SampleProduct implements Product, Reloadable {
     private static final Duration PROBE_EVERY = Duration.ofMillis(200);
 
     private static final Duration BALANCER_WITHIN = Duration.ofSeconds(20);
-    private static final KeyValueLoad.Settings LOAD = new KeyValueLoad.Settings(20, 200, Duration.ofMinutes(15));
+    private static final KeyValueLoad.Settings LOAD = new KeyValueLoad.Settings(10, 60, Duration.ofMinutes(15));
     /** Phases this product can be made to fail in: each has a fault of its name. */
     private static final List<String> PHASES = List.of("backup", "check", "join", "leave", "start");
     /** Those the new release carries out: it is the one that fails, and a node that goes back does not. */
@@ -167,7 +167,7 @@ public final class SampleProduct implements Product, Reloadable {
 
     @Override
     public Optional<Path> notes() {
-        return Optional.empty();
+        return Optional.of(site.repository().resolve("deploy/sample/notes"));
     }
 
     @Override
@@ -267,6 +267,16 @@ public final class SampleProduct implements Product, Reloadable {
             states.put(words[0], words[1]);
         }
         return states;
+    }
+
+    /** The nodes that the balancer uses; empty when it does not answer. */
+    public Optional<Set<String>> serving() throws InterruptedException {
+        Map<String, String> states = backends();
+        if (states.isEmpty()) {
+            return Optional.empty();
+        }
+        states.values().retainAll(List.of("up"));
+        return Optional.of(states.keySet());
     }
 
     /** Who made a node do that, as often as it was done: start, stop, backup, leave, join. */

@@ -14,11 +14,13 @@ import java.util.List;
 import java.util.jar.JarEntry;
 import java.util.jar.JarOutputStream;
 import java.util.stream.Stream;
-import java.util.zip.GZIPOutputStream;
+import java.util.zip.Deflater;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipInputStream;
 import org.apache.commons.compress.archivers.tar.TarArchiveEntry;
 import org.apache.commons.compress.archivers.tar.TarArchiveOutputStream;
+import org.apache.commons.compress.compressors.gzip.GzipCompressorOutputStream;
+import org.apache.commons.compress.compressors.gzip.GzipParameters;
 import org.apache.commons.io.IOUtils;
 import org.apache.commons.lang3.StringUtils;
 import org.jgroups.JChannel;
@@ -36,8 +38,11 @@ final class SampleReleases {
     static Path build(Release release, Path repository, Path directory) throws IOException {
         Files.createDirectories(directory);
         Path file = directory.resolve("sample-" + release.version() + ".tar.gz");
+        // The jars are compressed already.
+        GzipParameters stored = new GzipParameters();
+        stored.setCompressionLevel(Deflater.NO_COMPRESSION);
         try (OutputStream raw = Files.newOutputStream(file);
-                TarArchiveOutputStream tar = new TarArchiveOutputStream(new GZIPOutputStream(raw))) {
+                TarArchiveOutputStream tar = new TarArchiveOutputStream(new GzipCompressorOutputStream(raw, stored))) {
             add(tar, "VERSION", (release.version() + "\n").getBytes(StandardCharsets.UTF_8), false);
             for (String script : List.of("sampled", "samplectl")) {
                 add(tar, "bin/" + script, Files.readAllBytes(repository.resolve("deploy/sample/bin/" + script)), true);
@@ -102,7 +107,7 @@ final class SampleReleases {
     }
 
     /** The jar or directory a class was loaded from. */
-    private static Path origin(Class<?> type) throws IOException {
+    static Path origin(Class<?> type) throws IOException {
         try {
             return Path.of(
                     type.getProtectionDomain().getCodeSource().getLocation().toURI());

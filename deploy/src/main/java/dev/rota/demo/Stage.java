@@ -9,7 +9,7 @@ import java.util.Optional;
 import java.util.function.Function;
 
 /** Everything a run brings up: the product's cluster, the coordinators and the agents. Closing it leaves no process behind. */
-public final class Stage implements AutoCloseable {
+public class Stage implements AutoCloseable {
     private final Site site;
     private final Product product;
     private final Installation rota;

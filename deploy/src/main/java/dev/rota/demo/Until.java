@@ -6,7 +6,8 @@ import java.util.concurrent.TimeUnit;
 
 /** Waits for something outside this process. */
 public final class Until {
-    private static final long LOOK_EVERY_MS = 50;
+    private static final long MIN_PAUSE_MS = 50;
+    private static final long MAX_PAUSE_MS = 700;
 
     private Until() {}
 
@@ -24,11 +25,18 @@ public final class Until {
     public static void holds(String what, Duration within, Condition condition)
             throws IOException, InterruptedException {
         long end = System.nanoTime() + within.toNanos();
-        while (!condition.now()) {
-            if (System.nanoTime() - end > 0) {
+        while (true) {
+            long begin = System.nanoTime();
+            if (condition.now()) {
+                return;
+            }
+            long now = System.nanoTime();
+            if (now - end > 0) {
                 throw new IOException("timed out after " + within.toSeconds() + " s waiting until: " + what);
             }
-            TimeUnit.MILLISECONDS.sleep(LOOK_EVERY_MS);
+            // An expensive check must leave the processor to what it waits for.
+            long pause = 3 * TimeUnit.NANOSECONDS.toMillis(now - begin);
+            TimeUnit.MILLISECONDS.sleep(Math.max(MIN_PAUSE_MS, Math.min(pause, MAX_PAUSE_MS)));
         }
     }
 }

@@ -37,13 +37,13 @@ public record WorkDirectory(Path path) {
     /**
      * That of an earlier run.
      *
-     * @throws Options.Misuse when the path cannot be one
+     * @throws UsageException when the path cannot be one
      */
-    static WorkDirectory of(String text) throws IOException, Options.Misuse {
+    static WorkDirectory of(String text) throws IOException, UsageException {
         Path path = Path.of(text).toAbsolutePath().normalize();
         Path name = path.getFileName();
         if (name == null || !name.toString().matches(PREFIX + "\\d+")) {
-            throw new Options.Misuse(
+            throw new UsageException(
                     "--stop " + text + ": not a demo's work directory, whose name is " + PREFIX + " and a number");
         }
         return new WorkDirectory(Files.isDirectory(path) ? path.toRealPath() : path);
@@ -53,13 +53,13 @@ public record WorkDirectory(Path path) {
      * Ends what an earlier run left running, and removes the directory.
      *
      * @return what was done
-     * @throws Options.Misuse when there was nothing to stop or to remove
+     * @throws UsageException when there was nothing to stop or to remove
      */
-    String stop() throws IOException, InterruptedException, Options.Misuse {
+    String stop() throws IOException, InterruptedException, UsageException {
         boolean there = Files.isDirectory(path);
         int ended = endProcesses();
         if (!there && ended == 0) {
-            throw new Options.Misuse("--stop " + path
+            throw new UsageException("--stop " + path
                     + ": no such directory, and none of its processes is running; was it already stopped?");
         }
         if (there) {

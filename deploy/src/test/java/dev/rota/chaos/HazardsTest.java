@@ -6,7 +6,9 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.rota.contract.Phase;
 import dev.rota.contract.Recipe;
 import dev.rota.contract.Recipes;
-import dev.rota.crash.Points;
+import dev.rota.demo.Harness;
+import dev.rota.demo.Points;
+import dev.rota.demo.UsageException;
 import dev.rota.demo.ejabberd.Node;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -57,20 +59,23 @@ class HazardsTest {
 
     @Test
     void anUnknownCaseAndAnotherProductAreRefused() {
-        assertThatThrownBy(() -> ChaosOptions.parse(List.of("--cases", "zombie,nothing")))
-                .isInstanceOf(ChaosOptions.Misuse.class)
+        assertThatThrownBy(() -> hazards("--cases", "zombie,nothing"))
+                .isInstanceOf(UsageException.class)
                 .hasMessageContaining("start-fails");
-        assertThatThrownBy(() -> ChaosOptions.parse(List.of("--product", "sample")))
-                .isInstanceOf(ChaosOptions.Misuse.class);
+        assertThatThrownBy(() -> hazards("--product", "sample")).isInstanceOf(UsageException.class);
     }
 
     @Test
-    void theSeedChangesTheOrderAndNothingElse() throws ChaosOptions.Misuse {
-        List<Hazard> usual = ChaosOptions.parse(List.of()).hazards();
-        List<Hazard> other = ChaosOptions.parse(List.of("--seed", "7")).hazards();
+    void theSeedChangesTheOrderAndNothingElse() throws UsageException {
+        List<Hazard> usual = hazards();
+        List<Hazard> other = hazards("--seed", "7");
         assertThat(names(other))
                 .containsExactlyInAnyOrderElementsOf(names(usual))
                 .isNotEqualTo(names(usual));
+    }
+
+    private static List<Hazard> hazards(String... arguments) throws UsageException {
+        return Harness.parse(new ChaosOptions(), List.of(arguments)).hazards();
     }
 
     private static List<String> names(List<Hazard> hazards) {

@@ -3,6 +3,8 @@ package dev.rota.crash;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.rota.demo.Harness;
+import dev.rota.demo.UsageException;
 import java.time.Duration;
 import java.util.EnumSet;
 import java.util.HashSet;
@@ -54,8 +56,9 @@ class MatrixTest {
 
     @Test
     void anUnknownCellIsRefused() {
-        assertThatThrownBy(() -> CrashOptions.parse(List.of("--only", "install/product")))
-                .isInstanceOf(CrashOptions.Misuse.class)
+        assertThatThrownBy(() -> Harness.parse(new CrashOptions(), List.of("--only", "install/product"))
+                        .cells())
+                .isInstanceOf(UsageException.class)
                 .hasMessageContaining("install/product");
     }
 

@@ -16,7 +16,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 class OptionsTest {
     @Test
-    void defaultsToASoftlyUpgradedSample() throws Options.Misuse {
+    void defaultsToASoftlyUpgradedSample() throws UsageException {
         Options options = Options.parse(List.of());
         assertThat(options.product()).isEqualTo("sample");
         assertThat(options.nodes()).isEqualTo(3);
@@ -27,13 +27,13 @@ class OptionsTest {
     }
 
     @Test
-    void isBriefUnlessVerbose() throws Options.Misuse {
+    void isBriefUnlessVerbose() throws UsageException {
         assertThat(Options.parse(List.of()).verbose()).isFalse();
         assertThat(Options.parse(List.of("--verbose")).verbose()).isTrue();
     }
 
     @Test
-    void setupOnlyKeepsEverythingAndRefusesRolloutOptions() throws Options.Misuse {
+    void setupOnlyKeepsEverythingAndRefusesRolloutOptions() throws UsageException {
         Options options = Options.parse(
                 List.of("--setup-only", "--product", "ejabberd", "--install", "package", "--from", "26.07"));
         assertThat(options.setupOnly()).isTrue();
@@ -43,7 +43,7 @@ class OptionsTest {
     }
 
     @Test
-    void takesEveryOption() throws Options.Misuse {
+    void takesEveryOption() throws UsageException {
         Options options = Options.parse(List.of(
                 "--product",
                 "ejabberd",
@@ -77,9 +77,12 @@ class OptionsTest {
 
     @ParameterizedTest
     @CsvSource({
-        "--prodct sample, unknown option --prodct",
-        "--nodes many, --nodes must be a number from 1 to 9",
-        "--nodes, --nodes needs a value",
+        "--prodct sample, --prodct",
+        "--nodes many, is not an int",
+        "--nodes 10, --nodes must be a number from 1 to 9",
+        "--report=, an argument is empty",
+        "'--to ', an argument is empty",
+        "--nodes, Missing required parameter for option",
         "--mode fast, --mode must be one of soft",
         "--fail start, --fail must be PHASE@NODE",
         "--fail start@4, '--fail names node 4, but the cluster has only 3'",
@@ -92,7 +95,7 @@ class OptionsTest {
     })
     void namesWhatItDoesNotUnderstand(String arguments, String message) {
         assertThatThrownBy(() -> Options.parse(List.of(arguments.split(" ", -1))))
-                .isInstanceOf(Options.Misuse.class)
+                .isInstanceOf(UsageException.class)
                 .hasMessageContaining(message);
     }
 
@@ -110,18 +113,18 @@ class OptionsTest {
             })
     void refusesWhatTheProductDoesNotHave(String arguments, String message) {
         assertThatThrownBy(() -> Options.parse(List.of(arguments.split(" ", -1))))
-                .isInstanceOf(Options.Misuse.class)
+                .isInstanceOf(UsageException.class)
                 .hasMessage(message);
     }
 
     @Test
-    void rabbitMqIsRestartedUnlessATargetIsGiven() throws Options.Misuse {
+    void rabbitMqIsRestartedUnlessATargetIsGiven() throws UsageException {
         assertThat(Options.parse(List.of("--product", "rabbitmq", "--to", "3.13.7"))
                         .operation())
                 .isEqualTo(Options.Operation.UPGRADE);
         assertThat(Options.parse(List.of("--product", "rabbitmq")).operation()).isEqualTo(Options.Operation.RESTART);
         assertThatThrownBy(() -> Options.parse(List.of("--product", "rabbitmq", "--to", "3.13.7", "--fail", "start@1")))
-                .isInstanceOf(Options.Misuse.class)
+                .isInstanceOf(UsageException.class)
                 .hasMessage("--fail is not available for rabbitmq");
     }
 
@@ -137,7 +140,7 @@ class OptionsTest {
     }
 
     @Test
-    void selectsThePackagedVariant() throws Options.Misuse {
+    void selectsThePackagedVariant() throws UsageException {
         assertThat(Options.parse(List.of("--product", "ejabberd")).packaged()).isEmpty();
         assertThat(packaged("").packaged()).contains(new PackagedSetup("23.01", false, true));
         assertThat(packaged("--storage postgresql --balancer none --from 26.07 --operation restart")
@@ -155,7 +158,7 @@ class OptionsTest {
         assertThatThrownBy(() -> packaged("--operation restart --rollback")).hasMessageContaining("--rollback needs");
     }
 
-    private static Options packaged(String more) throws Options.Misuse {
+    private static Options packaged(String more) throws UsageException {
         return Options.parse(List.of(("--product ejabberd --install package " + more).split(" ")));
     }
 }

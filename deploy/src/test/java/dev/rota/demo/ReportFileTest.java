@@ -17,7 +17,7 @@ class ReportFileTest {
     void namesOptionFileAndReason() {
         Path lost = directory.resolve("none/x.json");
         assertThatThrownBy(() -> ReportFile.check(lost))
-                .isInstanceOf(Options.Misuse.class)
+                .isInstanceOf(UsageException.class)
                 .hasMessage(
                         "--report " + lost + " cannot be written: there is no directory " + directory.resolve("none"));
         assertThatThrownBy(() -> ReportFile.check(directory))
@@ -25,7 +25,7 @@ class ReportFileTest {
     }
 
     @Test
-    void changesNothing() throws IOException, Options.Misuse {
+    void changesNothing() throws IOException, UsageException {
         ReportFile.check(directory.resolve("new.json"));
         assertThat(directory).isEmptyDirectory();
         Path old = Files.writeString(directory.resolve("old.json"), "{}");

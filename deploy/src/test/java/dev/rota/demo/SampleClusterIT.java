@@ -22,7 +22,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What the other tests rely on: the sample product keeps the promises of a cluster. */
-@Tag("e2e")
+@Tag("engine")
 class SampleClusterIT {
     private static final Duration SOON = Duration.ofSeconds(20);
 

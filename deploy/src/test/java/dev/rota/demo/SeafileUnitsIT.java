@@ -9,7 +9,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A Seafile that has units is started in them, and not inside the agent's unit. */
-@Tag("e2e")
+@Tag("web")
 class SeafileUnitsIT {
     @Test
     void theUnitsOfThisInstallationAreFound(@TempDir Path directory) throws IOException, InterruptedException {

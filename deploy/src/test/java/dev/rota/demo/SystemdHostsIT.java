@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-@Tag("e2e")
+@Tag("packages")
 class SystemdHostsIT {
     private static final Path REPOSITORY = Path.of(System.getProperty("rota.repository", ".."));
     private static final String BOOT_ID = "cat /proc/sys/kernel/random/boot_id";

@@ -15,7 +15,7 @@ class WorkDirectoryTest {
     Path directory;
 
     @Test
-    void stopsWhatNamesItAndIsGone() throws IOException, InterruptedException, Options.Misuse {
+    void stopsWhatNamesItAndIsGone() throws IOException, InterruptedException, UsageException {
         Path work = Files.createDirectory(directory.resolve("rota-demo-12")).toRealPath();
         Path other = Files.createDirectory(directory.resolve("rota-demo-123")).toRealPath();
         Process mine = sleepFor(work);
@@ -62,11 +62,11 @@ class WorkDirectoryTest {
     void saysWhatIsWrongWithADirectoryToStop() {
         Path gone = directory.resolve("rota-demo-77");
         assertThatThrownBy(() -> WorkDirectory.of(gone.toString()).stop())
-                .isInstanceOf(Options.Misuse.class)
+                .isInstanceOf(UsageException.class)
                 .hasMessageContaining("--stop ")
                 .hasMessageContaining("rota-demo-77: no such directory, and none of its processes is running");
         assertThatThrownBy(() -> WorkDirectory.of(directory.toString()))
-                .isInstanceOf(Options.Misuse.class)
+                .isInstanceOf(UsageException.class)
                 .hasMessageContaining(directory + ": not a demo's work directory");
     }
 

@@ -15,12 +15,12 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Nodes that join each other come back from an aborted full stop, on the release that was installed before Rota. */
-@Tag("extended")
+@Tag("engine")
 class AbortedFullStopIT {
     @Test
     void aRollbackEndsTheOutage(@TempDir Path directory) throws IOException, InterruptedException, Unavailable {
-        try (Scene scene =
-                new Scene(directory, Optional.of(Scene.points(directory).recipes()))) {
+        try (SampleScene scene = new SampleScene(
+                directory, Optional.of(SampleScene.points(directory).recipes()))) {
             for (String node : scene.product().nodes()) {
                 installWithoutRota(scene.product().home(node));
                 scene.product().fault(node, "hang-start", true);

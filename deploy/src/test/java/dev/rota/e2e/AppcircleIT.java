@@ -22,12 +22,12 @@ import org.junit.jupiter.api.io.TempDir;
 /** The recipe of Appcircle on a stand-in: always a full stop, by way of its stepping stone, and back with the saved volumes. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
-@Tag("extended")
+@Tag("web")
 class AppcircleIT {
     private final StandinScene<AppcircleProduct> scene;
 
     AppcircleIT(@TempDir Path directory) throws IOException, InterruptedException {
-        this.scene = new StandinScene<>(directory, "appcircle", 1, AppcircleProduct.class);
+        this.scene = new StandinScene<>(directory, "appcircle", 1, AppcircleProduct::new);
     }
 
     @AfterAll
@@ -45,9 +45,9 @@ class AppcircleIT {
     @Order(1)
     void anOlderPackageUnderANewNameStopsNothing() throws IOException, InterruptedException {
         Path old = scene.product().archive("3.28.4", "3.27.3");
-        scene.installation().addRelease(ReleaseFile.of("3.28.4", old)).orThrow("rota releases add");
+        scene.rota().addRelease(ReleaseFile.of("3.28.4", old)).orThrow("rota releases add");
         scene.product().startLoad();
-        scene.apply(scene.upgrade("3.28.4"), StandinScene.HELD);
+        scene.apply(scene.plan("3.28.4"), StandinScene.HELD);
         assertThat(scene.heldAt()).isEqualTo("check@n1");
         assertThat(scene.why()).contains("the archive has the expected version");
         scene.answer("abort", StandinScene.ENDED_BADLY);
@@ -58,7 +58,7 @@ class AppcircleIT {
     @Test
     @Order(2)
     void aFullStopThatIsGivenUpBeforeAnythingChangedIsStartedAgain() throws IOException, InterruptedException {
-        scene.giveUpStopped(scene.upgrade("3.29.0"));
+        scene.giveUpStopped(scene.plan("3.29.0"));
         scene.assertRuns("3.28.3");
     }
 
@@ -67,8 +67,7 @@ class AppcircleIT {
     void aFailureInAnyPhaseHoldsAndTheBackupBringsEverythingBack() throws IOException, InterruptedException {
         put("kept", "before the upgrade");
         String before = scene.product().data();
-        scene.failInTurn(
-                scene.upgrade("3.29.0"), "n1", "3.29.0", List.of("check", "stop", "backup", "install", "start"));
+        scene.failInTurn(scene.plan("3.29.0"), "n1", "3.29.0", List.of("check", "stop", "backup", "install", "start"));
         scene.rota("rollouts", "abort", "builds").orThrow("rota rollouts abort");
         scene.product().heal();
         scene.takeBack();
@@ -80,7 +79,7 @@ class AppcircleIT {
     @Order(4)
     void byWayOfTheSteppingStoneAndBackWithTheDataOfTheBackup() throws IOException, InterruptedException {
         String before = scene.product().data();
-        String plan = scene.upgrade("3.30.0", "--again", "it starts now");
+        String plan = scene.plan("3.30.0", "--again", "it starts now");
         Outcome shown = scene.rota("plan", "show", plan, "--explain");
         assertThat(shown.output())
                 .contains("3.28.3 -> 3.29.0 -> 3.30.0", "global.yaml", "check DNS", "Runners need version 1.8.0")

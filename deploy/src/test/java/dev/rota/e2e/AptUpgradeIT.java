@@ -9,7 +9,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Upgrades from a .deb file that no repository offers, with real apt and dpkg. {@link PackagedAptIT} has the longer cases. */
-@Tag("e2e")
+@Tag("packages")
 class AptUpgradeIT extends PackageHost {
     AptUpgradeIT(@TempDir Path directory) throws IOException {
         super(directory, "bookworm", "apt");

@@ -26,12 +26,12 @@ import org.junit.jupiter.api.io.TempDir;
 /** A whole rollout is taken back: softly under load, and from a full stop with the data of its backups. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
-@Tag("extended")
+@Tag("engine")
 class BackIT {
-    private final Scene scene;
+    private final SampleScene scene;
 
     BackIT(@TempDir Path directory) throws IOException, InterruptedException, Unavailable {
-        this.scene = new Scene(directory, Optional.empty());
+        this.scene = new SampleScene(directory, Optional.empty());
     }
 
     @AfterAll

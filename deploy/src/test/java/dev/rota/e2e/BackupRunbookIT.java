@@ -3,9 +3,9 @@ package dev.rota.e2e;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import dev.rota.crash.Points;
 import dev.rota.demo.Installation;
 import dev.rota.demo.Json;
+import dev.rota.demo.Points;
 import dev.rota.demo.Processes;
 import dev.rota.demo.Unavailable;
 import java.io.IOException;
@@ -20,16 +20,15 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Follows how-to/restore-a-coordinator.md with a backup from the middle of a rollout. */
-@Tag("e2e")
-@Tag("soak")
+@Tag("engine")
 class BackupRunbookIT {
     @TempDir
     private Path directory;
 
     @Test
     void aRolloutThatEndedAfterTheBackupRepeatsNoStep() throws IOException, InterruptedException, Unavailable {
-        Points points = Scene.points(directory);
-        try (Scene scene = new Scene(directory, Optional.of(points.recipes()), 2, Map.of())) {
+        Points points = SampleScene.points(directory);
+        try (SampleScene scene = new SampleScene(directory, Optional.of(points.recipes()), 2, Map.of())) {
             Installation rota = scene.rota();
             Runbook runbook = new Runbook("restore-a-coordinator.md", rota, directory);
             runbook.on("demo");

@@ -15,7 +15,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** The launchers use the class-data archives of the build wherever it is installed, and silently ignore one of other jars. */
-@Tag("e2e")
+@Tag("soak")
 class ClassDataIT {
     private static final Path REPOSITORY = Path.of(System.getProperty("rota.repository"));
     private static final String LOG_CLASSES = "-Xlog:class+load";

@@ -25,8 +25,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Two headless browsers take an upgrade of the sample from its plan through a hold and a failover. */
-@Tag("e2e")
 @SuppressWarnings("NullAway.Init") // set by the test, which may be skipped before
+@Tag("soak")
 class ConsoleIT {
     private static final String CHANGING_BUTTONS = "main form:not(.filter) button";
 

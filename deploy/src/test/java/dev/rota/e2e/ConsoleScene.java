@@ -1,12 +1,9 @@
 package dev.rota.e2e;
 
 import com.google.gson.JsonObject;
-import dev.rota.demo.Installation;
 import dev.rota.demo.Json;
-import dev.rota.demo.Network;
 import dev.rota.demo.RecipeSource;
 import dev.rota.demo.SampleProduct;
-import dev.rota.demo.Stage;
 import dev.rota.demo.Unavailable;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -14,7 +11,7 @@ import java.nio.file.Path;
 import java.util.Optional;
 
 /** The sample cluster under three coordinators with consoles. Plans need approval, and a note and a step's output contain markup. */
-final class ConsoleScene implements AutoCloseable {
+final class ConsoleScene extends Scene<SampleProduct> {
     /** Rendered as HTML, it creates an element that {@link #INJECTED} selects. */
     static final String MARKUP = "<img class=injected src=/x onerror=alert(1)><script class=injected>alert(2)</script>";
 
@@ -42,16 +39,17 @@ final class ConsoleScene implements AutoCloseable {
             The cluster protocol has a new field, `%s`, which older nodes ignore.
             """.formatted(CITED, MARKUP);
 
-    private final Stage stage;
-
     /** Nothing is started yet. */
     ConsoleScene(Path directory) throws IOException {
-        Path repository = Path.of(System.getProperty("rota.repository")).toRealPath();
+        super(directory, SampleProduct::new, 3, Optional.of(recipes(directory)), 3);
+    }
+
+    private static Path recipes(Path directory) throws IOException {
         Path recipes = Files.createDirectories(directory.resolve("recipes"));
         Files.writeString(
                 recipes.resolve("sample.yaml"),
-                RecipeSource.read(repository, "sample").replace(VERIFY, FAILING_STEP + VERIFY));
-        stage = new Stage(repository, directory, "sample", 3, Optional.of(recipes), 3, Network.LOOPBACK);
+                RecipeSource.read(repository(), "sample").replace(VERIFY, FAILING_STEP + VERIFY));
+        return recipes;
     }
 
     void start() throws IOException, InterruptedException, Unavailable {
@@ -60,7 +58,7 @@ final class ConsoleScene implements AutoCloseable {
         rota().coordinators().serveConsoles();
         rota().prepare();
         for (String name : rota().coordinators().names()) {
-            Path file = stage.directory().resolve("rota/" + name + ".yaml");
+            Path file = directory().resolve("rota/" + name + ".yaml");
             JsonObject settings = Json.parse(Files.readString(file));
             Json.object(Json.object(settings, "clusters"), product().cluster()).addProperty("approval", "required");
             Files.writeString(file, settings.toString());
@@ -70,17 +68,9 @@ final class ConsoleScene implements AutoCloseable {
         product().startCluster();
         rota().start();
         rota().addRelease(product().releases().get(1)).orThrow("rota releases add");
-        Path notes = Files.createDirectories(stage.directory().resolve("notes"));
+        Path notes = Files.createDirectories(directory().resolve("console-notes"));
         Files.writeString(notes.resolve("1.1.md"), NOTE);
         run("releases", "import", "sample", notes.toString());
-    }
-
-    Installation rota() {
-        return stage.rota();
-    }
-
-    SampleProduct product() {
-        return (SampleProduct) stage.product();
     }
 
     /** Runs {@code rota}, which must succeed, and returns its output. */
@@ -93,15 +83,10 @@ final class ConsoleScene implements AutoCloseable {
         return run(
                         "console",
                         "--identity",
-                        stage.directory().resolve("rota/" + identity).toString())
+                        directory().resolve("rota/" + identity).toString())
                 .lines()
                 .filter(line -> line.startsWith("https://"))
                 .findFirst()
                 .orElseThrow();
-    }
-
-    @Override
-    public void close() {
-        stage.close();
     }
 }

@@ -18,13 +18,12 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The restore procedure of the manual, with real processes. */
-@Tag("e2e")
-@Tag("soak")
+@Tag("engine")
 class CoordinatorRestoreIT {
     @Test
     void aRestartThatIsRepeatedAfterARestoreRestartsEveryNodeAgain(@TempDir Path directory)
             throws IOException, InterruptedException, Unavailable {
-        try (Scene scene = new Scene(directory, Optional.empty(), 2, Map.of())) {
+        try (SampleScene scene = new SampleScene(directory, Optional.empty(), 2, Map.of())) {
             Installation rota = scene.rota();
             Path backup = directory.resolve("coordinator-backup");
             rota.killCoordinator();
@@ -52,7 +51,7 @@ class CoordinatorRestoreIT {
         }
     }
 
-    private static void restartNodes(Scene scene, int expectedNumber) throws IOException, InterruptedException {
+    private static void restartNodes(SampleScene scene, int expectedNumber) throws IOException, InterruptedException {
         Installation rota = scene.rota();
         rota.startCoordinator();
         rota.awaitServing();

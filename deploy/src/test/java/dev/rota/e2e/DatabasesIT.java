@@ -24,7 +24,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Dumps of real databases: taken by the recipes' own commands, and put back by them after an upgrade has changed everything. */
-@Tag("e2e")
+@Tag("web")
 class DatabasesIT {
     private static final String CONTENT = """
             create table oc_files (id %s, name text);

@@ -27,7 +27,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** What an aborted rollout leaves over is listed and brought back through the health gate; what is changed behind Rota's back is shown. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
-@Tag("extended")
+@Tag("engine")
 class DoctorIT {
     private static final Duration JOINED_WITHIN = Duration.ofSeconds(30);
     private static final String CHECK = "        run: [\"${ctl}\", \"${root}\", check]\n";
@@ -45,11 +45,12 @@ class DoctorIT {
                   - run: [rm, -f, "${root}/maintenance"]
             """;
 
-    private final Scene scene;
+    private final SampleScene scene;
 
     DoctorIT(@TempDir Path directory) throws IOException, InterruptedException, Unavailable {
-        this.scene = new Scene(
-                directory, Optional.of(Scene.points(directory, DoctorIT::undone).recipes()));
+        this.scene = new SampleScene(
+                directory,
+                Optional.of(SampleScene.points(directory, DoctorIT::undone).recipes()));
     }
 
     /** Packages are held while a rollout is under way, and a maintenance page is shown. */

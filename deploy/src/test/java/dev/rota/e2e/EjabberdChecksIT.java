@@ -14,7 +14,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** What the ejabberd recipe refuses, on one node from Debian's package. */
-@Tag("soak")
+@Tag("ejabberd")
 class EjabberdChecksIT {
     private static final String VERIFY = "rota-agent try ejabberd --phase verify --yes --config /etc/rota/agent.yaml";
     private static final String LIMIT_STANZAS =

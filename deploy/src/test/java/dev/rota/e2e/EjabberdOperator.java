@@ -62,12 +62,12 @@ record EjabberdOperator(PackagedCluster cluster) {
     }
 
     String rolloutId() throws IOException, InterruptedException {
-        return Json.text(cluster.installation().rollout(), "id");
+        return Json.text(cluster.rota().rollout(), "id");
     }
 
     void assertHeld(Processes.Outcome outcome, String phase, String... words) throws IOException, InterruptedException {
         assertThat(outcome.exit()).as("%s", outcome).isEqualTo(HELD);
-        var hold = Json.object(cluster.installation().rollout(), "hold");
+        var hold = Json.object(cluster.rota().rollout(), "hold");
         assertThat(hold.toString()).contains(words);
         assertThat(Json.text(hold, "phase")).isEqualTo(phase);
     }
@@ -77,7 +77,7 @@ record EjabberdOperator(PackagedCluster cluster) {
         awaitOn(
                 node,
                 "journalctl _SYSTEMD_INVOCATION_ID=$(systemctl show -P InvocationID rota-agent) | grep 'connected to .*, term'");
-        cluster.installation().awaitServing();
+        cluster.rota().awaitServing();
     }
 
     void awaitOn(String host, String script) {

@@ -21,7 +21,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Rehearsals of ejabberd with other configurations, databases and layouts than those of {@link EjabberdRehearsalIT}. */
-@Tag("extended")
+@Tag("ejabberd")
 class EjabberdRehearsalCasesIT {
     private static final String NODE = "n1";
 
@@ -42,20 +42,20 @@ class EjabberdRehearsalCasesIT {
                     END
                     """);
             cluster.start(Map.of());
-            cluster.installation().addReleases();
+            cluster.rota().addReleases();
             new EjabberdOperator(cluster).contribute(NODE, "mod_muc_log:get_url(room)");
 
             EjabberdRehearsal same =
-                    EjabberdRehearsal.of(cluster.installation(), "23.04").assertPassed();
+                    EjabberdRehearsal.of(cluster.rota(), "23.04").assertPassed();
             assertThat(same.hazards()).isEmpty();
             assertThat(same.harmlessChanges()).isEmpty();
             assertThat(same.leftOut()).contains("Uploaded files", "ACME", "LDAP", "Logins on directory.test");
 
-            EjabberdRehearsal.of(cluster.installation(), "24.12")
+            EjabberdRehearsal.of(cluster.rota(), "24.12")
                     .assertFailed("verify", "mod_local calls mod_muc_log:get_url/1");
 
             cluster.sh(NODE, "echo 'no_such_option: true' >> /etc/ejabberd/ejabberd.yml");
-            EjabberdRehearsal.of(cluster.installation(), "24.12").assertFailed("start", "no_such_option");
+            EjabberdRehearsal.of(cluster.rota(), "24.12").assertFailed("start", "no_such_option");
             assertThat(cluster.product().verify("23.01")).isEmpty();
         }
     }
@@ -80,14 +80,14 @@ class EjabberdRehearsalCasesIT {
             }
             cluster.rota(command.toArray(String[]::new)).orThrow("rota releases add");
 
-            EjabberdRehearsal.of(cluster.installation(), "24.02").assertRefused("install the package postgresql-15");
+            EjabberdRehearsal.of(cluster.rota(), "24.02").assertRefused("install the package postgresql-15");
 
             cluster.hosts().install(NODE, "postgresql");
-            EjabberdRehearsal.of(cluster.installation(), "24.02").assertFailed("verify", "origin_id");
+            EjabberdRehearsal.of(cluster.rota(), "24.02").assertFailed("verify", "origin_id");
 
             cluster.importNotes();
             EjabberdRehearsal rehearsal =
-                    EjabberdRehearsal.of(cluster.installation(), "24.02").assertPassed();
+                    EjabberdRehearsal.of(cluster.rota(), "24.02").assertPassed();
             assertThat(Json.number(rehearsal.hop(), "sqlStatements")).isPositive();
             // One node means a full stop, whose statements also drop the column's default.
             assertThat(rehearsal.hazards()).singleElement().asString().contains("archive.origin_id");
@@ -150,7 +150,7 @@ class EjabberdRehearsalCasesIT {
             cluster.rota("releases", "add", "ejabberd", "23.04", "--file", file.toString())
                     .orThrow("rota releases add");
 
-            assertThat(EjabberdRehearsal.of(cluster.installation(), "23.04")
+            assertThat(EjabberdRehearsal.of(cluster.rota(), "23.04")
                             .assertPassed()
                             .hazards())
                     .isEmpty();
@@ -164,7 +164,7 @@ class EjabberdRehearsalCasesIT {
 
     @Test
     void findsTheChangedArchiveRecordInTheLayoutTree(@TempDir Path directory) throws IOException, InterruptedException {
-        try (Stage stage = new Stage(PackagedCluster.repository(), directory, "ejabberd", 2, Optional.empty())) {
+        try (Stage stage = new Stage(Scene.repository(), directory, "ejabberd", 2, Optional.empty())) {
             stage.bringUp();
             stage.rota().addReleases();
 
@@ -201,6 +201,6 @@ class EjabberdRehearsalCasesIT {
                 new ArrayList<>(List.of("releases", "add", "ejabberd", "24.12", "--package", "ejabberd=24.12"));
         Stream.of(packages).forEach(name -> command.addAll(List.of("--package", name)));
         cluster.rota(command.toArray(String[]::new)).orThrow("rota releases add");
-        return EjabberdRehearsal.of(cluster.installation(), "24.12").assertPassed();
+        return EjabberdRehearsal.of(cluster.rota(), "24.12").assertPassed();
     }
 }

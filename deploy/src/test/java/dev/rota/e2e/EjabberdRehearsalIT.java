@@ -14,7 +14,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Rehearses Debian's ejabberd 23.01 to 24.12 under load, with neither release notes nor the recipe's list of hazards. */
-@Tag("soak")
 class EjabberdRehearsalIT {
     private static final String SERVICES = "services";
 
@@ -34,6 +33,7 @@ class EjabberdRehearsalIT {
             """;
 
     @Test
+    @Tag("soak")
     void findsTheChangedArchiveRecordOnMnesia(@TempDir Path directory)
             throws IOException, InterruptedException, Unavailable {
         try (PackagedCluster cluster = boot(directory, 2)) {
@@ -57,6 +57,7 @@ class EjabberdRehearsalIT {
     }
 
     @Test
+    @Tag("ejabberd")
     void findsOriginIdOnPostgresql(@TempDir Path directory) throws IOException, InterruptedException, Unavailable {
         try (PackagedCluster cluster = boot(directory, 1)) {
             cluster.product().usePostgresql();
@@ -110,13 +111,13 @@ class EjabberdRehearsalIT {
         operator.awaitOn(SERVICES, "test -s /srv/answers");
         int before = answers(cluster).size();
 
-        EjabberdRehearsal rehearsal = EjabberdRehearsal.of(cluster.installation(), "24.12");
+        EjabberdRehearsal rehearsal = EjabberdRehearsal.of(cluster.rota(), "24.12");
 
         cluster.sh(SERVICES, "touch /srv/stop");
         operator.awaitOn(SERVICES, "test -e /srv/stopped");
         rehearsal.assertPassed();
         // Skipping releases already makes the plan a full stop; it shows the hazard nevertheless.
-        JsonObject planned = Json.object(cluster.installation().plan("24.12"), "rehearsal");
+        JsonObject planned = Json.object(cluster.rota().plan("24.12"), "rehearsal");
         assertThat(new EjabberdRehearsal(Json.object(planned, "report")).hazards())
                 .isEqualTo(rehearsal.hazards());
         assertThat(answers(cluster)).hasSizeGreaterThan(before).containsOnly("ok");

@@ -12,8 +12,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Debian's ejabberd under systemd: what would lose data or leave nodes down is secured or refused before a node is drained. */
-@Tag("e2e")
-@Tag("soak")
+@Tag("ejabberd")
 class EjabberdSafetyIT {
     private final PackagedCluster cluster;
     private final EjabberdOperator operator;

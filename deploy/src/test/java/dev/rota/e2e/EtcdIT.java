@@ -1,15 +1,12 @@
 package dev.rota.e2e;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.abort;
 
 import com.google.gson.JsonObject;
 import dev.rota.demo.Json;
 import dev.rota.demo.LoadFigures;
 import dev.rota.demo.Ports;
 import dev.rota.demo.Processes.Outcome;
-import dev.rota.demo.Stage;
-import dev.rota.demo.Unavailable;
 import dev.rota.demo.Until;
 import dev.rota.demo.etcd.EtcdProduct;
 import dev.rota.demo.etcd.Member;
@@ -19,7 +16,6 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.MethodOrderer;
@@ -31,9 +27,9 @@ import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Rota keeps the majority of a real etcd cluster that is not perfect. The tests share a cluster, which they take from 3.3 to 3.4. */
-@Tag("soak")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
+@Tag("quorum")
 class EtcdIT {
     private static final String CLUSTER = "store";
     private static final String OLD = "3.3.15";
@@ -41,24 +37,20 @@ class EtcdIT {
 
     private static final int ROLLED_BACK = 6;
 
-    private Stage stage;
+    private Scene<EtcdProduct> stage;
     private EtcdProduct etcd;
 
     @BeforeAll
     void start(@TempDir Path directory) throws IOException, InterruptedException {
-        stage = new Stage(Path.of(System.getProperty("rota.repository")), directory, "etcd", 3, Optional.empty());
-        etcd = (EtcdProduct) stage.product();
-        try {
-            stage.bringUp();
-        } catch (Unavailable e) {
-            abort(String.valueOf(e.getMessage()));
-        }
-        stage.rota().addReleases();
+        stage = Scene.started(directory, EtcdProduct::new);
+        etcd = stage.product();
     }
 
     @AfterAll
     void stop() {
-        stage.close();
+        if (stage != null) {
+            stage.close();
+        }
     }
 
     @Test
@@ -196,9 +188,7 @@ class EtcdIT {
     }
 
     private JsonObject plan(String... command) throws IOException, InterruptedException {
-        List<String> words = new ArrayList<>(List.of(command));
-        words.addAll(List.of("--stable", "0s", "--gate-every", "200ms", "--output", "json"));
-        return Json.parse(rota(Scene.DONE, words.toArray(String[]::new)));
+        return stage.rota().planWithoutDelays(List.of(command));
     }
 
     private void apply(int exit, JsonObject plan) throws IOException, InterruptedException {

@@ -2,37 +2,27 @@ package dev.rota.e2e;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
-import static org.junit.jupiter.api.Assumptions.abort;
 
 import dev.rota.demo.Json;
 import dev.rota.demo.Processes.Outcome;
 import dev.rota.demo.Stage;
-import dev.rota.demo.Unavailable;
 import dev.rota.demo.etcd.EtcdProduct;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.util.Optional;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The doctor ends the outage that an aborted full stop leaves in a real etcd cluster. */
-@Tag("soak")
+@Tag("quorum")
 class EtcdRecoveryIT {
     private static final String CLUSTER = "store";
     private static final String NEW = "3.4.23";
 
     @Test
     void allMembersStartTogether(@TempDir Path directory) throws IOException, InterruptedException {
-        try (Stage stage =
-                new Stage(Path.of(System.getProperty("rota.repository")), directory, "etcd", 3, Optional.empty())) {
-            EtcdProduct etcd = (EtcdProduct) stage.product();
-            try {
-                stage.bringUp();
-            } catch (Unavailable e) {
-                abort(String.valueOf(e.getMessage()));
-            }
-            stage.rota().addReleases();
+        try (var stage = Scene.started(directory, EtcdProduct::new)) {
+            EtcdProduct etcd = stage.product();
             for (String node : etcd.nodes()) {
                 etcd.injectFault("start", node, NEW);
             }

@@ -25,12 +25,13 @@ import org.junit.jupiter.api.io.TempDir;
 /** Things go wrong: the rollout is held with a reason a person understands, the other nodes serve, and it completes when they are mended. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
-@Tag("extended")
+@Tag("engine")
 class FaultIT {
-    private final Scene scene;
+    private final SampleScene scene;
 
     FaultIT(@TempDir Path directory) throws IOException, InterruptedException, Unavailable {
-        this.scene = new Scene(directory, Optional.of(Scene.points(directory).recipes()));
+        this.scene = new SampleScene(
+                directory, Optional.of(SampleScene.points(directory).recipes()));
     }
 
     @AfterAll

@@ -24,12 +24,12 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** A product that goes through every release: one plan and one rollout take it over two hops, and nobody notices. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
-@Tag("extended")
+@Tag("engine")
 class HopsIT {
-    private final Scene scene;
+    private final SampleScene scene;
 
     HopsIT(@TempDir Path directory) throws IOException, InterruptedException, Unavailable {
-        this.scene = new Scene(directory, Optional.of(throughEveryRelease(directory)));
+        this.scene = new SampleScene(directory, Optional.of(throughEveryRelease(directory)));
     }
 
     private static Path throughEveryRelease(Path directory) throws IOException {

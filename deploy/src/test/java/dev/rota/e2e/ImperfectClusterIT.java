@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** One upgrade with a stopped node, a bug in the recipe and a deferred finalize phase. */
-@Tag("soak")
+@Tag("engine")
 class ImperfectClusterIT {
     private static final String CHECK = "      - title: the new release answers\n";
 
@@ -34,7 +34,7 @@ class ImperfectClusterIT {
                 """.formatted(finalized));
         Files.writeString(
                 recipes.resolve("sample.yaml"), fixed.replace(CHECK, "      - run: [test, a, =, b]\n" + CHECK));
-        try (Scene scene = new Scene(directory, Optional.of(recipes))) {
+        try (SampleScene scene = new SampleScene(directory, Optional.of(recipes))) {
             String cluster = scene.cluster();
             assertThat(scene.product().put("kept", "before the upgrade")).isTrue();
             scene.product().kill("n3");
@@ -62,7 +62,7 @@ class ImperfectClusterIT {
         }
     }
 
-    private static void restartRota(Scene scene) throws IOException, InterruptedException {
+    private static void restartRota(SampleScene scene) throws IOException, InterruptedException {
         for (String node : scene.product().nodes()) {
             scene.rota().stopAgent(node);
         }
@@ -80,7 +80,7 @@ class ImperfectClusterIT {
         });
     }
 
-    private static String rota(Scene scene, int exit, String... words) throws IOException, InterruptedException {
+    private static String rota(SampleScene scene, int exit, String... words) throws IOException, InterruptedException {
         Outcome outcome = scene.rota().rota(words);
         assertThat(outcome.exit()).as(outcome.output()).isEqualTo(exit);
         return outcome.output();

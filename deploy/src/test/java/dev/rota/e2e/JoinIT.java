@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Set-up, joining, renewal and revocation with the real programs on loopback. */
-@Tag("e2e")
+@Tag("engine")
 class JoinIT {
     private static final String PRELUDE = """
             set -ex

@@ -2,7 +2,7 @@ package dev.rota.e2e;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.rota.crash.Points;
+import dev.rota.demo.Points;
 import dev.rota.demo.Unavailable;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -24,7 +24,7 @@ import org.junit.jupiter.api.io.TempDir;
  */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
-@Tag("extended")
+@Tag("engine")
 class KillIT {
     private static final String NODE = "n2";
     private static final List<String> PHASES = List.of(
@@ -35,11 +35,11 @@ class KillIT {
             List.of("backup", "leave", "stop", "install", "start", "join", "undrain");
 
     private final Points points;
-    private final Scene scene;
+    private final SampleScene scene;
 
     KillIT(@TempDir Path directory) throws IOException, InterruptedException, Unavailable {
-        this.points = Scene.points(directory);
-        this.scene = new Scene(directory, Optional.of(points.recipes()));
+        this.points = SampleScene.points(directory);
+        this.scene = new SampleScene(directory, Optional.of(points.recipes()));
     }
 
     @AfterAll

@@ -14,7 +14,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The three programs as their launchers start them: without a usable locale, and with the agent's small heap. */
-@Tag("soak")
+@Tag("packages")
 class LauncherIT {
     private static final Path DEPLOY = Path.of(System.getProperty("rota.repository"), "deploy");
 

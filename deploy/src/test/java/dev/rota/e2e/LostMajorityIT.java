@@ -23,8 +23,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Follows how-to/lost-majority.md with a paused rollout, and with the lost coordinators returning. */
-@Tag("e2e")
-@Tag("soak")
+@Tag("engine")
 class LostMajorityIT {
     private static final List<String> LOST = List.of("c1", "c2");
 
@@ -43,7 +42,6 @@ class LostMajorityIT {
     }
 
     @Test
-    @Tag("extended")
     void aReturningMajorityOfTheReleasedVersionIsFenced() throws IOException, InterruptedException, Unavailable {
         follow(RotaPackages.released("d9bb2f7"));
     }

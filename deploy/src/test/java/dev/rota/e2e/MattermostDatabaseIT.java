@@ -26,8 +26,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Mattermost's database check against real databases. The server is an idle process with a server's arguments and environment. */
-@Tag("soak")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@Tag("web")
 class MattermostDatabaseIT {
     private static final String PASSWORD = "p@ss &/\"ä";
     private static final String ENCODED = "p%40ss%20&%2F%22%C3%A4";

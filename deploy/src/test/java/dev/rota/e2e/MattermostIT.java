@@ -21,12 +21,12 @@ import org.junit.jupiter.api.io.TempDir;
 /** The recipe of Mattermost, on a stand-in with a real PostgreSQL: node by node where the notes allow it, else a full stop, and back. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
-@Tag("extended")
+@Tag("web")
 class MattermostIT {
     private final StandinScene<MattermostProduct> scene;
 
     MattermostIT(@TempDir Path directory) throws IOException, InterruptedException {
-        this.scene = new StandinScene<>(directory, "mattermost", 3, MattermostProduct.class);
+        this.scene = new StandinScene<>(directory, "mattermost", 3, MattermostProduct::new);
     }
 
     @AfterAll
@@ -44,8 +44,8 @@ class MattermostIT {
     @Order(1)
     void anArchiveOfTheOtherEditionIsNotInstalled() throws IOException, InterruptedException {
         Path team = scene.product().teamEdition("11.4.1");
-        scene.installation().addRelease(ReleaseFile.of("11.4.1", team)).orThrow("rota releases add");
-        scene.apply(scene.upgrade("11.4.1"), StandinScene.HELD);
+        scene.rota().addRelease(ReleaseFile.of("11.4.1", team)).orThrow("rota releases add");
+        scene.apply(scene.plan("11.4.1"), StandinScene.HELD);
         assertThat(scene.why()).contains("the release has the expected version and edition");
         assertThat(scene.heldAt()).startsWith("check@");
         scene.answer("abort", StandinScene.ENDED_BADLY);
@@ -58,7 +58,7 @@ class MattermostIT {
     void aNodeThatDoesNotStartGoesBackAndTheDataOfAllStays() throws IOException, InterruptedException {
         scene.product().injectFault("start", "n1", "11.4.2");
         scene.product().startLoad();
-        scene.apply(scene.upgrade("11.4.2", "--on-failure", "rollback-node"), StandinScene.ENDED_BADLY);
+        scene.apply(scene.plan("11.4.2", "--on-failure", "rollback-node"), StandinScene.ENDED_BADLY);
         scene.assertNobodyNoticed();
         scene.assertRuns("11.3.2");
         scene.product().heal();
@@ -67,7 +67,7 @@ class MattermostIT {
     @Test
     @Order(3)
     void allButOneThenTheLastAndNobodyNotices() throws IOException, InterruptedException {
-        String plan = scene.upgrade("11.4.2", "--max-unavailable", "2", "--again", "n1 has room again");
+        String plan = scene.plan("11.4.2", "--max-unavailable", "2", "--again", "n1 has room again");
         Outcome shown = scene.rota("plan", "show", plan, "--explain");
         assertThat(shown.output()).contains("soft", "upgrade n1, n2").doesNotContain("ALTER TABLE", "Manual steps");
         scene.product().startLoad();
@@ -92,7 +92,7 @@ class MattermostIT {
         put("kept", "before the upgrade");
         String before = scene.product().database();
         String settings = settings();
-        String plan = scene.upgrade("11.5.1");
+        String plan = scene.plan("11.5.1");
         assertThat(scene.rota("plan", "show", plan, "--explain").output()).contains(">> NOTES_BAN", "must be stopped");
         scene.failInTurn(
                 plan, "n1", "11.5.1", List.of("check", "announce", "drain", "stop", "backup", "install", "start"));
@@ -110,7 +110,7 @@ class MattermostIT {
     @Order(5)
     void aFullStopIsTakenBackWithTheDataOfItsBackup() throws IOException, InterruptedException {
         String before = scene.product().database();
-        assertThat(scene.applyWhileEveryPhaseFails(scene.upgrade("11.5.1", "--again", "there is room again")))
+        assertThat(scene.applyWhileEveryPhaseFails(scene.plan("11.5.1", "--again", "there is room again")))
                 .containsExactly(
                         "stage",
                         "check",

@@ -35,7 +35,7 @@ class MetricGatesIT {
         Ports ports = new Ports();
         ports.block(100);
         try (Prometheus prometheus = new Prometheus(Files.createDirectory(directory.resolve("prometheus")), ports);
-                Scene scene = new Scene(
+                SampleScene scene = new SampleScene(
                         Files.createDirectory(directory.resolve("site")),
                         product -> product.configure(gates(prometheus, product)))) {
             Outcome refused = scene.rota().rota("plan", scene.cluster(), "--to", "1.1");
@@ -108,7 +108,7 @@ class MetricGatesIT {
                         prometheus.query("rate(sample_requests_total[3s]) > 0").size() == targets.size());
     }
 
-    private static List<String> verdicts(Scene scene) throws IOException, InterruptedException {
+    private static List<String> verdicts(SampleScene scene) throws IOException, InterruptedException {
         return Json.list(scene.rota().rollout(), "nodes").asList().stream()
                 .map(JsonElement::getAsJsonObject)
                 .flatMap(node -> Json.list(node, "gates").asList().stream()

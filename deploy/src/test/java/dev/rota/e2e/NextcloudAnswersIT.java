@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Nextcloud's recipe takes nothing for an answer that is none: real PHP, the stand-in's occ on SQLite, and each call failing in turn. */
-@Tag("e2e")
+@Tag("web")
 class NextcloudAnswersIT {
     private static final String STAFF = "[\"staff\",\"board of five\"]";
     private static final String UPDATE = "back up and update the apps";

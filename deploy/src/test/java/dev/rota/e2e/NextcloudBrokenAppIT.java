@@ -12,21 +12,21 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Both ways out of the hold that a crashing app causes, on two app servers of the stand-in with local edits. */
-@Tag("soak")
+@Tag("web")
 class NextcloudBrokenAppIT {
     private static final String NEXT = "26.0.13";
 
     @Test
     void theHoldNamesTheAppAndEndsByRollbackOrByDisablingIt(@TempDir Path directory)
             throws IOException, InterruptedException {
-        try (var scene = new StandinScene<>(directory, "nextcloud", 2, NextcloudProduct.class)) {
+        try (var scene = new StandinScene<>(directory, "nextcloud", 2, NextcloudProduct::new)) {
             NextcloudProduct cloud = scene.product();
             for (String node : cloud.nodes()) {
                 Files.writeString(cloud.root(node).resolve("apps/calendar/crashes-on-26"), "");
                 Files.writeString(
                         cloud.root(node).resolve(".user.ini"), "node=" + node + "\n", StandardOpenOption.APPEND);
             }
-            assertThat(scene.applyUntilHeld(scene.upgrade(NEXT), "undrain"))
+            assertThat(scene.applyUntilHeld(scene.plan(NEXT), "undrain"))
                     .contains(
                             "the login page answers 500",
                             "Maintenance mode is on again",
@@ -36,7 +36,7 @@ class NextcloudBrokenAppIT {
             scene.assertRuns(cloud.installedVersion());
             assertFiles(cloud, 25, 26);
 
-            scene.applyUntilHeld(scene.upgrade(NEXT, "--again", "the app will be disabled"), "undrain");
+            scene.applyUntilHeld(scene.plan(NEXT, "--again", "the app will be disabled"), "undrain");
             scene.awaitOtherNodes();
             cloud.occ("n1", "config:app:set", "calendar", "enabled", "--value=no");
             scene.answer("retry", StandinScene.DONE);

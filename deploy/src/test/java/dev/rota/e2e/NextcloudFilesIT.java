@@ -16,7 +16,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Which files and local edits survive when Nextcloud's recipe replaces a release. */
-@Tag("e2e")
+@Tag("web")
 class NextcloudFilesIT {
     private static final String MERGE = "merge local edits of .htaccess and .user.ini";
     private static final String INSTALL = "install the new release";

@@ -22,7 +22,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** The recipe of Nextcloud on two app servers with configurations of their own and the database of a real MariaDB. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
-@Tag("extended")
+@Tag("web")
 class NextcloudIT {
     private static final String INSTALLED = "25.0.13";
     private static final String NEXT = "26.0.13";
@@ -32,7 +32,7 @@ class NextcloudIT {
     private final StandinScene<NextcloudProduct> scene;
 
     NextcloudIT(@TempDir Path directory) throws IOException, InterruptedException {
-        this.scene = new StandinScene<>(directory, "nextcloud", 2, NextcloudProduct.class);
+        this.scene = new StandinScene<>(directory, "nextcloud", 2, NextcloudProduct::new);
     }
 
     @AfterAll
@@ -118,8 +118,8 @@ class NextcloudIT {
     }
 
     private String refused(String version, Path archive) throws IOException, InterruptedException {
-        scene.installation().addRelease(ReleaseFile.of(version, archive)).orThrow("rota releases add");
-        String why = scene.applyUntilHeld(scene.upgrade(version), "check");
+        scene.rota().addRelease(ReleaseFile.of(version, archive)).orThrow("rota releases add");
+        String why = scene.applyUntilHeld(scene.plan(version), "check");
         scene.answer("abort", StandinScene.ENDED_BADLY);
         scene.rota("releases", "remove", "nextcloud", version).orThrow("rota releases remove");
         return why;
@@ -130,7 +130,7 @@ class NextcloudIT {
     void aStatementThatFailsHoldsTheUpgradeAndTheBackupTakesItBack() throws IOException, InterruptedException {
         assertThat(cloud().put("kept", "1")).isTrue();
         fail("stage", "n1");
-        scene.applyUntilHeld(scene.upgrade(NEXT), "stage");
+        scene.applyUntilHeld(scene.plan(NEXT), "stage");
         fail("check", "n2");
         scene.retryUntilHeld("check");
 
@@ -158,7 +158,7 @@ class NextcloudIT {
         // It is brought up to date only where the upgrade runs.
         cloud().offerCalendar("4.5.0", 26, 26);
         cloud().startLoad();
-        assertThat(scene.applyWhileEveryPhaseFails(scene.upgrade(LAST, "--again", "the column is gone")))
+        assertThat(scene.applyWhileEveryPhaseFails(scene.plan(LAST, "--again", "the column is gone")))
                 .containsExactly(
                         "stage", "check", "drain", "stop", "backup", "install", "migrate", "restore", "start", "verify",
                         "undrain", "cleanup");
@@ -200,7 +200,7 @@ class NextcloudIT {
     @Test
     @Order(6)
     void aFullStopThatIsGivenUpBeforeAnythingChangedIsStartedAgain() throws IOException, InterruptedException {
-        scene.giveUpStopped(scene.upgrade(NEXT, "--again", "the way back was an exercise"));
+        scene.giveUpStopped(scene.plan(NEXT, "--again", "the way back was an exercise"));
         scene.assertRuns(INSTALLED);
     }
 }

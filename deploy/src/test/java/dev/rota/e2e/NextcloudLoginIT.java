@@ -29,7 +29,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** The check of Nextcloud's login page behind common web server configurations. */
-@Tag("e2e")
+@Tag("web")
 class NextcloudLoginIT {
     private static final String PAGE = "<head data-requesttoken=x>";
     private static final InetSocketAddress LOOPBACK = new InetSocketAddress(InetAddress.getLoopbackAddress(), 0);

@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What Nextcloud's recipe leaves to PHP: about releases and apps. */
-@Tag("e2e")
+@Tag("web")
 class NextcloudPhpIT {
     @TempDir
     private Path directory;

@@ -30,15 +30,15 @@ import org.junit.jupiter.api.io.TempDir;
 /** Five nodes in two zones: a canary and a pause, nodes side by side, the one that leads last; under load, and nobody notices. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
-@Tag("extended")
+@Tag("engine")
 class OrderIT {
     private static final int ENDED_BADLY = 6;
     private static final Map<String, String> ZONES = Map.of("n1", "a", "n2", "b", "n3", "a", "n4", "b", "n5", "b");
 
-    private final Scene scene;
+    private final SampleScene scene;
 
     OrderIT(@TempDir Path directory) throws IOException, InterruptedException, Unavailable {
-        this.scene = new Scene(directory, Optional.of(whoLeads(directory)), 5, ZONES);
+        this.scene = new SampleScene(directory, Optional.of(whoLeads(directory)), 5, ZONES);
     }
 
     /** The recipe that asks who leads. */

@@ -44,8 +44,8 @@ class PackageOptionsTest {
 
     private static void assertRefused(String script, String arguments, String message, Path directory)
             throws IOException, InterruptedException {
-        List<String> command = new ArrayList<>(
-                List.of(InstalledHost.REPOSITORY.resolve(script).toString()));
+        List<String> command =
+                new ArrayList<>(List.of(InstalledHost.REPOSITORY.resolve(script).toString()));
         command.addAll(List.of(arguments.split(" ", -1)));
         Process process =
                 new ProcessBuilder(command).directory(directory.toFile()).start();

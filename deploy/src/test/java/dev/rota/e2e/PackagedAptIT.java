@@ -8,7 +8,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-@Tag("extended")
+@Tag("packages")
 class PackagedAptIT extends PackageActionContract {
     PackagedAptIT(@TempDir Path directory) throws IOException {
         super(directory, "bookworm", "apt");

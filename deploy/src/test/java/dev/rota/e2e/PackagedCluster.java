@@ -3,13 +3,9 @@ package dev.rota.e2e;
 import static org.junit.jupiter.api.Assumptions.abort;
 
 import com.google.gson.JsonObject;
-import dev.rota.demo.Following;
-import dev.rota.demo.Installation;
 import dev.rota.demo.Json;
-import dev.rota.demo.Network;
 import dev.rota.demo.Processes;
 import dev.rota.demo.RecipeSource;
-import dev.rota.demo.Stage;
 import dev.rota.demo.SystemdHosts;
 import dev.rota.demo.Unavailable;
 import dev.rota.demo.ejabberd.PackagedEjabberd;
@@ -25,24 +21,17 @@ import java.util.function.UnaryOperator;
  * A test fixture: stock ejabberd on the systemd hosts {@code n1}, {@code n2}, ..., a spare host {@code services}, a coordinator with the
  * cluster {@code chat}, and root agents. There is no load and no balancer.
  */
-final class PackagedCluster implements AutoCloseable {
+final class PackagedCluster extends Scene<PackagedEjabberd> {
     static final String EJABBERD_23_01 = "bookworm-ejabberd";
     static final String EJABBERD_26_07 = "trixie-ejabberd";
 
-    private final Stage stage;
-    private final PackagedEjabberd product;
-
     private PackagedCluster(Path directory, int nodes, Optional<Path> recipes) throws IOException {
-        PackagedSetup setup = new PackagedSetup("23.01", false, false);
-        stage = new Stage(
-                repository(),
-                directory.toRealPath(),
-                site -> new PackagedEjabberd(site, setup, false),
+        super(
+                directory,
+                site -> new PackagedEjabberd(site, new PackagedSetup("23.01", false, false), false),
                 nodes,
                 recipes,
-                1,
-                Network.LOOPBACK);
-        product = (PackagedEjabberd) stage.product();
+                1);
     }
 
     /** Boots the hosts with ejabberd stopped, so that a test can configure it. Skips the test if this machine cannot run hosts. */
@@ -64,10 +53,6 @@ final class PackagedCluster implements AutoCloseable {
         return cluster;
     }
 
-    static Path repository() throws IOException {
-        return Path.of(System.getProperty("rota.repository", "..")).toRealPath();
-    }
-
     private static PackagedCluster boot(PackagedCluster cluster, String image)
             throws IOException, InterruptedException {
         try {
@@ -80,27 +65,26 @@ final class PackagedCluster implements AutoCloseable {
 
     /** Starts and joins the nodes, starts Rota with these recipe parameters, and waits until it sees every node serve. */
     void start(Map<String, String> parameters) throws IOException, InterruptedException, Unavailable {
-        product.parameters(parameters);
-        product.startNodes();
-        stage.rota().prepare();
-        stage.rota().start();
+        product().parameters(parameters);
+        product().startNodes();
+        rota().prepare();
+        rota().start();
     }
 
     /** Restarts one agent with other recipe parameters. It may not have reconnected when this returns. */
     void restartAgent(String node, Map<String, String> parameters) throws IOException {
-        product.parameters(parameters);
-        stage.rota().startAgent(node);
+        product().parameters(parameters);
+        rota().startAgent(node);
     }
 
     /** Adds Debian's 23.04 and 24.12 to the catalogue, with the release notes. */
     void addReleases() throws IOException, InterruptedException {
-        stage.rota().addReleases();
+        rota().addReleases();
         importNotes();
     }
 
     void importNotes() throws IOException, InterruptedException {
-        rota("releases", "import", "ejabberd", product.notes().orElseThrow().toString())
-                .orThrow("rota releases import");
+        rota().importNotes();
     }
 
     /** Runs a bash script that must succeed, and returns its trimmed output. */
@@ -110,41 +94,18 @@ final class PackagedCluster implements AutoCloseable {
 
     /** Runs an ejabberdctl command that must succeed, and returns its trimmed output. */
     String ejabberdctl(String node, String... arguments) throws IOException, InterruptedException {
-        return product.control(node, arguments)
+        return product()
+                .control(node, arguments)
                 .orThrow(node + ": ejabberdctl " + String.join(" ", arguments))
                 .strip();
     }
 
-    Processes.Outcome rota(String... arguments) throws IOException, InterruptedException {
-        return stage.rota().rota(arguments);
-    }
-
     /** Applies a plan and confirms its manual steps. Returns when the rollout has ended or is held for another reason. */
     Processes.Outcome apply(JsonObject plan) throws IOException, InterruptedException {
-        Processes.Outcome outcome = rota("apply", Json.text(plan, "id"), "--wait");
-        while (outcome.exit() == Following.HELD
-                && Json.text(Json.object(stage.rota().rollout(), "hold"), "code")
-                        .equals("MANUAL_STEP")) {
-            rota("rollouts", "confirm", product.cluster(), "--all").orThrow("rota rollouts confirm");
-            outcome = rota("rollouts", "watch", product.cluster());
-        }
-        return outcome;
+        return confirming(rota("apply", Json.text(plan, "id"), "--wait"));
     }
 
     SystemdHosts hosts() {
-        return product.systemdHosts().orElseThrow();
-    }
-
-    Installation installation() {
-        return stage.rota();
-    }
-
-    PackagedEjabberd product() {
-        return product;
-    }
-
-    @Override
-    public void close() {
-        stage.close();
+        return product().systemdHosts().orElseThrow();
     }
 }

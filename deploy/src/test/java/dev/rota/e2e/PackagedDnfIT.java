@@ -8,7 +8,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-@Tag("extended")
+@Tag("packages")
 class PackagedDnfIT extends PackageActionContract {
     PackagedDnfIT(@TempDir Path directory) throws IOException {
         super(directory, "bookworm-dnf", "dnf");

@@ -15,7 +15,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** ProcessOne's package and installer layouts, made from Debian's binaries by {@code deploy/hosts/images/bookworm-processone.sh}. */
-@Tag("extended")
+@Tag("ejabberd")
 class PackagedProcessOneIT {
     @ParameterizedTest(name = "{0}")
     @CsvSource({"deb, dpkg --install", "run, sh"})
@@ -37,10 +37,9 @@ class PackagedProcessOneIT {
             }
             cluster.importNotes();
 
-            cluster.apply(cluster.installation().plan("23.04", "--stable", "0s"))
-                    .orThrow("the upgrade");
+            cluster.apply(cluster.rota().plan("23.04", "--stable", "0s")).orThrow("the upgrade");
 
-            JsonObject upgrade = cluster.installation().rollout();
+            JsonObject upgrade = cluster.rota().rollout();
             assertThat(Json.text(upgrade, "mode")).isEqualTo("soft");
             assertIntact(cluster, "23.04");
 

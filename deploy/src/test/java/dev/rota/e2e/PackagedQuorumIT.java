@@ -22,7 +22,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The recipes etcd and rabbitmq on a systemd host, with a root agent and servers that run as their own users. */
-@Tag("extended")
+@Tag("quorum")
 class PackagedQuorumIT {
     private static final String HOST = "host";
 

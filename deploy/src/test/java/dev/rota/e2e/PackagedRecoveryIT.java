@@ -18,7 +18,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Debian's ejabberd under systemd after a crash, a failed release or the loss of a node's files. */
-@Tag("extended")
+@Tag("chaos")
 class PackagedRecoveryIT {
     private static final int ENDED_BADLY = 6;
 

@@ -24,7 +24,6 @@ import org.junit.jupiter.api.io.TempDir;
  * Upgrades two nodes on PostgreSQL from 23.10 to 24.02, which adds {@code archive.origin_id}. The releases are Debian's 23.01 and 24.12,
  * relabelled by {@code deploy/hosts/ejabberd-relabel.sh}.
  */
-@Tag("extended")
 class PackagedSqlIT {
     private static final String SERVICES = "services";
     private static final String ORIGIN_ID_DEFAULT =
@@ -54,13 +53,14 @@ class PackagedSqlIT {
     }
 
     @Test
+    @Tag("ejabberd")
     void byDefaultTheUpgradeIsAFullStopAndItsRollbackRestoresTheDump()
             throws IOException, InterruptedException, Unavailable {
         cluster.start(Map.of());
         addReleaseAndData();
         String before = schema();
 
-        cluster.apply(cluster.installation().plan("24.02", "--stable", "0s")).orThrow("the upgrade");
+        cluster.apply(cluster.rota().plan("24.02", "--stable", "0s")).orThrow("the upgrade");
 
         assertUpgraded("full-stop");
         assertRollbackRestores(before);
@@ -72,6 +72,7 @@ class PackagedSqlIT {
     }
 
     @Test
+    @Tag("soak")
     void whenRotaAppliesTheSqlTheUpgradeIsSoftAndTheOldNodeKeepsArchiving()
             throws IOException, InterruptedException, Unavailable {
         for (String node : cluster.product().nodes()) {
@@ -81,8 +82,7 @@ class PackagedSqlIT {
         addReleaseAndData();
         String before = schema();
 
-        JsonObject plan =
-                cluster.installation().plan("24.02", "--stable", "0s", "--canary", "n1", "--pause-after", "canary");
+        JsonObject plan = cluster.rota().plan("24.02", "--stable", "0s", "--canary", "n1", "--pause-after", "canary");
         cluster.rota("apply", Json.text(plan, "id")).orThrow("rota apply");
         awaitRollout("paused");
 
@@ -122,7 +122,7 @@ class PackagedSqlIT {
     }
 
     private JsonObject confirmedRollout() throws IOException, InterruptedException {
-        JsonObject rollout = cluster.installation().rollout();
+        JsonObject rollout = cluster.rota().rollout();
         if (!Json.text(Json.object(rollout, "hold"), "code").equals("MANUAL_STEP")) {
             return rollout;
         }
@@ -131,7 +131,7 @@ class PackagedSqlIT {
     }
 
     private void assertUpgraded(String mode) throws IOException, InterruptedException {
-        assertThat(Json.text(cluster.installation().rollout(), "mode")).isEqualTo(mode);
+        assertThat(Json.text(cluster.rota().rollout(), "mode")).isEqualTo(mode);
         assertThat(cluster.product().verify("24.02")).isEmpty();
         assertThat(sql(ORIGIN_ID_DEFAULT)).isEqualTo("none");
         assertArchives("n2", "after", 1);
@@ -149,7 +149,7 @@ class PackagedSqlIT {
     }
 
     private void assertRollbackRestores(String schema) throws IOException, InterruptedException {
-        String upgrade = Json.text(cluster.installation().rollout(), "id");
+        String upgrade = Json.text(cluster.rota().rollout(), "id");
         String plan = cluster.rota(
                         "plan", "chat", "--rollback-of", upgrade, "--accept-loss", "--stable", "0s", "--output", "json")
                 .orThrow("rota plan");

@@ -17,7 +17,7 @@ import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The ejabberd recipe's {@code database.sh} against real ejabberd, PostgreSQL, MariaDB and SQLite. */
-@Tag("extended")
+@Tag("ejabberd")
 class PackagedSqlScriptIT {
     private static final String INCREMENT = "UPDATE counter SET n = n + 1";
 

@@ -9,7 +9,6 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-@Tag("soak")
 class PatchAptIT extends PatchContract {
     PatchAptIT(@TempDir Path directory) throws IOException {
         super(directory, "bookworm", "apt");
@@ -21,6 +20,7 @@ class PatchAptIT extends PatchContract {
     }
 
     @Test
+    @Tag("packages")
     void updatesThatCannotBeInstalledAreListed() throws IOException, InterruptedException {
         assertThat(sh("hold shop; updates")).contains("shop 1.0-1 2.0-1 none held", "lib 1.0-1 2.0-1 none kept back");
         assertThat(failure("echo damaged > /var/lib/dpkg/status; updates"))

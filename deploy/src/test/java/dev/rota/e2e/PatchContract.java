@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
 import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 
@@ -14,6 +15,7 @@ abstract class PatchContract extends PackageHost {
     }
 
     @Test
+    @Tag("packages")
     void onlyThePlannedPackagesChange() throws IOException, InterruptedException {
         assertThat(sh("updates 'sh*'")).contains("lib 1.0-1 2.0-1 code", "shop 1.0-1 2.0-1 none kept");
         assertThat(failure("system fetch \"$(planned)\"")).contains("shop would be installed, too");
@@ -27,6 +29,7 @@ abstract class PatchContract extends PackageHost {
     }
 
     @Test
+    @Tag("packages")
     void aSupersededSecurityFixIsInstalledWithItsEpochAndDependencies() throws IOException, InterruptedException {
         sh("""
                 build tls 1:1; build tls 1:2; build tls 1:3 "$(needs zero = 2), extra"; build zero 0:1; build zero 0:2
@@ -39,6 +42,7 @@ abstract class PatchContract extends PackageHost {
     }
 
     @Test
+    @Tag("packages")
     void everyRepositoryMustAnswerThroughOneOfItsMirrors() throws IOException, InterruptedException {
         assertThat(sh("add_unreachable_mirror; updates")).contains("shop 1.0-1 2.0-1 code");
         assertThat(failure("rm -r /srv/repository; updates")).contains("repair or disable that repository");
@@ -52,6 +56,7 @@ abstract class PatchContract extends PackageHost {
     }
 
     @Test
+    @Tag("packages")
     @EnabledOnOs(architectures = "amd64")
     void eachArchitectureIsListedAndProven() throws IOException, InterruptedException {
         sh("""

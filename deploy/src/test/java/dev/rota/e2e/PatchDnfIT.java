@@ -8,13 +8,13 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-@Tag("soak")
 class PatchDnfIT extends PatchContract {
     PatchDnfIT(@TempDir Path directory) throws IOException {
         super(directory, "bookworm-dnf", "dnf");
     }
 
     @Test
+    @Tag("soak")
     void aKernelIsInstalledBesideTheOthersAndNeedsAReboot() throws IOException, InterruptedException {
         sh("for v in 8 9 10 11; do build kernel $v; done; for v in 10 9 8; do rpm -i --oldpackage kernel-$v.rpm; done");
         sh("publish kernel-*; build shop 3 'kernel = 11'");
@@ -30,6 +30,7 @@ class PatchDnfIT extends PatchContract {
     }
 
     @Test
+    @Tag("packages")
     void anObsoletedPackageIsRemovedOnlyIfThePlanSaysSo() throws IOException, InterruptedException {
         sh("build old 1; build new 2 '' '' old; install_file old-*; publish new-* lib-*");
         assertThat(sh("updates old")).contains("old 1-1 new none kept").doesNotContain(" code");
@@ -39,6 +40,7 @@ class PatchDnfIT extends PatchContract {
     }
 
     @Test
+    @Tag("packages")
     void packagesAreVerifiedWhenFetchedAndInstalledWithoutTheMirror() throws IOException, InterruptedException {
         sh("""
                 for name in vendor stranger; do gpg -q --batch --passphrase '' --quick-generate-key $name rsa2048 sign; done

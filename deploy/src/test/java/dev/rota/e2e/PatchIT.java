@@ -32,8 +32,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Operating systems are updated node by node: the real apt, in three root directories (chroots) whose processes all end when they reboot. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
-@Tag("e2e")
-@Tag("soak")
+@Tag("packages")
 class PatchIT {
     private final Stage stage;
     private final Hosts hosts;

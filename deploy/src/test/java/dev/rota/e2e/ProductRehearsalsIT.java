@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Rehearsals of the stand-ins, with real databases, while clients use production. */
-@Tag("soak")
+@Tag("web")
 class ProductRehearsalsIT {
     @TempDir
     private Path directory;
@@ -29,27 +29,27 @@ class ProductRehearsalsIT {
 
     @Test
     void nextcloudsFailingMigrationAndCrashingAppAreFound() throws IOException, InterruptedException {
-        try (var scene = new StandinScene<>(directory, "nextcloud", 1, NextcloudProduct.class)) {
+        try (var scene = new StandinScene<>(directory, "nextcloud", 1, NextcloudProduct::new)) {
             NextcloudProduct cloud = scene.product();
             Path config = cloud.root("n1").resolve("config/config.php");
             Files.writeString(
                     config.resolveSibling("cache.config.php"),
                     "<?php $CONFIG = ['memcache.locking' => 'OC\\Memcache\\Redis'];");
             String settings = Files.readString(config);
-            String plan = scene.upgrade("27.1.11");
+            String plan = scene.plan("27.1.11");
             cloud.injectFault("migrate", "n1", "26.0.13");
             cloud.startLoad();
 
-            assertThat(failed(scene.installation(), plan)).contains("upgrade the database", "Duplicate column name");
+            assertThat(failed(scene.rota(), plan)).contains("upgrade the database", "Duplicate column name");
             assertThat(scene.rota("apply", plan).output()).contains("REHEARSAL_FAILED");
             cloud.heal();
 
             Path crash = Files.createFile(cloud.root("n1").resolve("apps/calendar/crashes-on-26"));
-            assertThat(failed(scene.installation(), plan))
+            assertThat(failed(scene.rota(), plan))
                     .contains("the login page answers 500", "Apps enabled again: calendar.");
             Files.delete(crash);
 
-            assertThat(passed(scene.installation(), plan))
+            assertThat(passed(scene.rota(), plan))
                     .contains("oc_files.mtime", "BREAKS OLD NODES: oc_files.content")
                     .contains("the users' files", "the cache server (Redis)", "not compatible: calendar");
 
@@ -62,15 +62,15 @@ class ProductRehearsalsIT {
 
     @Test
     void seafilesRowsThatViolateANewKeyAreFound() throws IOException, InterruptedException {
-        try (var scene = new StandinScene<>(directory, "seafile", 1, SeafileProduct.class)) {
+        try (var scene = new StandinScene<>(directory, "seafile", 1, SeafileProduct::new)) {
             SeafileProduct seafile = scene.product();
-            String plan = scene.upgrade("11.0.13");
+            String plan = scene.plan("11.0.13");
             seafile.injectFault("migrate", "n1", "11.0.13");
             seafile.startLoad();
 
-            assertThat(failed(scene.installation(), plan)).contains("upgrade_10.0_11.0.sh", "Duplicate entry");
+            assertThat(failed(scene.rota(), plan)).contains("upgrade_10.0_11.0.sh", "Duplicate entry");
             seafile.heal();
-            assertThat(passed(scene.installation(), plan))
+            assertThat(passed(scene.rota(), plan))
                     .contains("BREAKS OLD NODES: FileText.content", "org_saml_config", "the libraries' files");
 
             scene.assertNobodyNoticed();
@@ -81,17 +81,17 @@ class ProductRehearsalsIT {
 
     @Test
     void mattermostsMigrationAtStartupIsTried() throws IOException, InterruptedException {
-        try (var scene = new StandinScene<>(directory, "mattermost", 1, MattermostProduct.class)) {
+        try (var scene = new StandinScene<>(directory, "mattermost", 1, MattermostProduct::new)) {
             MattermostProduct talk = scene.product();
             Path config = talk.root("n1").resolve("config/config.json");
             String settings = Files.readString(config);
-            String plan = scene.upgrade("11.5.1");
+            String plan = scene.plan("11.5.1");
             talk.injectFault("start", "n1", "11.5.1");
             talk.startLoad();
 
-            assertThat(failed(scene.installation(), plan)).contains("Failed to apply database migrations");
+            assertThat(failed(scene.rota(), plan)).contains("Failed to apply database migrations");
             talk.heal();
-            assertThat(passed(scene.installation(), plan))
+            assertThat(passed(scene.rota(), plan))
                     .contains("posts.remindat", "BREAKS OLD NODES: pluginkeyvaluestore.pvalue", "uploaded files");
 
             scene.assertNobodyNoticed();

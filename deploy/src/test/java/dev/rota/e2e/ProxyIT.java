@@ -37,7 +37,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The action {@code proxy} with real proxies, and clients that notice everything. */
-@Tag("e2e")
+@Tag("web")
 class ProxyIT {
     private static final Duration WITHIN = Duration.ofSeconds(30);
     private static final String PAGE = "<p>Back at noon.</p>";

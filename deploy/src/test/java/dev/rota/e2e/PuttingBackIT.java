@@ -25,7 +25,7 @@ import org.junit.jupiter.params.provider.CsvSource;
             "nextcloud | restore database, configuration, themes and files | the backup can be restored",
             "seafile   | restore databases, configuration and libraries | the backup can be restored"
         })
-@Tag("e2e")
+@Tag("web")
 class PuttingBackIT {
     private final String recipe;
     private final String title;

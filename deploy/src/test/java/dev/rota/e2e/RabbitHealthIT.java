@@ -25,7 +25,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** The recipe's health query, evaluated by a real Erlang on stand-ins for RabbitMQ's modules. */
-@Tag("extended")
+@Tag("quorum")
 class RabbitHealthIT {
     private static final Path REPOSITORY = Path.of(System.getProperty("rota.repository", ".."));
     private static final String RABBITMQCTL = """
@@ -77,14 +77,22 @@ class RabbitHealthIT {
         Processes.Outcome health = processes.run(
                 List.of("sh", script("node"), "health"),
                 Map.of(
-                        "ERL_FLAGS", "-pa " + directory,
-                        "ERL_CRASH_DUMP_BYTES", "0",
-                        "ROTA_COMMON", script("common"),
-                        "ROTA_SERVER", script("server"),
-                        "ROTA_STATE", directory.toString(),
-                        "ROTA_SBIN", directory.toString(),
-                        "ROTA_ERL_CALL", "",
-                        "ROTA_USER", ""),
+                        "ERL_FLAGS",
+                        "-pa " + directory,
+                        "ERL_CRASH_DUMP_BYTES",
+                        "0",
+                        "ROTA_COMMON",
+                        script("common"),
+                        "ROTA_SERVER",
+                        script("server"),
+                        "ROTA_STATE",
+                        directory.toString(),
+                        "ROTA_SBIN",
+                        directory.toString(),
+                        "ROTA_ERL_CALL",
+                        "",
+                        "ROTA_USER",
+                        ""),
                 directory,
                 Duration.ofMinutes(1),
                 line -> {});

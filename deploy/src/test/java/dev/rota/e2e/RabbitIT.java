@@ -6,7 +6,6 @@ import static org.junit.jupiter.api.Assumptions.abort;
 import com.google.gson.JsonObject;
 import dev.rota.demo.Json;
 import dev.rota.demo.LoadFigures;
-import dev.rota.demo.Network;
 import dev.rota.demo.Ports;
 import dev.rota.demo.Processes;
 import dev.rota.demo.Product;
@@ -20,14 +19,12 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Real RabbitMQ nodes, with the recipe that the guide writes and with the built-in one. */
-@Tag("extended")
 class RabbitIT {
     private static final Path REPOSITORY = Path.of(System.getProperty("rota.repository", ".."));
     static final String NEXT_SERIES = "4.1.3";
@@ -39,10 +36,9 @@ class RabbitIT {
     }
 
     @Test
+    @Tag("soak")
     void everyNodeIsRestartedInItsTurnAndNoConfirmedMessageIsLost() throws IOException, InterruptedException {
-        try (Stage stage =
-                new Stage(REPOSITORY, directory, RabbitProduct::fromDebian, 3, Optional.empty(), 1, Network.LOOPBACK)) {
-            bringUp(stage);
+        try (var stage = Scene.started(directory, RabbitProduct::fromDebian)) {
             Product product = stage.product();
             Map<String, Long> before = processes(product, directory);
             product.startLoad();
@@ -66,12 +62,11 @@ class RabbitIT {
     }
 
     @Test
+    @Tag("quorum")
     void anUpgradeWaitsForCriticalQueuesAndEnablesFeatureFlagsOnlyInFinalize()
             throws IOException, InterruptedException {
-        try (Stage stage = new Stage(REPOSITORY, directory, "rabbitmq", 3, Optional.empty())) {
-            bringUp(stage);
-            stage.rota().addReleases();
-            RabbitProduct product = (RabbitProduct) stage.product();
+        try (var stage = Scene.started(directory, RabbitProduct::fromTarballs)) {
+            RabbitProduct product = stage.product();
             Site site = new Site(REPOSITORY, directory, 3, new Ports(), new Processes(directory));
             String target = product.defaultTarget();
             Map<String, Long> before = processes(product, directory);
@@ -132,14 +127,6 @@ class RabbitIT {
 
     private static Processes.Outcome run(Site site, String... command) throws IOException, InterruptedException {
         return site.processes().run(List.of(command), Map.of(), site.directory(), Scene.LONG, line -> {});
-    }
-
-    private static void bringUp(Stage stage) throws IOException, InterruptedException {
-        try {
-            stage.bringUp();
-        } catch (Unavailable e) {
-            abort(String.valueOf(e.getMessage()));
-        }
     }
 
     private static Map<String, Long> processes(Product product, Path directory) {

@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The private servers of {@code lib/rehearsal.sh}, filled from real databases. */
-@Tag("soak")
+@Tag("web")
 class RehearsalDatabasesIT {
     private static final String TABLES = """
             create table files (id %s primary key, name varchar(20) not null, size int default 0, note text);

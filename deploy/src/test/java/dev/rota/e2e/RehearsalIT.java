@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Rehearsals of the sample product with real processes, while clients use the cluster. */
-@Tag("soak")
+@Tag("engine")
 class RehearsalIT {
     private static final int FAILED = 6;
 
@@ -24,7 +24,7 @@ class RehearsalIT {
     void aFailureBlocksThePlanUntilARehearsalPassesAndNoClientNotices(@TempDir Path directory)
             throws IOException, InterruptedException, Unavailable {
         assumeTrue(canIsolate(), "needs bubblewrap, and root or user namespaces");
-        try (Scene scene = new Scene(directory, Optional.empty())) {
+        try (SampleScene scene = new SampleScene(directory, Optional.empty())) {
             Map<String, Integer> before = scene.counted();
             String plan = scene.plan("1.1");
             scene.product().fault("n2", "migrate", true);

@@ -28,8 +28,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Upgrades Rota itself, process by process, from a build of each release that has a rollout held. */
-@Tag("e2e")
-@Tag("soak")
+@Tag("packages")
 class ReleasedVersionIT {
     private final Path current = Path.of(System.getProperty("rota.repository")).toAbsolutePath();
 
@@ -42,7 +41,8 @@ class ReleasedVersionIT {
 
     @ParameterizedTest
     @CsvSource({"d9bb2f7, 5", "d5ecf2a9, 7"})
-    void everyMixOfVersionsWorks(String commit, int featureLevel) throws IOException, InterruptedException, Unavailable {
+    void everyMixOfVersionsWorks(String commit, int featureLevel)
+            throws IOException, InterruptedException, Unavailable {
         Path released = RotaPackages.released(commit);
         linkRepository();
         for (String program : List.of("rota", "rota-agent", "rota-coordinator")) {
@@ -89,7 +89,10 @@ class ReleasedVersionIT {
 
     /** Each poll starts a JVM. */
     private static ConditionFactory await(String what) {
-        return Awaitility.await(what).atMost(Scene.LONG).pollDelay(Duration.ZERO).pollInterval(Duration.ofSeconds(1));
+        return Awaitility.await(what)
+                .atMost(Scene.LONG)
+                .pollDelay(Duration.ZERO)
+                .pollInterval(Duration.ofSeconds(1));
     }
 
     private static void assertSameRollout(JsonObject actual, JsonObject expected) {

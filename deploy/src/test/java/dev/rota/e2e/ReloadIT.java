@@ -3,8 +3,8 @@ package dev.rota.e2e;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.gson.JsonObject;
-import dev.rota.crash.Points;
 import dev.rota.demo.Json;
+import dev.rota.demo.Points;
 import dev.rota.demo.Processes.Outcome;
 import dev.rota.demo.SampleModules;
 import dev.rota.demo.Unavailable;
@@ -27,19 +27,19 @@ import org.junit.jupiter.api.io.TempDir;
 /** Modules are loaded again on running nodes: no process is restarted, and no node keeps a file it does not run, whatever is killed. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
-@Tag("extended")
+@Tag("engine")
 class ReloadIT {
     private static final String MODULE = "Greeter";
     private static final int ENDED_BADLY = 6;
 
     private final Path directory;
     private final Points points;
-    private final Scene scene;
+    private final SampleScene scene;
 
     ReloadIT(@TempDir Path directory) throws IOException, InterruptedException, Unavailable {
         this.directory = directory;
-        this.points = Scene.points(directory);
-        this.scene = new Scene(directory, Optional.of(points.recipes()));
+        this.points = SampleScene.points(directory);
+        this.scene = new SampleScene(directory, Optional.of(points.recipes()));
     }
 
     @AfterAll

@@ -17,12 +17,12 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Backups are put back: of one node under the release that runs, and of a cluster whose new release does not start. */
-@Tag("extended")
+@Tag("engine")
 class RestoreIT {
     @Test
     void theDataOfABackupIsPutBackAndWhatWasThereCanBePutBackAgain(@TempDir Path directory)
             throws IOException, InterruptedException, Unavailable {
-        try (Scene scene = new Scene(directory, Optional.empty())) {
+        try (SampleScene scene = new SampleScene(directory, Optional.empty())) {
             put(scene, "kept", "before the upgrade");
             String before = digest(scene);
             scene.apply(scene.plan("1.1"), Scene.DONE);
@@ -61,7 +61,7 @@ class RestoreIT {
     @Test
     void aFullStopThatDoesNotComeUpIsTakenBackWithAllNodesStopped(@TempDir Path directory)
             throws IOException, InterruptedException, Unavailable {
-        try (Scene scene = new Scene(directory.resolve("scene"), Optional.of(withoutJoin(directory)))) {
+        try (SampleScene scene = new SampleScene(directory.resolve("scene"), Optional.of(withoutJoin(directory)))) {
             put(scene, "kept", "before the upgrade");
             String before = digest(scene);
             for (String node : scene.product().nodes()) {
@@ -94,7 +94,7 @@ class RestoreIT {
         return recipes;
     }
 
-    private static String made(Scene scene, String... words) throws IOException, InterruptedException {
+    private static String made(SampleScene scene, String... words) throws IOException, InterruptedException {
         List<String> all = new ArrayList<>(List.of(words));
         all.addAll(List.of("--stable", "0s", "--gate-every", "200ms", "--output", "json"));
         Outcome plan = scene.rota().rota(all.toArray(String[]::new));
@@ -102,11 +102,11 @@ class RestoreIT {
         return Json.text(Json.parse(plan.output()), "id");
     }
 
-    private static void put(Scene scene, String key, String value) throws InterruptedException {
+    private static void put(SampleScene scene, String key, String value) throws InterruptedException {
         assertThat(scene.product().put(key, value)).isTrue();
     }
 
-    private static String digest(Scene scene) throws InterruptedException {
+    private static String digest(SampleScene scene) throws InterruptedException {
         TreeSet<String> digests = new TreeSet<>(scene.product().digests().values());
         assertThat(digests).hasSize(1);
         return digests.first();

@@ -22,14 +22,14 @@ import org.junit.jupiter.api.io.TempDir;
 /** A new release that fails on a node is taken back, under load, and nobody notices; what was rolled back is not tried again unawares. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
-@Tag("e2e")
+@Tag("engine")
 class RollbackIT {
     private static final int ENDED_BADLY = 6;
 
-    private final Scene scene;
+    private final SampleScene scene;
 
     RollbackIT(@TempDir Path directory) throws IOException, InterruptedException, Unavailable {
-        this.scene = new Scene(directory, Optional.empty());
+        this.scene = new SampleScene(directory, Optional.empty());
     }
 
     @AfterAll
@@ -60,7 +60,6 @@ class RollbackIT {
 
     @Test
     @Order(3)
-    @Tag("extended")
     void aPersonTakesTheNodeBackThatHoldsTheRollout() throws IOException, InterruptedException {
         scene.product().heal();
         scene.product().injectFault("join", "n2", "1.1");
@@ -79,7 +78,6 @@ class RollbackIT {
 
     @Test
     @Order(4)
-    @Tag("extended")
     void theOthersFollowOnceTheCauseIsGone() throws IOException, InterruptedException {
         scene.product().heal();
         scene.product().startLoad();

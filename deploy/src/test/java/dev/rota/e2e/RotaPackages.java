@@ -86,7 +86,9 @@ final class RotaPackages {
             Path link = directory.resolve("package");
             Path stamp = directory.resolve("inputs");
             String inputs = run(List.of("bash", "-eo", "pipefail", "-c", INPUTS, tree.toString()), 1);
-            if (!Files.exists(link) || !Files.exists(stamp) || !Files.readString(stamp).equals(inputs)) {
+            if (!Files.exists(link)
+                    || !Files.exists(stamp)
+                    || !Files.readString(stamp).equals(inputs)) {
                 Files.deleteIfExists(link);
                 List<String> command = new ArrayList<>(
                         List.of(tree.resolve("deploy/package.sh").toString(), "--no-build", directory.toString()));

@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** {@code rota-agent rehearse} beside a running cluster of the sample product. */
-@Tag("soak")
+@Tag("engine")
 class SampleRehearsalIT {
     private final Path repository = Path.of(System.getProperty("rota.repository"));
 

@@ -6,8 +6,8 @@ import static org.awaitility.Awaitility.await;
 import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
 import com.sun.net.httpserver.HttpServer;
-import dev.rota.crash.Points;
 import dev.rota.demo.Json;
+import dev.rota.demo.Points;
 import dev.rota.demo.Processes.Outcome;
 import dev.rota.demo.SampleModules;
 import dev.rota.demo.Unavailable;
@@ -30,7 +30,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** A night's maintenance in one file: it stops where something is wrong, and the same command goes on, whoever was killed meanwhile. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
-@Tag("e2e")
+@Tag("soak")
 class ScriptIT {
     private static final String MODULE = "Greeter";
     private static final String SCRIPT = """
@@ -45,14 +45,14 @@ class ScriptIT {
             """;
 
     private final Points points;
-    private final Scene scene;
+    private final SampleScene scene;
     private final Path file;
     private final HttpServer backups;
     private volatile int status = 503;
 
     ScriptIT(@TempDir Path directory) throws IOException, InterruptedException, Unavailable {
-        this.points = Scene.points(directory);
-        this.scene = new Scene(directory, Optional.of(points.recipes()));
+        this.points = SampleScene.points(directory);
+        this.scene = new SampleScene(directory, Optional.of(points.recipes()));
         this.backups = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
         backups.createContext("/backup", exchange -> {
             exchange.sendResponseHeaders(status, -1);

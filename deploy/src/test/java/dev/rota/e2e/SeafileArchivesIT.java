@@ -80,16 +80,15 @@ class SeafileArchivesIT {
                 List.of(SeafileArchives.find(edition, from), SeafileArchives.find(edition, to)),
                 "ccnet-db",
                 mysql);
-        try (var scene = new StandinScene<>(
-                directory, "seafile", 1, site -> new SeafileProduct(site, setup), SeafileProduct.class)) {
+        try (var scene = new StandinScene<>(directory, "seafile", 1, site -> new SeafileProduct(site, setup))) {
             SeafileProduct seafile = scene.product();
             if (to >= 12) {
                 seafile.writeEnvironment(true);
             }
             List<String> before = schema(setup, seafile);
-            String plan = scene.upgrade(seafile.defaultTarget());
+            String plan = scene.plan(seafile.defaultTarget());
             if (to < 13) { // later releases need Redis
-                assertThat(RehearsalReports.passed(scene.installation(), plan)).contains("Schema changes", "added");
+                assertThat(RehearsalReports.passed(scene.rota(), plan)).contains("Schema changes", "added");
                 assertThat(schema(setup, seafile)).isEqualTo(before);
             }
             scene.apply(plan, StandinScene.DONE);

@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The drain of Seafile's recipe, behind a real haproxy with sticky sessions. */
-@Tag("soak")
+@Tag("web")
 class SeafileDrainIT {
     @Test
     void aDrainedNodeGetsNoStickyRequests(@TempDir Path directory) throws IOException, InterruptedException {

@@ -19,7 +19,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** The recipe of Seafile on a cluster of two frontends and a backend, with the databases of a real MariaDB. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
-@Tag("extended")
+@Tag("web")
 class SeafileIT {
     private static final String MAINTENANCE = "9.0.16";
     private static final String TARGET = "11.0.13";
@@ -32,7 +32,7 @@ class SeafileIT {
                 directory,
                 "seafile",
                 3,
-                SeafileProduct.class,
+                SeafileProduct::new,
                 recipe -> recipe.replace("every: 200ms\n        within: 2m", "within: 12s"));
     }
 
@@ -60,7 +60,7 @@ class SeafileIT {
     @Order(1)
     void maintenanceGoesNodeByNodeAndNobodyNotices() throws IOException, InterruptedException {
         seafile().startLoad();
-        scene.apply(scene.upgrade(MAINTENANCE), StandinScene.DONE);
+        scene.apply(scene.plan(MAINTENANCE), StandinScene.DONE);
         scene.assertNobodyNoticed();
         scene.assertRuns(MAINTENANCE);
         assertThat(Json.text(scene.rollout(), "mode")).isEqualTo("soft");
@@ -71,7 +71,7 @@ class SeafileIT {
     void aStatementThatFailsHoldsTheUpgradeAndTheBackupTakesItBack() throws IOException, InterruptedException {
         assertThat(seafile().put("kept", "1")).isTrue();
         fail("stage", "n1");
-        scene.applyUntilHeld(scene.upgrade(TARGET), "stage");
+        scene.applyUntilHeld(scene.plan(TARGET), "stage");
         fail("check", "n2");
         assertThat(scene.retryUntilHeld("check")).contains("avatars is missing");
 
@@ -98,7 +98,7 @@ class SeafileIT {
     @Order(3)
     void aFullStopRunsTheWholeChainOnceAlthoughEveryPhaseFailsFirst() throws IOException, InterruptedException {
         seafile().startLoad();
-        assertThat(scene.applyWhileEveryPhaseFails(scene.upgrade(TARGET, "--again", "the table is back")))
+        assertThat(scene.applyWhileEveryPhaseFails(scene.plan(TARGET, "--again", "the table is back")))
                 .containsExactly(
                         "stage", "check", "drain", "stop", "backup", "install", "migrate", "restore", "start", "verify",
                         "undrain", "cleanup");
@@ -125,7 +125,7 @@ class SeafileIT {
     @Test
     @Order(5)
     void aFullStopThatIsGivenUpBeforeAnythingChangedIsStartedAgain() throws IOException, InterruptedException {
-        scene.giveUpStopped(scene.upgrade(TARGET, "--again", "the way back was an exercise"));
+        scene.giveUpStopped(scene.plan(TARGET, "--again", "the way back was an exercise"));
         scene.assertRuns(MAINTENANCE);
     }
 }

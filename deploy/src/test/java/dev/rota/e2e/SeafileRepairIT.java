@@ -13,19 +13,18 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** An operator takes a stand-in cluster from 9 to 13, and repairs what holds the rollout. */
-@Tag("soak")
+@Tag("web")
 class SeafileRepairIT {
     private static final String TARGET = "13.0.2";
 
     @Test
     void theChainContinuesAfterAnAcceptedMigration(@TempDir Path directory) throws IOException, InterruptedException {
         var setup = new SeafileSetup("seafile-pro-server", List.of("9.0.2", TARGET), "ccnet-db");
-        try (var scene = new StandinScene<>(
-                directory, "seafile", 2, site -> new SeafileProduct(site, setup), SeafileProduct.class)) {
+        try (var scene = new StandinScene<>(directory, "seafile", 2, site -> new SeafileProduct(site, setup))) {
             SeafileProduct seafile = scene.product();
             MariaDb database = seafile.database();
             seafile.writeEnvironment(false);
-            assertThat(scene.applyUntilHeld(scene.upgrade(TARGET), "check"))
+            assertThat(scene.applyUntilHeld(scene.plan(TARGET), "check"))
                     .contains("SEAFILE_MYSQL_DB_CCNET_DB_NAME=ccnet-db");
             assertThat(seafile.put("kept", "1")).as("nothing has stopped").isTrue();
             scene.abortWhenAllRest();
@@ -33,7 +32,7 @@ class SeafileRepairIT {
             seafile.writeEnvironment(true);
             seafile.injectFault("migrate", "n1", TARGET);
             seafile.injectFault("verify", "n1", TARGET);
-            assertThat(scene.applyUntilHeld(scene.upgrade(TARGET, "--again", ".env is complete"), "migrate"))
+            assertThat(scene.applyUntilHeld(scene.plan(TARGET, "--again", ".env is complete"), "migrate"))
                     .contains("upgrade_10.0_11.0.sh", "1062")
                     .doesNotContain(MariaDb.PASSWORD);
             assertThat(scene.why()).contains("accept-migration");

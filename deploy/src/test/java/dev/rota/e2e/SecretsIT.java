@@ -29,7 +29,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Plants secrets in an agent and a coordinator, lets things fail, and searches everything that they show or store. */
-@Tag("e2e")
+@Tag("engine")
 class SecretsIT {
     /** Every planted secret contains this, and no encoding but base64 changes it. */
     private static final String CORE = "Pl4nted";

@@ -119,8 +119,10 @@ class SelfUpgradeIT {
         String version = RotaPackages.version(deb);
         Map<String, JsonObject> stored = storeState();
 
-        String plan = rota("self-upgrade --package " + RotaPackages.share(hosts(), deb)).orThrow("self-upgrade");
-        List<String> order = Pattern.compile("(?m)^ +\\d +(\\w+) +(coordinator c-\\1, )?agent +1\\.0\\.0 +" + Pattern.quote(version) + "$")
+        String plan = rota("self-upgrade --package " + RotaPackages.share(hosts(), deb))
+                .orThrow("self-upgrade");
+        List<String> order = Pattern.compile(
+                        "(?m)^ +\\d +(\\w+) +(coordinator c-\\1, )?agent +1\\.0\\.0 +" + Pattern.quote(version) + "$")
                 .matcher(plan)
                 .results()
                 .map(row -> row.group(1))
@@ -156,7 +158,7 @@ class SelfUpgradeIT {
     }
 
     @Test
-    @Tag("extended")
+    @Tag("packages")
     void upgradesASingleCoordinatorFromAnRpmAndAnAgentFromADeb()
             throws IOException, InterruptedException, ExecutionException {
         rpmHosts.add("h1");
@@ -183,11 +185,14 @@ class SelfUpgradeIT {
 
     /** Fills the journal, and returns what some commands then answer. */
     private Map<String, JsonObject> storeState() throws IOException, InterruptedException {
-        rota("releases add shop 3.1 --file /etc/os-release --full-stop --reason 'new tables'").orThrow("release");
-        rota("windows add move --start 2099-01-04T02:00 --duration 4h --zone Europe/Berlin").orThrow("window");
+        rota("releases add shop 3.1 --file /etc/os-release --full-stop --reason 'new tables'")
+                .orThrow("release");
+        rota("windows add move --start 2099-01-04T02:00 --duration 4h --zone Europe/Berlin")
+                .orThrow("window");
         rota(RESTART).orThrow("restart");
         Map<String, JsonObject> answers = new HashMap<>();
-        for (String command : List.of("releases show shop 3.1", "windows show move", "rollouts show web-1", "audit --limit 500")) {
+        for (String command :
+                List.of("releases show shop 3.1", "windows show move", "rollouts show web-1", "audit --limit 500")) {
             answers.put(command, json(command));
         }
         assertThat(answers.toString()).contains("new tables", "2099-01-04", "succeeded", "add-node");
@@ -198,7 +203,9 @@ class SelfUpgradeIT {
     private static void assertKept(String path, JsonElement before, @Nullable JsonElement after) {
         JsonElement now = Objects.requireNonNull(after, path + " is missing");
         if (before instanceof JsonObject object) {
-            object.asMap().forEach((name, value) -> assertKept(path + "." + name, value, now.getAsJsonObject().get(name)));
+            object.asMap()
+                    .forEach((name, value) -> assertKept(
+                            path + "." + name, value, now.getAsJsonObject().get(name)));
         } else if (before.isJsonArray()) {
             List<JsonElement> items = before.getAsJsonArray().asList();
             assertThat(now.getAsJsonArray()).as(path).hasSizeGreaterThanOrEqualTo(items.size());
@@ -212,7 +219,8 @@ class SelfUpgradeIT {
 
     private void assertUpgraded(String version, List<String> all, List<String> products)
             throws IOException, InterruptedException, ExecutionException {
-        assertThat(rota("self-upgrade --to " + version).orThrow("self-upgrade")).contains("already run Rota " + version);
+        assertThat(rota("self-upgrade --to " + version).orThrow("self-upgrade"))
+                .contains("already run Rota " + version);
         for (String host : all) {
             assertThat(packageVersion(host)).as(host).startsWith(version);
         }
@@ -272,9 +280,11 @@ class SelfUpgradeIT {
                         """);
             }
         });
-        poll("every coordinator has started and the feature level is raised", () -> Pattern.compile("feature level ([7-9]|\\d\\d)")
-                .matcher(rota("coordinators list").output())
-                .find());
+        poll(
+                "every coordinator has started and the feature level is raised",
+                () -> Pattern.compile("feature level ([7-9]|\\d\\d)")
+                        .matcher(rota("coordinators list").output())
+                        .find());
         rota("nodes add web n1 --zone b").orThrow("nodes add");
         onEach(all, host -> {
             hosts().write(host, "/etc/rota/agent.yaml", """
@@ -302,7 +312,10 @@ class SelfUpgradeIT {
 
     /** Each poll starts a JVM. */
     private static void poll(String what, Callable<Boolean> condition) {
-        await(what).atMost(Duration.ofMinutes(3)).pollInterval(Duration.ofSeconds(2)).until(condition);
+        await(what)
+                .atMost(Duration.ofMinutes(3))
+                .pollInterval(Duration.ofSeconds(2))
+                .until(condition);
     }
 
     private void issueCertificates(List<String> agents) throws IOException, InterruptedException, ExecutionException {

@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Reloads real coordinators and agents by signal in the middle of an upgrade, then changes nodes with the CLI. */
-@Tag("soak")
+@Tag("engine")
 class SighupIT {
     private static final String CHECK = "      - title: the new release answers\n";
 
@@ -35,7 +35,7 @@ class SighupIT {
         Files.writeString(
                 recipe,
                 fixed.replace(CHECK, bug + CHECK).replace("  verify:\n    within: 30s", "  verify:\n    within: 5m"));
-        try (Scene scene = new Scene(directory, Optional.of(recipes))) {
+        try (SampleScene scene = new SampleScene(directory, Optional.of(recipes))) {
             String cluster = scene.cluster();
             Path coordinatorLog = scene.rota().coordinators().log("demo");
             scene.begin(scene.plan("1.1"));
@@ -105,7 +105,7 @@ class SighupIT {
                 .until(() -> Files.exists(file) && Files.readString(file).contains(text));
     }
 
-    private static String rota(Scene scene, int exit, String... words) throws IOException, InterruptedException {
+    private static String rota(SampleScene scene, int exit, String... words) throws IOException, InterruptedException {
         Outcome outcome = scene.rota().rota(words);
         assertThat(outcome.exit()).as(outcome.output()).isEqualTo(exit);
         return outcome.output();

@@ -15,7 +15,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The .deb and the .rpm, with the real package managers on systemd hosts. */
-@Tag("soak")
 class SystemPackagesIT {
     private static final String NEXT = "99.0.1";
     private static final String MAIN_PIDS = "systemctl show --property MainPID --value " + UNITS + " | xargs";
@@ -26,6 +25,7 @@ class SystemPackagesIT {
     Path directory;
 
     @Test
+    @Tag("soak")
     void aStepAndTheProductSurviveTheUpgradeAndThePurgeOfTheDeb() throws IOException, InterruptedException {
         try (InstalledHost host = InstalledHost.bare(directory, "bookworm")) {
             host.sh("apt-get -qq -y --no-install-recommends install " + host.share(RotaPackages.deb()));
@@ -45,6 +45,7 @@ class SystemPackagesIT {
     }
 
     @Test
+    @Tag("soak")
     void theRpmIsInstalledAndErased() throws IOException, InterruptedException {
         try (InstalledHost host = InstalledHost.bare(directory, "bookworm-dnf")) {
             host.sh(RPM_INSTALL + host.share(RotaPackages.rpm()));
@@ -58,7 +59,7 @@ class SystemPackagesIT {
     }
 
     @Test
-    @Tag("extended")
+    @Tag("packages")
     void aStepAndTheProductSurviveTheUpgradeAndTheRemovalOfTheRpm() throws IOException, InterruptedException {
         try (InstalledHost host = InstalledHost.bare(directory, "bookworm-dnf")) {
             host.sh(RPM_INSTALL + host.share(RotaPackages.rpm()));
@@ -72,7 +73,7 @@ class SystemPackagesIT {
     }
 
     @Test
-    @Tag("extended")
+    @Tag("packages")
     void thePackageTakesOverTheLastReleaseInstalledByHand() throws IOException, InterruptedException {
         try (InstalledHost host = InstalledHost.withJava(directory)) {
             copyFirstRelease(host.shared());
@@ -110,7 +111,7 @@ class SystemPackagesIT {
     }
 
     @Test
-    @Tag("extended")
+    @Tag("packages")
     void anAgentWhoseUnitWouldKillItsChildrenIsNotRestarted() throws IOException, InterruptedException {
         try (InstalledHost host = InstalledHost.bare(directory, "bookworm")) {
             host.sh("""
@@ -128,7 +129,7 @@ class SystemPackagesIT {
     }
 
     @Test
-    @Tag("extended")
+    @Tag("packages")
     void httpsTrustsTheAuthoritiesOfAHostWithoutJava() throws IOException, InterruptedException {
         try (InstalledHost host = InstalledHost.bare(directory, "bookworm")) {
             host.sh("dpkg --install " + host.share(RotaPackages.deb(NEXT)));

@@ -14,12 +14,12 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The tarball on a host that has neither Java nor the checkout, set up as {@code reference/packages.md} describes. */
-@Tag("soak")
 class TarballIT {
     @TempDir
     Path directory;
 
     @Test
+    @Tag("soak")
     void theTarballRunsAnUpgrade() throws IOException, InterruptedException {
         try (InstalledHost host = InstalledHost.bare(directory, "bookworm")) {
             upgrade(host, RotaPackages.tarball());
@@ -28,7 +28,7 @@ class TarballIT {
 
     /** Tests the last commit, not the working tree. */
     @Test
-    @Tag("extended")
+    @Tag("packages")
     void aFreshCloneBuildsEverythingAndItsTarballRunsAnUpgrade() throws IOException, InterruptedException {
         try (InstalledHost host = InstalledHost.bare(directory, "bookworm")) {
             sh("git clone --quiet \"file://$0\" clone; clone/deploy/package.sh 'my packages'; rm -rf clone");

@@ -33,12 +33,12 @@ import org.junit.jupiter.api.io.TempDir;
 /** The main job on the sample product, with the recipe that comes with Rota: one cluster goes through every release. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
-@Tag("e2e")
+@Tag("soak")
 class UpgradeIT {
-    private final Scene scene;
+    private final SampleScene scene;
 
     UpgradeIT(@TempDir Path directory) throws IOException, InterruptedException, Unavailable {
-        this.scene = new Scene(directory, Optional.empty());
+        this.scene = new SampleScene(directory, Optional.empty());
     }
 
     @AfterAll

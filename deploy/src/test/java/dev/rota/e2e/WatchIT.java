@@ -28,14 +28,14 @@ import org.junit.jupiter.api.io.TempDir;
 /** The coordinator watches the sample product from outside: what it measures is reported, a blocker vetoes, a budget stops. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
-@Tag("extended")
+@Tag("engine")
 class WatchIT {
     private static final Pattern UNTIL = Pattern.compile("held if still blocked at (\\S+ \\S+Z)");
 
-    private final Scene scene;
+    private final SampleScene scene;
 
     WatchIT(@TempDir Path directory) throws IOException, InterruptedException, Unavailable {
-        this.scene = new Scene(directory, Optional.empty(), true);
+        this.scene = new SampleScene(directory, Optional.empty(), true);
     }
 
     @AfterAll

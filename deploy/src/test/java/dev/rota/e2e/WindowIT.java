@@ -5,8 +5,8 @@ import static org.awaitility.Awaitility.await;
 
 import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
-import dev.rota.crash.Points;
 import dev.rota.demo.Json;
+import dev.rota.demo.Points;
 import dev.rota.demo.Processes.Outcome;
 import dev.rota.demo.Unavailable;
 import java.io.IOException;
@@ -38,7 +38,7 @@ import org.junit.jupiter.api.io.TempDir;
  */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
-@Tag("extended")
+@Tag("engine")
 class WindowIT {
     private static final String WINDOW = "night";
     private static final String LAST = "undrain";
@@ -52,14 +52,14 @@ class WindowIT {
     private static final Duration WITHIN = Duration.ofMinutes(15);
 
     private final Points points;
-    private final Scene scene;
+    private final SampleScene scene;
     private Opening first = new Opening(Instant.MIN, Instant.MIN);
     private Opening second = first;
     private Map<String, Integer> before = Map.of();
 
     WindowIT(@TempDir Path directory) throws IOException, InterruptedException, Unavailable {
-        this.points = Scene.points(directory, recipe -> recipe.replaceAll("within: \\d\\ds", "within: 10m"));
-        this.scene = new Scene(directory, Optional.of(points.recipes()), 6, Map.of());
+        this.points = SampleScene.points(directory, recipe -> recipe.replaceAll("within: \\d\\ds", "within: 10m"));
+        this.scene = new SampleScene(directory, Optional.of(points.recipes()), 6, Map.of());
     }
 
     private record Opening(Instant from, Instant to) {

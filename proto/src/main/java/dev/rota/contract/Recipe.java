@@ -316,7 +316,8 @@ public record Recipe(
 
     /** The same, with the same digest, and these hazards after its own. */
     Recipe withHazards(List<Hazard> more) {
-        return copy(Stream.concat(hazards.stream(), more.stream()).distinct().toList(), parameters, phases, availability);
+        return copy(
+                Stream.concat(hazards.stream(), more.stream()).distinct().toList(), parameters, phases, availability);
     }
 
     /** The same, with the same digest, in which these parameters are secret too. */

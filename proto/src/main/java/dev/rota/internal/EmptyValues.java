@@ -37,7 +37,8 @@ public final class EmptyValues {
             for (ArgSpec argument : command.getCommandSpec().args()) {
                 String name = argument instanceof OptionSpec option ? option.longestName() : argument.paramLabel();
                 for (String value : typed(argument, parsed.originalArgs())) {
-                    String problem = problem(argument, value, List.of(mayAssignEmpty).contains(name));
+                    String problem =
+                            problem(argument, value, List.of(mayAssignEmpty).contains(name));
                     if (!problem.isEmpty()) {
                         errors.add(new ParameterException(command, name + " " + problem, argument, value));
                         break;
@@ -69,7 +70,8 @@ public final class EmptyValues {
         if (value.isBlank()) {
             return "must not be empty";
         }
-        String[] items = argument.splitRegex().isEmpty() ? new String[] {value} : value.split(argument.splitRegex(), -1);
+        String[] items =
+                argument.splitRegex().isEmpty() ? new String[] {value} : value.split(argument.splitRegex(), -1);
         for (String item : items) {
             if (item.isBlank()) {
                 return "has an empty item in '" + value + "'";

@@ -24,8 +24,8 @@ class ReleasedContractTest {
     @ParameterizedTest
     @ValueSource(strings = {"d9bb2f7", "d5ecf2a9"})
     void everyPublicSignatureStillExists(String release) throws IOException {
-        List<String> classes =
-                List.of(Files.readString(RELEASED.resolve(release + "/contract.txt")).split("\n(?=\\S)"));
+        List<String> classes = List.of(
+                Files.readString(RELEASED.resolve(release + "/contract.txt")).split("\n(?=\\S)"));
 
         assertThat(classes).hasSizeGreaterThan(50).allSatisfy(released -> {
             String name = released.lines().findFirst().orElseThrow();

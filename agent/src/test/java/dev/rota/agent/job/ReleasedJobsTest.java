@@ -89,8 +89,10 @@ class ReleasedJobsTest {
     @Test
     void theBackupIsListedAndPassesTheCheckBeforeARestore() throws IOException, ActionFailure, InterruptedException {
         Backup backup = jobs.backups().list(1).getBackups(0);
-        RunStep check =
-                order("check").setBackupHop(backup.getHop()).setBackupSha256(backup.getSha256()).build();
+        RunStep check = order("check")
+                .setBackupHop(backup.getHop())
+                .setBackupSha256(backup.getSha256())
+                .build();
 
         assertThat(backup.getRollout()).isEqualTo("chat-7");
         assertThat(backup.getVersion()).isEqualTo("1.0");

@@ -108,7 +108,14 @@ public final class RolloutHistory {
         Set<Phase> phases = EnumSet.of(Phase.FINALIZE);
         phases.addAll(done.phases());
         return new RolloutSummary.Done(
-                done.id(), done.hop(), phases, done.started(), done.backups(), done.byHand(), done.changed(), done.converted());
+                done.id(),
+                done.hop(),
+                phases,
+                done.started(),
+                done.backups(),
+                done.byHand(),
+                done.changed(),
+                done.converted());
     }
 
     /** Whether it has begun to migrate or restore in the hop it has got to. */
@@ -307,7 +314,8 @@ public final class RolloutHistory {
         RolloutSummary past = of(all, state, missed);
         if (past.later().isPresent() && !past.finalized()) {
             return new Outlook(
-                    fromHere(state, missed), "not possible now: rollout " + past.later().get() + " ran after it");
+                    fromHere(state, missed),
+                    "not possible now: rollout " + past.later().get() + " ran after it");
         }
         if (past.halfChangedBy().isPresent()) {
             return Outlook.impossible("not possible: it started with data that "

@@ -59,7 +59,9 @@ class EmptyValuesTest {
         StringWriter err = new StringWriter();
 
         assertThat(parse(words, err)).as("%s", words).isEqualTo(2);
-        assertThat(err.toString().lines().findFirst().orElseThrow()).as("%s", words).contains(name);
+        assertThat(err.toString().lines().findFirst().orElseThrow())
+                .as("%s", words)
+                .contains(name);
     }
 
     /** With {@code --help}, required arguments may be missing, and a line that is accepted changes nothing on this host. */

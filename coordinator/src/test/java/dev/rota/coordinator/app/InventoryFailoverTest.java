@@ -212,7 +212,7 @@ class InventoryFailoverTest {
     }
 
     @Test
-    @Tag("extended")
+    @Tag("core")
     void doctorReportsAFollowersInvalidFile() throws Exception {
         String leader = leader();
         String follower = running.keySet().stream()

@@ -114,20 +114,25 @@ class ReleasedInstallationTest {
                 .map(node -> node.name() + "/" + node.zone())
                 .containsExactly("n1/", "n2/", "n3/b", "w1/", "w2/");
         assertThat(state.inOrder())
-                .map(r -> r.id() + " " + r.plan().operation().label() + " " + r.status().label())
+                .map(r -> r.id() + " " + r.plan().operation().label() + " "
+                        + r.status().label())
                 .containsExactly(
                         "wiki-1 restart succeeded",
                         "chat-2 upgrade held",
                         "wiki-3 upgrade " + (fromBackup ? "paused" : "waiting"));
         assertThat(registry.approvals().all().values())
                 .map(approval -> approval.by() + " " + approval.planId())
-                .containsExactlyInAnyOrderElementsOf(
-                        state.inOrder().stream().map(r -> "bob " + r.plan().id()).toList());
+                .containsExactlyInAnyOrderElementsOf(state.inOrder().stream()
+                        .map(r -> "bob " + r.plan().id())
+                        .toList());
         assertThat(registry.reviews().all().values())
                 .map(r -> r.to().text(), r -> r.verdict().name(), r -> r.by(), r -> r.reason())
                 .containsExactly(tuple("2.0", "SOFT", "bob", "old nodes read the new carts"));
         assertThat(registry.rehearsals().all().values())
-                .map(r -> r.cluster(), r -> r.node(), r -> r.report().orElseThrow().passed(0))
+                .map(
+                        r -> r.cluster(),
+                        r -> r.node(),
+                        r -> r.report().orElseThrow().passed(0))
                 .containsExactly(tuple("chat", "n1", true));
         assertThat(registry.access().revocations().values())
                 .map(revocation -> revocation.principal().name())
@@ -155,8 +160,9 @@ class ReleasedInstallationTest {
         assertThat(coordinator.state().releases()).isEqualTo(recorded.releases());
         assertThat(coordinator.state().calendar()).isEqualTo(recorded.calendar());
         assertThat(coordinator.state().registry()).isEqualTo(recorded.registry());
-        assertThat(coordinator.state().inOrder()).map(r -> r.history()).isEqualTo(
-                recorded.inOrder().stream().map(r -> r.history()).toList());
+        assertThat(coordinator.state().inOrder())
+                .map(r -> r.history())
+                .isEqualTo(recorded.inOrder().stream().map(r -> r.history()).toList());
         assertThat(coordinator.logs().read(HELD))
                 .map(StepLogs.Chunk::text)
                 .anyMatch(text -> text.contains("the port is taken"));
@@ -195,9 +201,12 @@ class ReleasedInstallationTest {
 
     @ParameterizedTest(name = "from the backup: {0}")
     @ValueSource(booleans = {false, true})
-    void theCertificatesAreReadAndTheAuthorityIssuesMore(boolean fromBackup) throws IOException, GeneralSecurityException {
+    void theCertificatesAreReadAndTheAuthorityIssuesMore(boolean fromBackup)
+            throws IOException, GeneralSecurityException {
         Path data = site(fromBackup).resolve("data");
-        Authority.open(DataLayout.authority(data), () -> now).issueAgent("n4").writeTo(directory.resolve("identities/n4"));
+        Authority.open(DataLayout.authority(data), () -> now)
+                .issueAgent("n4")
+                .writeTo(directory.resolve("identities/n4"));
 
         assertThat(identity(DataLayout.tls(data))).isEqualTo(new Identity.Coordinator("c1"));
         assertThat(List.of("ada", "bob", "n1", "n4"))
@@ -256,9 +265,19 @@ class ReleasedInstallationTest {
                 config.heartbeat(),
                 "1");
         if (fromBackup) {
-            api.calendar().releaseAll(ADA, ReleaseAllRequest.newBuilder().setRequestId("release").build()).join();
+            api.calendar()
+                    .releaseAll(
+                            ADA,
+                            ReleaseAllRequest.newBuilder()
+                                    .setRequestId("release")
+                                    .build())
+                    .join();
         }
-        return new Site(coordinator, api, config.data(), config.recipes().find("shop").orElseThrow().digest());
+        return new Site(
+                coordinator,
+                api,
+                config.data(),
+                config.recipes().find("shop").orElseThrow().digest());
     }
 
     private FakeAgents connect(Site site, List<String> nodes, List<String> upgraded) {
@@ -270,6 +289,8 @@ class ReleasedInstallationTest {
     }
 
     private static String artifact(Site site) {
-        return Objects.requireNonNull(site.coordinator().state().releases().get("shop/2.0")).artifact().sha256();
+        return Objects.requireNonNull(site.coordinator().state().releases().get("shop/2.0"))
+                .artifact()
+                .sha256();
     }
 }

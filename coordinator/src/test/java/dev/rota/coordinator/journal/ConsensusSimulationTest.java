@@ -17,7 +17,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** Logs on disks that lose power, tear, run full and lie, behind a network that breaks. {@code -Dconsensus.seed=N} repeats one run. */
-@Tag("soak")
+@Tag("core")
 class ConsensusSimulationTest {
     private static final int SEEDS = 300;
     /** Some mistakes need more than one misfortune to show; most end with the first few seeds. */

@@ -28,7 +28,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-@Tag("e2e")
+@Tag("core")
 class ReplicatedJournalTest {
     private static final String[] THREE = {"c1", "c2", "c3"};
 
@@ -131,7 +131,6 @@ class ReplicatedJournalTest {
 
     /** Each may be holding an election when it is closed, among members that do not answer any more. */
     @Test
-    @Tag("soak")
     void noElectionGoesOnOnceAllAreClosed() throws Exception {
         for (int i = 0; i < 5; i++) {
             cluster.startAll();

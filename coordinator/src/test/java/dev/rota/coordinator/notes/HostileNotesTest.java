@@ -35,7 +35,7 @@ class HostileNotesTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"a.md", "a.rst", "a.txt", "a.adoc"})
-    @Tag("soak")
+    @Tag("core")
     void tenMegabytesAreRead(String name) {
         String part =
                 "# Version 2.1\n\nSome text about the cluster and its nodes, and a table.\n\n- an item\n\n```sql\nDROP TABLE a;\n```\n\n";
@@ -55,6 +55,7 @@ class HostileNotesTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"a.md", "a.rst", "a.txt", "a.adoc"})
+    @Tag("core")
     void aLineOfAMegabyteIsRead(String name) {
         read(name, "stop all the old nodes, and ".repeat(MEGABYTE / 28));
         read(name, "x".repeat(MEGABYTE));
@@ -121,6 +122,7 @@ class HostileNotesTest {
                 "{% a %}",
                 "include::a[]"
             })
+    @Tag("core")
     void catastrophicPatternsAreRead(String bit) {
         String line = bit.repeat(60_000 / bit.length());
         for (String name : FORMATS) {
@@ -160,7 +162,7 @@ class HostileNotesTest {
 
     /** At this size a quadratic reader would not finish. */
     @Test
-    @Tag("soak")
+    @Tag("core")
     void aTableOfTenMegabytesIsRead() {
         assertThat(read("a.rst", ROW.repeat(10 * MEGABYTE / ROW.length()))
                         .verdict()

@@ -157,15 +157,17 @@ class MissedHazardTest {
 
     @Test
     void theNodesOfAnOpenSoftRolloutAreNotRolledBackOntoConvertedData() {
-        agents.answer(step -> step.getId().getNode().equals("n2")
-                        && step.getId().getPhase().equals("join")
-                ? StepOutcome.STEP_OUTCOME_FAILED
-                : StepOutcome.STEP_OUTCOME_DONE);
+        agents.answer(step ->
+                step.getId().getNode().equals("n2") && step.getId().getPhase().equals("join")
+                        ? StepOutcome.STEP_OUTCOME_FAILED
+                        : StepOutcome.STEP_OUTCOME_DONE);
         String id = run(plan(chat.request()), "held").id();
         upgradeCoordinator();
         for (Control control : List.of(Control.ROLLBACK, Control.ROLLBACK_ALL)) {
-            assertThatThrownBy(() ->
-                            coordinator.rollouts().control("", id, control, "ann").join())
+            assertThatThrownBy(() -> coordinator
+                            .rollouts()
+                            .control("", id, control, "ann")
+                            .join())
                     .hasMessageContainingAll("25.03 changes the keys", "--rollback-of");
         }
 

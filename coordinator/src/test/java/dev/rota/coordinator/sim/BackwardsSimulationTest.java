@@ -28,7 +28,7 @@ class BackwardsSimulationTest {
     }
 
     @Test
-    @Tag("soak")
+    @Tag("core")
     void noSeedBreaksARule() {
         check(Runs.seeds(SEEDS));
     }

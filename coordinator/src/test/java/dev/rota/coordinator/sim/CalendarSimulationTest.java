@@ -56,7 +56,7 @@ class CalendarSimulationTest {
 
     /** {@code -Dsim.nights=10000} runs that many plans. */
     @Test
-    @Tag("soak")
+    @Tag("core")
     void noPlanLeavesItsWindowsAndEveryTransitionIsTaken() {
         check(Runs.seeds(Integer.getInteger("sim.nights", SEEDS)));
         for (long seed = 1; seed <= 10; seed++) {

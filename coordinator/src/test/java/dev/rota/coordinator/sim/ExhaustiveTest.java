@@ -48,7 +48,7 @@ class ExhaustiveTest {
 
     @ParameterizedTest
     @MethodSource("matrices")
-    @Tag("soak")
+    @Tag("core")
     void everyFaultAtEveryStepEndsWell(List<Case> matrix) {
         assertThat(broken(matrix)).isEmpty();
     }

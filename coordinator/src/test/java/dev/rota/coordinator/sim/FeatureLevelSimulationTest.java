@@ -26,7 +26,7 @@ class FeatureLevelSimulationTest {
     }
 
     @Test
-    @Tag("soak")
+    @Tag("core")
     void noSeedBreaksARule() {
         check(Runs.seeds(SEEDS));
     }

@@ -29,7 +29,7 @@ class MetricSimulationTest {
     }
 
     @Test
-    @Tag("soak")
+    @Tag("core")
     void noSeedBreaksARuleAndEveryEndOccurs() {
         check(Runs.seeds(SEEDS));
 

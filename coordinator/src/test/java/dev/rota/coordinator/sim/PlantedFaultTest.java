@@ -20,7 +20,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** A simulation that cannot fail proves nothing: each mistake that is planted must be noticed by the rule it breaks. */
-@Tag("soak")
+@Tag("core")
 class PlantedFaultTest {
     private static final int SEEDS = 20;
     private static final Scenario SOFT = Scenario.all(3).get(0);

@@ -44,7 +44,7 @@ class QuorumSimulationTest {
     }
 
     @Test
-    @Tag("soak")
+    @Tag("core")
     void noSeedBreaksARule() {
         check(Runs.seeds(SEEDS));
     }

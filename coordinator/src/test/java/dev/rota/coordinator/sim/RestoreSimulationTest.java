@@ -104,7 +104,7 @@ class RestoreSimulationTest {
     }
 
     @Test
-    @Tag("soak")
+    @Tag("core")
     void manyRestoresAtRandomMomentsBreakNoRule() {
         restoreAtRandom(1_000);
     }

@@ -25,7 +25,7 @@ final class Runs {
         return LongStream.rangeClosed(1, count).boxed().toList();
     }
 
-    /** The share of a soak test's runs that every build makes: always the same, spread evenly. */
+    /** The share of a full simulation's runs that every build makes: always the same, spread evenly. */
     static <T> List<T> sample(List<T> all) {
         return sample(all, SAMPLE_EVERY);
     }

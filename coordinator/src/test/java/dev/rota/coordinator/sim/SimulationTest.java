@@ -66,7 +66,7 @@ class SimulationTest {
     }
 
     @Test
-    @Tag("soak")
+    @Tag("core")
     void noSeedBreaksARuleAndEveryTransitionIsTaken() {
         check(Runs.seeds(SEEDS));
         inParallel("rare moments", LongStream.rangeClosed(1, 20), this::rareMoments);

@@ -25,7 +25,7 @@ class SqlSimulationTest {
 
     @ParameterizedTest
     @EnumSource
-    @Tag("soak")
+    @Tag("core")
     void noSeedBreaksARule(Mode mode) {
         check(mode, Runs.seeds(SEEDS));
     }

@@ -41,7 +41,7 @@ class StayingSimulationTest {
     }
 
     @Test
-    @Tag("soak")
+    @Tag("core")
     void noSeedBreaksARule() {
         check(Runs.seeds(SEEDS));
     }
@@ -71,7 +71,7 @@ class StayingSimulationTest {
     }
 
     @Test
-    @Tag("soak")
+    @Tag("core")
     void everyFaultAtEveryStepOfAReloadEndsWell() {
         checkCases(reloadCases());
     }

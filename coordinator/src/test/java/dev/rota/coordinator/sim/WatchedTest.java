@@ -56,7 +56,7 @@ class WatchedTest {
     }
 
     @Test
-    @Tag("soak")
+    @Tag("core")
     void noSeedBreaksARuleAndEveryHoldOccurs() {
         check(Runs.seeds(SEEDS));
         assertThat(holds).contains("BUDGET_EXCEEDED", "BLOCKED", "PROBE_FAILS");

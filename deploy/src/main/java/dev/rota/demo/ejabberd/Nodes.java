@@ -239,7 +239,7 @@ public final class Nodes {
                 .map(n -> "'" + n.member() + "'")
                 .collect(Collectors.joining(","));
         String program = "N = '" + node.member() + "', pong = net_adm:ping(N),"
-                + " true = rpc:call(N, erlang, set_cookie, [N, cut_off]),"
+                + " [true = rpc:call(N, erlang, set_cookie, [M, cut_off]) || M <- [" + others + "]],"
                 + " ok = rpc:call(N, sys, suspend, [global_name_server]),"
                 + " [rpc:call(N, erlang, disconnect_node, [M]) || M <- [" + others + "]], halt(0).";
         site.processes()

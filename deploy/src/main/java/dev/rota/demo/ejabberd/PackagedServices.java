@@ -1,6 +1,7 @@
 package dev.rota.demo.ejabberd;
 
 import dev.rota.demo.SystemdHosts;
+import dev.rota.demo.standin.Haproxy;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
@@ -25,13 +26,14 @@ final class PackagedServices {
         hosts.write(
                 HOST,
                 "/etc/haproxy/haproxy.cfg",
-                Balancer.configuration(
-                        hosts.address(HOST, PackagedNodes.C2S_PORT),
-                        hosts.address(HOST, PackagedNodes.API_PORT),
-                        hosts.address(HOST, STATISTICS_PORT),
+                Haproxy.configuration(
+                        Balancer.text(hosts.address(HOST, STATISTICS_PORT)),
                         password,
-                        hosts.addresses(nodes, PackagedNodes.C2S_PORT),
-                        hosts.addresses(nodes, PackagedNodes.API_PORT)));
+                        Balancer.sections(
+                                hosts.address(HOST, PackagedNodes.C2S_PORT),
+                                hosts.address(HOST, PackagedNodes.API_PORT),
+                                hosts.addresses(nodes, PackagedNodes.C2S_PORT),
+                                hosts.addresses(nodes, PackagedNodes.API_PORT))));
         hosts.sh(HOST, "systemctl restart haproxy");
     }
 
@@ -40,7 +42,7 @@ final class PackagedServices {
                 "balancer",
                 "http://" + HOST + ":" + STATISTICS_PORT + "/balancer",
                 "balancer_authorization",
-                Balancer.authorization(password));
+                Haproxy.authorization(password));
     }
 
     /** Creates the database with the installed release's default schema, and configures the stopped nodes to use it. */

@@ -4,6 +4,7 @@ import dev.rota.demo.Http;
 import dev.rota.demo.LoadFigures;
 import dev.rota.demo.Product;
 import dev.rota.demo.ReleaseFile;
+import dev.rota.demo.ServingMonitor;
 import dev.rota.demo.Site;
 import dev.rota.demo.Unavailable;
 import dev.rota.demo.Until;
@@ -34,7 +35,7 @@ public final class EtcdProduct implements Product {
     private final List<Member> members;
     private List<ReleaseFile> releases = List.of();
     private Optional<EtcdLoad> load = Optional.empty();
-    private Optional<MajorityWatch> watch = Optional.empty();
+    private Optional<ServingMonitor> watch = Optional.empty();
     private Map<String, Object> extras = Map.of();
 
     /** Plans the cluster; nothing is made yet. */
@@ -140,17 +141,18 @@ public final class EtcdProduct implements Product {
 
     @Override
     public void startLoad() throws IOException, InterruptedException {
-        watch = Optional.of(new MajorityWatch(members));
+        watch = Optional.of(new ServingMonitor(() -> Optional.of(
+                members.stream().filter(Member::listens).map(Member::name).collect(Collectors.toSet()))));
         load = Optional.of(new EtcdLoad(members.stream().map(Member::gateway).toList()));
         load.get().start();
     }
 
     @Override
     public LoadFigures stopLoad() throws InterruptedException {
-        try (MajorityWatch majority = watch.orElseThrow();
+        try (ServingMonitor majority = watch.orElseThrow();
                 EtcdLoad writes = load.orElseThrow()) {
             Tally tally = writes.stop();
-            extras = Map.of("fewestMembersUp", majority.fewest());
+            extras = Map.of("fewestMembersUp", (long) majority.fewest().size());
             return new LoadFigures(
                     tally.requests(),
                     tally.failed(),
@@ -211,7 +213,7 @@ public final class EtcdProduct implements Product {
     @Override
     public void close() {
         load.ifPresent(EtcdLoad::close);
-        watch.ifPresent(MajorityWatch::close);
+        watch.ifPresent(ServingMonitor::close);
         nodes().forEach(this::kill);
     }
 

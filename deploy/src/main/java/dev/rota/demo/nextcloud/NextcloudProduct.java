@@ -44,7 +44,7 @@ public final class NextcloudProduct implements Product {
         this.site = site;
         this.tools = new Tools(site);
         this.database = new MariaDb(site, tools, site.directory().resolve("mariadb"));
-        this.balancer = new Haproxy(site, tools);
+        this.balancer = new Haproxy(site);
         for (int i = 1; i <= site.nodeCount(); i++) {
             nodes.put("n" + i, new Node(site, "n" + i));
         }
@@ -165,7 +165,7 @@ public final class NextcloudProduct implements Product {
             node.units().systemctl("start", Node.WEB);
             servers.put(node.name(), node.address());
         }
-        balancer.start(servers, "/status.php");
+        balancer.startWeb(tools, servers, "/status.php");
         Until.holds(
                 "haproxy sees every app server",
                 SERVES_WITHIN,

@@ -56,7 +56,7 @@ public final class SeafileProduct implements Product {
         this.site = site;
         this.tools = new Tools(site);
         this.database = new MariaDb(site, tools, site.directory().resolve("mariadb"));
-        this.balancer = new Haproxy(site, tools);
+        this.balancer = new Haproxy(site);
         for (int i = 1; i <= site.nodeCount(); i++) {
             String name = "n" + i;
             nodes.put(name, new Node(site, setup, name, i > 1 && i == site.nodeCount()));
@@ -185,7 +185,7 @@ public final class SeafileProduct implements Product {
                 servers.put(node.name(), node.address());
             }
         }
-        balancer.start(servers, "/api2/ping/");
+        balancer.startWeb(tools, servers, "/api2/ping/");
         Until.holds(
                 "haproxy sees every frontend",
                 SERVES_WITHIN,

@@ -17,7 +17,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The checks behind the packaged demonstration's report detect real damage. */
-@Tag("extended")
+@Tag("ejabberd")
 class PackagedAuditIT {
     private static final Path REPOSITORY = Path.of(System.getProperty("rota.repository", ".."));
 

@@ -79,7 +79,7 @@ class RoundTripTest {
         }
     }
 
-    @Tag("soak")
+    @Tag("core")
     @ParameterizedTest
     @MethodSource("seeds")
     void manyRandomTreesSurvive(int seed) throws ActionFailure, IOException, InterruptedException {
@@ -119,7 +119,7 @@ class RoundTripTest {
         FileTrees.delete(dir.resolve("files"));
     }
 
-    @Tag("soak")
+    @Tag("core")
     @ParameterizedTest
     @ValueSource(strings = {"", "LANG=C.UTF-8", "LANG=xx_XX.UTF-8"})
     void aJvmWithoutTheLauncherKeepsNames(String locale) throws ActionFailure, IOException, InterruptedException {

@@ -101,7 +101,7 @@ class RehearsalRunTest {
     }
 
     @Test
-    @Tag("e2e")
+    @Tag("soak")
     void theCopyCannotTouchProduction() throws IOException {
         Path key = Files.writeString(site.production().resolve("key.pem"), "private");
         Files.writeString(Files.createDirectories(data()).resolve("term"), "1");

@@ -59,7 +59,8 @@ class SchemaHazardTest {
         "24.12, 25.03, mnesia", "24.12, 25.03, postgresql", "24.12, 25.03, ''"
     })
     void convertedRowsNeedAFullStopAndTheBackup(String from, String to, String storage) {
-        Situation situation = storage.isEmpty() ? noted(from, to) : noted(from, to).assume("storage", storage);
+        Situation situation =
+                storage.isEmpty() ? noted(from, to) : noted(from, to).assume("storage", storage);
         Plan plan = situation.plan();
         assertThat(decisive(plan).code()).isEqualTo(Code.SCHEMA_HAZARD);
         assertThat(RollbackFeasibility.afterEachBatch(plan)).endsWith(Reversibility.WITH_RESTORE);

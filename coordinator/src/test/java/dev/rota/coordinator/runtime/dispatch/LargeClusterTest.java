@@ -2,6 +2,7 @@ package dev.rota.coordinator.runtime.dispatch;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import org.junit.jupiter.api.Tag;
 import dev.rota.contract.ClusterLimits;
 import dev.rota.contract.Phase;
 import dev.rota.coordinator.domain.StepReport;
@@ -67,6 +68,7 @@ class LargeClusterTest {
     }
 
     @Test
+    @Tag("core")
     void aThousandNodesNeedAFewObservationRoundsPerBatch() {
         Cluster cluster = new Cluster(ClusterLimits.MAX_NODES, 100, QUORUM);
 

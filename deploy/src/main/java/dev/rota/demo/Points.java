@@ -1,7 +1,5 @@
-package dev.rota.crash;
+package dev.rota.demo;
 
-import dev.rota.demo.RecipeSource;
-import dev.rota.demo.Until;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -125,7 +123,7 @@ public final class Points {
                 .toList();
     }
 
-    static String key(String phase, String node, String point) {
+    public static String key(String phase, String node, String point) {
         return phase + "-" + node + "-" + point;
     }
 

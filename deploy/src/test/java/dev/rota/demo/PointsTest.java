@@ -1,4 +1,4 @@
-package dev.rota.crash;
+package dev.rota.demo;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

@@ -1,11 +1,7 @@
 package dev.rota.chaos;
 
-import com.google.gson.JsonElement;
-import com.google.gson.JsonObject;
-import dev.rota.crash.Points;
-import dev.rota.demo.Installation;
 import dev.rota.demo.Json;
-import dev.rota.demo.Network;
+import dev.rota.demo.Points;
 import dev.rota.demo.Processes.Outcome;
 import dev.rota.demo.ReleaseFile;
 import dev.rota.demo.Stage;
@@ -25,43 +21,42 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /** A coordinator, three agents and a cluster of three ejabberd nodes, which can be put back to where it began. */
-final class Rig implements AutoCloseable {
+final class ChaosStage extends Stage {
     private static final int NODES = 3;
     private static final Duration MENDED_WITHIN = Duration.ofSeconds(30);
 
-    private final Path directory;
-    private final Stage stage;
     private final Points points;
     private final Lies lies;
     private final Stranger stranger;
     private Estate estate;
     private boolean used;
 
-    /** Plans everything below a directory; nothing is started yet. */
-    Rig(Path repository, Path directory) throws IOException {
-        this.directory = Files.createDirectories(directory);
-        this.points = new Points(repository, directory, "ejabberd", "${erlang_node}", Deadlines::shorten);
+    /** Starts nothing yet. */
+    ChaosStage(Path repository, Path directory) throws IOException {
+        this(
+                repository,
+                directory,
+                new Points(repository, directory, "ejabberd", "${erlang_node}", Deadlines::shorten));
+    }
+
+    private ChaosStage(Path repository, Path directory, Points points) throws IOException {
+        super(repository, directory, "ejabberd", NODES, Optional.of(points.recipes()));
+        this.points = points;
         this.lies = new Lies(directory.resolve("lies"));
-        this.stage =
-                new Stage(repository, directory, "ejabberd", NODES, Optional.of(points.recipes()), 1, Network.LOOPBACK);
         product().parameters(node -> Map.of("ctl", lies.make(node).toString()));
         this.stranger = new Stranger(nodes(), product().installedVersion());
         this.estate = new Estate(nodes());
     }
 
-    /** Starts everything; returns when every node is seen serving and the releases and their notes are known. */
-    void bringUp() throws IOException, InterruptedException, Unavailable {
+    /** Also adds the releases and their notes. */
+    @Override
+    public void bringUp() throws IOException, InterruptedException, Unavailable {
         Disks.mount(nodes().all());
-        stage.bringUp();
+        super.bringUp();
         ReleaseFile installed = release(product().installedVersion());
         rota().addRelease(installed).orThrow("rota releases add " + installed.version());
         addTarget(product().defaultTarget());
-        rota().rota(
-                        "releases",
-                        "import",
-                        "ejabberd",
-                        product().notes().orElseThrow().toString())
-                .orThrow("rota releases import");
+        rota().importNotes();
     }
 
     /** Adds the target with the artifact of a version, its own or another one. */
@@ -125,19 +120,12 @@ final class Rig implements AutoCloseable {
     }
 
     private String activeRollout() throws IOException, InterruptedException {
-        JsonObject status = Json.parse(rota().rota("status", "--output", "json").orThrow("rota status"));
-        for (JsonElement cluster : Json.list(status, "clusters")) {
-            return Json.text(cluster.getAsJsonObject(), "activeRollout");
-        }
-        return "";
+        return Json.text(Json.objects(rota().query("status"), "clusters").get(0), "activeRollout");
     }
 
-    Installation rota() {
-        return stage.rota();
-    }
-
-    EjabberdProduct product() {
-        return (EjabberdProduct) stage.product();
+    @Override
+    public EjabberdProduct product() {
+        return (EjabberdProduct) super.product();
     }
 
     Nodes nodes() {
@@ -164,10 +152,6 @@ final class Rig implements AutoCloseable {
     /** What must be found again at the end. */
     Estate estate() {
         return estate;
-    }
-
-    Path directory() {
-        return directory;
     }
 
     /** Starts a node's agent if it does not run. */
@@ -236,9 +220,9 @@ final class Rig implements AutoCloseable {
     }
 
     @Override
-    public void close() {
+    public synchronized void close() {
         stranger.end();
-        stage.close();
+        super.close();
         try {
             Disks.unmount(nodes().all());
         } catch (IOException e) {

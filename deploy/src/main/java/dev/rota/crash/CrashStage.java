@@ -1,41 +1,44 @@
 package dev.rota.crash;
 
-import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
 import dev.rota.demo.Coordinators;
-import dev.rota.demo.Installation;
 import dev.rota.demo.Json;
 import dev.rota.demo.Network;
-import dev.rota.demo.Processes.Outcome;
+import dev.rota.demo.Points;
 import dev.rota.demo.SampleProduct;
 import dev.rota.demo.Stage;
-import dev.rota.demo.Unavailable;
 import dev.rota.demo.Until;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.function.Predicate;
 
-/** Three coordinators, three agents and the sample cluster, running, with all releases known. */
-final class Rig implements AutoCloseable {
+/** Three coordinators, three agents and the sample cluster, whose steps can be stopped at {@link Points}. */
+final class CrashStage extends Stage {
     static final int COORDINATORS = 3;
 
     private static final int NODES = 3;
     private static final Duration CALM_WITHIN = Duration.ofSeconds(60);
 
-    private final Stage stage;
     private final Points points;
     private final Optional<Namespaces> namespaces;
 
-    /** Plans everything below a directory; nothing is started yet. */
-    Rig(Path repository, Path directory, Optional<Namespaces> namespaces) throws IOException {
-        Files.createDirectories(directory);
-        this.namespaces = namespaces;
-        this.points = new Points(
-                repository, directory, recipe -> recipe.replaceFirst("\nphases:", "\ndowngrade: true\nphases:"));
-        this.stage = new Stage(
+    /** Starts nothing yet. */
+    CrashStage(Path repository, Path directory, Optional<Namespaces> namespaces) throws IOException {
+        this(
+                repository,
+                directory,
+                namespaces,
+                new Points(
+                        repository,
+                        directory,
+                        recipe -> recipe.replaceFirst("\nphases:", "\ndowngrade: true\nphases:")));
+    }
+
+    private CrashStage(Path repository, Path directory, Optional<Namespaces> namespaces, Points points)
+            throws IOException {
+        super(
                 repository,
                 directory,
                 "sample",
@@ -43,32 +46,21 @@ final class Rig implements AutoCloseable {
                 Optional.of(points.recipes()),
                 COORDINATORS,
                 namespaces.<Network>map(n -> n).orElse(Network.LOOPBACK));
-    }
-
-    /** Starts everything; returns when every node is seen serving. */
-    void bringUp() throws IOException, InterruptedException, Unavailable {
-        stage.bringUp();
-        stage.rota().addReleases();
-    }
-
-    Installation rota() {
-        return stage.rota();
+        this.namespaces = namespaces;
+        this.points = points;
     }
 
     Coordinators coordinators() {
-        return stage.rota().coordinators();
+        return rota().coordinators();
     }
 
-    SampleProduct product() {
-        return (SampleProduct) stage.product();
+    @Override
+    public SampleProduct product() {
+        return (SampleProduct) super.product();
     }
 
     Points points() {
         return points;
-    }
-
-    Path directory() {
-        return stage.directory();
     }
 
     Optional<Namespaces> namespaces() {
@@ -88,7 +80,7 @@ final class Rig implements AutoCloseable {
 
     /** The leader, once there is one that has all the others with it. */
     String awaitComplete() throws IOException, InterruptedException {
-        return awaitLeader("one coordinator leads all the others", Rig::complete);
+        return awaitLeader("one coordinator leads all the others", CrashStage::complete);
     }
 
     /** The leader, once there is one that a majority confirms. */
@@ -99,7 +91,8 @@ final class Rig implements AutoCloseable {
     private String awaitLeader(String what, Predicate<JsonObject> when) throws IOException, InterruptedException {
         String[] leader = {""};
         Until.holds(what, CALM_WITHIN, () -> {
-            leader[0] = status().filter(s -> !Json.flag(s, "mayBeOld") && when.test(s))
+            leader[0] = rota().poll("status")
+                    .filter(s -> !Json.flag(s, "mayBeOld") && when.test(s))
                     .map(s -> Json.text(s, "leaderName"))
                     .orElse("");
             return !leader[0].isEmpty();
@@ -107,34 +100,14 @@ final class Rig implements AutoCloseable {
         return leader[0];
     }
 
-    private Optional<JsonObject> status() throws IOException, InterruptedException {
-        Outcome outcome = rota().rota("status", "--output", "json");
-        return outcome.exit() == 0 ? Optional.of(Json.parse(outcome.output())) : Optional.empty();
-    }
-
     private static boolean complete(JsonObject status) {
-        for (JsonElement coordinator : Json.list(status, "coordinators")) {
-            if (!Json.flag(coordinator.getAsJsonObject(), "connected")) {
-                return false;
-            }
-        }
-        return true;
+        return Json.objects(status, "coordinators").stream().allMatch(c -> Json.flag(c, "connected"));
     }
 
     private static boolean calm(JsonObject status) {
-        for (JsonElement cluster : Json.list(status, "clusters")) {
-            JsonObject c = cluster.getAsJsonObject();
-            if (Json.number(c, "serving") != NODES
-                    || Json.number(c, "connected") != NODES
-                    || !Json.text(c, "activeRollout").isEmpty()) {
-                return false;
-            }
-        }
-        return true;
-    }
-
-    @Override
-    public void close() {
-        stage.close();
+        return Json.objects(status, "clusters").stream()
+                .allMatch(c -> Json.number(c, "serving") == NODES
+                        && Json.number(c, "connected") == NODES
+                        && Json.text(c, "activeRollout").isEmpty());
     }
 }
