@@ -362,7 +362,8 @@ public final class Installation {
         cluster.putAll(product.watching());
         Map<String, Object> settings = new LinkedHashMap<>();
         settings.put("heartbeat", "500ms");
-        settings.put("observe", "2s");
+        // One observation of ejabberd starts dozens of processes. Gates do not wait for it, but ask.
+        settings.put("observe", product.name().equals("ejabberd") ? "10s" : "2s");
         recipes.ifPresent(own -> settings.put("recipes", own.toString()));
         settings.put("clusters", Map.of(product.cluster(), cluster));
         return settings;

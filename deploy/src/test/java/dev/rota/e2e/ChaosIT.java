@@ -3,6 +3,7 @@ package dev.rota.e2e;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import org.junit.jupiter.api.parallel.Isolated;
 import com.google.gson.JsonObject;
 import dev.rota.chaos.Hazards;
 import dev.rota.demo.Json;
@@ -19,6 +20,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Runs every case of {@code deploy/chaos.sh}. The script checks each case's outcome. */
+@Isolated("a cluster under load saturates two cores")
 class ChaosIT {
     private static final List<String> IN_CI = List.of("split-brain");
     private static final int GROUPS = 2;

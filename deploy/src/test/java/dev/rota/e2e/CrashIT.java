@@ -2,6 +2,7 @@ package dev.rota.e2e;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import org.junit.jupiter.api.parallel.Isolated;
 import java.io.IOException;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Tag;
@@ -9,6 +10,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Runs {@code deploy/crash.sh}. */
+@Isolated("a cluster under load saturates two cores")
 class CrashIT {
     private static final String INTACT = "violated=0 lostWrites=0 coordinatorsAsked=3";
 

@@ -1,5 +1,6 @@
 package dev.rota.e2e;
 
+import org.junit.jupiter.api.parallel.Isolated;
 import java.io.IOException;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Tag;
@@ -8,6 +9,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** The variants of {@code deploy/demo.sh}. A row has the options, the exit code and fields of the report. */
+@Isolated("a cluster under load saturates two cores")
 class DemoIT {
     private static final String PACKAGED = "--product ejabberd --install package ";
     private static final String INTACT = "lostWrites=0 refusedLogins=0 ";

@@ -50,12 +50,12 @@ class TranscriptsIT {
             assertShows(next(0));
             next(0);
             next(0);
+            next(0);
             // script(1) gives the command a terminal to ask on.
-            String upgrade = run(0, "echo y | script -qec '" + page.remove() + " | cat' /dev/null");
+            String upgrade = run(0, "echo y | script -qec '" + page.remove() + " 2>&1 | cat' /dev/null");
             assertShows(upgrade);
             assertThat(upgrade).contains("rollout shop-1 succeeded", "probe");
 
-            next(0);
             next(0);
             next(Scene.HELD);
             assertShows(next(0));
@@ -102,11 +102,12 @@ class TranscriptsIT {
         return found.group(1);
     }
 
-    /** Masks ids, times, durations and the number of requests, with the column widths that depend on them. */
+    /** Masks ids, times, durations, sizes and the number of requests, with the column widths that depend on them. */
     private static String normalized(String text) {
         return text.replaceAll("\\b[0-9a-f]{12}\\b", "ID")
                 .replaceAll("(\\d{4}-\\d\\d-\\d\\d[T ])?\\d\\d:\\d\\d(:\\d\\d)?Z?", "TIME")
                 .replaceAll("(?<!--stable )\\b(\\d+m ?)?\\d+(\\.\\d+)? ?(ms|s|m)\\b", "DURATION")
+                .replaceAll("[\\d.]+ [KMGT]iB", "SIZE")
                 .replaceAll("(failed requests: \\d+ of )[1-9]\\d*", "$1N")
                 .replaceAll("(?m) +$", "")
                 .replaceAll("(?<=\\S) +", " ")
