@@ -23,7 +23,7 @@ class DemoIT {
     @Tag("soak")
     @ParameterizedTest(name = "{0}")
     @CsvSource({
-        PACKAGED + "--to 23.04, 0, " + INTACT + "mode=soft failedRequests=0",
+        PACKAGED + "--to 24.12 --nodes 2, 0, " + INTACT + "mode=full-stop",
         "--product rabbitmq --to 3.13.7, 0, mode=soft lostWrites=0 disabledFeatureFlags=0",
         "--product ejabberd, 0, mode=soft reason=PROCEDURE_DEFAULT manualSteps=1 failedRequests=0",
         "--product ejabberd --operation reload, 0, failedRequests=0 disconnects=0 lostMessages=0",
@@ -55,6 +55,7 @@ class DemoIT {
     @Tag("ejabberd")
     @ParameterizedTest(name = "{0}")
     @CsvSource({
+        PACKAGED + "--to 23.04, 0, " + INTACT + "mode=soft failedRequests=0",
         PACKAGED + "--to 24.12 --rollback, 0, " + INTACT + "mode=full-stop rollbackLostWrites=0",
         PACKAGED + "--to 23.04 --balancer none --rollback, 0, " + INTACT + "mode=soft rollbackLostWrites=0",
         PACKAGED + "--from 26.07 --operation restart, 0, " + INTACT + "failedRequests=0",
