@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A major upgrade, its rehearsal and its rollback with the real releases in {@code ROTA_NEXTCLOUD_ARCHIVES}. */
-@Tag("soak")
+@Tag("web")
 class NextcloudRealIT {
     /** The app "outdated" declares that it is incompatible. "crashing" does not, and has a fatal error on the next major. */
     private static final String CUSTOMIZE = """

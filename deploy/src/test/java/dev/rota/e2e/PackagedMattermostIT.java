@@ -30,7 +30,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Upgrade and rollback of Mattermost under real systemd, dpkg and PostgreSQL, on a host without a route out. */
-@Tag("soak")
+@Tag("web")
 class PackagedMattermostIT {
     private static final Pattern ARCHIVE =
             Pattern.compile("mattermost-(?:team-|enterprise-)?([0-9.]+)-linux-\\w+\\.tar\\.gz");

@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Rehearses, upgrades and rolls back with Seafile's real upgrade scripts and schemas, from the archives in ROTA_SEAFILE_ARCHIVES. */
-@Tag("soak")
+@Tag("web")
 class SeafileArchivesIT {
     private static final String SCHEMA = """
             SELECT concat(table_name, '.', column_name, ' ', data_type) FROM information_schema.columns

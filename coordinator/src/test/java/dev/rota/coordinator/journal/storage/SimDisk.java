@@ -64,7 +64,10 @@ public final class SimDisk implements JournalFiles {
             c.pending.forEach(w -> split(w, sectors));
             Collections.shuffle(sectors, random);
             List<Write> written = sectors.subList(0, sectors.isEmpty() ? 0 : random.nextInt(sectors.size() + 1));
-            int end = written.stream().mapToInt(w -> w.position() + w.bytes().length).max().orElse(0);
+            int end = written.stream()
+                    .mapToInt(w -> w.position() + w.bytes().length)
+                    .max()
+                    .orElse(0);
             byte[] left = Arrays.copyOf(c.durable, Math.max(c.durable.length, end));
             written.forEach(w -> System.arraycopy(w.bytes(), 0, left, w.position(), w.bytes().length));
             c.durable = left;

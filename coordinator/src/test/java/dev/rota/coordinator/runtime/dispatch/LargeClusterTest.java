@@ -2,7 +2,6 @@ package dev.rota.coordinator.runtime.dispatch;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import org.junit.jupiter.api.Tag;
 import dev.rota.contract.ClusterLimits;
 import dev.rota.contract.Phase;
 import dev.rota.coordinator.domain.StepReport;
@@ -39,6 +38,7 @@ import java.util.function.BooleanSupplier;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Drives the engine and the dispatcher on one thread, with simulated time and agents that answer in waves. */
