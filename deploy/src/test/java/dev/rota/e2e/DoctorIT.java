@@ -14,6 +14,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.regex.Matcher;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.MethodOrderer;
@@ -55,7 +56,8 @@ class DoctorIT {
 
     /** Packages are held while a rollout is under way, and a maintenance page is shown. */
     private static String undone(String recipe) {
-        return recipe.replace(CHECK, CHECK + HOLD).replace("  backup:\n", ANNOUNCE + "  backup:\n");
+        return recipe.replace(CHECK, CHECK + HOLD)
+                .replaceFirst("(?m)^(?=  backup:$)", Matcher.quoteReplacement(ANNOUNCE));
     }
 
     @AfterAll
