@@ -45,16 +45,17 @@ public final class Clients implements AutoCloseable {
     public Clients(int users, Nodes nodes, Balancer balancer) {
         this(
                 users,
+                CHAT_EVERY,
                 Node.addresses(nodes.all(), Node::http),
                 Endpoints.of(balancer.c2s()),
                 Endpoints.of(balancer.http()));
     }
 
     /** Clients of these endpoints. {@code nodes} has each node's own API, for setting up and checking the data. */
-    Clients(int users, Map<String, InetSocketAddress> nodes, Endpoints c2s, Endpoints http) {
+    Clients(int users, Duration chatEvery, Map<String, InetSocketAddress> nodes, Endpoints c2s, Endpoints http) {
         this.users = users;
         this.nodes = nodes;
-        this.xmpp = new XmppLoad(c2s, DOMAIN, users, PASSWORD, CHAT_EVERY);
+        this.xmpp = new XmppLoad(c2s, DOMAIN, users, PASSWORD, chatEvery);
         this.api = new ApiLoad(new ApiClient(http, ANSWER_WITHIN));
     }
 

@@ -35,21 +35,29 @@ final class MessageAudit {
 
     private List<String> missing(String node, String table, Set<String> expected)
             throws IOException, InterruptedException {
-        String read = sql
-                ? "ejabberd_sql, sql_query, [<<\"localhost\">>, [<<\"SELECT username, xml FROM " + table + "\">>]]"
-                : "mnesia, dirty_select, [" + table + ", [{'_', [], ['$_']}]]";
+        // Mnesia is read by key: a traversal of a disc-only table skips the users whose rows are being written.
+        String users = expected.stream()
+                .map(id -> "<<\"" + recipient(id) + "\">>")
+                .distinct()
+                .collect(Collectors.joining(","));
+        String rows = sql
+                ? "element(3, Call(ejabberd_sql, sql_query, [<<\"localhost\">>, [<<\"SELECT username, xml FROM %s\">>]]))"
+                        .formatted(table)
+                : "[[U, term_to_binary(R)] || U <- [%s], R <- Call(mnesia, dirty_read, [%s, {U, <<\"localhost\">>}])]"
+                        .formatted(users, table);
         Processes.Outcome stored =
                 hosts.run(node, "runuser -u ejabberd -- erl -sname audit -hidden -noinput -eval \"$1\"", """
-                Rows = case rpc:call(ejabberd@%s, %s, 60000) of
-                    {selected, _, Selected} -> Selected;
-                    Records when is_list(Records) -> [[element(1, element(2, R)), term_to_binary(R)] || R <- Records];
-                    Error -> io:format("~0P", [Error, 10]), halt(1)
+                Call = fun(Module, Function, Arguments) ->
+                    case rpc:call(ejabberd@%s, Module, Function, Arguments, 60000) of
+                        {Failure, _} = Error when Failure =:= badrpc; Failure =:= error -> io:format("~0P", [Error, 10]), halt(1);
+                        Result -> Result
+                    end
                 end,
-                io:put_chars([[Owner, " ", Id, "\\n"] || [Owner, Text] <- Rows,
+                io:put_chars([[Owner, " ", Id, "\\n"] || [Owner, Text] <- %s,
                     {match, [Id]} <- [re:run(Text, "(?:u[0-9]+|away)-[0-9]+(?= hello)", [{capture, first, binary}])]]),
                 halt(0).
                 """.formatted(
-                                node, read));
+                                node, rows));
         Set<String> ids = stored.output().lines().collect(Collectors.toSet());
         String cause = stored.exit() == 0 ? "" : ": " + stored.output();
         return expected.stream()
