@@ -121,7 +121,8 @@ public final class Coordinators {
         List<List<String>> commands = new ArrayList<>();
         String authority = places.values().iterator().next().data().toString();
         for (Place place : places.values()) {
-            String host = network.host(place.name());
+            // The loopback address is for a Relay.
+            String host = network.host(place.name()) + (network.enterAsOperator().isEmpty() ? "" : ",127.0.0.1");
             commands.add(
                     commands.isEmpty()
                             ? List.of("init", "--data", authority, "--name", place.name(), "--address", host)

@@ -356,7 +356,7 @@ public final class Demo implements Operator.Desk {
     private void must(List<String> words) throws IOException, InterruptedException {
         Consumer<String> lines = out.command(words);
         stage.rota()
-                .embedded(words)
+                .rota(words.toArray(String[]::new))
                 .orThrow("rota " + String.join(" ", words))
                 .lines()
                 .forEach(lines);

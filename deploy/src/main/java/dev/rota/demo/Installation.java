@@ -23,6 +23,7 @@ public final class Installation {
     static final Map<String, String> SHORT_RUN = Map.of("ROTA_JAVA_OPTS", "-XX:TieredStopAtLevel=1");
 
     private static final List<String> NO_GATE_DELAYS = List.of("--stable", "0s", "--gate-every", "200ms");
+    private static final List<String> FOLLOWING = List.of("--wait", "watch");
     private static final Duration SETUP_WITHIN = Duration.ofSeconds(60);
     private static final Duration CONNECTED_WITHIN = Duration.ofMinutes(3);
     private static final Duration COMMAND_WITHIN = Duration.ofMinutes(20);
@@ -205,14 +206,14 @@ public final class Installation {
 
     /** Adds one release. */
     public Processes.Outcome addRelease(ReleaseFile release) throws IOException, InterruptedException {
-        return embedded(addReleaseWords(release));
+        return rota(addReleaseWords(release).toArray(String[]::new));
     }
 
     /** Imports the product's release notes, if it has any. */
     public void importNotes() throws IOException, InterruptedException {
         Optional<Path> notes = product.notes();
         if (notes.isPresent()) {
-            embedded(List.of("releases", "import", product.name(), notes.get().toString()))
+            rota("releases", "import", product.name(), notes.get().toString())
                     .orThrow("rota releases import");
         }
     }
@@ -280,23 +281,24 @@ public final class Installation {
     }
 
     private Processes.Outcome json(String... words) throws IOException, InterruptedException {
-        return embedded(
-                Stream.concat(Stream.of(words), Stream.of("--output", "json")).toList());
+        return rota(Stream.concat(Stream.of(words), Stream.of("--output", "json")).toArray(String[]::new));
     }
 
-    /** Runs {@code rota} in this JVM, unless it belongs to another release or must enter another network. */
-    Processes.Outcome embedded(List<String> words) throws IOException, InterruptedException {
-        return network.enterAsOperator().isEmpty() && EmbeddedPrograms.areThoseOf(site.repository())
-                ? EmbeddedPrograms.rota(words, environment(), site.directory())
-                : rota(words.toArray(String[]::new));
-    }
-
-    /** Runs the operator's command line. */
+    /** Runs {@code rota}: in this JVM, unless it follows a rollout, which may never end, or belongs to another release. */
     public Processes.Outcome rota(String... words) throws IOException, InterruptedException {
-        return rota(line -> {}, words);
+        if (Stream.of(words).anyMatch(FOLLOWING::contains) || !EmbeddedPrograms.areThoseOf(site.repository())) {
+            return rota(line -> {}, words);
+        }
+        List<String> addresses = new ArrayList<>();
+        for (String address : coordinators.addresses()) {
+            addresses.add(network.fromThisJvm(address));
+        }
+        Map<String, String> environment = environment();
+        environment.put("ROTA_COORDINATOR", String.join(",", addresses));
+        return EmbeddedPrograms.rota(List.of(words), environment, site.directory());
     }
 
-    /** Runs the operator's command line and hands each line of its output on as it comes. */
+    /** Runs {@code rota} as a process, and hands each line of its output on as it comes. */
     public Processes.Outcome rota(Consumer<String> lines, String... words) throws IOException, InterruptedException {
         List<String> command = new ArrayList<>(commandLine());
         command.addAll(List.of(words));

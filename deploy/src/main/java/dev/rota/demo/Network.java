@@ -1,5 +1,6 @@
 package dev.rota.demo;
 
+import java.io.IOException;
 import java.util.List;
 
 /** Where the coordinators are reached. */
@@ -26,5 +27,10 @@ public interface Network {
     /** The prefix that runs a command where it can reach the coordinators. */
     default List<String> enterAsOperator() {
         return List.of();
+    }
+
+    /** Where this JVM reaches a coordinator that listens on that {@code host:port}. */
+    default String fromThisJvm(String address) throws IOException {
+        return address;
     }
 }

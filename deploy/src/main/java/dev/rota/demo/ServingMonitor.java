@@ -7,7 +7,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Samples the serving nodes in the background, and keeps the smallest set. */
 public final class ServingMonitor implements AutoCloseable {
-    private static final long PAUSE_MS = 40;
+    private static final long PAUSE_MS = 100;
 
     private Set<String> fewest = Set.of();
     private long samples;

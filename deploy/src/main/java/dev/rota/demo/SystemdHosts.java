@@ -1,5 +1,6 @@
 package dev.rota.demo;
 
+import java.util.concurrent.ConcurrentHashMap;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetSocketAddress;
@@ -20,6 +21,7 @@ public final class SystemdHosts implements Network, AutoCloseable {
 
     private final Site site;
     private final List<String> names;
+    private final Map<String, Relay> relays = new ConcurrentHashMap<>();
 
     /** Describes hosts with these names; starts nothing. */
     public SystemdHosts(Site site, List<String> names) {
@@ -150,6 +152,19 @@ public final class SystemdHosts implements Network, AutoCloseable {
         return harness("run");
     }
 
+    @Override
+    public synchronized String fromThisJvm(String address) throws IOException {
+        if (IsolatedJvm.isCurrent()) {
+            return address;
+        }
+        Relay relay = relays.get(address);
+        if (relay == null) {
+            relay = new Relay(enterAsOperator(), address);
+            relays.put(address, relay);
+        }
+        return relay.address();
+    }
+
     /** Saves the journal of each running host in the log directory, then removes the hosts. */
     @Override
     public void close() {
@@ -158,6 +173,9 @@ public final class SystemdHosts implements Network, AutoCloseable {
         }
         try {
             try {
+                for (Relay relay : relays.values()) {
+                    relay.close();
+                }
                 for (String host : names) {
                     Files.writeString(
                             site.directory().resolve("log/journal-" + host + ".log"),

@@ -21,15 +21,17 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.LongFunction;
 
 /**
- * The clients: users who chat, two who ask the API about accounts a hundred times a second together, and one who writes ten times a
+ * The clients: users who chat, two who ask the API about accounts forty times a second together, and one who writes ten times a
  * second. A write changes a field of a user's card, so that at the end every node must have the last accepted value; table sizes stay as
  * they are, which the gate before a leave compares.
  */
 public final class Clients implements AutoCloseable {
     private static final String PASSWORD = "secret";
     private static final String DOMAIN = "localhost";
-    private static final Duration CHAT_EVERY = Duration.ofMillis(500);
-    private static final Duration ASK_EVERY = Duration.ofMillis(20);
+    /** On Mnesia, archiving a message rewrites all the user's rows, so the cost grows with the square of this rate. */
+    private static final Duration CHAT_EVERY = Duration.ofSeconds(2);
+
+    private static final Duration ASK_EVERY = Duration.ofMillis(50);
     private static final Duration WRITE_EVERY = Duration.ofMillis(100);
     private static final Duration ANSWER_WITHIN = Duration.ofSeconds(2);
     private static final int ASKING = 2;
@@ -45,17 +47,16 @@ public final class Clients implements AutoCloseable {
     public Clients(int users, Nodes nodes, Balancer balancer) {
         this(
                 users,
-                CHAT_EVERY,
                 Node.addresses(nodes.all(), Node::http),
                 Endpoints.of(balancer.c2s()),
                 Endpoints.of(balancer.http()));
     }
 
     /** Clients of these endpoints. {@code nodes} has each node's own API, for setting up and checking the data. */
-    Clients(int users, Duration chatEvery, Map<String, InetSocketAddress> nodes, Endpoints c2s, Endpoints http) {
+    Clients(int users, Map<String, InetSocketAddress> nodes, Endpoints c2s, Endpoints http) {
         this.users = users;
         this.nodes = nodes;
-        this.xmpp = new XmppLoad(c2s, DOMAIN, users, PASSWORD, chatEvery);
+        this.xmpp = new XmppLoad(c2s, DOMAIN, users, PASSWORD, CHAT_EVERY);
         this.api = new ApiLoad(new ApiClient(http, ANSWER_WITHIN));
     }
 

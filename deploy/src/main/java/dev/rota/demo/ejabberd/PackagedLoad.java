@@ -22,8 +22,6 @@ final class PackagedLoad implements AutoCloseable {
     private static final int USERS = 20;
     private static final int INITIAL_MESSAGES = 10;
     private static final int LOSSES_SHOWN = 30;
-    // On Mnesia, archiving a message rewrites all the user's rows, so the cost grows with the square of these rates.
-    private static final Duration CHAT_INTERVAL = Duration.ofSeconds(2);
     private static final Duration MESSAGE_INTERVAL = Duration.ofMillis(500);
 
     private final Clients clients;
@@ -37,7 +35,6 @@ final class PackagedLoad implements AutoCloseable {
         List<String> entries = setup.haproxy() ? List.of(PackagedServices.HOST) : nodes;
         this.clients = new Clients(
                 USERS,
-                CHAT_INTERVAL,
                 hosts.addresses(nodes, PackagedNodes.API_PORT),
                 new Endpoints(List.copyOf(
                         hosts.addresses(entries, PackagedNodes.C2S_PORT).values())),
