@@ -14,6 +14,7 @@ import dev.rota.demo.Site;
 import dev.rota.demo.Stage;
 import dev.rota.demo.Unavailable;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -35,7 +36,14 @@ class Scene<P extends Product> extends Stage {
     /** Starts nothing yet. */
     Scene(Path directory, Function<Site, P> product, int nodes, Optional<Path> recipes, int coordinators)
             throws IOException {
-        super(repository(), directory.toRealPath(), product::apply, nodes, recipes, coordinators, Network.LOOPBACK);
+        super(
+                repository(),
+                Files.createDirectories(directory).toRealPath(),
+                product::apply,
+                nodes,
+                recipes,
+                coordinators,
+                Network.LOOPBACK);
     }
 
     /** Starts three nodes and one coordinator, which knows the releases. */
