@@ -65,7 +65,7 @@ public final class JobCommandRunner {
         }
     }
 
-    private static Ended awaitEnd(
+    static Ended awaitEnd(
             JobCommand job, @Nullable Process wrapper, CommandLine command, ActionTask task, DumpMonitor dumps)
             throws ActionFailure, IOException, InterruptedException {
         JobOutput shown = job.output();
@@ -73,7 +73,9 @@ public final class JobCommandRunner {
         long sampleAt = System.nanoTime() + SAMPLE_EVERY.toNanos();
         Duration poll = FIRST_POLL;
         while (true) {
-            JobCommand.Status status = settled(job, wrapper);
+            // In this order: the wrapper may run the whole command between the two reads.
+            boolean wrapperEnded = wrapper != null && !wrapper.isAlive();
+            JobCommand.Status status = job.status();
             if (status == JobCommand.Status.EXITED) {
                 show(shown, task);
                 return ended(job, task);
@@ -81,7 +83,7 @@ public final class JobCommandRunner {
             if (status == JobCommand.Status.VANISHED) {
                 throw lost(job, command);
             }
-            if (status == JobCommand.Status.ABSENT && wrapper != null && !wrapper.isAlive()) {
+            if (status == JobCommand.Status.ABSENT && wrapperEnded) {
                 throw new ActionFailure(
                         StepCode.NOT_STARTED, "cannot start '" + command.text() + "': " + job.wrapperErrors());
             }
@@ -122,13 +124,6 @@ public final class JobCommandRunner {
         } catch (IOException e) {
             throw new ActionFailure(StepCode.NOT_STARTED, "cannot start '" + command.text() + "': " + e.getMessage());
         }
-    }
-
-    /** A wrapper that has ended since the first look has left its traces by the second. */
-    private static JobCommand.Status settled(JobCommand job, @Nullable Process wrapper) throws IOException {
-        boolean ended = wrapper != null && !wrapper.isAlive();
-        JobCommand.Status status = job.status();
-        return status == JobCommand.Status.ABSENT && ended ? job.status() : status;
     }
 
     private static void pause(@Nullable Process wrapper, Duration time) throws InterruptedException {
