@@ -3,6 +3,7 @@ package dev.rota.e2e;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import dev.rota.demo.Json;
 import dev.rota.demo.Processes.Outcome;
 import dev.rota.demo.RecipeSource;
 import dev.rota.demo.Unavailable;
@@ -73,6 +74,9 @@ class SighupIT {
                     .contains("has 3 nodes: n1, n2, n3");
             reload("n3");
             scene.rota().awaitServing();
+            assertThat(Json.text(scene.rota().nodes().get(2), "zone")).isEqualTo("b");
+            rota(scene, Scene.DONE, "nodes", "add", cluster, "n3", "--zone", "");
+            assertThat(Json.text(scene.rota().nodes().get(2), "zone")).isEmpty();
             assertThat(rota(scene, Scene.DONE, "nodes", "replace", "n3", "n4")).contains("n1, n2, n4");
         }
     }

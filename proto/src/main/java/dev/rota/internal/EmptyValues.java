@@ -10,7 +10,10 @@ import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.ParseResult;
 
-/** Refuses empty and blank values. An unset shell variable gives one, and a command would take it for an omitted option. */
+/**
+ * Refuses empty and blank values. An unset shell variable gives one, and a command would take it for an omitted option. An option accepts
+ * the empty string if its help says what {@code ""} means.
+ */
 public final class EmptyValues {
     private EmptyValues() {}
 
@@ -67,6 +70,9 @@ public final class EmptyValues {
     }
 
     private static String problem(ArgSpec argument, String value, boolean mayAssignEmpty) {
+        if (value.isEmpty() && String.join(" ", argument.description()).contains("\"\"")) {
+            return "";
+        }
         if (value.isBlank()) {
             return "must not be empty";
         }

@@ -28,7 +28,10 @@ public final class AddNodeCommand extends RemoteCommand {
     @Parameters(index = "1", paramLabel = "NODE", description = "The node's name, as in its agent's certificate.")
     String node = "";
 
-    @Option(names = "--zone", paramLabel = "ZONE", description = "The node's failure domain. Default: none.")
+    @Option(
+            names = "--zone",
+            paramLabel = "ZONE",
+            description = "The node's failure domain; \"\" removes it. Default: none.")
     @Nullable String zone;
 
     @Option(names = "--recipe", paramLabel = "RECIPE", description = "The recipe of a new cluster.")

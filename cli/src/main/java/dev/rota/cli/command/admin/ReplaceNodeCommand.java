@@ -33,7 +33,10 @@ public final class ReplaceNodeCommand extends RemoteCommand {
             description = "The new machine's node name. Default: the same.")
     String newName = "";
 
-    @Option(names = "--zone", paramLabel = "ZONE", description = "The new machine's zone. Default: the old one's.")
+    @Option(
+            names = "--zone",
+            paramLabel = "ZONE",
+            description = "The new machine's zone; \"\" for none. Default: the old one's.")
     @Nullable String zone;
 
     public ReplaceNodeCommand(CommandContext context) {
