@@ -73,7 +73,7 @@ class PackagedSqlScriptIT {
             assertThat(node.sh("database facts").lines())
                     .containsExactly(
                             "storage=mnesia," + database.label(), "schema=default", "auto_schema=yes", "apply_sql=yes");
-            assertThat(node.sh("database health; database check; stat -c %a /srv/state/sql*"))
+            assertThat(node.sh("database health; database check; stat -c %a /srv/state/sql* | sort -u"))
                     .isEqualTo("600");
         }
 
