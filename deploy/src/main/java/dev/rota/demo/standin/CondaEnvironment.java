@@ -41,13 +41,16 @@ public final class CondaEnvironment {
      */
     public void prepare() throws IOException, InterruptedException, Unavailable {
         Files.createDirectories(site.cache());
-        try (FileChannel lock =
-                FileChannel.open(Path.of(prefix + ".lock"), StandardOpenOption.CREATE, StandardOpenOption.WRITE)) {
-            lock.lock();
-            Path complete = prefix.resolve(".complete");
-            if (!Files.exists(complete)) {
-                install();
-                Files.createFile(complete);
+        // A file lock excludes only other processes.
+        synchronized (CondaEnvironment.class) {
+            try (FileChannel lock =
+                    FileChannel.open(Path.of(prefix + ".lock"), StandardOpenOption.CREATE, StandardOpenOption.WRITE)) {
+                lock.lock();
+                Path complete = prefix.resolve(".complete");
+                if (!Files.exists(complete)) {
+                    install();
+                    Files.createFile(complete);
+                }
             }
         }
     }
