@@ -20,9 +20,11 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Isolated;
 
 /** The recipes etcd and rabbitmq on a systemd host, with a root agent and servers that run as their own users. */
 @Tag("quorum")
+@Isolated("every member runs bcrypt for each query with a password, and a query has two seconds")
 class PackagedQuorumIT {
     private static final String HOST = "host";
 
