@@ -1,6 +1,5 @@
 package dev.rota.demo;
 
-import java.util.concurrent.ConcurrentHashMap;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetSocketAddress;
@@ -11,6 +10,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 
 /** The hosts of {@code deploy/hosts/hosts.sh}. Coordinators and the command line run on this machine, in the hosts' network. */
 public final class SystemdHosts implements Network, AutoCloseable {
