@@ -142,6 +142,27 @@
         </executions>
       </plugin>
       <plugin>
+        <groupId>org.codehaus.mojo</groupId>
+        <artifactId>exec-maven-plugin</artifactId>
+        <executions>
+          <execution>
+            <!-- jte rewrites its sources in every build. With the time of their inputs, the module is compiled only after a change. -->
+            <id>template-times</id>
+            <goals>
+              <goal>exec</goal>
+            </goals>
+            <phase>process-sources</phase>
+            <configuration>
+              <executable>sh</executable>
+              <arguments>
+                <argument>-c</argument>
+                <argument>find target/generated-sources/jte -type f -exec touch -r "$(find src/main/jte ../pom.xml -exec ls -td {} + | head -n 1)" {} +</argument>
+              </arguments>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
+      <plugin>
         <artifactId>maven-jar-plugin</artifactId>
         <configuration>
           <archive>

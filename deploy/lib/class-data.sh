@@ -73,6 +73,18 @@ unpack_tls_library() {
     fi
 }
 
+# is_current PART PROGRAM: with -Xshare:on, the JVM refuses an archive of other jars or another Java.
+is_current() {
+    local home=$tree/${homes/PART/$1} input
+    for input in "$0" "$bin/$2" "$home"/*.jar "$home"/lib/*.jar; do
+        [[ $input == *-tests.jar || $home/rota-$1.jsa -nt $input ]] || return 1
+    done
+    ROTA_JAVA_OPTS=-Xshare:on "$bin/$2" --version > /dev/null 2>&1
+}
+
+if is_current cli rota && is_current agent rota-agent && is_current coordinator rota-coordinator; then
+    exit 0
+fi
 cd "$work"
 unpack_tls_library
 for part in agent cli coordinator; do
