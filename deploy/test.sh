@@ -112,8 +112,9 @@ run_maven() {
   tags=$(echo "$chosen" | sed 's/quick/none()/; s/ /|/g')
   set -- "-Dgroups=$tags"
   # From clean, because classes that were compiled without static analysis would not be compiled again.
+  # A module's formatting is checked before its tests, which can take most of an hour.
   if [ -n "$lint" ]; then
-    set -- "$@" -Plint clean
+    set -- "$@" -Plint clean spotless:check
   else
     set -- "$@" -Dspotless.check.skip
     quick_compiler
