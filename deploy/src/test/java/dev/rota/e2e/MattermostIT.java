@@ -69,7 +69,10 @@ class MattermostIT {
     void allButOneThenTheLastAndNobodyNotices() throws IOException, InterruptedException {
         String plan = scene.plan("11.4.2", "--max-unavailable", "2", "--again", "n1 has room again");
         Outcome shown = scene.rota("plan", "show", plan, "--explain");
-        assertThat(shown.output()).contains("soft", "upgrade n1, n2").doesNotContain("ALTER TABLE", "Manual steps");
+        assertThat(shown.output()).contains("soft", "upgrade n1, n2").doesNotContain("Manual steps");
+        assertThat(scene.rota("plan", "show", plan).output())
+                .as("Mattermost runs the SQL of its notes itself")
+                .doesNotContain("ALTER TABLE");
         scene.product().startLoad();
         scene.apply(plan, StandinScene.DONE);
         scene.assertNobodyNoticed();

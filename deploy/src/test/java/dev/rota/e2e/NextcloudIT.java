@@ -30,9 +30,11 @@ class NextcloudIT {
     private static final List<String> FILES = List.of("data/picture", "themes/own.css");
 
     private final StandinScene<NextcloudProduct> scene;
+    private final String installedHtaccess;
 
     NextcloudIT(@TempDir Path directory) throws IOException, InterruptedException {
         this.scene = new StandinScene<>(directory, "nextcloud", 2, NextcloudProduct::new);
+        this.installedHtaccess = Files.readString(cloud().root("n1").resolve(".htaccess"));
     }
 
     @AfterAll
@@ -190,7 +192,9 @@ class NextcloudIT {
         scene.assertRuns(INSTALLED);
         assertThat(cloud().get("kept")).contains("1");
         assertCalendar("4.4.0");
-        assertErrorPages();
+        for (String node : cloud().nodes()) {
+            assertThat(cloud().root(node).resolve(".htaccess")).hasContent(installedHtaccess);
+        }
         assertFiles("before");
         assertThat(settings("'data-fingerprint'"))
                 .hasSize(2)
