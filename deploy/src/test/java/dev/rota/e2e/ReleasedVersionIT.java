@@ -72,8 +72,12 @@ class ReleasedVersionIT {
             assertThat(Json.number(coordinators(rota), "featureLevel")).isEqualTo(featureLevel);
 
             // The released coordinator has read everything that the new ones wrote.
+            // With both of them running, they could pass the leadership to each other for ever.
+            String follower = Json.text(coordinators(rota), "leaderName").equals("c1") ? "c2" : "c1";
+            rota.coordinators().kill(follower);
             lead(rota, Set.of("c3"));
             assertSameRollout(rota.rollout(), finished);
+            start(rota, follower);
             restart(rota, "c3");
             await("the current feature level")
                     .until(() -> Json.number(coordinators(rota), "featureLevel") == FeatureLevel.SUPPORTED);
@@ -115,16 +119,22 @@ class ReleasedVersionIT {
 
     private void restart(Installation rota, String coordinator) throws IOException, InterruptedException {
         rota.coordinators().kill(coordinator);
-        rota.coordinators().start(coordinator);
-        await(coordinator + " catches up").until(() -> caughtUp(coordinators(rota)));
+        start(rota, coordinator);
     }
 
-    private static boolean caughtUp(JsonObject list) {
+    private void start(Installation rota, String coordinator) throws IOException {
+        rota.coordinators().start(coordinator);
+        await(coordinator + " catches up").until(() -> caughtUp(rota, coordinators(rota)));
+    }
+
+    private static boolean caughtUp(Installation rota, JsonObject list) {
         return !Json.text(list, "leaderName").isEmpty()
                 && !Json.flag(list, "mayBeOld")
                 && Json.list(list, "coordinators").asList().stream()
                         .map(JsonElement::getAsJsonObject)
-                        .allMatch(c -> Json.flag(c, "connected") && Json.number(c, "behind") == 0);
+                        .allMatch(c -> rota.coordinators().runs(Json.text(c, "name"))
+                                ? Json.flag(c, "connected") && Json.number(c, "behind") == 0
+                                : !Json.flag(c, "connected"));
     }
 
     private static void restartAgent(Installation rota, String node) throws IOException, InterruptedException {
@@ -144,10 +154,10 @@ class ReleasedVersionIT {
         await("one of " + wanted + " leads").until(() -> {
             JsonObject list = coordinators(rota);
             boolean leads = wanted.contains(Json.text(list, "leaderName"));
-            if (caughtUp(list) && !leads) {
+            if (caughtUp(rota, list) && !leads) {
                 rota.rota("coordinators", "step-down").orThrow("step-down");
             }
-            return leads && caughtUp(list);
+            return leads && caughtUp(rota, list);
         });
     }
 
